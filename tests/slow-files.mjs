@@ -18,7 +18,7 @@ export const slowFiles = {
     backups/backups backups/hold backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
     jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks
     jobs/released-results jobs/restored-queues jobs/permissions
-    jobs/shutdown jobs/wide-parent transfer/exports`,
+    jobs/copies jobs/stated-access jobs/shutdown jobs/wide-parent transfer/exports`,
   'lib/services/core': `
     access/hidden-names journal/broken-changes parser-pool/limits probes/address-watch probes/kept-readings
     probes/member-limits`,

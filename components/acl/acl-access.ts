@@ -15,14 +15,6 @@ export function rangeNotesOf(acl: readonly AclEntry[]): ('onlyIpv4' | 'onlyIpv6'
   return [...new Set(ranges.map(({ id }) => (id.includes(':') ? 'onlyIpv6' : 'onlyIpv4')))];
 }
 
-/** Returns the permissions that a change gives to everyone. It is empty if everyone could already change the znode. */
-export function openedPermissions(before: readonly AclEntry[], after: readonly AclEntry[]): PermissionName[] {
-  const isOpen = (acl: readonly AclEntry[], name: PermissionName): boolean =>
-    acl.some((entry) => isEveryone(entry) && entry.permissions.includes(name));
-  if (allPermissions.some((name) => name !== 'READ' && isOpen(before, name))) return [];
-  return allPermissions.filter((name) => isOpen(after, name) && !isOpen(before, name));
-}
-
 export interface AclAccess {
   /** What each identity can do. ZooKeeper adds up entries, so this includes the permissions of `world`. */
   readonly grants: readonly AclEntry[];

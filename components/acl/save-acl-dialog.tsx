@@ -11,6 +11,7 @@ import { useAdvice } from '@/components/review/use-advice';
 import { AclChanges, usePermissionList } from '@/components/ui/acl-change';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { useReadablePath } from '@/components/ui/readable-path';
+import { openedPermissions } from '@/lib/api/access-rules';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
@@ -20,7 +21,7 @@ import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
 import { nodeName } from '@/lib/protocol/path';
 import { useSetAcl } from '@/lib/queries/znodes';
 import { aclCommands } from '@/lib/shell/changes';
-import { openedPermissions } from './acl-access';
+
 import { currentAcl, isComplete } from './acl-draft';
 import { AclSummary } from './acl-summary';
 import { changeBetween } from './change-form';
@@ -115,7 +116,8 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
       edit={edit}
       current={current}
       merge={merge}
-      advice={advice}
+      // The dialog shows the change and the warning without waiting for the advice.
+      advice={{ ...advice, access: undefined }}
       texts={{
         title: t('save.title', { name }),
         deleted: editing('deleted'),

@@ -60,7 +60,15 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
   const isOff = view.counts === null || refusal !== null;
   const described = refusal === null ? undefined : reasonId;
   const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
-    onSync(cluster, { kind: 'bringOver', path, comparison: view.id, lists: [], paths: [], ...change });
+    onSync(cluster, {
+      kind: 'bringOver',
+      path,
+      comparison: view.id,
+      lists: [],
+      paths: [],
+      keepAcls: true,
+      ...change,
+    });
   return (
     <div data-sticky-buttons className={`sticky bottom-0 ${barClass}`}>
       {marked.size > 0 ? (

@@ -20,7 +20,7 @@ export function JobBrief({ job, advice }: { readonly job?: JobView; readonly adv
     <div data-review className="flex flex-col gap-2">
       <ChangeGroups groups={advice.groups} plan={job} />
       {job && <PlanSize view={job} />}
-      <AdviceNotes advice={withPlanFacts(advice, job)} />
+      <AdviceNotes advice={withPlanFacts(advice, job)} plan={job} />
       {job && <JobNotes view={job} />}
       {job && (
         <Link href={pagePaths.jobs(job.cluster, job.id)} className="link w-fit">

@@ -1,6 +1,8 @@
 'use client';
 
 import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 'react';
+import { useTranslations } from 'use-intl';
+import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
@@ -34,7 +36,7 @@ export interface JobDialogProps {
 
 /** What the user chose in the review. */
 interface Choice extends Pick<JobView, 'exposed'> {
-  readonly options?: { readonly parentAcl?: boolean; readonly asItIs?: true };
+  readonly options?: { readonly parentAcl?: boolean; readonly keepAcls?: boolean; readonly asItIs?: true };
   readonly revision?: string;
 }
 
@@ -89,7 +91,7 @@ export function JobDialog(props: JobDialogProps) {
     setChoice({
       options: { ...choice.options, ...options },
       revision,
-      exposed: exposed && { ...exposed, isProtected: options.parentAcl === true },
+      exposed: exposed && { ...exposed, isProtected: options.parentAcl ?? exposed.isProtected },
     });
     plan({ ...request, ...options } as JobRequest);
   };
@@ -124,7 +126,26 @@ export function JobDialog(props: JobDialogProps) {
       valueChange={props.valueChange}
       exposed={choice.revision === revision && !hasFailed ? choice.exposed : undefined}
       onParentAcl={(parentAcl) => choose({ parentAcl })}
+      aclChoice={<SyncAcls request={request} view={view} choice={choice} onChoose={choose} />}
     />
+  );
+}
+
+interface SyncAclsProps {
+  readonly request: JobRequest;
+  readonly view: JobView | undefined;
+  readonly choice: Choice;
+  readonly onChoose: (options: { readonly keepAcls: boolean }) => void;
+}
+
+/** Appears once a sync has found ACLs that differ, and stays while it is planned again. */
+function SyncAcls({ request, view, choice, onChoose }: SyncAclsProps) {
+  const t = useTranslations('jobs');
+  if (request.kind !== 'bringOver' || (view?.keptAcls ?? choice.options?.keepAcls) === undefined) return null;
+  return (
+    <Switch checked={request.keepAcls !== true} onChange={(isOn) => onChoose({ keepAcls: !isOn })}>
+      {t('syncAcls')}
+    </Switch>
   );
 }
 

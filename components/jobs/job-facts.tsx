@@ -48,6 +48,7 @@ export function UndoableDeletion({ view: { items, bytes } }: { readonly view: Jo
 function meantimeOf(view: JobView) {
   if (view.move !== undefined) return view.move.isAtomic ? 'atomic' : 'move';
   if (jobKindOf(ruleKindOf(view.kind, view)).isAtomic === true) return 'atomic';
+  if (view.liveSources !== undefined) return 'copy';
   return view.cleanup === undefined ? 'znode' : 'child';
 }
 

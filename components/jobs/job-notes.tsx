@@ -53,7 +53,7 @@ export function JobNotes({ view }: { readonly view: JobView }) {
 function useOutcomeNotes(view: JobView): Entry[] {
   const t = useTranslations('jobs');
   const [readable, now, { zone }, counted] = [useReadablePath(), useNow(), useDisplay(), counter(t)];
-  const { skipped, partialChild, substitutions, ignoredCopied } = view;
+  const { skipped, partialChild, substitutions, ignoredCopied, keptAcls, liveSources } = view;
   const { ephemerals } = jobKindOf(view.kind);
   const archived = (key: 'job' | 'undo', at?: number): Entry =>
     at !== undefined && { text: t(`archived.${key}`, { time: formatTime(at, now, zone) }) };
@@ -93,6 +93,11 @@ function useOutcomeNotes(view: JobView): Entry[] {
     },
     counted('ignoredCopied', ignoredCopied?.count, ignoredCopied?.listed),
     counted('madePersistent', view.madePersistent),
+    counted(view.move ? 'keptAcls.move' : 'keptAcls.sync', keptAcls?.count, keptAcls?.listed, {
+      tone: view.move ? 'warn' : 'note',
+    }),
+    counted('live.changed', liveSources?.changed, [], { tone: 'note' }),
+    counted('live.gone', liveSources?.gone, [], { tone: 'note' }),
   ];
 }
 
@@ -135,7 +140,7 @@ function counterNotes({ counterCount, counters, counterGaps }: JobView, t: Texts
 function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof formatBytes>[1]): Entry[] {
   const counted = counter(t);
   const { kind, ops, newParents, quotas, quotasLeft, oversized, counterSteps: steps, temporaryAcls } = view;
-  const coverage = undoCoverage(view);
+  const [coverage, recent] = [undoCoverage(view), view.recentlyWritten];
   const excesses = quotas.map(({ path, what, used, added, limit }) => {
     const format = (value: number) => (what === 'count' ? formatNumber : formatBytes)(value, locale);
     return {
@@ -160,6 +165,11 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
       next: t(kind === 'restore' ? 'parentsRestored' : 'copy.parentsHow'),
     }),
     view.lacksAcls && !view.exposed && counted('lacksAcls', ops.create, [], { tone: 'note' }),
+    recent && {
+      text: t('recent.written', { count: recent.count, minutes: recent.minutes }),
+      paths: recent.listed,
+      next: t(view.move ? 'recent.move' : 'recent.copy'),
+    },
     counted('busy', view.busyCount, view.busy, { next: t('busyNext') }),
     counted('refused', view.refusedCount, view.refused),
     counted('quotas.over', quotas.length, excesses, {

@@ -17,6 +17,11 @@ import { useFaultText } from './use-fault-text';
 const notAttemptedOf = ({ items, done, faultCount, skipped }: JobView): number =>
   items - done - faultCount - (skipped?.znodes ?? 0);
 
+/** Some failures may have changed their znodes. */
+const isUnchanged = ({ done, unanswered, faults }: JobView): boolean =>
+  done + unanswered === 0 &&
+  !faults.some(({ code }) => code === 'OUTCOME_UNKNOWN' || code === 'RECREATED_DURING_WRITE');
+
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const codeText = useCodeText();
@@ -28,7 +33,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
     running: t('running', counts),
     cancelled: t('stopped', least),
     interrupted: t('interrupted', least),
-    failed: view.items === 0 ? '' : t('failed'),
+    failed: view.items === 0 ? '' : t(isUnchanged(view) ? 'failed' : 'failedUnsure'),
     done: t('finished', counts),
     planning: '',
     planned: '',
@@ -51,7 +56,9 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           />
         </Note>
       )}
-      {isPartialCopy(view) && !view.isUndone && <Note text={t('partialCopy')} />}
+      {isPartialCopy(view) && !view.isUndone && (
+        <Note text={t(view.resumable && view.move === undefined ? 'resumableCopy' : 'partialCopy')} />
+      )}
       {view.items > 0 && (
         <ProgressBar label={t('progress')} value={view.done + (view.skipped?.znodes ?? 0)} max={view.total} />
       )}

@@ -48,6 +48,8 @@ export interface JobWindowProps extends JobActions {
   /** Keeps that choice on the screen while the job is planned again. */
   readonly exposed?: JobView['exposed'];
   readonly requestForm?: RequestForm | undefined;
+  /** For a sync: whether existing znodes get the ACLs of the left side. */
+  readonly aclChoice?: ReactNode;
 }
 
 /** Fields above the plan, in which the user changes the request until the job begins. */
@@ -89,7 +91,7 @@ export function JobWindow(props: JobWindowProps) {
     !view?.mayDecide && (early !== undefined || (view?.kind === 'restore' && view.proposal === undefined));
   const advice =
     plan === undefined
-      ? { ...loaded, isPending: false, exposed: props.exposed }
+      ? { ...loaded, isPending: false, exposed: props.exposed, access: undefined }
       : withPlanFacts(loaded, plan);
   return (
     <ReviewDialog
@@ -97,8 +99,14 @@ export function JobWindow(props: JobWindowProps) {
       cluster={cluster}
       title={useJobTitle(subject)}
       advice={advice}
+      plan={plan}
       onParentAcl={hasBegun ? undefined : props.onParentAcl}
-      options={plan && <JobOptions {...props} view={plan} form={form} />}
+      options={
+        <>
+          {plan && <JobOptions {...props} view={plan} form={form} />}
+          {!hasBegun && props.aclChoice}
+        </>
+      }
       submission={form.canRun ? form.submission : undefined}
       details={
         plan !== undefined &&
@@ -181,6 +189,9 @@ function JobChange({
           )}
           {(isCut || groups.some(({ value }) => value?.isPartial)) && (
             <p className="text-xs text-ink-2">{t('cut')}</p>
+          )}
+          {view.liveSources !== undefined && ops.create > 1 && (
+            <p className="text-xs text-ink-2">{t('live.notAtOnce')}</p>
           )}
           {unchecked > 0 && <p className="text-xs text-ink-2">{t('unchecked', { count: unchecked })}</p>}
         </>

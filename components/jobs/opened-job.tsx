@@ -1,10 +1,11 @@
 'use client';
 
-import type { ComponentType } from 'react';
+import { useState, type ComponentType } from 'react';
 import type { ClusterView } from '@/lib/api/clusters';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import { JobDialog } from './job-dialog';
 import { JobWindow } from './job-window';
 import { useJobToasts } from './use-job-toasts';
 
@@ -23,6 +24,22 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
   const step = useJobStep(cluster.id);
   const view = job.data;
   useJobEnd(cluster.id, view, useJobToasts().showDone);
+  const [isProtected, setProtected] = useState(false);
+  const isProposed = view?.proposal !== undefined && view.state === 'planned';
+  if (isProtected && isProposed)
+    return (
+      <JobDialog
+        cluster={cluster}
+        request={{ kind: 'change', change: { op: 'proposed', path: view.path, job: id }, parentAcl: true }}
+        valueChange={valueChange}
+        onClose={onClose}
+        // The proposal cannot run anymore, because its znode exists.
+        onDone={() => {
+          step.mutate({ id, step: 'stop' });
+          onClose();
+        }}
+      />
+    );
   return (
     <JobWindow
       cluster={cluster}
@@ -32,6 +49,7 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
       error={job.error}
       onRetry={() => void job.refetch()}
       onClose={onClose}
+      onParentAcl={isProposed ? setProtected : undefined}
       onPlan={null}
       onStore={null}
       onUndo={onUndo && (() => onUndo(id))}

@@ -94,6 +94,7 @@ export const isPartialMove = ({ kind, ephemeralCount, leftCount }: JobView): boo
 /** Returns the text of a finished job's toast. */
 export function useDoneText(): (view: JobView) => { title: string; detail?: string } {
   const t = useTranslations('jobs.done');
+  const live = useTranslations('jobs.live');
   const readable = useReadablePath();
   const client = useQueryClient();
   const labelOf = (id: string): string =>
@@ -104,7 +105,8 @@ export function useDoneText(): (view: JobView) => { title: string; detail?: stri
   return (view) => {
     const purpose = purposeOf(view);
     const { copy, path } = view;
-    const count = shownCountOf(view, view.done);
+    const { changed = 0, gone = 0 } = view.liveSources ?? {};
+    const count = shownCountOf(view, view.done) - gone;
     if (purpose === 'deleteTree' && view.items === 1)
       return { title: t('deleteOne', { path: readable(view.sample[0]?.path ?? path) }) };
     if (copy === null) return { title: t(purpose, { count, from: '', to: '' }), detail: readable(path) };
@@ -113,9 +115,11 @@ export function useDoneText(): (view: JobView) => { title: string; detail?: stri
     const route = { count, from: shown(copy.from.path), to: shown(to) };
     const isLocal = copy.from.cluster === view.cluster;
     if (isPartialMove(view)) return { title: t('partlyMoved', route), detail: t('stayed') };
-    return {
-      title: t(purpose, route),
-      detail: isLocal ? undefined : `${labelOf(copy.from.cluster)} → ${labelOf(view.cluster)}`,
-    };
+    const details = [
+      !isLocal && `${labelOf(copy.from.cluster)} → ${labelOf(view.cluster)}`,
+      changed > 0 && live('changed', { count: changed }),
+      gone > 0 && live('gone', { count: gone }),
+    ];
+    return { title: t(purpose, route), detail: details.filter(Boolean).join(' ') || undefined };
   };
 }

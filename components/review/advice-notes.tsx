@@ -5,23 +5,27 @@ import { useTranslations } from 'use-intl';
 import { CommandLine } from '@/components/lenses/command-line';
 import { useReadablePath } from '@/components/ui/readable-path';
 import type { Advice } from '@/lib/api/advice';
+import type { JobView } from '@/lib/api/jobs';
 import type { LocatedProblem } from '@/lib/data/editing/syntax/check';
+import { AccessNotes } from './access-notes';
+import { showsAllAcls } from './change-groups';
 import { Note } from './note';
 import { useSyntaxMessage } from './use-syntax-error';
 
 export interface AdviceNotesProps {
   /** A plan counts more losses than it lists. */
   readonly advice: Advice & { readonly lostCount?: number };
+  readonly plan?: JobView | undefined;
   /** The path that the review already names. */
   readonly path?: string;
   /** Chooses whether new znodes get the ACL of their protected parent. */
   readonly onParentAcl?: (isUsed: boolean) => void;
 }
 
-export function AdviceNotes({ advice, path: named, onParentAcl }: AdviceNotesProps) {
+export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNotesProps) {
   const t = useTranslations();
   const messageOf = useSyntaxMessage();
-  const { applications, exposed, lost, lostCount = lost.length, lockout } = advice;
+  const { applications, exposed, access, lost, lostCount = lost.length, lockout } = advice;
   const syntax = advice.syntax.map(({ path, problem }) => ({
     path,
     note: problem && messageOf(problem as LocatedProblem),
@@ -42,6 +46,7 @@ export function AdviceNotes({ advice, path: named, onParentAcl }: AdviceNotesPro
         </ul>
       )}
       {exposed && <Exposed exposed={exposed} onParentAcl={onParentAcl} />}
+      {access && <AccessNotes access={access} isShown={showsAllAcls(advice.groups, plan)} path={named} />}
       {lockout.length > 0 && (
         <Note role="alert" tone="danger" text={t('acl.lockout.title')} next={t('acl.lockout.body')} />
       )}

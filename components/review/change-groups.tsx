@@ -25,6 +25,18 @@ export interface ChangeGroupsProps {
 const countOf = (groups: readonly ChangeGroup[]): number =>
   groups.reduce((sum, { paths }) => sum + paths.length, 0);
 
+/** Whether the review shows every change of access as an ACL before and after, without a further click. */
+export function showsAllAcls(groups: readonly ChangeGroup[], plan: JobView | undefined): boolean {
+  const shown = countOf(groups.slice(0, groupsMax).filter(({ acl }) => acl !== undefined));
+  if (plan === undefined) return shown > 0;
+  const { aclChange, ops, move, exposed } = plan;
+  if (aclChange !== undefined)
+    return aclChange.ungrouped === 0 && aclChange.groups.every(({ moreEntries }) => moreEntries === 0);
+  const mayReplaceAcl =
+    ops.create > 0 && (move !== undefined || exposed?.isProtected === true || ops.delete > 0);
+  return shown > 0 && shown >= ops.acl && !mayReplaceAcl;
+}
+
 /** Shows each distinct change once. An update of several znodes precedes its paths, and otherwise the paths come first. */
 export function ChangeGroups({ groups, path, plan }: ChangeGroupsProps) {
   const t = useTranslations('jobs');

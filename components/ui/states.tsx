@@ -195,13 +195,15 @@ export function useErrorText(error: unknown): ErrorText {
   }
   if (error instanceof ApiError) {
     const line = error.details['enableWith'];
+    const hasChanges = error.details['hasChanges'] === true;
     const fault = locale === 'en' || typeof line === 'string' ? undefined : faultCodeIn(error);
     return {
       title: t(`${error.code}.title`),
-      next: t(`${error.code}.next`),
+      // The usual advice may say that nothing was changed.
+      next: t(hasChanges ? 'notResumed' : `${error.code}.next`),
       // The message would only repeat the configuration line.
       detail: error.message === '' || typeof line === 'string' ? null : readableText(error.message),
-      isDetailNeeded: needsMessage(error),
+      isDetailNeeded: hasChanges || needsMessage(error),
       cause: fault && sentence(fault),
       enableWith: typeof line === 'string' ? line : null,
     };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { accessVerbs } from './access-rules';
 import { aclEntry, hexId, znodePath } from './common';
 import { aclEntriesMax } from './limits';
 
@@ -64,6 +65,32 @@ export const aclChangeFacts = z.object({
   owners: z.array(z.object({ id: hexId, ephemerals: z.int() })),
 });
 export type AclChangeFacts = z.infer<typeof aclChangeFacts>;
+
+/** What one identity gains, loses or keeps on `count` znodes. `world:anyone` also covers `ip` ranges with /0. */
+const accessRow = groupEntry.pick({ scheme: true, id: true, password: true }).extend({
+  verb: z.enum(accessVerbs),
+  permissions: aclEntry.shape.permissions,
+  count: z.int(),
+  /** The first of them. */
+  paths: z.array(z.string()),
+});
+export type AccessRow = z.infer<typeof accessRow>;
+
+/** Who gains and who loses access through a whole plan. A copy is compared with its source. It contains no hashes. */
+export const accessStatement = z.object({
+  /** The znodes on which somebody's access changes. */
+  count: z.int(),
+  rows: z.array(accessRow),
+  /** The znodes with gains or losses of identities that `rows` has no room for. */
+  unlisted: z.int(),
+  /** The znodes with an ACL that the console may not read in full, so that `rows` may be incomplete. */
+  unknown: z.int(),
+  /** The protected znodes on which everyone gains permissions, and the first of their paths. */
+  opened: z
+    .object({ count: z.int(), paths: z.array(z.string()), permissions: aclEntry.shape.permissions })
+    .optional(),
+});
+export type AccessStatement = z.infer<typeof accessStatement>;
 
 /** The sessions that are known to use some subtrees. Members do not report clients that only read. */
 export const subtreeClients = z.object({

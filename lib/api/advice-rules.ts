@@ -14,17 +14,26 @@ export const noAdvice: Advice = {
 };
 
 /** Whether the user must have seen the advice before confirming. */
-export const warns = ({ applications, syntax, lost, lockout, exposed, isIncomplete }: Advice): boolean =>
+export const warns = ({
+  applications,
+  syntax,
+  lost,
+  lockout,
+  exposed,
+  access,
+  isIncomplete,
+}: Advice): boolean =>
   [applications, syntax, lost, lockout].some(({ length }) => length > 0) ||
   exposed !== undefined ||
+  access?.opened !== undefined ||
   isIncomplete;
 
 /** Adds what the plan itself knows, which is shown even if its advice could not be loaded. */
 export function withPlanFacts<Given extends Advice>(advice: Given, plan: JobView | undefined): Given {
   if (plan === undefined) return advice;
-  const { exposed, lost, lostCount, move, lockout } = plan;
+  const { exposed, access, lost, lostCount, move, lockout } = plan;
   // The lockout of a move has another cause, and its own note.
-  return { ...advice, exposed, lost, lostCount, lockout: move === undefined ? lockout : [] };
+  return { ...advice, exposed, access, lost, lostCount, lockout: move === undefined ? lockout : [] };
 }
 
 const { compare } = new Intl.Collator('en', { numeric: true });

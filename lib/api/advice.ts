@@ -63,6 +63,7 @@ export const advice = z.object({
   /** The cluster's applications are not known yet. */
   isIncomplete: z.boolean(),
   exposed: jobView.shape.exposed,
+  access: jobView.shape.access,
   /** For one direct create: the ACL that would protect it. */
   parentAcl: z.array(aclEntry).optional(),
   /** The direct writes that ACLs appear to deny. Members may run with `skipACL`. */

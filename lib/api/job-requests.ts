@@ -14,7 +14,9 @@ const aclChangesMax = 100;
 const parentAcl = z
   .boolean()
   .optional()
-  .describe('Gives new znodes the ACL of their protected parent, if their own would open them to everyone');
+  .describe(
+    'Replaces the entries for everyone with the ACL of the protected parent, in new znodes that would be more open',
+  );
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
@@ -42,6 +44,8 @@ const plannedChange = z.discriminatedUnion('op', [
   }),
   /** Undoes the journal entry with this id. */
   z.object({ op: z.literal('undo'), path: znodePath, id: z.int().positive() }),
+  /** Plans the create that an assistant has proposed in this job again, for example with `parentAcl`. */
+  z.object({ op: z.literal('proposed'), path: znodePath, job: z.string().max(100) }),
   /** Creates a persistent znode and its missing parents. */
   z.object({
     op: z.literal('create'),
@@ -92,7 +96,15 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('copyTree'), ...copyFields }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */
-  z.object({ kind: z.literal('restore'), job: z.string().max(100), parentAcl }),
+  z.object({
+    kind: z.literal('restore'),
+    job: z.string().max(100),
+    parentAcl,
+    earlierAcls: z
+      .boolean()
+      .optional()
+      .describe('For a move: also restores the ACLs of znodes whose values have changed since'),
+  }),
   /**
    * Undoes the changes in the subtree that match the filter, and keeps later changes by others. If the only filter is
    * `from`, the subtree is restored to that time.
@@ -121,6 +133,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The root of the right side. */
     path: znodePath,
     parentAcl,
+    keepAcls: z.boolean().optional().describe('Existing znodes keep their ACLs'),
     comparison: z.string().max(100),
     lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),
     paths: z.array(znodePath).max(syncPathsMax).default([]),

@@ -60,6 +60,7 @@ function hasWarnings(plan: JobView): boolean {
     plan.madePersistent,
     plan.counterCount,
     plan.busyCount,
+    plan.recentlyWritten?.count ?? 0,
     plan.quotas.length,
     plan.quotasLeft?.length ?? 0,
     plan.oversized?.count ?? 0,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { aclChangeFacts, lockoutPermissions, subtreeClients } from './acl-change';
+import { accessStatement, aclChangeFacts, lockoutPermissions, subtreeClients } from './acl-change';
 import { backupPart } from './backups';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
@@ -118,6 +118,14 @@ export const jobView = z.object({
       isProtected: z.boolean(),
     })
     .optional(),
+  /** Absent if nobody's access changes, and in plans of earlier releases. */
+  access: accessStatement.optional(),
+  /** The znodes that keep their ACL, although the left side of a sync has another one, or they had another before a move. */
+  keptAcls: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
+  /** Set for a copy that takes each value as it is when it is read: the sources that had changed, or were gone, by then. */
+  liveSources: z.object({ changed: z.int(), gone: z.int() }).optional(),
+  /** For a job that fails at a changed source: the sources that were written in the `minutes` before the plan. */
+  recentlyWritten: z.object({ count: z.int(), minutes: z.int(), listed: z.array(z.string()) }).optional(),
   /** The masked values that a copy or move puts where no mask is known to cover them. */
   unmaskedCount: z.int().optional(),
   undoes: undoScope.optional(),

@@ -1,3 +1,4 @@
+import { admitsEveryone } from '@/lib/base/everyone';
 import { permissions, type Acl } from './data';
 
 /** What an ACL lets a client do that has no credentials. */
@@ -6,10 +7,6 @@ const { READ, WRITE, CREATE, DELETE, ADMIN } = permissions;
 
 /** The permissions that change a znode, its children or its ACL. */
 export const changePermissions = WRITE | CREATE | DELETE | ADMIN;
-
-/** A prefix of length 0 matches every address, whatever precedes it. Java also parses `+0` and `00`. */
-export const admitsEveryone = ({ scheme, id }: Pick<Acl, 'scheme' | 'id'>): boolean =>
-  scheme === 'world' ? id === 'anyone' : scheme === 'ip' && /\/[+-]?0+$/.test(id);
 
 /**
  * Returns the permission bits that everyone has, or can get: with ADMIN, a client can grant itself all others. Members

@@ -51,7 +51,9 @@ export async function reviewOf(
     const isWatched = (effects?.watches ?? 0) > 0;
     const isListed = effects?.isComplete === true;
     return {
-      reason: reviewReasonOf(plan, rules) ?? (isWatched ? 'watchers' : warns(advice) ? 'plan' : null),
+      reason:
+        reviewReasonOf(plan, rules) ??
+        (isWatched ? 'watchers' : warns(advice) || advice.access ? 'plan' : null),
       effects: isWatched ? effects : undefined,
       areWatchersUnknown: checksWatchers && !isListed,
     };

@@ -65,6 +65,8 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
 
   await page.getByRole('button', { name: 'Sync all to production /config' }).click();
   const dialog = page.getByRole('dialog');
+  await dialog.getByText('2 znodes keep their ACLs, although the left side differs:').waitFor();
+  await dialog.getByRole('switch', { name: 'Also sync the ACLs of existing znodes' }).click();
   await dialog
     .getByText('4 znodes to create · 6 values to set · 2 ACLs to set · 3 znodes to delete')
     .waitFor();

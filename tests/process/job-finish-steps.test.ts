@@ -100,15 +100,15 @@ test.each(['multi', 'setACL'] as const)(
 );
 
 test('a job that gives up still sets the final ACLs', async () => {
-  // It gives up at the end of a chunk.
+  // It gives up at the end of a chunk. A copy would go on without its deleted sources.
   const length = faultsMax + fastestPace.transactionSize;
   await makeQueue(scene.client, '/failing', length, length);
   await scene.client.setACL('/failing', worldAcl(READ), -1);
-  const planned = await plan(copying('/failing', '/failed'));
+  const planned = await plan({ ...copying('/failing', '/failed'), kind: 'moveTree' });
   await scene.client.multi(
     Array.from({ length }, (_, at) => ({ op: 'delete', path: itemPath('/failing', at), version: -1 })),
   );
-  const ended = await run(planned);
+  const ended = await run(planned, 'failing');
   expect([ended.state, ended.done + ended.faultCount < ended.items]).toEqual(['failed', true]);
   expect(await aclAt('/failed')).toEqual(worldAcl(READ));
 });

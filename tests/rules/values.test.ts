@@ -49,6 +49,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'history/recorder/watching/denied-root',
     'bulk/jobs/jobs',
     'bulk/jobs/store/job-pairs',
+    'bulk/jobs/undo/move-record',
     'bulk/jobs/planning/only-copies',
     'bulk/jobs/running/added-items',
     'core/redaction/recorded-acls',

@@ -31,6 +31,7 @@ export const acl = {
     had: '{who} had {what}',
     gains: '{who} gains {what}',
     loses: '{who} loses {what}',
+    keeps: '{who} keeps {what}',
     losesButOpen: '{who} loses {what}, but everyone has {kept}',
   },
   scheme: 'Scheme',

@@ -295,6 +295,7 @@ export const errors = {
     title: 'The console does not answer',
     next: 'Check that it runs and that this computer can reach it.',
   },
+  notResumed: 'The job was not resumed. Its earlier changes stay.',
   unexpected: {
     title: 'Something unexpected happened',
     next: 'Try again, or reload the page.',

@@ -73,6 +73,7 @@ export const jobs = {
     atomic: 'This is one transaction. If a znode changes in the meantime, nothing is written.',
     move: 'A znode is deleted only while its copy has the same value. If one changes in the meantime, the move ends incomplete.',
     znode: 'Znodes that change in the meantime are skipped.',
+    copy: 'Znodes that are deleted, or get another ACL, in the meantime are not copied.',
     child: 'If anything in a child’s subtree changes in the meantime, the whole child is skipped.',
   },
   compared: 'Compared with the target’s current state (the recorder’s copy at zxid {zxid})',
@@ -373,6 +374,26 @@ export const jobs = {
     NONODE: 'This znode or its parent no longer exists.',
   },
   progress: 'Progress',
+  failedUnsure: 'These changes failed, but some of them may have been made:',
+  resumableCopy: 'The copy is incomplete. Resume it to copy the rest, and to retry the changes that failed.',
+  syncAcls: 'Also sync the ACLs of existing znodes',
+  keptAcls: {
+    sync: '{count, plural, one {# znode keeps its ACL} other {# znodes keep their ACLs}}, although the left side differs:',
+    move: '{count, plural, one {# znode has} other {# znodes have}} changed since the move, and will not get {count, plural, one {its earlier ACL} other {their earlier ACLs}} back:',
+  },
+  live: {
+    notAtOnce:
+      'A tree in use is not copied at one instant. Each value is copied as it is when it is read, and znodes created after this plan are left out.',
+    changed:
+      '{count, plural, one {# source had changed, and was copied with its newer value} other {# sources had changed, and were copied with their newer values}}.',
+    gone: '{count, plural, one {# source had been deleted, and was} other {# sources had been deleted, and were}} not copied.',
+  },
+  recent: {
+    written:
+      '{count, plural, one {# znode was} other {# znodes were}} written in the {minutes, number} minutes before this plan:',
+    move: 'This move takes several transactions. A znode that is written meanwhile stays at its old path, which can split the tree. Stop the application first.',
+    copy: 'A plan that needs approval copies only the values that it has seen. A znode that is written meanwhile is left out, with its descendants.',
+  },
   partialCopy:
     'The job is incomplete, and its copies are still at the destination. Before you try again, undo it, and delete any copy that the undo leaves.',
   planAgain: 'Plan again',

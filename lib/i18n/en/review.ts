@@ -12,6 +12,17 @@ export const review = {
     '{parent} is protected. Without its ACL, everyone can {permission, select, READ {read} other {write}} new znodes below it.',
   unprotectable:
     'The console cannot use that ACL, so {count, plural, one {# znode stays} other {# znodes stay}} open.',
+  access: {
+    title: 'Access changes for {count, plural, one {# znode} other {# znodes}}:',
+    list: 'Access changes',
+    more: 'Show {count, number} more',
+    opened:
+      '{count, plural, one {A protected znode is} other {# protected znodes are}} opened. Any client that can connect gets {what} without credentials.',
+    unlisted:
+      'On {count, plural, one {# znode} other {# znodes}}, further identities gain or lose access. Details has each ACL.',
+    unknown:
+      'The console may not read the whole ACL of {count, plural, one {# znode} other {# znodes}}, so other identities may gain or lose access there.',
+  },
   parentAcl: 'Use the ACL of {parent}',
   ownAcl: 'Leave open',
 } as const;

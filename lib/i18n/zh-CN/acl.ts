@@ -34,6 +34,7 @@ export const acl: Translation<typeof source> = {
     had: '{who}：原有{what}权限',
     gains: '{who}：获得{what}权限',
     loses: '{who}：失去{what}权限',
+    keeps: '{who}：保留{what}权限',
     losesButOpen: '{who}：失去{what}权限，但{kept}权限对所有人开放',
   },
   scheme: '认证方式',

@@ -172,5 +172,6 @@ export const errors: Translation<typeof source> = {
     unreachable: '没有收到响应，控制台也无法确认结果。请先查看变更历史和节点，再重试。',
   },
   consoleUnreachable: { title: '控制台无响应', next: '请确认控制台正在运行，且本机可以访问。' },
+  notResumed: '任务未能继续执行，之前完成的变更仍然保留。',
   unexpected: { title: '发生意外错误', next: '请重试，或刷新页面。' },
 };

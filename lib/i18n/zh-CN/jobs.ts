@@ -75,6 +75,7 @@ export const jobs: Translation<typeof source> = {
     atomic: '所有变更在同一个事务中提交，期间任一节点被修改则全部不写入。',
     move: '只有新位置的节点数据一致时，才删除原节点。期间如有节点被修改，移动将只完成一部分。',
     znode: '期间被修改的节点会跳过。',
+    copy: '期间被删除或 ACL 有变化的节点不会克隆。',
     child: '期间某个子节点的子树如有任何变更，会整体跳过该子节点。',
   },
   compared: '已与目标的当前状态对比（记录器的副本，截至 zxid {zxid}）',
@@ -355,6 +356,24 @@ export const jobs: Translation<typeof source> = {
     NONODE: '节点或父节点已不存在。',
   },
   progress: '进度',
+  failedUnsure: '以下变更失败，但其中部分可能已生效：',
+  resumableCopy: '克隆未完成。继续执行会克隆其余节点，并重试失败的变更。',
+  syncAcls: '一并同步已有节点的 ACL',
+  keptAcls: {
+    sync: '{count, number} 个节点的 ACL 与左侧不同，保持不变：',
+    move: '{count, number} 个节点在移动后有过修改，不会恢复原来的 ACL：',
+  },
+  live: {
+    notAtOnce:
+      '克隆使用中的子树，得到的不是同一时刻的快照：各节点的数据以读取时为准，计划生成后新建的节点不会克隆。',
+    changed: '{count, number} 个源节点期间有修改，已按新数据克隆。',
+    gone: '{count, number} 个源节点已删除，未克隆。',
+  },
+  recent: {
+    written: '计划生成前 {minutes, number} 分钟内，{count, number} 个节点有写入：',
+    move: '本次移动分多个事务执行。期间有写入的节点会留在原路径，子树可能分散在两处。请先停止应用。',
+    copy: '需要审批的计划只克隆生成计划时的数据。期间有写入的节点及其下级节点不会克隆。',
+  },
   partialCopy: '任务未完成，已克隆的节点仍在目标位置。重试前请先撤销任务，并删除撤销后残留的克隆节点。',
   planAgain: '重新生成计划',
   storable: '文件无法无损转换为节点',

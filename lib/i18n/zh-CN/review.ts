@@ -14,6 +14,15 @@ export const review: Translation<typeof source> = {
   exposed:
     '{parent} 受保护。如果不沿用它的 ACL，任何人都能{permission, select, READ {读取} other {写入}}其下新建的节点。',
   unprotectable: '控制台无法沿用该 ACL，{count, number} 个节点仍将对所有人开放。',
+  access: {
+    title: '{count, number} 个节点的访问权限有变化：',
+    list: '权限变化',
+    more: '显示其余 {count, number} 条',
+    opened:
+      '{count, number} 个受保护的节点将对所有人开放：任何能连上集群的客户端无需认证即可获得{what}权限。',
+    unlisted: '{count, number} 个节点上还有其他身份的权限变化，各节点的 ACL 见“详情”。',
+    unknown: '控制台无权读取 {count, number} 个节点的完整 ACL，可能还有其他身份获得或失去权限。',
+  },
   parentAcl: '沿用 {parent} 的 ACL',
   ownAcl: '保持开放',
 };

@@ -1,8 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { TreePage } from '@/app/c/[cluster]/tree/tree-page';
-import { openedPermissions } from '@/components/acl/acl-access';
-import { aclView } from '@/lib/protocol/acl';
+
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageScene } from '../../support/dom/page-scene';
@@ -40,7 +39,7 @@ test('the review warns of a lockout, and Keep editing saves nothing', async () =
   expect(await storedPermissions('/locked')).toEqual([31]);
 });
 
-test('the review warns if everyone gains a permission on a protected znode, but not on an open one', async () => {
+test('the review warns if everyone gains a permission on a protected znode', async () => {
   const owner = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
   const user = await openAclTab('/protected', [owner, { ...openAcl[0]!, perms: 1 }]);
   await user.click(await cell('Everyone: Write'));
@@ -49,7 +48,6 @@ test('the review warns if everyone gains a permission on a protected znode, but 
   await waitFor(async () => expect(document.activeElement).toBe(await button('Keep editing')));
   await user.click(await button('Save anyway'));
   await waitFor(async () => expect(await storedPermissions('/protected')).toEqual([31, 3]));
-  expect(openedPermissions(aclView([{ ...openAcl[0]!, perms: 29 }]), aclView(openAcl))).toEqual([]);
 });
 
 const alice = { scheme: 'digest', id: `alice:${'a'.repeat(27)}=`, perms: 31 };

@@ -1,11 +1,16 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { JobDialog } from '@/components/jobs/job-dialog';
+import { OpenedJob } from '@/components/jobs/opened-job';
 import { ChangeGroups } from '@/components/review/change-groups';
 import type { ChangeGroup } from '@/lib/api/advice';
 import type { JobRequest } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
 import { api } from '@/lib/queries/api';
+import { followJob } from '@/lib/queries/jobs';
+import { planJob } from '@/lib/services/bulk/jobs/jobs';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { compare, tree } from '../../support/comparisons';
 import { pageScene } from '../../support/dom/page-scene';
 import { renderedText } from '../../support/dom/render';
 import { plant } from '../../support/plant';
@@ -95,4 +100,70 @@ test('a folder with an ephemeral needs its name, and promises no undo', async ()
   const { dialog } = await review({ kind: 'deleteTree', paths: ['/providers'] });
   await within(dialog).findByLabelText('Type providers to confirm');
   expect(dialog.textContent).not.toContain('you can undo');
+});
+
+const operators = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
+const aclAt = async (path: string) => (await scene.client.getACL(path)).value.acl;
+
+test('a sync keeps the ACLs until the user asks for them, and then warns', async () => {
+  await plant(scene.client, { '/staging/db': 'pool=50', '/prod/db': 'pool=20' });
+  await scene.client.setACL('/prod/db', [operators], -1);
+  const sides = { left: tree('job-reviews', '/staging'), right: tree('job-reviews', '/prod') };
+  const { id: comparison } = await compare(sides, {}, 'job-reviews');
+  const { user, dialog } = await review({
+    kind: 'bringOver',
+    path: '/prod',
+    comparison,
+    lists: ['different'],
+    paths: [],
+    keepAcls: true,
+  });
+  await within(dialog).findByText('1 znode keeps its ACL, although the left side differs:');
+  await user.click(within(dialog).getByRole('switch', { name: 'Also sync the ACLs of existing znodes' }));
+  await within(dialog).findByText(/^A protected znode is opened/);
+});
+
+test('a copy below a protected parent says who loses access, and keeps the entry of its application', async () => {
+  const billing = { scheme: 'digest', id: `billing:${'a'.repeat(27)}=`, perms: 31 };
+  await scene.client.create(
+    '/orders',
+    null,
+    [{ ...openAcl[0]!, perms: 1 }, billing, operators],
+    'persistent',
+  );
+  await scene.client.create('/safe', null, [operators], 'persistent');
+  const from = { cluster: 'job-reviews', paths: ['/orders'] };
+  const { user, dialog } = await review({
+    kind: 'copyTree',
+    from,
+    to: '/safe/orders',
+    into: false,
+    parentAcl: true,
+  });
+  expect((await within(dialog).findByRole('list', { name: 'Access changes' })).textContent).toMatch(
+    /^Everyone loses ReadUser billing keeps all permissions/,
+  );
+  await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
+  await screen.findByText(/^Copied/);
+  expect(await aclAt('/safe/orders')).toEqual([operators, billing]);
+});
+
+test('the proposal of an assistant offers the ACL of its protected parent', async () => {
+  await scene.client.create('/guarded', null, [operators], 'persistent');
+  const change = { op: 'create', path: '/guarded/new', data: btoa('proposed'), acl: null } as const;
+  const proposal = { name: null, at: Date.now(), note: 'Asked for' };
+  const { id } = await followJob(
+    await planJob(findCluster('job-reviews'), { kind: 'change', change }, proposal),
+  );
+  const [cluster] = (await api('GET clusters')).clusters;
+  const user = open(
+    '/c/job-reviews/jobs',
+    <OpenedJob cluster={cluster!} id={id} valueChange={() => null} onClose={() => undefined} onUndo={null} />,
+  );
+  await user.click(await screen.findByRole('radio', { name: 'Use the ACL of /guarded' }));
+  await screen.findByText('Everyone loses all permissions');
+  screen.getByText('An assistant proposed this');
+  await user.click(screen.getByRole('button', { name: /^Create/ }));
+  await waitFor(async () => expect(await aclAt('/guarded/new')).toEqual([operators]));
+  expect(String((await scene.client.getData('/guarded/new')).value.data)).toBe('proposed');
 });

@@ -52,6 +52,11 @@ const warnings: Record<string, Warning> = {
     parentAcl: closed,
     text: /is protected. Without its ACL, everyone can write/,
   },
+  'a protected znode that is opened': {
+    effects: ['acl'],
+    oldAcl: closed,
+    text: /Any client that can connect/,
+  },
   'a syntax error': { effects: ['set', 'create'], value: '{"limit":2,}', text: /Remove the comma/ },
   'a repeated key': {
     effects: ['set', 'create'],
@@ -148,9 +153,10 @@ const confirmButton = (isFinal: boolean) =>
 
 describe.each(Object.entries({ ...jobMethods, ...dialogMethods }))('%s', (method, [effect, start]) => {
   // The console cannot have written a value that is too large for it.
-  const names = applicable(effect).filter(
-    (name) => method !== 'changes/change-dialog' || !warnings[name]!.oldValue,
-  );
+  const names = applicable(effect)
+    .filter((name) => method !== 'changes/change-dialog' || !warnings[name]!.oldValue)
+    // This revocation opens nothing.
+    .filter((name) => method !== 'aclChange' || warnings[name]!.oldAcl !== closed);
   test.each(names)('warns of %s, also after an early confirmation', async (name) => {
     const { place, release, expectUnchanged, expectWritten } = await arrange(name);
     const { text, parentAcl } = warnings[name]!;

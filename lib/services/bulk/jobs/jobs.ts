@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { ApiError } from '@/lib/api/errors';
-import { ruleKindOf } from '@/lib/api/job-kinds';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
 import { confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
@@ -14,7 +14,7 @@ import { requireAllowed } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './review/approval';
-import { Exposure } from './checks/exposure';
+import { AccessCheck } from './checks/access-check';
 import { discard, saveJob } from './lifecycle/job-end';
 import { openHead } from './store/job-head';
 import type { JobRecord } from './store/job-store';
@@ -30,6 +30,7 @@ import {
   isOwnJob,
   isResumable,
   jobs,
+  mayHaveChanged,
   planning,
   unsavedJobs,
   viewOf,
@@ -37,11 +38,12 @@ import {
   type ActiveJob,
 } from './lifecycle/registry';
 import { trySettlingJob } from './lifecycle/settle-job';
-import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './store/touched';
+import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded, seesJob } from './store/touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
 import { requireDiskRoom } from '@/lib/services/core/disk/refusal';
+import { afterChanges } from './lifecycle/after-changes';
 
 /** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
 
@@ -94,7 +96,10 @@ export async function planJob(
     () => active.isStopRequested,
     pathNeedsApproval,
   );
-  if ('parentAcl' in request) plan.exposure = new Exposure(request.parentAcl);
+  plan.access = new AccessCheck({
+    parentAcl: 'parentAcl' in request && request.parentAcl,
+    isRecorded: jobKindOf(request.kind).recordedValues === 'all',
+  });
   plan.facts.roots = roots.length;
   Object.assign(plan.facts, requestFacts);
   if (proposal !== undefined) plan.facts.proposal = proposal;
@@ -196,7 +201,20 @@ function requireControl(job: JobRecord): void {
 }
 
 /** Runs a planned job, or resumes an interrupted or stopped one. If it is already running, only returns its state. */
-export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
+export function runJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
+  return startJob(cluster, id, run).catch((error: unknown) => {
+    const job = isApiError(error) && jobs().store.get(id);
+    if (!job || !mayHaveChanged(job) || !seesJob(job)) throw error;
+    throw new ApiError(
+      error.code,
+      afterChanges(error.message),
+      { ...error.details, hasChanges: true },
+      { cause: error },
+    );
+  });
+}
+
+async function startJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
   const mayBegin = (one: JobRecord): boolean =>
     (one.state === 'planned' || isResumable(one)) && !jobs().busy.has(id);
   const before = findJob(cluster, id);

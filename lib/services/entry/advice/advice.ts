@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { membersSource } from '@/lib/data/subtree/source';
 import type { Locale } from '@/lib/i18n/locale';
-import { Exposure } from '@/lib/services/bulk/jobs/checks/exposure';
+import { AccessCheck } from '@/lib/services/bulk/jobs/checks/access-check';
 import { ItemChecks } from '@/lib/services/bulk/jobs/checks/item-checks';
 import { summarizePlan } from '@/lib/services/bulk/jobs/review/plan-summary';
 import { findJob, jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
@@ -44,7 +44,7 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     writes.map(({ path }) => path),
     { acl: true },
   );
-  const exposure = new Exposure(true);
+  const [asWritten, withParent] = [new AccessCheck(), new AccessCheck({ parentAcl: true })];
   const found: Pick<Advice, 'lost' | 'lockout' | 'parentAcl' | 'refused'> = { lost: [], lockout: [] };
   for (const [index, { op, path, acl }] of writes.entries()) {
     const item = { cluster: cluster.id, op, path, args: { acl } };
@@ -52,7 +52,9 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     // The write itself reports that the znode exists or is gone.
     if ((op === 'create') !== (now === null)) continue;
     if (op === 'acl' && !currentPermissions(cluster.id).at('acl', path)) continue;
-    const safer = op === 'create' ? await exposure.check(item, checks) : acl;
+    if (op === 'acl') asWritten.setAcl(item, now!, 0, checks);
+    if (op === 'create') await asWritten.create(item, checks);
+    const safer = op === 'create' ? await withParent.create(item, checks) : acl;
     if (safer !== acl && writes.length === 1) found.parentAcl = [...safer!];
     if (op === 'acl' && acl && found.lockout.length === 0)
       found.lockout = await readLockout(cluster, { path, acl });
@@ -60,7 +62,7 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     if (isDenied) (found.refused ??= []).push(path);
     else if (loss !== null && loss !== 'lockout') found.lost.push({ path, why: loss });
   }
-  return { ...found, exposed: exposure.found && { ...exposure.found, isProtected: false } };
+  return { ...found, ...asWritten.facts() };
 }
 
 export async function adviseOnWrites(
@@ -83,7 +85,7 @@ export async function adviseOnPlan(
   signal: AbortSignal,
 ): Promise<Advice> {
   const job = findJob(cluster, id);
-  const { exposed, lost, lockout } = job.facts;
+  const { exposed, access, lost, lockout } = job.facts;
   const { items } = jobs().store;
   const summary = await withApiErrors(clusterSession(cluster), job.path, () => summarizePlan(job, signal));
   const found = await Promise.all(
@@ -95,6 +97,7 @@ export async function adviseOnPlan(
   return {
     ...summary,
     exposed,
+    access,
     lost,
     lockout,
     applications,

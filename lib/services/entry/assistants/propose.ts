@@ -111,7 +111,7 @@ export const proposeChange: Tool = clusterTool(
       releaseSlot();
       throw error;
     });
-    const { state, ops, sample, left, ephemeralCount, needsApproval } = await awaitToolWork(
+    const { state, ops, sample, left, ephemeralCount, needsApproval, access, exposed } = await awaitToolWork(
       call,
       () => readJob(cluster, id),
       () => void stopJob(cluster, id).catch(() => undefined),
@@ -129,7 +129,7 @@ export const proposeChange: Tool = clusterTool(
     );
     const url = `${call.url}/c/${encodeURIComponent(cluster.id)}/jobs?opened=${id}`;
     return {
-      data: { url, ops, first: sample.slice(0, 10), left, ephemeralCount, needsApproval },
+      data: { url, ops, first: sample.slice(0, 10), left, ephemeralCount, needsApproval, access, exposed },
       next: 'Nothing has changed. Give the url to the person, who reviews the plan and runs it.',
     };
   },

@@ -4,6 +4,7 @@ import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import type { ErrorName } from '@/lib/protocol/errors';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { aclHash, type ImageParts } from '@/lib/services/core/journal/image';
@@ -24,9 +25,9 @@ export interface AppliedItem {
   readonly fault: ItemFailure | null;
   /**
    * `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. `unknown`: it may
-   * have been applied. `unsent`: its transaction was not applied, so it is still pending.
+   * have been applied. `unsent`: its transaction was not applied, so it is still pending. `skipped`: the source of a copy is gone.
    */
-  readonly how: 'sent' | 'stood' | 'gone' | 'not' | 'unknown' | 'unsent';
+  readonly how: 'sent' | 'stood' | 'gone' | 'not' | 'unknown' | 'unsent' | 'skipped';
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** Identifies a sent item in the recorder's history. */
@@ -94,11 +95,12 @@ export function checkItem({
   return result === 'CHANGED' ? changedFailure : failureForCode(result);
 }
 
-/** `from` is the current state of the znode that the item copies, if it has one. */
+/** `from` is the current state of the znode that the item copies, if it has one. With `isLive`, its value may be newer than the plan. */
 export function prepareItem(
   item: JobItem,
   now: ImageParts | null,
   from: ImageParts | null,
+  isLive = false,
 ): PreparedItem | ItemFailure {
   const { acl = [], source } = item.args;
   const hidden = hiddenDigest(acl);
@@ -110,12 +112,18 @@ export function prepareItem(
   if (source === undefined) return { item, now, data: item.data ?? null };
   const stat = from?.stat ?? null;
   if (from === null || stat === null || from.data === 'noAuth') return sourceGoneFailure(source.path);
+  const isSameZnode = formatZxid(stat.czxid) === source.czxid;
   const hasSameAcl =
-    source.aversion === undefined
-      ? from.acl === null || aclHash(aclView(from.acl)) === aclHash(acl)
-      : stat.aversion === source.aversion;
-  if (formatZxid(stat.czxid) !== source.czxid || formatZxid(stat.mzxid) !== source.mzxid || !hasSameAcl)
+    (isSameZnode && stat.aversion === source.aversion) ||
+    (from.acl === null
+      ? source.aversion === undefined
+      : (isLive || source.aversion === undefined) &&
+        aclHash(aclView(from.acl)) === (source.aclHash ?? aclHash(acl)));
+  const hasSameValue = isSameZnode && formatZxid(stat.mzxid) === source.mzxid;
+  if (isLive ? isEphemeral(stat.ephemeralOwner) : !hasSameValue || !hasSameAcl)
     return { code: 'SOURCE', message: `${source.path} was changed since the plan was made.` };
+  if (!hasSameAcl)
+    return { code: 'SOURCE', message: `The ACL of ${source.path} was changed since the plan was made.` };
   return { item, now, data: from.data === null ? null : Buffer.from(from.data) };
 }
 

@@ -74,6 +74,8 @@ export interface ItemArgs {
     /** Plans of earlier releases lack these two. */
     readonly aversion?: number;
     readonly counter?: number;
+    /** The hash of its ACL, if the copy gets another one. */
+    readonly aclHash?: string;
   };
 }
 
@@ -85,6 +87,8 @@ export interface NewItem {
   readonly data?: Buffer | null;
   /** For a create: the znode's sequence counter in the source. Only planning uses it. */
   readonly counter?: number;
+  /** For a copy that gets another ACL than its source has. Only planning uses it. */
+  readonly sourceAcl?: readonly AclEntry[] | undefined;
   /** For a copy: the size of its value. Only planning uses it. */
   readonly bytes?: number;
 }

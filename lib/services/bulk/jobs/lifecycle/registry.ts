@@ -17,6 +17,8 @@ import { JobStore, type JobFacts, type JobRecord } from '../store/job-store';
 import { hasJobPermission, mayUndoJob, seesJob } from '../store/touched';
 import type { PlanBuilder } from '../planning/plan';
 import { futureFrom } from '@/lib/config/retention-clock';
+import { liveSourcesOf } from '../running/live-sources';
+import { afterChanges } from './after-changes';
 
 /** The job state of this process: the store, and the jobs that are planning or running. */
 
@@ -69,8 +71,16 @@ export const isUndone = ({ cluster, head }: JobRecord): boolean =>
 
 /** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {
+  if (job.state === 'failed' && job.kind === 'copyTree' && job.head !== null) {
+    // It gave up after too many failures. Without any copy, a new plan is possible instead.
+    const { items, done, faults } = jobs().store.counts(job.id);
+    return done > 0 && done + faults < items && !isUndone(job);
+  }
   return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null && !isUndone(job));
 }
+
+export const mayHaveChanged = (job: JobRecord): boolean =>
+  jobs().store.counts(job.id).done + jobs().store.unansweredOf(job) > 0;
 
 /** Estimates the minimum remaining time. Deletes run last, and cost less. */
 function leastSecondsOf(left: number, deletes: number): number {
@@ -135,7 +145,11 @@ export function viewOf(job: JobRecord): JobView {
     path: job.path,
     state: job.state,
     plannedAt: job.at,
-    error: job.error,
+    error:
+      job.error && mayHaveChanged(job)
+        ? { ...job.error, message: afterChanges(job.error.message) }
+        : job.error,
+    liveSources: liveSourcesOf({ facts }),
     items,
     done,
     total,

@@ -2,9 +2,10 @@ import type { AclChangeFacts, AclIdentity } from '@/lib/api/acl-change';
 import { identityText } from '@/lib/api/acl-findings';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 import { jobListedMax, type JobRequestOf } from '@/lib/api/jobs';
+import { admitsEveryone } from '@/lib/base/everyone';
 import { aclOf } from '@/lib/protocol/acl';
 import { permissions as bits } from '@/lib/protocol/data';
-import { admitsEveryone, everyonesPermissions } from '@/lib/protocol/open-access';
+import { everyonesPermissions } from '@/lib/protocol/open-access';
 
 /** Collects where a grant or revocation does less, or more, than its author probably expects. Pure. */
 

@@ -20,6 +20,7 @@ import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { ConditionalItems } from '../planning/conditional-items';
 import { inverseOf } from '../items/inverse';
+import { findJob, jobs } from '../lifecycle/registry';
 import { undoesEntry } from '../store/job-origin';
 import { zxidsOf, type PlanBuilder } from '../planning/plan';
 import type { Planner } from '../planning/planner';
@@ -49,6 +50,23 @@ async function planCreate(
     args: { acl: acl ?? aclView(openAcl) },
     data: value,
   });
+}
+
+function proposedIn(cluster: ClusterSettings, { path, job: id }: PlannedChange & { op: 'proposed' }) {
+  const {
+    kind,
+    state,
+    facts: { proposal },
+  } = findJob(cluster, id);
+  const items =
+    kind === 'change' && state === 'planned' && proposal !== undefined ? [...jobs().store.items.all(id)] : [];
+  const item = items.find((one) => one.op === 'create' && one.path === path);
+  if (item === undefined)
+    throw new ApiError('BAD_REQUEST', `The job ${id} is not an open proposal to create ${path}.`);
+  return {
+    proposal,
+    item: { cluster: cluster.id, op: item.op, path, args: { acl: item.args.acl }, data: item.data },
+  };
 }
 
 async function planUndo(
@@ -82,6 +100,7 @@ async function planChange(
   plan.facts.read = 1;
   if (change.op === 'create') return planCreate(cluster, change, plan);
   if (change.op === 'undo') return planUndo(cluster, change, plan);
+  if (change.op === 'proposed') return void (await plan.add(proposedIn(cluster, change).item));
   const { path } = change;
   const stat = await currentStat(cluster, path);
   const { czxid } = zxidsOf(stat);
@@ -101,14 +120,20 @@ async function planChange(
 export const changePlanner: Planner<JobRequestOf<'change'>> = {
   // The operation of an undo is only known after planning.
   needs: ({ id }, { change: { op, path } }) => [
-    { cluster: id, paths: [path], permissions: [op === 'undo' ? 'read' : permissionFor[op]] },
+    {
+      cluster: id,
+      paths: [path],
+      permissions: [op === 'undo' ? 'read' : permissionFor[op === 'proposed' ? 'create' : op]],
+    },
   ],
   async check(cluster, { change }) {
     requirePath(change.path);
-    if (change.op === 'create') return requireAbsent(cluster, change.path);
+    if (change.op === 'create' || change.op === 'proposed') return requireAbsent(cluster, change.path);
     if (change.op === 'undo') return;
     return requireExpected(cluster, change.op === 'set' ? change : { ...change, version: change.aversion });
   },
+  facts: (cluster, { change }) =>
+    change.op === 'proposed' ? { proposal: proposedIn(cluster, change).proposal } : {},
   roots: ({ change }) => [change.path],
   plan: planChange,
 };

@@ -101,7 +101,7 @@ export const copyPlanner: Planner<CopyRequest> = {
     const pairs = { from: { cluster: from.cluster }, to: { cluster: id }, roots: copiesOf(request) };
     return {
       copy: { from: { cluster: from.cluster, path: commonAncestorOf(topmost(from.paths)) }, to, into },
-      ...(isMove(request) && { pairs }),
+      ...(isMove(request) ? { pairs } : { liveSources: { changed: 0, gone: 0 } }),
     };
   },
   roots: (request) => (isMove(request) ? topmost(request.from.paths) : targetsOf(request)),

@@ -128,15 +128,17 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const add = async (items: readonly NewItem[]) => target.add(await counters.addTo(items));
   const slice = new TimeSlice();
   const { parents } = await plan.checksOf(cluster.id);
+  const withoutAcl = (row: DifferenceRow): DifferenceRow =>
+    request.keepAcls === true ? { ...row, in: row.in.filter((part) => part !== 'acl') } : row;
   for await (const rows of rowsOf(found, 'different')) {
     await slice.yieldIfDue();
     if (plan.cancelled()) return;
-    for await (const { syncPlan } of planRows(
-      found,
-      rules,
-      rows.filter((one) => one.in.includes('acl') && wanted.has(one)),
-    ))
-      for (const line of syncPlan?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
+    const withAcls = rows.filter((one) => one.in.includes('acl') && wanted.has(one));
+    if (request.keepAcls === true)
+      for (const { path } of withAcls) plan.noteKeptAcl(absolutePath(request.path, path));
+    else
+      for await (const { syncPlan } of planRows(found, rules, withAcls))
+        for (const line of syncPlan?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
   }
   for (const is of ['left', 'different', 'right'] as const)
     for await (const rows of rowsOf(found, is)) {
@@ -146,7 +148,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
       for await (const { row, syncPlan } of planRows(
         found,
         rules,
-        rows.filter((one) => wanted.has(one)),
+        rows.filter((one) => wanted.has(one)).map(withoutAcl),
       )) {
         if (plan.cancelled()) return;
         plan.facts.read += 1;

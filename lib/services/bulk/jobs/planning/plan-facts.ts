@@ -77,6 +77,18 @@ export class PlanFacts {
     list(this.facts.busy, path);
   }
 
+  noteKeptAcl(path: string): void {
+    const total = (this.facts.keptAcls ??= { count: 0, listed: [] });
+    total.count += 1;
+    list(total.listed, path);
+  }
+
+  noteRecentWrite(path: string, minutes: number): void {
+    const total = (this.facts.recentlyWritten ??= { count: 0, minutes, listed: [] });
+    total.count += 1;
+    list(total.listed, path);
+  }
+
   noteDenied(path: string): void {
     this.facts.refusedCount += 1;
     list(this.facts.refused, path);

@@ -14,9 +14,10 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { undoBytesMax } from '@/lib/services/core/disk/allowances';
+import { aclHash } from '@/lib/services/core/journal/image';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { someMemberLacks } from '@/lib/services/tree/edit/create-modes';
-import { Exposure } from '../checks/exposure';
+import { AccessCheck } from '../checks/access-check';
 import { expiringKindOf, ItemChecks } from '../checks/item-checks';
 import { JournalForecast } from '../checks/journal-forecast';
 import { expiringParentsOf, missingParentsOf } from '../checks/needed-parents';
@@ -64,7 +65,7 @@ const seenEntriesMax = 8;
 export class PlanBuilder extends PlanFacts {
   readonly quotas = new QuotaForecast();
   parents = new PlannedParents();
-  exposure = new Exposure();
+  access = new AccessCheck();
   /** For an undo: returns a missing parent as the undone job found it. */
   savedParent: (path: string) => SavedParent | null = () => null;
   /** The API shows the numbers of items. With this, they count from 0 whatever their stages are. */
@@ -171,7 +172,11 @@ export class PlanBuilder extends PlanFacts {
       return this.leaveOut(path, 'noParent');
     const now = op === 'create' ? null : (seen ?? (await checks.read(path)));
     const args = this.argsOf(given, now, parent, checks);
-    if (op === 'create' && !this.onlyRenames()) args.acl = await this.exposure.check(given, checks);
+    if (op === 'create') args.acl = await this.access.create(given, checks, this.onlyRenames());
+    else if (op === 'acl') this.access.setAcl(given, now!, stage, checks);
+    else if (op === 'delete' && order === 'given') this.access.noteDelete(path, now!);
+    if (args.source !== undefined && args.acl !== given.args.acl)
+      args.source = { ...args.source, aclHash: aclHash(given.args.acl!) };
     if (op === 'create' && args.kind !== undefined && !(await checks.canCreate(args.kind))) {
       this.facts.madePersistent += 1;
       args.kind = undefined;
@@ -307,13 +312,16 @@ export class PlanBuilder extends PlanFacts {
     this.writer.flush();
     if (this.isNumberedFromZero) await this.writer.renumber(0, lastStage);
     else if (facts.lockout.length > 0) await this.writer.renumber(stages.acl, stages.acl);
-    facts.exposed = this.exposure.found;
+    Object.assign(facts, this.access.facts());
     for (const checks of this.checks.values())
       for (const { paths, count } of checks.uncreatableDeletes())
         this.noteLosses(paths, 'createDenied', count);
     facts.quotas = await this.quotas.excesses(this.cancelled);
     this.noteLosses(await this.quotas.exceededByUndo(this.cancelled), 'quota');
     if (facts.pairs !== undefined) facts.pairs = { ...facts.pairs, isAtomic: this.fitsOneTransaction() };
+    // Other jobs are not split by a source that changes.
+    if (facts.pairs === undefined ? !facts.needsApproval : facts.pairs.isAtomic)
+      facts.recentlyWritten = undefined;
   }
 
   /** One denied change would keep a transaction from making the others. */

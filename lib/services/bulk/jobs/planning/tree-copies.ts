@@ -1,8 +1,10 @@
 import 'server-only';
 import { nextSequence } from '@/lib/base/sequence-numbers';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
+import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { isKnownMasked, ValueGate } from '@/lib/services/core/redaction/gate';
@@ -11,8 +13,12 @@ import type { ItemArgs } from '../items/item';
 import { zxidsOf, type PlanBuilder } from './plan';
 
 /** Plans the copies of walked znodes, for a copy, a move, and the undo of a move. Their values are read when the job runs. */
+const recentMinutes = 5;
+
 export class TreeCopies {
   private readonly gate: ValueGate;
+  private readonly recentFrom = clock.now() - recentMinutes * 60_000;
+  private hasOlderZnodes = false;
 
   private constructor(
     private readonly source: ClusterSettings,
@@ -64,12 +70,14 @@ export class TreeCopies {
       args,
       bytes,
       counter: Math.max(own, counter),
+      sourceAcl: more.acl && aclView(acl),
     } as const;
     if ((await plan.addFound(item)) === null) return false;
     if (bytes > 0 && isKnownMasked(source, path) && !isKnownMasked(target, at))
       plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
     if (plan.quotas.hasQuota(source.id, path)) plan.noteQuotaLeft(path);
     plan.facts.bytes += bytes;
+    if (this.isRecentlyWritten(stat)) plan.noteRecentWrite(path, recentMinutes);
     if (stat.numChildren === 0) plan.closeParent(target.id, at);
     // A move reads the copy before it deletes the source, and the console may have other identities there.
     const isMoveAcross = plan.facts.pairs !== undefined && source.id !== target.id;
@@ -78,5 +86,11 @@ export class TreeCopies {
       plan.facts.lockout = ['READ'];
     }
     return true;
+  }
+
+  /** A tree that was just created or imported is not in use for that reason. The walk finds parents first. */
+  private isRecentlyWritten({ ctime, mtime, version }: Stat): boolean {
+    this.hasOlderZnodes ||= Number(ctime) < this.recentFrom;
+    return Number(mtime) >= this.recentFrom && (version !== 0 || this.hasOlderZnodes);
   }
 }

@@ -13,6 +13,7 @@ import { afterOf, beforeOf, checkItem, prepareItem, type ItemFailure } from '../
 import type { JobItem } from '../items/item';
 import { JobGate } from '../lifecycle/job-gate';
 import { findJob, jobs } from '../lifecycle/registry';
+import { liveSourcesOf } from '../running/live-sources';
 
 /** Returns a job item with the znode before and after it: a preview if it is pending, otherwise from the journal. */
 export async function readItem(cluster: ClusterSettings, id: string, seq: number): Promise<JobItemResponse> {
@@ -33,7 +34,9 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
     return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
-  const preview = await withApiErrors(session, item.path, () => previewItem(item));
+  const preview = await withApiErrors(session, item.path, () =>
+    previewItem(item, liveSourcesOf(job) !== undefined),
+  );
   const [before, after] = await gated(gate, item, preview.before, preview.after);
   return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
 }
@@ -46,12 +49,12 @@ interface Preview {
 }
 
 /** Returns what the item would change now, without writing. */
-async function previewItem(item: JobItem): Promise<Preview> {
+async function previewItem(item: JobItem, isLive: boolean): Promise<Preview> {
   const read = ({ cluster, path }: Pick<JobItem, 'cluster' | 'path'>) =>
     readParts(clusterSession(findCluster(cluster)).use(), path);
   const { source } = item.args;
   const [now, from] = await Promise.all([read(item), source === undefined ? null : read(source)]);
-  const one = prepareItem(item, now, from);
+  const one = prepareItem(item, now, from, isLive);
   if ('code' in one) return { before: now === null ? null : imageOf(now), after: null, fault: one };
   const verdict = checkItem(one);
   const fault = typeof verdict === 'string' ? null : verdict;

@@ -11,6 +11,7 @@ import {
   failureForCode,
   notDone,
   prepareItem,
+  unsent,
   type CheckedChunk,
   type ItemFailure,
   type PreparedItem,
@@ -40,6 +41,8 @@ export interface ChunkContext extends TransactionLog {
   readonly mayHaveRunFurther?: boolean;
   /** Needed for items with a temporary ACL. */
   readonly restorer?: Restorer | undefined;
+  /** Set for a copy that takes current values. It says whether to go on without a source. */
+  readonly skipsSource?: ((item: JobItem, from: ImageParts | null) => boolean) | undefined;
   /** Set for a move. */
   readonly guard?: MoveGuard | undefined;
 }
@@ -92,7 +95,9 @@ export async function checkChunk(
   };
   items.forEach((item, at) => {
     const source = sources?.[at] ?? null;
-    const one = prepareItem(item, states[at]!, source);
+    if (context.skipsSource?.(item, source) === true)
+      return void checked.decided.push({ ...unsent(item), how: 'skipped' });
+    const one = prepareItem(item, states[at]!, source, context.skipsSource !== undefined);
     if ('code' in one) return fail({ item, now: null, data: null }, one);
     const verdict = verdictOf(one, context);
     const dependency = verdict === 'send' ? failed.dependencyOf(item) : null;

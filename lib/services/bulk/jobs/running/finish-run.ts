@@ -83,6 +83,11 @@ export class FinishRun {
       fault = failureOf(error);
     }
     if (fault === 'stopped' || (skipsMissing && fault?.code === 'NONODE')) return false;
+    // The copy has skipped this znode, because its source is gone.
+    if (fault?.code === 'NONODE' && (this.context.job.facts.liveSources?.gone ?? 0) > 0) {
+      store.items.settle(job.id, [{ seq: step.seq, fault: null, isSkipped: true }]);
+      return false;
+    }
     meter().jobItems(cluster.id, fault === null ? 1 : 0, fault === null ? 0 : 1);
     store.items.settle(job.id, [{ seq: step.seq, fault }]);
     return fault !== null;

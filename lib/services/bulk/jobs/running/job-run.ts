@@ -24,6 +24,7 @@ import { JobWriter, type RunContext } from './job-writer';
 import { MoveGuard } from './move-guard';
 import { ParentKeeper } from './parent-keeper';
 import { requireItems } from '../store/touched';
+import { isSkipped, liveSourcesOf } from './live-sources';
 import { settleSent } from './settle-sent';
 import { UpcomingItems } from './upcoming-items';
 
@@ -50,6 +51,8 @@ function mayBeUnreadable({ facts: { lost, lostCount } }: JobRecord, path: string
 
 export class JobRun {
   private faults = 0;
+  /** These do not indicate a general problem, so a copy goes on. */
+  private changedSources = 0;
   private losses = 0;
   /** A move deletes no source unless everything was copied. */
   private isCopyIncomplete = false;
@@ -76,6 +79,10 @@ export class JobRun {
 
   async run(): Promise<JobState> {
     const { job, store, cancelled } = this.context;
+    const isCopy = job.kind === 'copyTree';
+    // The cause of a copy's failures may be gone. If not, each run still gets further than the one before.
+    const faultsAllowed = faultsMax + (isCopy ? store.counts(job.id).faults : 0);
+    if (faultsAllowed > faultsMax) store.items.retryFailed(job.id);
     for (const { op, path, code } of store.items.faults(job.id, store.counts(job.id).faults))
       this.noteFault({ op, path }, code);
     this.undoGuard = await CopyUndoGuard.of(this.writer);
@@ -98,7 +105,7 @@ export class JobRun {
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
       if (this.guard !== undefined && first.op === 'delete' && this.isCopyIncomplete) return 'failed';
       await this.perform(await this.nextChunk(first), false);
-      if (this.faults < faultsMax) continue;
+      if (this.faults - (isCopy ? this.changedSources : 0) < faultsAllowed) continue;
       await finish.runRest();
       return 'failed';
     }
@@ -196,6 +203,7 @@ export class JobRun {
     return {
       ...writer.linkTo(cluster),
       readSources: (copies) => writer.readSources(copies),
+      skipsSource: liveSourcesOf(job) && ((item, from) => isSkipped(job, item, from)),
       begin: (sending) => {
         writer.begin(sending);
         this.upcoming.loadMeanwhile();
@@ -221,6 +229,7 @@ export class JobRun {
 
   private noteFault(change: { readonly op: ItemOp; readonly path: string }, code: string): void {
     this.faults += 1;
+    if (code === 'SOURCE') this.changedSources += 1;
     this.isCopyIncomplete ||= change.op !== 'delete';
     this.failed.add(change, code);
   }

@@ -33,6 +33,8 @@ const dropBytesMax = 16 * 2 ** 20;
 export interface ItemResult {
   readonly seq: number;
   readonly fault: { readonly code: string; readonly message: string } | null;
+  /** The source of this copy is gone. The item is still listed, but no longer counts as a change of the job. */
+  readonly isSkipped?: boolean;
 }
 
 interface StoredItem<Op = JobOp> {
@@ -157,14 +159,38 @@ export class JobItems {
       `UPDATE OR FAIL jobItems SET state = ?, code = ?, message = ?, data = NULL
        WHERE job = ? AND seq IN (SELECT value FROM json_each(?))`,
     );
-    const done = results.filter(({ fault }) => fault === null).map(({ seq }) => seq);
+    const gone = results.filter(({ isSkipped }) => isSkipped).map(({ seq }) => seq);
+    const done = results.filter(({ fault, isSkipped }) => fault === null && !isSkipped).map(({ seq }) => seq);
     this.db.transaction(() => {
       update.run(succeeded, null, null, job, JSON.stringify(done));
+      if (gone.length > 0)
+        update.run(
+          skipped,
+          'SOURCE',
+          'Its source was deleted after the plan was made.',
+          job,
+          JSON.stringify(gone),
+        );
       for (const { seq, fault } of results)
         if (fault !== null) update.run(failedState, fault.code, fault.message, job, `[${seq}]`);
       this.db
-        .prepare('UPDATE jobs SET done = done + ?, faults = faults + ?, sent = NULL WHERE id = ?')
-        .run(done.length, results.length - done.length, job);
+        .prepare(
+          'UPDATE jobs SET items = items - ?, done = done + ?, faults = faults + ?, sent = NULL WHERE id = ?',
+        )
+        .run(gone.length, done.length, results.length - done.length - gone.length, job);
+    })();
+  }
+
+  /** Makes the failed items of a copy pending again, except those that may have been applied. Other items have lost their values. */
+  retryFailed(job: string): void {
+    this.db.transaction(() => {
+      const { changes } = this.db
+        .prepare(
+          `UPDATE OR FAIL ${byState} SET state = ${pending}, code = NULL, message = NULL
+           WHERE job = ? AND state = ${failedState} AND code <> 'OUTCOME_UNKNOWN'`,
+        )
+        .run(job);
+      this.db.prepare('UPDATE jobs SET faults = faults - ? WHERE id = ?').run(changes, job);
     })();
   }
 

@@ -184,6 +184,14 @@ export class JobStore {
     return rows.map((row) => this.recordOf(row));
   }
 
+  /** Returns the ids of the jobs that ran to undo a history entry, oldest first. */
+  undosOf(cluster: string, entry: number): string[] {
+    const select = this.db.prepare(
+      `SELECT id FROM jobs WHERE cluster = ? AND head IS NOT NULL AND json_extract(facts, '$.undoes.entry.id') = ? ORDER BY head`,
+    );
+    return (select.all(cluster, entry) as { id: string }[]).map(({ id }) => id);
+  }
+
   listActive(cluster: string): JobRecord[] {
     const select = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isInProgress}`);
     return (select.all(cluster) as StoredJob[]).map((row) => this.recordOf(row));
@@ -208,6 +216,12 @@ export class JobStore {
   /** Call this before the items are sent. Their results clear it. */
   noteSent(job: string, sent: SentItems): void {
     this.db.prepare('UPDATE jobs SET sent = ? WHERE id = ?').run(JSON.stringify(sent), job);
+  }
+
+  noteLiveSources(job: string, counts: NonNullable<JobFacts['liveSources']>): void {
+    this.db
+      .prepare(`UPDATE jobs SET facts = json_set(facts, '$.liveSources', json(?)) WHERE id = ?`)
+      .run(JSON.stringify(counts), job);
   }
 
   sentOf(job: string): SentItems {

@@ -85,6 +85,7 @@ export const storedItemArgs = z.looseObject({
       mzxid: z.string(),
       aversion: z.int().optional(),
       counter: z.int().optional(),
+      aclHash: z.string().optional(),
     })
     .optional(),
 });

@@ -38,6 +38,8 @@ export interface PairRecord {
   deleted?: DeletedSource;
   /** The move deleted descendants of the source. Members may then have deleted the source itself. */
   isEmptied?: true;
+  /** Identifies the source, if it may still exist. */
+  sourceCzxid?: string | undefined;
   kind?: NodeKind | undefined;
 }
 
@@ -75,6 +77,32 @@ async function* itemPagesOf({ items }: JobStore, job: string): AsyncGenerator<En
 
 /** Returns null if neither the history nor the job says how far an incomplete move got. */
 export async function readMoveRecord(store: JobStore, id: string, move: Pairs): Promise<MoveRecord | null> {
+  const record = await readPairs(store, id, move);
+  const { items, done } = store.counts(id);
+  const slice = new TimeSlice();
+  for (const { path, args } of record?.pairs && done < items ? store.items.all(id) : []) {
+    const pair = args.source && record!.pairs!.get(path);
+    if (pair) pair.sourceCzxid = args.source.czxid;
+    await slice.yieldIfDue();
+  }
+  return record;
+}
+
+/** Returns the znodes that earlier undos of the move have created at their old paths, by path. */
+export async function readRestored(
+  store: JobStore,
+  id: string,
+  move: Pairs,
+): Promise<Map<string, CreatedCopy>> {
+  const { cluster, row } = journal().head(id)!;
+  const restored = new Map<string, CreatedCopy>();
+  for (const undo of store.undosOf(cluster, row.id))
+    for (const [path, { created }] of (await readPairs(store, undo, reversed(move)))?.pairs ?? [])
+      if (created !== undefined) restored.set(path, created);
+  return restored;
+}
+
+async function readPairs(store: JobStore, id: string, move: Pairs): Promise<MoveRecord | null> {
   const job = store.get(id);
   if (hasEntries(id) && job?.facts.lacksEarlyEntries !== true) return summarise(entryPagesOf(id), move);
   const isDone = journal().head(id)?.row.outcome === 'done';
@@ -126,6 +154,7 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
     const hashes = before === null ? undefined : { dataHash: before.dataHash, aclHash: before.aclHash };
     if (before !== null) acls.set(before.aclHash, before.acl);
     at(copy).deleted = { entry: row.id, counter: counterOf(before), hashes };
+    if (row.outcome === 'unknown') at(copy).sourceCzxid = before?.czxid ?? undefined;
     at(copy).kind ??= kindOfImage(before);
     for (
       let above = parentPath(copy);

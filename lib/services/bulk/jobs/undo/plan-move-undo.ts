@@ -1,4 +1,5 @@
 import 'server-only';
+import { sameAcl } from '@/lib/api/acl-rules';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
@@ -17,7 +18,7 @@ import { zxidsOf, type PlanBuilder } from '../planning/plan';
 import { createOf } from '../store/saved-parents';
 import { TreeCopies } from '../planning/tree-copies';
 import { TreeDeletes } from '../planning/tree-deletes';
-import type { MoveRecord, PairRecord } from './move-record';
+import type { CreatedCopy, MoveRecord, PairRecord } from './move-record';
 import { hashesOf, readOccupants, type Occupant } from '../planning/old-paths';
 import { copyPaths, reversed, type Pairs } from '../items/pairs';
 
@@ -34,6 +35,13 @@ interface Visited {
   readonly isRestored?: boolean;
   /** Why its whole subtree stays. */
   readonly stays?: PlanSkipReason;
+}
+
+interface UndoneMove extends MoveRecord {
+  /** The znodes that earlier undos have created at their old paths. */
+  readonly restored: ReadonlyMap<string, CreatedCopy>;
+  /** A znode gets its earlier ACL even if its value was written under the present one. */
+  readonly earlierAcls: boolean;
 }
 
 const completed: PairRecord = { created: {}, deleted: {} };
@@ -63,7 +71,7 @@ class MoveUndo {
   constructor(
     private readonly back: Pairs,
     private readonly clusters: Readonly<Record<'old' | 'moved', ClusterSettings>>,
-    private readonly record: MoveRecord,
+    private readonly record: UndoneMove,
     private readonly copies: TreeCopies,
     private readonly plan: PlanBuilder,
   ) {
@@ -137,9 +145,10 @@ class MoveUndo {
       this.deletes.keep(place);
       return { isMoved, stays: parent?.stays };
     }
+    const isOwn = occupant !== undefined && this.isOwn(occupant.node, pair);
     const stay = (why: PlanSkipReason, isListed = false): Visited => {
       if (!isListed) this.plan.skip(path, why);
-      if (pair.deleted !== undefined && occupant?.hasSameValue !== true)
+      if (pair.deleted !== undefined && !(isOwn && occupant.hasSameValue))
         this.plan.skip(this.oldPathOf(path)!, occupant === undefined ? 'staysAtNewPath' : 'exists');
       this.deletes.keep(place);
       return { isMoved, stays: why };
@@ -157,8 +166,8 @@ class MoveUndo {
         occupant.node,
       );
       // A source that the move has not deleted is still the parent of its children, whatever its value.
-      const isOriginal = pair.deleted === undefined && !isEphemeral(occupant.node.stat?.ephemeralOwner ?? 0n);
-      if (!occupant.hasSameValue || !(occupant.hasSameAcl || isOriginal)) {
+      const isOriginal = isOwn && pair.deleted === undefined;
+      if (!isOwn || !occupant.hasSameValue || !(occupant.hasSameAcl || isOriginal)) {
         const visited = stay('oldPathTaken');
         return isOriginal ? { isMoved } : visited;
       }
@@ -169,6 +178,16 @@ class MoveUndo {
     return { isMoved, isRestored: occupant === undefined };
   }
 
+  /** Whether the znode at an old path is the source itself, or an earlier undo has put it there. An equal value proves neither. */
+  private isOwn({ path, stat }: WalkedZnode, { deleted, sourceCzxid }: PairRecord): boolean {
+    if (isEphemeral(stat?.ephemeralOwner ?? 0n)) return false;
+    const is = (czxid: string | null | undefined): boolean =>
+      !czxid || stat === null || formatZxid(stat.czxid) === czxid;
+    const restored = this.record.restored.get(path);
+    if (restored !== undefined && is(restored.czxid)) return true;
+    return sourceCzxid === undefined ? deleted === undefined : is(sourceCzxid);
+  }
+
   private async restore(node: WalkedZnode, pair: PairRecord): Promise<boolean> {
     const { created, deleted, kind } = pair;
     const oldPath = this.oldPathOf(node.path)!;
@@ -177,15 +196,18 @@ class MoveUndo {
     const isTemporary =
       final !== undefined && node.stat!.aversion === 0 && isTemporaryAcl(node.acl!, aclOf(final));
     const hasChanged = isChanged(node, pair, this.valueHashes.get(node.path));
+    const hasOwnAcl = isReplaced(node, pair) || node.stat!.aversion > (created?.aversion ?? 0);
+    // By default, a value that was written under the stricter ACL stays protected.
+    const keepsAcl = hasChanged && (hasOwnAcl || !this.record.earlierAcls);
     const more = {
       undoes: deleted?.entry,
       ...(!isReplaced(node, pair) && { kind }),
       ...(isTemporary && { acl: final }),
-      // A value that was written under the stricter ACL stays protected.
-      ...(deleted?.acl && !hasChanged && { acl: deleted.acl }),
+      ...(deleted?.acl && !keepsAcl && { acl: deleted.acl }),
     };
     if (!(await this.copies.add(node, oldPath, more, deleted?.counter))) return false;
     if (hasChanged) this.plan.skip(oldPath, 'changedAfterMove');
+    if (deleted?.acl && keepsAcl && !sameAcl(deleted.acl, aclView(node.acl!))) this.plan.noteKeptAcl(oldPath);
     return true;
   }
 
@@ -225,7 +247,7 @@ class MoveUndo {
   }
 }
 
-export async function planMoveUndo(move: Pairs, record: MoveRecord, plan: PlanBuilder): Promise<void> {
+export async function planMoveUndo(move: Pairs, record: UndoneMove, plan: PlanBuilder): Promise<void> {
   const back = reversed(move);
   const clusters = { moved: findCluster(back.from.cluster), old: findCluster(back.to.cluster) };
   plan.facts.pairs = back;

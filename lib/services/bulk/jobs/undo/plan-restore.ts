@@ -11,7 +11,7 @@ import { inverseOf } from '../items/inverse';
 import { entryPagesOf, hasEntries } from '../store/job-entries';
 import { undoesEntry } from '../store/job-origin';
 import { pairsOf } from '../store/job-pairs';
-import { readMoveRecord } from './move-record';
+import { readMoveRecord, readRestored } from './move-record';
 import { planMoveUndo } from './plan-move-undo';
 import { OnlyCopies } from '../planning/only-copies';
 import type { PlanBuilder } from '../planning/plan';
@@ -62,7 +62,10 @@ function itemOf(change: JobEntry, plan: PlanBuilder): ConditionalItem | null {
   return row.kind === 'acl' && after?.acl ? { ...item, leftAcl: after.acl } : item;
 }
 
-async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
+async function planJobUndo(
+  { job, earlierAcls = false }: JobRequestOf<'restore'>,
+  plan: PlanBuilder,
+): Promise<void> {
   const { store } = jobs();
   plan.savedParent = (path) => store.parentsOf(job).get(path);
   const move = await pairsOf(store, job);
@@ -72,7 +75,7 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
   const record = await readMoveRecord(store, job, move);
   if (record === null) throw evicted(job);
   plan.savedParent = (path) => record.deletedParents.get(path) ?? store.parentsOf(job).get(path);
-  return planMoveUndo(move, record, plan);
+  return planMoveUndo(move, { ...record, earlierAcls, restored: await readRestored(store, job, move) }, plan);
 }
 
 const evicted = (job: string) =>
@@ -132,7 +135,7 @@ export const jobUndoPlanner: Planner<JobRequestOf<'restore'>> = {
     return { undoes: undoesEntry(head.row), ...(undoneArchivedAt !== undefined && { undoneArchivedAt }) };
   },
   roots: ({ job }) => [jobToUndo(job).path],
-  plan: (_, { job }, plan) => planJobUndo(job, plan),
+  plan: (_, request, plan) => planJobUndo(request, plan),
 };
 
 /**

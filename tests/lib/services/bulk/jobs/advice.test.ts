@@ -16,6 +16,7 @@ import { until } from '../../../../support/wait';
 
 const roles = [
   { name: 'all', who: ['user:ann'], can: ['all'] },
+  { name: 'values', who: ['user:eve'], can: ['edit', 'jobs'] },
   { name: 'team', who: ['user:bob'], can: ['edit'], on: { paths: ['/hidden/team/**'] } },
 ];
 const scene = serviceScene(
@@ -93,7 +94,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     );
     expect(done.exposed?.count ?? 0).toBe(own.filter((perms) => perms > above).length);
     expect(await Promise.all(names.map((name) => aclAt(`${to}/x${name}`)))).toEqual(
-      own.map((perms) => (parentAcl && perms > above ? parent : withPublic(perms))),
+      own.map((perms) => (parentAcl && perms > above ? [...parent, ...withPublic(0)] : withPublic(perms))),
     );
     expect(await run(await plan({ kind: 'restore', job: done.id }))).toMatchObject({
       state: 'done',
@@ -180,4 +181,58 @@ test('a direct write is warned of an ACL that denies it', async () => {
     (await send('POST clusters/[cluster]/advice', { body: { writes: [{ op: 'set', path: '/frozen' }] } }))
       .refused,
   ).toEqual(['/frozen']);
+});
+
+test('a direct write that opens a protected znode is warned of, unless the roles hide its ACL', async () => {
+  await scene.client.create('/guarded', null, withPublic(0), 'persistent');
+  await plant(scene.client, { '/plain': '' });
+  const advise = (path: string, user = 'ann') =>
+    apiOf('c', asUser(user))('POST clusters/[cluster]/advice', {
+      body: { writes: [{ op: 'acl', path, acl: aclView(openAcl) }] },
+    });
+  expect((await advise('/guarded')).access?.opened).toMatchObject({ count: 1, paths: ['/guarded'] });
+  expect(await advise('/plain')).toEqual(noAdvice);
+  await expect(advise('/guarded', 'bob')).rejects.toThrow('"read" permission');
+});
+
+test('a readable tree that is copied beside itself changes nobody’s access', async () => {
+  for (const path of ['/app', '/app/v1', '/app/v1/x'])
+    await scene.client.create(path, null, withPublic(1), 'persistent');
+  const from = { cluster: 'c', paths: ['/app/v1'] };
+  expect(await adviceOf({ kind: 'copyTree', from, to: '/app/v2', into: false, parentAcl: true })).toEqual(
+    noAdvice,
+  );
+});
+
+test('the statement covers changes beyond those that the advice groups', async () => {
+  await plant(
+    scene.client,
+    Object.fromEntries(Array.from({ length: 1_100 }, (_, at) => [`/wide/n${at}`, ''])),
+  );
+  await scene.client.create('/wide/n0/secret', null, withPublic(0), 'persistent');
+  const { access } = await adviceOf({ kind: 'aclTree', paths: ['/wide'], acl: aclView(withPublic(1)) });
+  expect(access).toMatchObject({
+    count: 1_102,
+    opened: { paths: ['/wide/n0/secret'], permissions: ['READ'] },
+  });
+});
+
+test('a sync that keeps ACLs needs no acl permission, and lists the znodes whose ACLs differ', async () => {
+  await plant(scene.client, { '/stage/db': 'new', '/stage/same': '', '/prod/db': 'old', '/prod/same': '' });
+  for (const path of ['/prod/db', '/prod/same']) await scene.client.setACL(path, withPublic(0), -1);
+  const { id } = await compare({ left: tree('c', '/stage'), right: tree('c', '/prod') }, asUser('eve'), 'c');
+  const planAsEve = async (keepAcls?: boolean) =>
+    settled(
+      await apiOf('c', asUser('eve'))('POST clusters/[cluster]/jobs', {
+        body: { kind: 'bringOver', path: '/prod', comparison: id, lists: ['different'], keepAcls },
+      }),
+    );
+  expect((await planAsEve()).error?.code).toBe('FORBIDDEN');
+  expect(await run(await planAsEve(true))).toMatchObject({
+    state: 'done',
+    isPartial: false,
+    ops: { set: 1, acl: 0 },
+    keptAcls: { count: 2, listed: ['/prod/db', '/prod/same'] },
+  });
+  expect(await aclAt('/prod/db')).toEqual(withPublic(0));
 });

@@ -342,3 +342,19 @@ test('a rule that a reload adds also covers the plans that were made before', as
     expect(await settled('ann', id, [])).toMatchObject({ state: 'planned', needsApproval: true });
   }
 });
+
+test('an approved copy writes only the values that its plan saw, and all of those', async () => {
+  const names = Array.from({ length: 220 }, (_, at) => `n${at}`);
+  await plant(client, Object.fromEntries(names.map((name) => [`/source/${name}`, 'seen'])));
+  const from = { cluster: 'a', paths: ['/source'] };
+  const plan = await planned('ann', { kind: 'copyTree', from, to: '/live/copy', into: false });
+  expect(plan.liveSources).toBeUndefined();
+  await run('ann', plan.id, { without: 'ask' });
+  for (const name of names.slice(20)) await client.setData(`/source/${name}`, Buffer.from('unseen'), -1);
+  await decide('bob', plan.id, 'approve');
+  expect(await settled('bob', plan.id, ['running'])).toMatchObject({
+    state: 'failed',
+    done: 21,
+    faultCount: 200,
+  });
+});

@@ -6,7 +6,8 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { journal } from '@/lib/services/core/journal/journal';
 import { undoChange } from '@/lib/services/history/changes/undo';
 import { plant } from '../../../../support/plant';
-import { World } from './model/world';
+import { secretAcl } from './model/other-client';
+import { ownAcl, World } from './model/world';
 
 // Single scenes of a move and its undo. no-loss.test.ts combines them at random.
 let world: World;
@@ -189,4 +190,85 @@ test('the undo of an undo is a move too, also after its job was pruned', async (
   journalDatabase().exec('DELETE FROM jobs');
   await plant(world.main.client, { '/new': 'default' });
   expect(left(await world.planUndo(undone))).toEqual(['/new exists', '/old oldPathTaken']);
+});
+
+test.each([
+  ['an equal tree', { '/old/pool': '20', '/old/legacy': 'on' }],
+  ['another tree', { '/old/pool': '20' }],
+])('an undo stops if %s has the old path', async (_, other) => {
+  await plant(world.main.client, { '/old/pool': '20', '/old/legacy': 'on' });
+  const moved = await world.run(await planMove('/old', '/new'));
+  await plant(world.main.client, other);
+  const undo = await world.planUndo(moved);
+  expect(undo.items).toBe(0);
+  expect(left(undo)).toEqual(expect.arrayContaining(['/new oldPathTaken', '/old exists']));
+});
+
+/** Stops a job after this many of its transactions. */
+async function runPartly(plan: JobView, writes: number): Promise<JobView> {
+  world.onWrite = async () => void ((writes -= 1) === 0 && (await world.call('DELETE', plan)));
+  const stopped = await world.run(plan);
+  expect(stopped).toMatchObject({ state: 'cancelled', isPartial: true });
+  return stopped;
+}
+
+test('a second undo continues in the znodes that a stopped one has restored', async () => {
+  await plant(world.main.client, many('/old'));
+  const moved = await world.run(await planMove('/old', '/new'));
+  await runPartly(await world.planUndo(moved), 1);
+  expect(await world.run(await world.planUndo(moved))).toMatchObject({ state: 'done', leftCount: 0 });
+  expect([valuesBelow('/old'), valuesBelow('/new')]).toEqual([{ '/old': null, ...many('/old') }, {}]);
+});
+
+test('the undo of a stopped move does not take a new tree for its source', async () => {
+  const { client, tree } = world.main;
+  await plant(client, many('/old'));
+  const stopped = await runPartly(await planMove('/old', '/new'), 1);
+  for (const path of tree.below('/old').reverse()) await client.delete(path, -1);
+  await plant(client, many('/old'));
+  expect((await world.planUndo(stopped)).items).toBe(0);
+});
+
+test('an undo names the znodes that keep the ACL of the parent, or restores theirs with a warning', async () => {
+  const { client } = world.main;
+  await plant(client, { '/old/written': '1', '/old/restricted': '1' });
+  await client.create('/safe', null, ownAcl(), 'persistent');
+  const from = { cluster: 'main', paths: ['/old'] };
+  const moved = await world.run(
+    await world.plan({ kind: 'moveTree', from, to: '/safe/new', parentAcl: true }),
+  );
+  await client.setData('/safe/new/written', Buffer.from('2'), -1);
+  await client.setACL('/safe/new/restricted', secretAcl, -1);
+  const cautious = await world.planUndo(moved);
+  expect(cautious.keptAcls!.listed.sort()).toEqual(['/old/restricted', '/old/written']);
+  expect(cautious.access!.opened!.paths).toEqual(['/old']);
+  expect(await world.plan({ kind: 'restore', job: moved.id, earlierAcls: true })).toMatchObject({
+    keptAcls: { listed: ['/old/restricted'] },
+    access: { opened: { paths: ['/old', '/old/written'] } },
+  });
+});
+
+test('a move in several transactions warns of recent writes, but not of a tree that is only new', async () => {
+  await plant(world.main.client, { ...many('/old'), '/small': '' });
+  expect((await planMove('/old', '/new')).recentlyWritten).toBeUndefined();
+  for (const path of ['/old/n3', '/small']) await world.main.client.setData(path, Buffer.from('x'), -1);
+  expect((await planMove('/old', '/new')).recentlyWritten).toEqual({
+    count: 1,
+    minutes: 5,
+    listed: ['/old/n3'],
+  });
+  expect((await planMove('/small', '/new')).recentlyWritten).toBeUndefined();
+});
+
+test('a job that has made changes does not say that nothing was changed, nor does its refused resumption', async () => {
+  await plant(world.main.client, many('/old'));
+  const plan = await planMove('/old', '/new');
+  world.onWrite = async () =>
+    void journalDatabase().exec(
+      `CREATE TRIGGER IF NOT EXISTS broken BEFORE INSERT ON changes BEGIN SELECT RAISE(ABORT, 'broken'); END`,
+    );
+  const interrupted = await world.run(plan);
+  expect(interrupted).toMatchObject({ state: 'interrupted', isPartial: true });
+  expect(interrupted.error!.message).toMatch(/^The job cannot continue, because the console cannot write/);
+  expect((await world.call('POST', plan, {})).body.error!.details).toMatchObject({ hasChanges: true });
 });

@@ -10,7 +10,7 @@ import { playRound } from './model/round';
 const [first = 1, last = 3] = process.env['JOB_SEEDS']?.split('..').map(Number) ?? [];
 const kinds = Object.keys(requests) as (keyof typeof requests)[];
 /** Moves have the most ways to go wrong, and each ACL is a request of its own. */
-const weights: Record<string, number> = { moveTree: 8, copyTree: 2, aclTree: 2, aclChange: 2 };
+const weights: Record<string, number> = { moveTree: 8, copyTree: 4, aclTree: 2, aclChange: 2 };
 const rounds = kinds.flatMap((kind, index) =>
   Array.from({ length: (last - first + 1) * (weights[kind] ?? 1) }, (_, at) => ({
     kind,

@@ -37,6 +37,8 @@ export class Judge {
   private readonly first: number;
   private last = Infinity;
   private items: JobItem[] = [];
+  private atBegin = new Map<string, Znode>();
+  private began = 0;
   /** The counter that the source of each copy had when the run began. */
   private readonly counters = new Map<string, number>();
 
@@ -65,7 +67,8 @@ export class Judge {
   begin(plan: JobView): void {
     this.view = plan;
     this.items = [...jobs().store.items.all(plan.id)];
-    const now = stateOf(this.world);
+    const now = (this.atBegin = stateOf(this.world));
+    this.began = this.world.changes.length;
     for (const item of this.items)
       if (item.args.source !== undefined)
         this.counters.set(keyOf(item), now.get(keyOf(item.args.source))?.counter ?? 0);
@@ -113,6 +116,16 @@ export class Judge {
       isTemporaryAcl(after!.acl, acl) ||
       isTemporaryAcl(acl, after!.acl);
     if (original !== undefined && !isSame(original.acl)) find('a copy has another ACL than its source');
+    // The other client may write between the read and the transaction.
+    const values = [
+      this.atBegin.get(keyOf(source)),
+      ...this.world.changes
+        .slice(this.began)
+        .filter((one) => keyOf(one) === keyOf(source))
+        .map((one) => one.after),
+    ];
+    if (!values.some((one) => one?.value === after!.value))
+      find('a copy has a value that its source did not have during the run');
     const parent = { cluster: change.cluster, path: parentPath(change.path) };
     const isPlanned = this.items.some((one) => one.op === 'create' && keyOf(one) === keyOf(parent));
     if (
@@ -178,11 +191,26 @@ export class Judge {
         if (isTaken && hasCopy && byKey.get(key)?.state === 'done')
           findings.push(`a move has silently brought back ${keyOf(change)}`);
       }
+    if (view.kind === 'copyTree') this.checkSources(rows);
     this.checkCounts();
     if (view.state === 'done') this.checkCounters();
   }
 
   hasLostReply = false;
+
+  /** A copy does not fail at a new value, and skips only sources that were deleted. */
+  private checkSources(rows: readonly JobItemRow[]): void {
+    for (const { seq, state, code, path } of rows) {
+      const source = this.items.find((item) => item.seq === seq)?.args.source;
+      if (source === undefined || code !== 'SOURCE') continue;
+      const causes = state === 'skipped' ? ['delete'] : ['delete', 'acl'];
+      if (!this.changes.some((one) => keyOf(one) === keyOf(source) && causes.includes(one.op)))
+        this.findings.push(`the copy ${path} is ${state} without a cause`);
+    }
+    const skipped = rows.filter(({ op, state }) => op === 'create' && state === 'skipped').length;
+    if (this.view.liveSources?.gone !== skipped)
+      this.findings.push(`${skipped} sources are gone, but not counted`);
+  }
 
   private checkCounts(): void {
     const { view, findings } = this;

@@ -1,0 +1,83 @@
+'use client';
+
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { useIdentityName, usePermissionList } from '@/components/ui/acl-change';
+import { useReadablePath } from '@/components/ui/readable-path';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { AccessRow, AccessStatement } from '@/lib/api/acl-change';
+import { Note } from './note';
+
+const rowsMax = 6;
+
+export interface AccessNotesProps {
+  readonly access: AccessStatement;
+  /** The review already shows each ACL before and after, so only the warning is needed. */
+  readonly isShown: boolean;
+  /** The path that the review already names. */
+  readonly path?: string | undefined;
+}
+
+/** Says who gains and who loses access, and warns if a protected znode is opened to everyone. */
+export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
+  const t = useTranslations('review.access');
+  const named = usePermissionList();
+  const [isExpanded, setExpanded] = useState(false);
+  const { count, rows, unlisted, unknown, opened } = access;
+  const isCut = rows.length > rowsMax && !isExpanded;
+  return (
+    <>
+      {opened && (
+        <Note
+          role="alert"
+          tone="danger"
+          text={t('opened', { count: opened.count, what: named(opened.permissions) })}
+          paths={opened.paths.join() === path ? [] : opened.paths}
+        />
+      )}
+      {!isShown && rows.length > 0 && (
+        <Note
+          tone="note"
+          text={t('title', { count })}
+          next={unlisted > 0 && t('unlisted', { count: unlisted })}
+        >
+          <ul aria-label={t('list')} className="flex flex-col gap-1">
+            {(isCut ? rows.slice(0, rowsMax - 1) : rows).map((row, index) => (
+              <Row key={index} row={row} isPartial={row.count < count} />
+            ))}
+          </ul>
+          {isCut && (
+            <button type="button" className="link h-6 self-start text-xs" onClick={() => setExpanded(true)}>
+              {t('more', { count: rows.length - rowsMax + 1 })}
+            </button>
+          )}
+        </Note>
+      )}
+      {unknown > 0 && <Note tone="note" text={t('unknown', { count: unknown })} />}
+    </>
+  );
+}
+
+/** A row that applies to only some of the znodes names them. */
+function Row({ row, isPartial }: { readonly row: AccessRow; readonly isPartial: boolean }) {
+  const t = useTranslations();
+  const [nameOf, named, readable] = [useIdentityName(), usePermissionList(), useReadablePath()];
+  const { verb, permissions, password, count, paths } = row;
+  const which =
+    password === undefined ? '' : ` ${t('jobs.aclChange.password', { number: String(password) })}`;
+  return (
+    <li>
+      <span className="font-medium">
+        <VisibleText text={t(`acl.diff.${verb}`, { who: nameOf(row) + which, what: named(permissions) })} />
+      </span>
+      {isPartial && (
+        <span className="block text-xs text-ink-2">
+          {t('review.inZnodes', { count })}{' '}
+          <span className="font-mono">
+            {[...paths.map((path) => readable(path)), ...(count > paths.length ? ['…'] : [])].join(', ')}
+          </span>
+        </span>
+      )}
+    </li>
+  );
+}
