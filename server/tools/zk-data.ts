@@ -156,6 +156,7 @@ interface CompareGiven {
   readonly substitute: readonly string[];
   readonly plan?: string;
   readonly new?: boolean;
+  readonly keepAcls?: boolean;
 }
 
 const collect = (text: string, before: readonly string[]): string[] => [...before, text];
@@ -191,19 +192,21 @@ function addCompare(zkData: Command): void {
       'write a plan that syncs the second side with the first, to review and then run with zkData apply',
     )
     .option('--new', 'with --plan: only what the second side lacks')
+    .option('--keep-acls', 'with --plan: existing znodes keep their ACLs')
     .action(runCompareCommand);
 }
 
 async function runCompareCommand(a: string, b: string, given: CompareGiven): Promise<void> {
   const { all = false, ignore, substitute, auth, json = false, at = zxidMax } = given;
   const common = { isJson: json, upTo: at, credentials: auth, complain };
-  const { plan: file, new: isNewOnly = false } = given;
+  const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
   if (![a, b].some(isPart) && !all && file === undefined && ignore.length + substitute.length === 0) {
     if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitFailed;
     return;
   }
   const rules = compareRules(ignore, substitute);
-  const plan = file === undefined ? null : new ComparePlan(file, b, rules, isNewOnly, complain);
+  const plan =
+    file === undefined ? null : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls }, complain);
   const options = {
     ...common,
     hasAll: all,
@@ -211,7 +214,7 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
     ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
   };
   const { differences, isPartial } = await compareContents([a, b], options, out);
-  plan?.write(out);
+  await plan?.write(out);
   if (isPartial) process.exitCode = exitPartial;
   else if (differences > 0) process.exitCode = exitFailed;
 }

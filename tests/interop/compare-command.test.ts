@@ -60,7 +60,10 @@ test('a comparison’s plan syncs the differences that no rule ignores, and chan
   expect(await treeOf(clients[1]!, '/')).toEqual(before);
 
   const made = await zkData('apply', file, ...server);
-  expect([made.code, made.out, made.errors]).toEqual([0, '15 changes made, 0 left out\n', '']);
+  expect([made.code, made.errors]).toEqual([0, '']);
+  expect(made.out).toMatch(
+    /^Access changes for 2 znodes:\n( {2}everyone gains .*\n)+15 changes made, 0 left out\n$/,
+  );
   const [source, after] = [await treeOf(clients[0]!, '/config'), await treeOf(clients[1]!, '/config')];
   for (const at of onPurpose) {
     expect(after[at], at).toBe(before[at]);
@@ -106,4 +109,38 @@ test('compares another program’s file, and reports the line of a damaged file'
     2,
     expect.stringContaining('cannot be compared in line 2'),
   ]);
+});
+
+test('plans and restores say who gains access, and --keep-acls leaves ACLs out', async () => {
+  const closed = [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }];
+  for (const at of ['/acls', '/acls/db']) {
+    await clients[0]!.create(at, Buffer.from('new'), openAcl, 'persistent');
+    await clients[1]!.create(at, Buffer.from('old'), closed, 'persistent');
+  }
+  await clients[0]!.create('/acls/added', null, openAcl, 'persistent');
+  const [left, right] = members.map(({ port }) => `127.0.0.1:${port}`) as [string, string];
+  const [all, values, backup] = ['all.jsonl', 'values.jsonl', 'acls.gz'].map((name) =>
+    path.join(dir, name),
+  ) as [string, string, string];
+  const compare = ['compare', `${left}/acls`, `${right}/acls`, '--plan'];
+  await zkData('backup', '--server', left, '/acls', '--file', backup);
+  for (const args of [
+    [...compare, all],
+    ['apply', all, '--server', right, '--dry-run'],
+    ['restore', backup, '--server', right, '--overwrite', '--dry-run'],
+  ]) {
+    const { out, errors } = await zkData(...args);
+    expect(out + errors).toContain(
+      'Warning: everyone gains READ, WRITE, CREATE, DELETE, ADMIN on 2 protected znodes',
+    );
+    expect(out).not.toContain('below a protected parent');
+  }
+  for (const args of [
+    [...compare, values, '--keep-acls'],
+    ['apply', values, '--server', right],
+  ])
+    expect((await zkData(...args)).out).toContain(
+      'Warning: everyone can write 1 new znode below a protected parent',
+    );
+  expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
 });

@@ -47,7 +47,7 @@ export interface ContentsOptions {
   readonly upTo: bigint;
   readonly complain: (sentence: string) => void;
   /** Called for each znode of the right side, including those that are not compared. */
-  readonly onRight?: (path: string) => void;
+  readonly onRight?: (path: string, acl: Content['acl']) => void;
   /** Called with each difference and both znodes, to build a plan. */
   readonly onDifference?: (
     difference: ContentDifference,
@@ -251,7 +251,7 @@ export async function compareContents(
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
   const visit = ({ path, left, right }: Pair): void => {
-    if (right !== null) options.onRight?.(path);
+    if (right !== null) options.onRight?.(path, right.acl);
     const pair = { path, left: counted(path, left), right: counted(path, right) };
     if ((pair.left === null && pair.right === null) || rules.ignores(path)) return;
     if (!hasAll && looksSequential(path)) {

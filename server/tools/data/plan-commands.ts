@@ -1,4 +1,6 @@
 import fs from 'node:fs';
+import { exposedPermission } from '@/lib/api/access-rules';
+import type { AclEntry } from '@/lib/api/common';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { BackupError } from '@/lib/data/backup/error';
@@ -16,10 +18,12 @@ import {
 import type { CompareRules } from '@/lib/data/compare/rules';
 import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { aclOf, aclView } from '@/lib/protocol/acl';
+import { openAcl, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { absolutePath, parentPath, pathDepth } from '@/lib/protocol/path';
 import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { StorageError } from '@/server/storage/errors';
+import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { SideContent } from './compare-contents';
 import type { LineOutput } from './output';
@@ -30,6 +34,7 @@ import { printParentsPlan, printParentsResult } from './restore-parents-text';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
 
+const openEntries = aclView(openAcl);
 const depthOf = ({ path }: PlannedLine): number => pathDepth(path);
 
 export class ComparePlan {
@@ -37,12 +42,16 @@ export class ComparePlan {
   private readonly notes: string[] = [];
   /** The number of children of each znode on the right side. */
   private readonly children = new Map<string, number>();
+  /** The ACLs of the right side that deny everyone Read or Write. */
+  private readonly protectedAcls = new Map<string, readonly AclEntry[]>();
+  private readonly access = new AccessReview((path) => this.protectedAcls.get(path) ?? openEntries);
+  private keptAcls = 0;
 
   constructor(
     private readonly file: string,
     private readonly right: string,
     private readonly rules: CompareRules,
-    private readonly isNewOnly: boolean,
+    private readonly scope: { readonly isNewOnly: boolean; readonly keepsAcls: boolean },
     private readonly warn: (sentence: string) => void,
   ) {
     if (fs.existsSync(right) || typeof parseConnectionString(right) === 'string')
@@ -51,20 +60,23 @@ export class ComparePlan {
   }
 
   add({ path, is, in: parts }: ContentDifference, left: SideContent | null, right: SideContent | null): void {
-    if (this.isNewOnly && is !== 'left') return;
+    if (this.scope.isNewOnly && is !== 'left') return;
     const { versions } = right ?? {};
     const current = right === null || versions === undefined ? null : { ...right, versions };
+    const synced = parts.filter((part) => part !== 'acl' || !this.scope.keepsAcls);
+    this.keptAcls += parts.length - synced.length;
     const {
       lines,
       stays,
       substitutions = [],
       copiesIgnored,
-    } = planZnodeSync(left, current, parts, this.rules);
+    } = planZnodeSync(left, current, synced, this.rules);
     if (stays !== null)
       this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`);
     if (copiesIgnored === true)
       this.warn(`${path} has no value yet, so it gets the ignored fields of the first side.`);
     this.lines.push(...lines);
+    for (const { op, acl } of lines) if (op === 'acl') this.access.setAcl(path, right!.acl, acl!);
     const counts = new Map<string, number>();
     for (const { from, to } of substitutions)
       counts.set(`${from} -> ${to}`, (counts.get(`${from} -> ${to}`) ?? 0) + 1);
@@ -72,7 +84,9 @@ export class ComparePlan {
       this.notes.push(`${path}: ${counted(count, 'substitution')} ${words}`);
   }
 
-  count(path: string): void {
+  count(path: string, acl: readonly Acl[] | null): void {
+    const entries = aclView(acl ?? []);
+    if (exposedPermission(entries, openEntries) !== undefined) this.protectedAcls.set(path, entries);
     if (path !== '/') this.children.set(parentPath(path), (this.children.get(parentPath(path)) ?? 0) + 1);
   }
 
@@ -87,7 +101,7 @@ export class ComparePlan {
     });
   }
 
-  write(out: LineOutput): void {
+  async write(out: LineOutput): Promise<void> {
     const connection = parseConnectionString(this.right);
     const root = typeof connection === 'string' ? '/' : connection.chroot || '/';
     const of = (ops: readonly PlannedLine['op'][]) => this.lines.filter(({ op }) => ops.includes(op));
@@ -104,6 +118,9 @@ export class ComparePlan {
     ];
     fs.writeFileSync(this.file, text.join(''), { mode: 0o600, flag: 'wx' });
     for (const note of this.notes) out.line(note);
+    for (const { op, path, acl } of ordered) if (op === 'create') await this.access.create(path, acl!);
+    this.access.print(out);
+    if (this.keptAcls > 0) out.line(`The ACLs of ${counted(this.keptAcls, 'znode')} differ, and are kept.`);
     out.line(`${this.file}: ${counted(ordered.length, 'change')} of ${root}`);
   }
 }
@@ -153,7 +170,12 @@ async function apply(
 }
 
 /** Reads the whole file, so that a truncated plan changes nothing. */
-async function parentsOf(file: string, root: string, cluster: ClusterClientHandle): Promise<RestoredParents> {
+async function parentsOf(
+  file: string,
+  root: string,
+  cluster: ClusterClientHandle,
+  access: AccessReview,
+): Promise<RestoredParents> {
   const parents = new RestoredParents(cluster);
   const missing = new Set<string>();
   for await (const lines of planLines(fs.createReadStream(file)))
@@ -169,10 +191,26 @@ async function parentsOf(file: string, root: string, cluster: ClusterClientHandl
       if (line.container === true) parents.counters.noteContainer(path);
       if (now === null) {
         missing.add(path);
+        await access.create(path, line.acl);
         parents.noteAcl(path, line.acl);
       } else if (isTemporaryAcl(now.acl ?? [], aclOf(line.acl))) parents.noteUnfinished(path, line.acl);
     }
   return parents;
+}
+
+/** New znodes are compared with the ACLs that their parents have after the plan. */
+async function accessOf(file: string, root: string, cluster: ClusterClientHandle): Promise<AccessReview> {
+  const access = new AccessReview(liveAcls(cluster));
+  for await (const lines of planLines(fs.createReadStream(file)))
+    for (const line of lines) {
+      if (line.op !== 'acl') continue;
+      const path = absolutePath(root, line.path);
+      await cluster.pace.wait(2);
+      const now = await cluster.run((client) => readLiveZnode(client, path));
+      if (now !== null && (now.stat === null || checkPlannedWrite(line, now) === 'send'))
+        access.setAcl(path, now.acl, line.acl);
+    }
+  return access;
 }
 
 const words = { create: 'create', set: 'set value', acl: 'set ACL', delete: 'delete' } as const;
@@ -189,7 +227,9 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   const dry = isDry ? new Map<string, number>() : null;
   let [done, skipped, broken] = [0, 0, 0];
   try {
-    const parents = await parentsOf(file, root, cluster);
+    const access = await accessOf(file, root, cluster);
+    const parents = await parentsOf(file, root, cluster, access);
+    access.print(out);
     broken += printParentsPlan(await parents.plan(options.counterLimit), out);
     for await (const lines of planLines(fs.createReadStream(file)))
       for (const one of lines) {

@@ -10,6 +10,7 @@ import { ancestorPaths, pathError } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
+import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
@@ -54,6 +55,7 @@ class Restore {
   private readonly progress = new Progress();
   readonly failures = new Tally<string>();
   readonly parents: RestoredParents;
+  readonly access: AccessReview;
   readonly kinds = new RestoredKinds();
   private readonly expiring = new ExpiringParents();
 
@@ -64,6 +66,7 @@ class Restore {
     private readonly quotas: RestoredQuotas,
   ) {
     this.parents = new RestoredParents(cluster);
+    this.access = new AccessReview(liveAcls(cluster));
   }
 
   async head(): Promise<BackupHead> {
@@ -115,6 +118,16 @@ class Restore {
         this.quotas.note(path, node.quota);
         if (kinds[index] === 'create' && node.acl === null) found.add('openAcl', path);
       });
+      for (const [index, { path, node }] of batch.entries()) {
+        const now = live[index] ?? null;
+        if (now === null) await this.access.create(path, node.acl ?? aclView(openAcl));
+        else if (
+          this.options.overwrite === true &&
+          kinds[index] === 'differs' &&
+          differenceOf(node, now)!.acl
+        )
+          this.access.setAcl(path, now.acl, node.acl!);
+      }
       seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} looked at`);
     }
@@ -249,6 +262,7 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     const found = await restore.plan(target);
     const overwrite = options.overwrite === true;
     printPlan(found, overwrite, out);
+    restore.access.print(out);
     await restore.kinds.plan(head, options.dryRun === true ? null : cluster, out);
     await quotas.plan();
     const broken = printParentsPlan(await restore.parents.plan(options.counterLimit), out) + quotas.leftOut;
