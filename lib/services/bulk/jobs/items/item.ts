@@ -76,6 +76,8 @@ export interface ItemArgs {
     readonly counter?: number;
     /** The hash of its ACL, if the copy gets another one. */
     readonly aclHash?: string;
+    /** Its value is masked, and that of the copy is not. So only the planned value is copied, never a newer secret. */
+    readonly isUnmasked?: boolean;
   };
 }
 

@@ -56,9 +56,17 @@ export class TreeCopies {
     const [path, stat, acl] = [node.path, node.stat!, node.acl!];
     await this.gate.recognise(path);
     const own = nextSequence(stat);
+    const isUnmasked = isKnownMasked(source, path) && !isKnownMasked(target, at);
     const args = {
       acl: aclView(acl),
-      source: { cluster: source.id, path, ...zxidsOf(stat), aversion: stat.aversion, counter: own },
+      source: {
+        cluster: source.id,
+        path,
+        ...zxidsOf(stat),
+        aversion: stat.aversion,
+        counter: own,
+        ...(isUnmasked && { isUnmasked }),
+      },
       ...more,
       kind: expiringKindOf(node) ?? more.kind,
     };
@@ -73,8 +81,7 @@ export class TreeCopies {
       sourceAcl: more.acl && aclView(acl),
     } as const;
     if ((await plan.addFound(item)) === null) return false;
-    if (bytes > 0 && isKnownMasked(source, path) && !isKnownMasked(target, at))
-      plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
+    if (bytes > 0 && isUnmasked) plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
     if (plan.quotas.hasQuota(source.id, path)) plan.noteQuotaLeft(path);
     plan.facts.bytes += bytes;
     if (this.isRecentlyWritten(stat)) plan.noteRecentWrite(path, recentMinutes);

@@ -86,6 +86,7 @@ export const storedItemArgs = z.looseObject({
       aversion: z.int().optional(),
       counter: z.int().optional(),
       aclHash: z.string().optional(),
+      isUnmasked: z.boolean().optional(),
     })
     .optional(),
 });
