@@ -15,13 +15,15 @@ export function Crash({
 }) {
   const t = useTranslations('frame.crashed');
   const common = useTranslations('common');
+  // React remembers a script that failed to load, as during a restart of the console. Only a reload asks for it again.
+  const retry = error.name === 'ChunkLoadError' ? () => location.reload() : onRetry;
   return (
     <div role="alert">
       <EmptyState
         icon={CircleAlert}
         title={t('title')}
         actions={
-          <Button icon={RotateCw} onClick={onRetry}>
+          <Button icon={RotateCw} onClick={retry}>
             {common('retry')}
           </Button>
         }

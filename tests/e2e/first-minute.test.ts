@@ -30,7 +30,7 @@ beforeAll(async () => void (browser = await launchBrowser()));
 afterAll(() => browser?.close());
 beforeEach(async () => {
   data = await tempDir('first-minute');
-  // Pages stay open while the console restarts, and while their cluster ends.
+  // Pages stay open while their cluster ends.
   const opened = await openPage(browser, {}, [/ERR_|status of (404|409|503)/]);
   page = opened.page;
   cleanups.push(
@@ -40,8 +40,12 @@ beforeEach(async () => {
   );
 });
 afterEach(async () => {
+  await leave();
   for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
 });
+
+/** A page may still be loading a script, and would crash if its console stopped then. */
+const leave = () => page.goto('about:blank');
 
 function launch(args: readonly string[] = [], more: object = {}): Child {
   const env = { ...consoleEnv, ...Object.fromEntries(unset.map((name) => [name, undefined])), ...more };
@@ -58,7 +62,11 @@ async function start(...args: string[]): Promise<Child & { url: string }> {
   const hasEnded = () => !child.running() || child.output().includes('Press Ctrl-C') || undefined;
   await until('the console serves', hasEnded, 300_000);
   expect(child.output()).toContain('Press Ctrl-C');
-  return { ...child, url: /^Console: +(\S+)/m.exec(child.output())![1]! };
+  return {
+    ...child,
+    stop: (...given) => leave().then(() => child.stop(...given)),
+    url: /^Console: +(\S+)/m.exec(child.output())![1]!,
+  };
 }
 
 async function occupy(port: number): Promise<() => Promise<unknown>> {
