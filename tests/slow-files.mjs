@@ -8,7 +8,7 @@ export const slowFiles = {
   'lib/config': 'live-settings',
   'lib/data': `
     backup/retention compare/generated-values editing/generated-fields history/block history/history
-    imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control subtree/usage text/replacements
+    imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control subtree/usage formats/replacements
     values/hostile
     values/messages`,
   'lib/lenses': 'bad-input kafka references',

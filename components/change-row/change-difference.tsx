@@ -8,7 +8,7 @@ import { OldNew } from '@/components/ui/change-row';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ChangeResponse, NodeImage } from '@/lib/api/changes';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
+import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
 import { ImagePair } from './image-pair';
 import { previewBytes } from './preview';
 import { limitsBetween, QuotaLimit } from './quota-limits';

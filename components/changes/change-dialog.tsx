@@ -18,7 +18,7 @@ import { useToast } from '@/components/ui/toast';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ChangeResponse, ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
-import { intendedShape } from '@/lib/data/text/shape';
+import { intendedShape } from '@/lib/data/formats/shape';
 import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster } from '@/lib/queries/clusters';

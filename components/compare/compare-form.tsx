@@ -37,8 +37,9 @@ export function CompareForm(props: CompareFormProps) {
     event.preventDefault();
     if (!invalid) onCompare(form);
   };
-  const isChanged =
-    form.ignore !== choice.ignore || form.substitute !== choice.substitute || form.all !== choice.all;
+  const isChanged = (['ignore', 'substitute', 'escapes', 'all'] as const).some(
+    (key) => form[key] !== choice[key],
+  );
   // The fields keep their own input state, so a swap has to remount them.
   const [swaps, setSwaps] = useState(0);
   return (

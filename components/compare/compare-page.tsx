@@ -52,12 +52,8 @@ function useComparing(cluster: string) {
   const apply = (rules: TypedRules): void => {
     const next = { ...choice, ...rules };
     void setAddress(paramsOf(next));
-    const { ignore, substitute, all } = requestOf(next);
-    if (view !== undefined)
-      setRules.mutate({
-        id: view.id,
-        body: { ignore: [...(ignore ?? [])], substitute: [...(substitute ?? [])], all: all ?? false },
-      });
+    const { left: _left, right: _right, ...body } = requestOf(next);
+    if (view !== undefined) setRules.mutate({ id: view.id, body });
   };
   const add = ({ ignore = '', substitute = '' }: NewRule): void =>
     apply({
@@ -88,8 +84,8 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
     useComparing(cluster);
   const { start, stop, setRules, error } = comparing;
   const [isSaving, setSaving] = useState(false);
-  const open = ({ left, right, ignore, substitute, all }: SavedView): void =>
-    compare({ left, right, ignore: ignore.join('\n'), substitute: substitute.join('\n'), all });
+  const open = (saved: SavedView): void =>
+    compare({ ...saved, ignore: saved.ignore.join('\n'), substitute: saved.substitute.join('\n') });
   const hasFile = [choice.left, choice.right].some(({ kind }) => kind === 'upload');
   const isStarting = view === undefined && isAsked && start.error === null && error === null;
   const busy = start.isPending || view?.state === 'running';

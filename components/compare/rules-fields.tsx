@@ -1,13 +1,15 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { EscapesChoice } from '@/components/review/readings';
 import { Field, Textarea } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
 import { isApiError } from '@/lib/api/errors';
+import type { TextWriting } from '@/lib/api/text-writing';
 import { nonBlankLines } from './side-text';
 
 /** Rules as the user types them, one per line. */
-export interface TypedRules {
+export interface TypedRules extends TextWriting {
   readonly ignore: string;
   readonly substitute: string;
   readonly all: boolean;
@@ -69,6 +71,12 @@ export function RulesFields({ rules, fault, onRules }: RulesFieldsProps) {
           />
         </Field>
       </div>
+      {rules.substitute.trim() !== '' && (
+        <EscapesChoice
+          value={rules.escapes}
+          onChange={(escapes) => onRules({ escapes: escapes === 'auto' ? undefined : escapes })}
+        />
+      )}
       <Switch checked={rules.all} onChange={(all) => onRules({ all })}>
         {t('all')}
       </Switch>

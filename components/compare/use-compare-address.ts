@@ -1,5 +1,6 @@
 import { parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { ComparedSide, ComparisonRequest } from '@/lib/api/comparisons';
+import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import { useClusters } from '@/lib/queries/clusters';
 import type { CompareChoice } from './compare-form';
 import { defaultTarget } from './default-target';
@@ -13,6 +14,8 @@ export function useCompareParams(cluster: string) {
     right: parseAsString,
     ignore: parseAsString.withDefault(''),
     substitute: parseAsString.withDefault(''),
+    escapes: parseAsStringLiteral(escapeChoices),
+    keyValueFormat: parseAsStringLiteral(keyValueFormats),
     all: parseAsBoolean.withDefault(false),
     /** Fills in the form, and does not start the comparison. */
     form: parseAsBoolean.withDefault(false),
@@ -31,6 +34,8 @@ export function useCompareParams(cluster: string) {
     right: address.right === null ? defaultTarget(left, cluster, clusters) : sideOf(address.right),
     ignore,
     substitute,
+    escapes: address.escapes ?? undefined,
+    keyValueFormat: address.keyValueFormat ?? undefined,
     all,
   };
   const isAsked =
@@ -41,19 +46,39 @@ export function useCompareParams(cluster: string) {
   return { address, setAddress, choice, isAsked };
 }
 
-export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoice): ComparisonRequest => ({
+export const requestOf = ({
+  left,
+  right,
+  ignore,
+  substitute,
+  escapes,
+  keyValueFormat,
+  all,
+}: CompareChoice): ComparisonRequest => ({
   left,
   right,
   ignore: nonBlankLines(ignore),
   substitute: nonBlankLines(substitute),
+  escapes,
+  keyValueFormat,
   all,
 });
 
-export const paramsOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
+export const paramsOf = ({
+  left,
+  right,
+  ignore,
+  substitute,
+  escapes,
+  keyValueFormat,
+  all,
+}: CompareChoice) => ({
   left: formatComparedSide(left),
   right: formatComparedSide(right),
   ignore: ignore.trim() === '' ? null : ignore,
   substitute: substitute.trim() === '' ? null : substitute,
+  escapes: escapes ?? null,
+  keyValueFormat: keyValueFormat ?? null,
   all: all || null,
   form: null,
 });

@@ -1,14 +1,13 @@
 'use client';
 
 import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 'react';
-import { useTranslations } from 'use-intl';
-import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
+import { awaitsFormat, PlanChoices, type Choice } from './plan-choices';
 import { subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
@@ -32,12 +31,6 @@ export interface JobDialogProps {
   readonly onDone: (view: JobView) => void;
   /** Called after Undo in the toast, when the dialog is gone. */
   readonly onUndone?: () => void;
-}
-
-/** What the user chose in the review. */
-interface Choice extends Pick<JobView, 'exposed'> {
-  readonly options?: { readonly parentAcl?: boolean; readonly keepAcls?: boolean; readonly asItIs?: true };
-  readonly revision?: string;
 }
 
 /** Shows the plan first. Nothing changes until the user confirms. */
@@ -126,26 +119,9 @@ export function JobDialog(props: JobDialogProps) {
       valueChange={props.valueChange}
       exposed={choice.revision === revision && !hasFailed ? choice.exposed : undefined}
       onParentAcl={(parentAcl) => choose({ parentAcl })}
-      aclChoice={<SyncAcls request={request} view={view} choice={choice} onChoose={choose} />}
+      choices={<PlanChoices request={request} view={view} choice={choice} onChoose={choose} />}
+      isUndecided={awaitsFormat(view, choice)}
     />
-  );
-}
-
-interface SyncAclsProps {
-  readonly request: JobRequest;
-  readonly view: JobView | undefined;
-  readonly choice: Choice;
-  readonly onChoose: (options: { readonly keepAcls: boolean }) => void;
-}
-
-/** Appears once a sync has found ACLs that differ, and stays while it is planned again. */
-function SyncAcls({ request, view, choice, onChoose }: SyncAclsProps) {
-  const t = useTranslations('jobs');
-  if (request.kind !== 'bringOver' || (view?.keptAcls ?? choice.options?.keepAcls) === undefined) return null;
-  return (
-    <Switch checked={request.keepAcls !== true} onChange={(isOn) => onChoose({ keepAcls: !isOn })}>
-      {t('syncAcls')}
-    </Switch>
   );
 }
 

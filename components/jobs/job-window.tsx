@@ -48,8 +48,10 @@ export interface JobWindowProps extends JobActions {
   /** Keeps that choice on the screen while the job is planned again. */
   readonly exposed?: JobView['exposed'];
   readonly requestForm?: RequestForm | undefined;
-  /** For a sync: whether existing znodes get the ACLs of the left side. */
-  readonly aclChoice?: ReactNode;
+  /** Options with which the job is planned again. */
+  readonly choices?: ReactNode;
+  /** One of them must be chosen first. */
+  readonly isUndecided?: boolean;
 }
 
 /** Fields above the plan, in which the user changes the request until the job begins. */
@@ -96,6 +98,9 @@ export function JobWindow(props: JobWindowProps) {
   return (
     <ReviewDialog
       {...buttons}
+      confirm={
+        buttons.confirm && props.isUndecided ? { ...buttons.confirm, disabled: true } : buttons.confirm
+      }
       cluster={cluster}
       title={useJobTitle(subject)}
       advice={advice}
@@ -104,7 +109,7 @@ export function JobWindow(props: JobWindowProps) {
       options={
         <>
           {plan && <JobOptions {...props} view={plan} form={form} />}
-          {!hasBegun && props.aclChoice}
+          {!hasBegun && props.choices}
         </>
       }
       submission={form.canRun ? form.submission : undefined}

@@ -19,6 +19,7 @@ import { useRowStats } from '@/lib/queries/live';
 import { firstTab } from './first-tab';
 import { nodeTabs, type NodeTab } from './tab-names';
 import type { CaretPosition } from './value/reader/caret-position';
+import { saveHold } from './value/save-hold';
 import { useValueDraft } from './value/use-value-draft';
 import { isValueRecord } from './value/value-record';
 import { ValueTab } from './value/value-tab';
@@ -84,6 +85,8 @@ export function NodeTabs(props: NodeTabsProps) {
   if (reviewAt !== null && (reviewAt !== path || !value.dirty)) setReviewAt(null);
   const [caret, setCaret] = useState<CaretPosition | null>(null);
   const review = (): void => {
+    const showHold = saveHold.get();
+    if (showHold !== null) return showHold();
     // Retries if loading failed.
     saveFlow.request();
     if (value.dirty || draftStore.read(kept.key) !== null) holdEnter();

@@ -9,6 +9,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { LocatedProblem } from '@/lib/data/editing/syntax/check';
 import { AccessNotes } from './access-notes';
 import { showsAllAcls } from './change-groups';
+import { MisreadNote } from './misread-note';
 import { Note } from './note';
 import { useSyntaxMessage } from './use-syntax-error';
 
@@ -25,7 +26,16 @@ export interface AdviceNotesProps {
 export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNotesProps) {
   const t = useTranslations();
   const messageOf = useSyntaxMessage();
-  const { applications, exposed, access, lost, lostCount = lost.length, lockout } = advice;
+  const {
+    applications,
+    exposed,
+    access,
+    lost,
+    lostCount = lost.length,
+    lockout,
+    misread,
+    unknownFormats,
+  } = advice;
   const syntax = advice.syntax.map(({ path, problem }) => ({
     path,
     note: problem && messageOf(problem as LocatedProblem),
@@ -53,9 +63,21 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNo
       {syntax.length > 0 && (
         <Note
           role="alert"
-          text={only || t('review.syntax', { count: syntax.length })}
+          text={
+            only || t('review.syntax', { count: Math.max(syntax.length, plan?.brokenFormats?.count ?? 0) })
+          }
           paths={only ? [] : syntax}
         />
+      )}
+      {misread && (
+        <MisreadNote
+          text={t('readings.misread', { count: misread.count })}
+          values={misread}
+          next={plan?.kind === 'bringOver' && t('readings.inRules')}
+        />
+      )}
+      {unknownFormats && (
+        <MisreadNote text={t('readings.question', { count: unknownFormats.count })} values={unknownFormats} />
       )}
       {advice.refused && (
         <Note text={t('jobs.refused', { count: advice.refused.length })} paths={advice.refused} />

@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
-import type { Shape } from '@/lib/data/text/shape';
+import type { Shape } from '@/lib/data/formats/shape';
 
 interface SyntaxErrorNote {
   /** A translated sentence that names the position. */

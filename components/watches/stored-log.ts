@@ -1,6 +1,6 @@
 import type { DroppedEvent } from '@/lib/api/live';
 import { watchCovers, type WatchFilter } from '@/lib/api/watch-modes';
-import type { ValuePreview } from '@/lib/data/values/change-preview';
+import type { ValuePreview } from '@/lib/data/formats/change-preview';
 import { browserStore } from '@/lib/queries/browser-store';
 import { watchLogName } from '@/lib/queries/login';
 

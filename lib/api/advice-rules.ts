@@ -14,19 +14,10 @@ export const noAdvice: Advice = {
 };
 
 /** Whether the user must have seen the advice before confirming. */
-export const warns = ({
-  applications,
-  syntax,
-  lost,
-  lockout,
-  exposed,
-  access,
-  isIncomplete,
-}: Advice): boolean =>
-  [applications, syntax, lost, lockout].some(({ length }) => length > 0) ||
-  exposed !== undefined ||
-  access?.opened !== undefined ||
-  isIncomplete;
+export const warns = (advice: Advice): boolean =>
+  [advice.applications, advice.syntax, advice.lost, advice.lockout].some(({ length }) => length > 0) ||
+  (advice.exposed ?? advice.access?.opened ?? advice.misread ?? advice.unknownFormats) !== undefined ||
+  advice.isIncomplete;
 
 /** Adds what the plan itself knows, which is shown even if its advice could not be loaded. */
 export function withPlanFacts<Given extends Advice>(advice: Given, plan: JobView | undefined): Given {

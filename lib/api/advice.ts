@@ -5,6 +5,7 @@ import { jobOps, jobView } from './jobs';
 import { lensWarnings } from './lenses';
 import { aclEntriesMax, setValuesMax } from './limits';
 import { unchangedEnds } from './marked-change';
+import { misreadValues } from './text-writing';
 
 /** What a review says before a write: POST /advice for direct writes, and GET /jobs/:id/advice for a plan. */
 
@@ -56,9 +57,11 @@ const syntaxProblem = z.object({
 
 export const advice = z.object({
   groups: z.array(changeGroup),
-  /** The values of a plan that are not in `syntax`, because they are masked, too large or too many. */
+  /** The values of a plan that are not in `syntax`, because they are masked or too large. */
   unchecked: z.int(),
   syntax: z.array(z.object({ path: z.string(), problem: syntaxProblem.nullable() })),
+  misread: misreadValues.optional(),
+  unknownFormats: misreadValues.optional(),
   applications: lensWarnings.shape.warnings,
   /** The cluster's applications are not known yet. */
   isIncomplete: z.boolean(),

@@ -6,6 +6,7 @@ import { comparisonRulesMax } from './limits';
 import { moreInText, unchangedEnds } from './marked-change';
 import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
+import { textWriting } from './text-writing';
 
 /**
  * Compares two trees of any kind. POST /comparisons reads both sides in the background. On /comparisons/:id, GET
@@ -44,6 +45,7 @@ export const comparisonRules = z.strictObject({
   ignore: z.array(rule).max(comparisonRulesMax).default([]),
   /** Text of the left side to replace: `dev-db=prod-db` in all values, or `/db#$.pool: 5=20` in one field. */
   substitute: z.array(rule).max(comparisonRulesMax).default([]),
+  ...textWriting.shape,
   /** Also compares ephemerals, sequential names and /zookeeper. */
   all: z.boolean().default(false),
 });

@@ -5,6 +5,7 @@ import { aclEntry, base64, expectedCzxid, znodePath } from './common';
 import { comparisonLists } from './comparisons';
 import { aclEntriesMax, cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
 import { searchPattern, searchResultsMax } from './searches';
+import { textWriting } from './text-writing';
 
 /** The body of POST /jobs: one schema for each kind in job-kinds.ts. */
 
@@ -122,6 +123,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     kind: z.literal('replaceText'),
     /** For a regular expression, `$1` to `$9` are its groups, `$&` is the match, and `$$` is a dollar sign. */
     replacement: z.string().max(1_000),
+    ...textWriting.shape,
     znodes: z
       .array(z.object({ path: znodePath, version: z.int(), czxid: expectedCzxid }))
       .min(1)
@@ -133,6 +135,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The root of the right side. */
     path: znodePath,
     parentAcl,
+    keyValueFormat: textWriting.shape.keyValueFormat,
     keepAcls: z.boolean().optional().describe('Existing znodes keep their ACLs'),
     comparison: z.string().max(100),
     lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),

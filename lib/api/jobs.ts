@@ -93,6 +93,11 @@ const undoScope = z.object({
 });
 export type UndoScope = z.infer<typeof undoScope>;
 
+const listedItems = z.object({
+  count: z.int(),
+  listed: z.array(z.object({ path: z.string(), seq: z.int() })),
+});
+
 export const jobView = z.object({
   id: z.string(),
   /** The cluster that the job changes. For a copy or move, this is the target. */
@@ -218,7 +223,15 @@ export const jobView = z.object({
     .optional(),
   /** For a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
   ignoredCopied: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
-  /** For a replacement: values that would no longer be valid in their format, such as JSON. */
+  /** For a replacement: the values in which the new text gets quotes or escapes. */
+  escapedCount: z.int().optional(),
+  /** For a sync or a replacement: values that an application will not read as they were typed. The advice says what it reads. */
+  misread: listedItems.optional(),
+  /** The same for values that need `keyValueFormat`, because Java and dotenv would read them differently. */
+  unknownFormats: listedItems.optional(),
+  /** The masked or too large values that `brokenFormats` does not cover. Absent in plans of earlier releases. */
+  uncheckedValues: z.int().optional(),
+  /** Values that would no longer be valid in their format, such as JSON, and new ones that are not. */
   brokenFormats: z
     .object({ count: z.int(), listed: z.array(z.object({ path: z.string(), format: z.string() })) })
     .optional(),

@@ -1,7 +1,7 @@
 /** The parser of Java's .properties syntax, for zoo.cfg, imports and the editor. If a key appears twice, the later line wins. */
 
 /** For Java, no other character is white space, not even a no-break space. */
-const separators = /[=: \t\f]/;
+const entryStart = /^([ \t\f]*)([^=: \t\f\\]*(?:\\[^]?[^=: \t\f\\]*)*)[ \t\f]*[=:]?[ \t\f]*/;
 
 interface LogicalLine {
   readonly text: string;
@@ -47,6 +47,7 @@ export class PropertiesError extends Error {
 const escapes: Record<string, string> = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
 function unescape(text: string): string {
+  if (!text.includes('\\')) return text;
   return text.replace(
     /\\(?:u(.{0,4})|([^u]))/gs,
     (_all, hex: string | undefined, letter: string | undefined) =>
@@ -63,12 +64,8 @@ function character(hex: string): string {
 
 /** Returns the offsets of the key and the value in a line that begins an entry. */
 export function entryOffsets(line: string): { keyStart: number; keyEnd: number; valueStart: number } {
-  const keyStart = /^[ \t\f]*/.exec(line)![0].length;
-  let at = keyStart;
-  while (at < line.length && !separators.test(line[at]!)) at += line[at] === '\\' ? 2 : 1;
-  const keyEnd = Math.min(at, line.length);
-  const separator = /^[ \t\f]*[=:]?[ \t\f]*/.exec(line.slice(keyEnd))![0];
-  return { keyStart, keyEnd, valueStart: keyEnd + separator.length };
+  const { 0: whole, 1: indent, 2: key } = entryStart.exec(line)!;
+  return { keyStart: indent!.length, keyEnd: indent!.length + key!.length, valueStart: whole.length };
 }
 
 /** Returns the key of a line as it is written, for code that keeps or replaces whole lines. */

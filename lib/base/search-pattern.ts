@@ -67,5 +67,9 @@ export function expandReplacement(
 export const storedWords = (text: string): string[] =>
   (text.match(/[^\s']+/g) ?? []).sort((one, other) => other.length - one.length).slice(0, 4);
 
+/** The same for a URL-encoded value. Null if encoding does not change the text. */
+export const unencodedWords = (text: string): string[] | null =>
+  /^[\w.-]*$/.test(text) ? null : storedWords(text.replace(/[^\w.-]/g, ' '));
+
 /** Whether the pattern needs a space after a key, which the editor adds to compact JSON. */
 export const needsIndentedJson = (pattern: string): boolean => /(?:^|"):(?: |\\s(?![*?]))/.test(pattern);

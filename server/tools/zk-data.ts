@@ -1,7 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
+import type { TextWriting } from '@/lib/api/text-writing';
 import { pathError } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { listSegments } from '@/lib/data/history/segments';
@@ -147,7 +149,7 @@ function program(): Command {
   return zkData;
 }
 
-interface CompareGiven {
+interface CompareGiven extends TextWriting {
   readonly at?: bigint;
   readonly auth: ReturnType<typeof authOf>;
   readonly json?: boolean;
@@ -183,6 +185,17 @@ function addCompare(zkData: Command): void {
       collect,
       [],
     )
+    .addOption(
+      new Option(
+        '--escapes <when>',
+        'whether substitutions get quotes and escapes; auto adds them unless they have their own',
+      ).choices(escapeChoices),
+    )
+    .addOption(
+      new Option('--key-value-format <format>', 'of values that could be Java properties or .env').choices(
+        keyValueFormats,
+      ),
+    )
     .option('--all', 'ephemerals, sequential names and /zookeeper too')
     .option('--at <zxid>', 'data folders as they were after this transaction', zxidOf)
     .option('--auth <scheme:auth>', 'for running servers; may be repeated', authOf, [])
@@ -204,7 +217,7 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
     if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitFailed;
     return;
   }
-  const rules = compareRules(ignore, substitute);
+  const rules = compareRules(ignore, substitute, given);
   const plan =
     file === undefined ? null : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls }, complain);
   const options = {

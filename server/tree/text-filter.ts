@@ -1,4 +1,4 @@
-import { storedWords } from '@/lib/base/search-pattern';
+import { storedWords, unencodedWords } from '@/lib/base/search-pattern';
 import { isWholeBlock } from '@/lib/base/snappy-block';
 import type { TextFilter } from '@/lib/protocol/tree-copy';
 
@@ -9,9 +9,11 @@ import type { TextFilter } from '@/lib/protocol/tree-copy';
 
 const notPlain = 1;
 const notBase64 = 2;
+const hasPercent = 4;
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const padding = 0x3d;
 const backslash = 0x5c;
+const percent = 0x25;
 
 const isControl = (byte: number): boolean =>
   byte < 9 || (byte > 13 && byte < 32 && byte !== 27) || byte === 127;
@@ -21,6 +23,7 @@ const digitValues = table((byte) => Math.max(0, digits.indexOf(String.fromCharCo
 const controls = table((byte) => Number(isControl(byte)));
 const kinds = table((byte) => {
   if (byte > 127 || byte === backslash || isControl(byte)) return notPlain;
+  if (byte === percent) return hasPercent;
   return byte === padding || digits.includes(String.fromCharCode(byte)) ? 0 : notBase64;
 });
 
@@ -84,6 +87,7 @@ export class ZnodeFilter {
   private readonly kept: RegExp | null;
   private readonly names: RegExp | null;
   private readonly words: readonly Word[];
+  private readonly urlWords: readonly Word[] | undefined;
   /** Reused while values have the same length. */
   private decoded = new Uint8Array(0);
   private readonly scratch = new Uint8Array(base64BytesMax);
@@ -96,6 +100,7 @@ export class ZnodeFilter {
     const wanted = `${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|[^ -$&-~]|\\d{13}`;
     this.names = inName || inPath ? new RegExp(wanted, matchCase ? 'g' : 'gi') : null;
     this.words = storedWords(text).map((word) => new Word(word, matchCase));
+    this.urlWords = unencodedWords(text)?.map((word) => new Word(word, matchCase));
   }
 
   isKept(path: string): boolean {
@@ -120,6 +125,7 @@ export class ZnodeFilter {
     const { length } = value;
     const kind = kindOf(value);
     if ((kind & notPlain) !== 0 || (length > 8 && (value[0]! << 8) + value[1]! === lz4Block)) return true;
+    if ((kind & hasPercent) !== 0) return this.urlWords?.every((word) => word.mayBeIn(value)) === true;
     return kind === 0 && length >= 16 && length % 4 === 0 && this.mayContainText(value);
   }
 

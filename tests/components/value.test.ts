@@ -17,7 +17,6 @@ import {
 import { formatText } from '@/components/node/value/format-text';
 import { lineEndings, lineSeparatorOf } from '@/components/node/value/line-separator';
 import { openValue, shapeOf } from '@/components/node/value/open-value';
-import { looksLikeProperties } from '@/lib/data/text/shape';
 import { propertyLines } from '@/lib/base/properties';
 
 const bytes = fc.uint8Array({ maxLength: 300 });
@@ -224,6 +223,6 @@ describe('properties', () => {
       { key: 'empty', value: '', line: 6 },
       { key: 'bare', value: '', line: 8 },
     ]);
-    expect(looksLikeProperties('a sentence, no pairs')).toBe(false);
+    expect(shapeOf('a sentence, no pairs')).toBe('text');
   });
 });

@@ -128,16 +128,17 @@ test('properties with a duplicate key can be edited only as text', () =>
     await page.getByLabel('Value of /twice').waitFor();
   }));
 
-test('a refused value of a .env file gets the focus, and its correction is saved as typed', () =>
+test('a value that could be properties or .env is saved only when its format is chosen', () =>
   withValue('/env', 'DIR=x\nPORT=1\n', async (page) => {
     await showFields(page);
-    await input(page, 'DIR').fill('C:\\');
-    await page.getByText('a final backslash').waitFor();
+    await input(page, 'DIR').fill('C:\\data #1');
+    const question = page.getByRole('alert').filter({ hasText: 'Java and dotenv read DIR differently' });
+    expect(await question.textContent()).toContain('Java readsC:data #1dotenv readsC:\\data');
     await input(page, 'PORT').press('Control+s');
     await input(page, 'DIR').and(page.locator(':focus')).waitFor();
-    await page.keyboard.insertText('C:\\订单');
-    await page.keyboard.press('Control+s');
-    expect(await saved(page, '/env')).toBe('DIR=C:\\订单\nPORT=1\n');
+    await page.getByRole('radio', { name: '.env' }).check();
+    await input(page, 'PORT').press('Control+s');
+    expect(await saved(page, '/env')).toBe("DIR='C:\\data #1'\nPORT=1\n");
   }));
 
 test('the review of one long line shows the change at its end', () =>

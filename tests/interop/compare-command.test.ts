@@ -144,3 +144,25 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
     );
   expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
 });
+
+test('a plan says what an application will read, and its options decide that', async () => {
+  await clients[0]!.create('/typed', Buffer.from('image: latest\n'), openAcl, 'persistent');
+  await clients[0]!.create('/typed/db', Buffer.from('USER=nobody\n'), openAcl, 'persistent');
+  await clients[1]!.create('/typed', null, openAcl, 'persistent');
+  const sides = members.map(({ port }) => `127.0.0.1:${port}/typed`);
+  const planned = async (name: string, ...options: string[]) => {
+    const file = path.join(dir, name);
+    const substitute = ['--substitute', 'latest="1.10"', '--substitute', 'nobody=a #b'];
+    const { errors } = await zkData('compare', ...sides, ...substitute, '--plan', file, ...options);
+    const lines = (await readFile(file, 'utf8')).trim().split('\n');
+    return { errors, texts: lines.flatMap((line) => JSON.parse(line).text ?? []) };
+  };
+  const usual = await planned('usual.jsonl');
+  expect(usual.texts).toEqual(['USER=a #b\n', 'image: "1.10"\n']);
+  expect(usual.errors).toContain('the application reads "1.10"');
+  expect(usual.errors).toContain('Java reads "a #b" and dotenv reads "a"');
+  expect(await planned('chosen.jsonl', '--escapes', 'always', '--key-value-format', 'env')).toEqual({
+    errors: '',
+    texts: ["USER='a #b'\n", 'image: "\\"1.10\\""\n'],
+  });
+});

@@ -5,7 +5,8 @@ import { leavesOf, readers, type Reader } from '../lib/data/compare/generated/re
 import { checkFieldEdits } from '../lib/data/editing/generated/check-fields';
 import { checkTypedYaml } from '../lib/data/editing/generated/check-typed';
 import { checkExports, type Judge } from '../lib/data/imports/generated/check-exports';
-import { checkReplacements } from '../lib/data/text/check-replacements';
+import { checkReplacements } from '../lib/data/formats/check-replacements';
+import { checkWriters, placesFor } from './parsers/check-writers';
 import { startParser } from './parsers/parser';
 
 /** Runs the generated edits against the parsers that applications use. `FIELD_SEEDS` chooses other seeds. */
@@ -47,3 +48,9 @@ describe('SnakeYAML, PyYAML and Properties', { timeout: 3_600_000 }, () => {
     checkReplacements((text) => writer.ask(command, text), judges),
   );
 });
+
+test.each(placesFor(java, python))(
+  'Fields, Sync and Replace write a text into $name that is read as it was typed, or they warn',
+  { timeout: 3_600_000 },
+  checkWriters,
+);

@@ -67,7 +67,11 @@ export const needs = {
     conda: { traefik: '/opt/traefik/bin/traefik' },
   },
   yamlParsers: {
-    debian: { 'libyaml-snake-java': '/usr/share/java/snakeyaml.jar', 'python3-yaml': python('yaml') },
+    debian: {
+      'libyaml-snake-java': '/usr/share/java/snakeyaml.jar',
+      'python3-yaml': python('yaml'),
+      'python3-dotenv': python('dotenv'),
+    },
   },
   firefox: { debian: { 'firefox-esr': '/usr/bin/firefox-esr' } },
   mail: { debian: { 'exim4-daemon-light': '/usr/sbin/exim4' } },

@@ -3,7 +3,7 @@ import type { AclEntry } from '@/lib/api/common';
 import type { CreateMode, CreateNodeRequest, ParentAcl } from '@/lib/api/znodes';
 import { joinPath, parentPath, pathError } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
-import { intendedShape, type Shape } from '@/lib/data/text/shape';
+import { intendedShape, type Shape } from '@/lib/data/formats/shape';
 import { ttlMsMax } from '@/lib/api/limits';
 import { createModes } from '@/lib/queries/create-modes';
 

@@ -1,6 +1,6 @@
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Current, type Edit, type Merger } from '@/lib/data/editing/edit';
-import { intendedShape } from '@/lib/data/text/shape';
+import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
 import { fromBase64, sameBytes } from '@/lib/data/values/bytes';
 import { decodingOf, isDraftError, storedOf, type Draft } from '../value/draft';
 import type { Value } from './value-merger';
@@ -36,6 +36,6 @@ export async function reviewOf(draft: Draft, node: NodeResponse | null): Promise
 /** Returns what the syntax check needs of a draft. */
 export const textOf = ({ path, shape, toNull, text, baseText }: Draft) => ({
   path,
-  shape: shape === 'text' && baseText === '' ? intendedShape(text) : shape,
+  shape: shape === 'text' && baseText === '' ? intendedShape(text) : syntaxFor(shape, baseText, path),
   text: toNull ? '' : text,
 });

@@ -1,7 +1,7 @@
 import { Facet, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, ViewPlugin, type Panel } from '@codemirror/view';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
-import type { Shape } from './open-value';
+import { syntaxFor, type Shape } from '@/lib/data/formats/shape';
 
 /** Marks the first syntax error when typing pauses, and explains it below the editor. */
 
@@ -63,11 +63,12 @@ function explanation(view: EditorView): Panel {
 
 function checker(shape: Shape): Extension {
   return ViewPlugin.define((view) => {
+    const syntax = syntaxFor(shape, view.state.doc.toString());
     const schedule = (): (() => void) => {
       const check = new AbortController();
       const timer = setTimeout(() => {
         // In `toString`, each line break is one character, as in the editor's positions.
-        void checkSyntax(shape, view.state.doc.toString(), check.signal)
+        void checkSyntax(syntax, view.state.doc.toString(), check.signal)
           .catch(() => null)
           .then((problem) => check.signal.aborted || view.dispatch({ effects: checked.of(problem) }));
       }, pauseMsOf(view.state.doc.length));

@@ -1,6 +1,6 @@
 import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
-import { shapeOf, type Shape } from '@/lib/data/text/shape';
+import { shapeOf, type Shape } from '@/lib/data/formats/shape';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
 import { decodeText, encodeText } from '@/lib/data/values/bytes';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
@@ -11,7 +11,8 @@ import type { EditableDecoding } from './decode-for-editing';
  * only if these steps reproduce the original bytes.
  */
 
-export { isJson, shapeOf, shapes, type Shape } from '@/lib/data/text/shape';
+export { isJson } from '@/lib/data/formats/json-text';
+export { shapeOf, shapes, type Shape } from '@/lib/data/formats/shape';
 
 export interface OpenValue extends EditableDecoding {
   readonly shape: Shape;
@@ -39,7 +40,7 @@ export async function openValue(stored: Uint8Array, options: OpenValueOptions = 
   const text = decodeText(stored);
   const isMessage = protobuf !== null && form === null && stored.length > 0;
   if (raw || ((form === null || form === 'utf-8') && isPlainText(text) && !isMessage))
-    return plainValue(stored, text);
+    return plainValue(stored, text, path);
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
   const { decodeForEditing: decode } = await import('./decode-for-editing');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);
@@ -47,18 +48,18 @@ export async function openValue(stored: Uint8Array, options: OpenValueOptions = 
   return {
     ...opened,
     protobuf,
-    shape: shapeOf(opened.text),
+    shape: shapeOf(opened.text, path),
     bom: opened.text?.startsWith('\uFEFF') ?? false,
   };
 }
 
-function plainValue(stored: Uint8Array, text: string | null): OpenValue {
+function plainValue(stored: Uint8Array, text: string | null, path: string): OpenValue {
   return {
     layers: [],
     inner: stored,
     form: text === null ? null : 'utf-8',
     text,
-    shape: shapeOf(text),
+    shape: shapeOf(text, path),
     bom: text?.startsWith('\uFEFF') ?? false,
     stuck: null,
     otherForms: [],

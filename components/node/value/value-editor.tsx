@@ -93,6 +93,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
           />
         ) : showsFields ? (
           <LazyFieldsView
+            path={draft.path}
             text={draft.text}
             shape={shape}
             readOnly={isLocked}

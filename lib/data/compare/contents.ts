@@ -1,3 +1,5 @@
+import { keyValueFormats } from '@/lib/api/text-choices';
+import type { WriteOptions } from '@/lib/data/formats/write/misread';
 import type { Acl } from '@/lib/protocol/data';
 import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
 import { isPlainlyDifferent, isPlainlyDifferentText } from './plainly-different';
@@ -50,10 +52,20 @@ export function isSameValue(left: Buffer | null, right: Buffer | null, rules: Va
   const [one, other] = [valueText(left), valueText(right)];
   if (one === null || other === null || one.mark !== other.mark) return false;
   const result = substituted(one.text, rules);
-  return (
-    result !== null &&
-    [...new Set([result.text, result.unquoted])].some((text) => isSameText(text, other.text, rules))
-  );
+  if (result === null || isSameText(result.text, other.text, rules)) return result !== null;
+  // The other side also follows the rules without the added quotes, and after a sync whose review named the format.
+  const variants: WriteOptions[] = [
+    ...(rules.escapes === 'always' || result.substitutions.length === 0
+      ? []
+      : [{ escapes: 'never' } as const]),
+    ...(result.misread?.dotenv === undefined
+      ? []
+      : keyValueFormats.map((keyValueFormat) => ({ keyValueFormat }))),
+  ];
+  return variants.some((variant) => {
+    const { text } = substituted(one.text, { ...rules, ...variant }) ?? result;
+    return text !== result.text && isSameText(text, other.text, rules);
+  });
 }
 
 function isSameText(one: string, other: string, { ignored }: ValueRules): boolean {

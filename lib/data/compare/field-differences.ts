@@ -1,5 +1,5 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
-import { canonical, isAttribute, type Field } from './field';
+import { canonical, isAttribute, type Field } from '@/lib/data/formats/field';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
 import type { ValueRules } from './rules';

@@ -1,5 +1,5 @@
 import { parseJsonPath } from '@/lib/base/json-path';
-import type { Field } from './field';
+import type { Field } from '@/lib/data/formats/field';
 
 /** Patterns such as `$.servers[*].host`, and the fields that they select. A key `db.host` is the same field as `host` inside `db`. Pure. */
 

@@ -1,8 +1,8 @@
-import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
-import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from './edits';
-import { canonical, type Field } from './field';
+import { losesOldParsers } from '@/lib/data/formats/yaml-scalars';
+import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from '@/lib/data/formats/edits';
+import { canonical, type Field } from '@/lib/data/formats/field';
 import { select, type FieldPattern, type Selection } from './field-pattern';
-import { structureOf } from './structure';
+import { structureOf } from '@/lib/data/formats/structure';
 
 /**
  * Edits the left text so that its ignored fields are those of the right text. The result is read again and checked, so an edit that does

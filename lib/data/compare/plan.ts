@@ -1,4 +1,5 @@
 import type { Substitution } from '@/lib/api/comparisons';
+import type { MisreadField } from '@/lib/api/text-writing';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import type { Content, DifferencePart } from './contents';
@@ -24,6 +25,7 @@ export interface ZnodeSyncPlan {
   readonly substitutions?: readonly Substitution[];
   /** The value has ignored fields of the left side, because the right side has no value yet. */
   readonly copiesIgnored?: boolean;
+  readonly misread?: MisreadField;
 }
 
 const stays = (why: NotSyncedReason): ZnodeSyncPlan => ({ lines: [], stays: why });

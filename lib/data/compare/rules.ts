@@ -1,4 +1,5 @@
 import { patternMatchesPath, pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import type { WriteOptions } from '@/lib/data/formats/write/misread';
 import { parseFieldPattern, type FieldPattern } from './field-pattern';
 
 /** The rules of a comparison: ignored paths, ignored fields, and substitutions. Pure. */
@@ -15,7 +16,9 @@ export interface Replacement {
 
 export type FieldReplacement = FieldRule & Replacement;
 
-export interface ValueRules {
+export interface ValueRules extends WriteOptions {
+  /** Its name can decide the format of the value. */
+  readonly path?: string;
   readonly ignored: readonly FieldRule[];
   readonly inFields: readonly FieldReplacement[];
   readonly everywhere: readonly Replacement[];
@@ -72,7 +75,11 @@ function substitutionOf(text: string): { readonly scope: Scope | null; readonly 
   };
 }
 
-export function compareRules(ignore: readonly string[], substitute: readonly string[]): CompareRules {
+export function compareRules(
+  ignore: readonly string[],
+  substitute: readonly string[],
+  { escapes, keyValueFormat }: WriteOptions = {},
+): CompareRules {
   const ignored = ignore.map(scopeOf);
   const substitutions = substitute.map(substitutionOf);
   const everywhere = substitutions.flatMap(({ scope, replacement }) => (scope === null ? [replacement] : []));
@@ -84,6 +91,9 @@ export function compareRules(ignore: readonly string[], substitute: readonly str
         scope?.field && scope.matches(path) ? [{ ...scope.field, ...replacement }] : [],
       ),
       everywhere,
+      path,
+      escapes,
+      keyValueFormat,
     }),
   };
 }

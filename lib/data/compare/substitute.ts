@@ -1,21 +1,20 @@
 import type { Substitution } from '@/lib/api/comparisons';
-import { Respeller } from '@/lib/data/text/respell';
-import { StoredText } from '@/lib/data/text/stored-text';
-import { applyEdits, sortEdits } from './edits';
-import type { Field, Span } from './field';
+import { applyEdits } from '@/lib/data/formats/edits';
+import type { Field, Span } from '@/lib/data/formats/field';
+import { StoredText } from '@/lib/data/formats/stored-text';
+import { structureOf } from '@/lib/data/formats/structure';
+import type { Misread } from '@/lib/data/formats/write/misread';
+import type { Insertion } from '@/lib/data/formats/write/parts';
+import { writeMatches } from '@/lib/data/formats/write/write-matches';
 import { isMentioned, escapeRegExp, select } from './field-pattern';
 import type { FieldReplacement, Replacement, ValueRules } from './rules';
-import { structureOf } from './structure';
-import { withValueEscapes } from './value-escapes';
-import { withYamlQuotes, type WordEdit } from './yaml-quotes';
 
 /** Applies the substitution rules to a value of the left side, and reports each replacement. Pure. */
 
 export interface Substituted {
   readonly text: string;
-  /** Without the quotes and escapes that the format needs. A value that has this text also follows the rules. */
-  readonly unquoted: string;
   readonly substitutions: readonly Substitution[];
+  readonly misread: Misread | null;
 }
 
 /** A rule may make a value longer by this many characters. */
@@ -40,39 +39,32 @@ const targetOf = (rules: readonly Replacement[], word: string): string =>
 export const replaceWords = (text: string, rules: readonly Replacement[]): string =>
   text.replace(patternFor(rules), (word) => targetOf(rules, word));
 
-type FindEdits = (rules: readonly Replacement[], span?: Span) => WordEdit[] | null;
-
-/** The function returns null if a replacement cannot be spelled exactly. */
-function editFinder(source: string): FindEdits {
-  const stored = new StoredText(source);
-  const respeller = new Respeller(stored);
-  return (rules, [start, end] = [0, source.length]) => {
-    const edits: WordEdit[] = [];
-    for (const match of rules.length === 0 ? [] : stored.matches(patternFor(rules), { start, end })) {
-      const typed = targetOf(rules, match.found[0]);
-      const text = respeller.write(match, typed);
-      if (text === null) return null;
-      const hasEscapes = stored.inFields.escapesIn(match).length > 0;
-      edits.push({ span: [match.start, match.end], text, ...(!hasEscapes && { typed }) });
-    }
-    return edits;
-  };
+function find(
+  stored: StoredText,
+  rules: readonly Replacement[],
+  [start, end]: Span = [0, stored.source.length],
+): Insertion[] {
+  if (rules.length === 0) return [];
+  return Array.from(stored.matches(patternFor(rules), { start, end }), (match) => ({
+    match,
+    text: targetOf(rules, match.found[0]),
+  }));
 }
 
+const inOrder = (insertions: readonly Insertion[]): Insertion[] =>
+  insertions.toSorted((one, other) => one.match.start - other.match.start);
+
 /** Null if a field cannot be changed alone. */
-function editsInFields(
-  source: string,
-  rules: readonly FieldReplacement[],
-  find: FindEdits,
-): WordEdit[] | null {
+function findInFields(stored: StoredText, rules: readonly FieldReplacement[]): Insertion[] | null {
   if (rules.length === 0) return [];
-  const root = structureOf(source)?.root;
+  const root = structureOf(stored.source, stored.format)?.root;
   if (root === undefined) {
-    const isExpected = (rule: FieldReplacement): boolean => rule.isForOneZnode || isMentioned(rule, source);
-    return find(rules.filter(isExpected))?.length === 0 ? [] : null;
+    const isExpected = (rule: FieldReplacement): boolean =>
+      rule.isForOneZnode || isMentioned(rule, stored.source);
+    return find(stored, rules.filter(isExpected)).length === 0 ? [] : null;
   }
   const { fields, above } = select(root, rules);
-  const edits: WordEdit[] = [];
+  const insertions: Insertion[] = [];
   const visit = (field: Field, inherited: readonly Replacement[], isInShared: boolean): boolean => {
     const own = [...inherited, ...(fields.get(field) ?? [])];
     const isShared = isInShared || field.isShared === true;
@@ -81,41 +73,49 @@ function editsInFields(
     const wanted = field.text.match(patternFor(own))?.length ?? 0;
     if (wanted === 0) return true;
     if (isShared || field.value === null) return false;
-    const found = find(own, field.value) ?? [];
-    for (const edit of found) edits.push(edit);
+    const found = find(stored, own, field.value);
+    for (const insertion of found) insertions.push(insertion);
     // The counts differ if an XML entity is inside a word.
     return found.length === wanted;
   };
-  return visit(root, [], false) ? sortEdits(edits) : null;
+  return visit(root, [], false) ? inOrder(insertions) : null;
 }
 
 /** A rule for a field wins over a rule for all values. */
-function merged(inFields: readonly WordEdit[], everywhere: readonly WordEdit[]): WordEdit[] {
+function merged(inFields: readonly Insertion[], everywhere: readonly Insertion[]): Insertion[] {
   let next = 0;
-  const free = everywhere.filter(({ span: [start, end] }) => {
-    while (next < inFields.length && inFields[next]!.span[1] <= start) next += 1;
-    return next === inFields.length || inFields[next]!.span[0] >= end;
+  const free = everywhere.filter(({ match: { start, end } }) => {
+    while (next < inFields.length && inFields[next]!.match.end <= start) next += 1;
+    return next === inFields.length || inFields[next]!.match.start >= end;
   });
-  return sortEdits([...inFields, ...free]);
+  return inOrder([...inFields, ...free]);
 }
+
+/** Released rules wrote Java's escapes unless all names were in capitals. That stays the default if nobody names the format. */
+const hasOnlyCapitals = (text: string): boolean =>
+  text.split(/[\r\n]/).every((line) => /^\s*(?:$|#|[A-Z_][A-Z\d_]*=)/.test(line));
 
 /** Null if the rules cannot be applied exactly. */
 export function substituted(source: string, rules: ValueRules): Substituted | null {
-  if (rules.inFields.length + rules.everywhere.length === 0)
-    return { text: source, unquoted: source, substitutions: [] };
-  const find = editFinder(source);
-  const [inFields, everywhere] = [editsInFields(source, rules.inFields, find), find(rules.everywhere)];
-  if (inFields === null || everywhere === null) return null;
-  const words = merged(inFields, everywhere);
-  if (words.reduce((sum, { span, text }) => sum + text.length - (span[1] - span[0]), 0) > growthMax)
+  const { path, escapes, keyValueFormat } = rules;
+  const stored = new StoredText(rules.inFields.length + rules.everywhere.length === 0 ? '' : source, {
+    path,
+    keyValueFormat,
+  });
+  const inFields = findInFields(stored, rules.inFields);
+  if (inFields === null) return null;
+  const words = merged(inFields, find(stored, rules.everywhere));
+  if (words.length === 0) return { text: source, substitutions: [], misread: null };
+  if (words.reduce((sum, { match, text }) => sum + text.length - (match.end - match.start), 0) > growthMax)
     return null;
-  const edits = withValueEscapes(source, words) ?? withYamlQuotes(source, words);
-  if (edits === null) return null;
+  const assumesJava = stored.format === 'keyValue' && !hasOnlyCapitals(source);
+  const written = writeMatches(stored, words, { escapes, assumesJava });
+  if (written === null) return null;
   let growth = 0;
-  const substitutions = edits.map(({ span, text: to }): Substitution => {
+  const substitutions = written.edits.map(({ span, text: to }): Substitution => {
     const at = span[0] + growth;
     growth += to.length - (span[1] - span[0]);
     return { at, from: source.slice(...span), to };
   });
-  return { text: applyEdits(source, edits), unquoted: applyEdits(source, words), substitutions };
+  return { text: applyEdits(source, written.edits), substitutions, misread: written.misread };
 }

@@ -1,10 +1,12 @@
 import type { Substitution } from '@/lib/api/comparisons';
-import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
-import { applyEdits, type Edit } from './edits';
+import { formatOf } from '@/lib/data/formats/detect';
+import type { Misread } from '@/lib/data/formats/write/misread';
+import { losesOldParsers } from '@/lib/data/formats/yaml-scalars';
+import { applyEdits, type Edit } from '@/lib/data/formats/edits';
 import { isMentioned } from './field-pattern';
 import { editsKeepingIgnored, selectedIn, type SelectedText } from './keep-ignored';
 import type { FieldRule, ValueRules } from './rules';
-import { structureOf } from './structure';
+import { structureOf } from '@/lib/data/formats/structure';
 import { substituted, type Substituted } from './substitute';
 import { valueText } from './value-text';
 
@@ -15,6 +17,7 @@ export interface SyncedValue {
   readonly substitutions: readonly Substitution[];
   /** The right side has no value yet, so ignored fields come from the left side. */
   readonly copiesIgnored: boolean;
+  readonly misread?: Misread;
 }
 
 /** Ignored fields cannot be kept; a value cannot be parsed to find them; a substitution cannot be made exactly. */
@@ -53,9 +56,12 @@ function afterEdits(
 function substitutedSafely(text: string, rules: ValueRules): Substituted | null {
   const result = substituted(text, rules);
   if (result === null || result.substitutions.length > substitutionsMax) return null;
-  const dialect = result.text === text ? undefined : structureOf(text)?.dialect;
+  if (result.text === text) return result;
+  const detected = formatOf(text, rules.path);
+  const format = detected === 'keyValue' ? (rules.keyValueFormat ?? detected) : detected;
+  const dialect = structureOf(text, format)?.dialect;
   if (dialect?.startsWith('YAML') === true && losesOldParsers(result.text, text)) return null;
-  return dialect === undefined || dialect === structureOf(result.text)?.dialect ? result : null;
+  return dialect === undefined || dialect === structureOf(result.text, format)?.dialect ? result : null;
 }
 
 /** `right` is null if the right side has no such znode, or null data. */
@@ -78,6 +84,7 @@ export function syncedValue(
       data: Buffer.from(source.mark + applyEdits(replaced.text, edits)),
       substitutions,
       copiesIgnored,
+      ...(replaced.misread !== null && substitutions.length > 0 && { misread: replaced.misread }),
     };
   };
   const isLeftUnclear = own === null && mayHide(left, ignored);

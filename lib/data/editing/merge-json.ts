@@ -1,5 +1,5 @@
-import { canonical, type Field } from '@/lib/data/compare/field';
-import { readJson } from '@/lib/data/compare/formats/json';
+import { canonical, type Field } from '@/lib/data/formats/field';
+import { readJson } from '@/lib/data/formats/read/json';
 import { changedSide, chooseSide, mapSides, type Resolve, type Sides } from './edit';
 import { originsOf } from './hunks';
 import { chosenItems, mergeSequence } from './merge-sequence';

@@ -1,8 +1,6 @@
-import type { Documents } from '@/lib/data/compare/field';
-import { readJson } from '@/lib/data/compare/formats/json';
-import { readProperties } from '@/lib/data/compare/formats/properties';
-import { readYaml } from '@/lib/data/compare/formats/yaml';
-import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
+import { formatOf } from '@/lib/data/formats/detect';
+import { structureOf } from '@/lib/data/formats/structure';
+import { losesOldParsers } from '@/lib/data/formats/yaml-scalars';
 import { changedSide, chooseSide, mapSides, type Resolve, type Sides } from './edit';
 import { mergeJson } from './merge-json';
 import { mergeLines } from './merge-lines';
@@ -21,19 +19,10 @@ export function mergeText(marked: Sides<string>, resolve: Resolve): string {
 /** If both sides add the same key on different lines, the lines merge, but programs read only one of them. */
 function mergeCheckedLines(sides: Sides<string>, resolve: Resolve): string {
   const merged = mergeLines(sides, resolve);
-  const format = [readJson, readProperties, readYaml].find(
-    (read) => accepts(read, sides.mine) && accepts(read, sides.theirs),
-  );
-  if (format === undefined || merged.trim() === '') return merged;
-  const lacksQuotes = format === readYaml && losesOldParsers(merged, sides.mine, sides.theirs);
-  if (accepts(format, merged) && !lacksQuotes) return merged;
+  const format = formatOf(sides.mine);
+  const isValid = (text: string): boolean => structureOf(text, format) !== null;
+  if (merged.trim() === '' || !isValid(sides.mine) || !isValid(sides.theirs)) return merged;
+  const lacksQuotes = format === 'yaml' && losesOldParsers(merged, sides.mine, sides.theirs);
+  if (isValid(merged) && !lacksQuotes) return merged;
   return sides[chooseSide(resolve, { kind: 'invalid', place: '', ...sides })];
-}
-
-function accepts(read: (text: string) => Documents | null, text: string): boolean {
-  try {
-    return read(text) !== null;
-  } catch {
-    return false;
-  }
 }

@@ -1,4 +1,4 @@
-import type { Field } from '@/lib/data/compare/field';
+import type { Field } from '@/lib/data/formats/field';
 
 const identifying = /^(_?id|uuid|name|key)$/i;
 

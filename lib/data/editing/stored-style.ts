@@ -1,4 +1,4 @@
-import { escapeNonAscii } from '@/lib/data/text/escapes';
+import { escapeNonAscii } from '@/lib/data/formats/escapes';
 import { showEscaped } from '@/lib/data/values/layout';
 import { originsOf } from './hunks';
 

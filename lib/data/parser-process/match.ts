@@ -1,7 +1,7 @@
 import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
-import { StoredText } from '@/lib/data/text/stored-text';
+import { StoredText } from '@/lib/data/formats/stored-text';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
@@ -85,16 +85,15 @@ export class Matcher {
     if (text === null && stuck !== null) return asUnparsed(this.withExcerpt(path, asStored));
     return this.withExcerpt(
       path,
-      (text === null ? null : (this.excerptIn(text) ?? this.excerptAsShown(text))) ?? asStored,
+      (text === null ? null : (this.excerptIn(text) ?? this.excerptAsShown(path, text))) ?? asStored,
     );
   }
 
-  private excerptAsShown(text: string): string | null {
-    const { inFields, inEditor, stored } = new StoredText(
-      text.replace(/^\uFEFF/, ''),
-      needsIndentedJson(this.needle),
-    );
-    return inFields === stored ? null : (this.excerptIn(inFields.text) ?? this.excerptIn(inEditor.text));
+  private excerptAsShown(path: string, text: string): string | null {
+    const options = { path, isIndented: needsIndentedJson(this.needle), decodesUrls: true };
+    const { inFields, inEditor, inUrl, hasEscapes } = new StoredText(text.replace(/^\uFEFF/, ''), options);
+    if (!hasEscapes) return null;
+    return this.excerptIn(inFields.text) ?? this.excerptIn(inEditor.text) ?? this.excerptIn(inUrl.text);
   }
 
   private folded(text: string): string {

@@ -2,17 +2,8 @@ import { isUtf8 } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import { ApiError } from '@/lib/api/errors';
 import { searchFields, type ValueMatch } from '@/lib/api/searches';
-import {
-  compilePattern,
-  expandReplacement,
-  groupsMax,
-  needsIndentedJson,
-  type SearchPattern,
-} from '@/lib/base/search-pattern';
-import { slowCharsMax } from '@/lib/data/compare/root';
-import { Respeller } from '@/lib/data/text/respell';
-import { matchesIn, StoredText, type TextMatch } from '@/lib/data/text/stored-text';
-import { losesOldParsers } from '@/lib/data/text/yaml-scalars';
+import { compilePattern, groupsMax, needsIndentedJson } from '@/lib/base/search-pattern';
+import { matchesIn, StoredText, type ReadOptions, type TextMatch } from '@/lib/data/formats/stored-text';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { readValue } from '@/lib/data/values/read';
 import { nodeName } from '@/lib/protocol/path';
@@ -26,7 +17,7 @@ import {
 } from './match';
 import { simpleTextOf } from './simple-text';
 
-/** Finds and replaces with users' patterns. A preview and the plan that follows it use the same matches. */
+/** Finds users' patterns. A preview and the replacement that follows it use the same matches. */
 
 /** For one batch of znodes. */
 const limitMs = 2_000;
@@ -37,7 +28,7 @@ const sandbox = createContext({ work: null });
 const callWork = new Script('work()');
 
 /** V8 also interrupts a regular expression that is backtracking. */
-function withinLimit<Result>(work: () => Result, currentPath: () => string): Result {
+export function withinLimit<Result>(work: () => Result, currentPath: () => string): Result {
   sandbox['work'] = work;
   try {
     return callWork.runInContext(sandbox, { timeout: limitMs }) as Result;
@@ -69,21 +60,24 @@ interface ValueTexts {
 const withoutBom = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text);
 const bufferOf = (data: Uint8Array): Buffer => Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 
-async function textsOf({ path, data, schema }: SearchedZnode, isIndented: boolean): Promise<ValueTexts> {
+export async function textsOf(
+  { path, data, schema }: SearchedZnode,
+  { isIndented, keyValueFormat }: ReadOptions,
+): Promise<ValueTexts> {
+  const options = { path, isIndented, keyValueFormat, decodesUrls: true };
   if (data === null) return { texts: [], isPlain: true };
-  const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), isIndented);
+  const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), options);
   let text = schema === null ? simpleTextOf(bufferOf(data)) : undefined;
   let stuck = null;
   if (text === undefined)
     ({ text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
   if (text === null) return { texts: [stored], isPlain: false, isUnparsed: stuck !== null };
   const decoded = withoutBom(text);
-  if (decoded !== stored.source)
-    return { texts: [new StoredText(decoded, isIndented), stored], isPlain: false };
+  if (decoded !== stored.source) return { texts: [new StoredText(decoded, options), stored], isPlain: false };
   return { texts: [stored], isPlain: isUtf8(data) };
 }
 
-const hasAny = (matches: Iterator<TextMatch>): boolean => matches.next().done !== true;
+export const hasAny = (matches: Iterator<TextMatch>): boolean => matches.next().done !== true;
 
 const shortened = (text: string, max: number): string =>
   text.length > max ? `${text.slice(0, max)}…` : text;
@@ -126,7 +120,7 @@ export class PatternMatcher {
   async matches(znodes: readonly SearchedZnode[]): Promise<(Match | null)[]> {
     const values: ValueTexts[] = [];
     const isIndented = needsIndentedJson(this.wanted.text);
-    for (const znode of znodes) values.push(await textsOf(znode, isIndented));
+    for (const znode of znodes) values.push(await textsOf(znode, { isIndented }));
     let current = '';
     return withinLimit(
       () =>
@@ -143,8 +137,7 @@ export class PatternMatcher {
     const isIn = (text: string): boolean =>
       [text, decodedPath(text)].some((one) => this.names.exec(one)?.[0]);
     const shown = texts.find((one) => one.has(this.values));
-    const text =
-      shown ?? texts.find((one) => one.syntax !== null && hasAny(matchesIn(one.stored, this.values)));
+    const text = shown ?? texts.find((one) => one.hasEscapes && hasAny(matchesIn(one.stored, this.values)));
     const found = {
       name: places.includes('name') && isIn(nodeName(path)),
       path: places.includes('path') && isIn(path),
@@ -163,74 +156,4 @@ export class PatternMatcher {
     const kept = !isPlain ? 'binary' : shown === undefined ? 'escape' : null;
     return { places: where, excerpt, preview: { count, matches, kept } };
   }
-}
-
-export interface Replacement extends SearchPattern {
-  readonly replacement: string;
-}
-
-interface Skipped {
-  readonly skipped: 'binary' | 'escape' | 'tooLarge';
-}
-
-export type ReplacedValue =
-  | Skipped
-  /** `breaks` is the format that only the old value has. */
-  | { readonly data: Buffer; readonly breaks: string | null };
-
-async function brokenFormat(before: string, after: string): Promise<string | null> {
-  // A search needs none of these parsers.
-  const { structureOf } = await import('@/lib/data/compare/structure');
-  const dialect = structureOf(before)?.dialect ?? '';
-  const [format = ''] = dialect.split(' ');
-  // JSON with a trailing comma or without its quotes may still be valid in a more lenient dialect.
-  if (format === 'JSON') return [dialect, format].includes(structureOf(after)?.dialect ?? '') ? null : format;
-  if (!['YAML', 'XML'].includes(format) || after.length > slowCharsMax) return null;
-  return structureOf(after) === null || (format === 'YAML' && losesOldParsers(after, before)) ? format : null;
-}
-
-function replaceAll(wanted: Replacement, text: StoredText, lengthMax: number): string | Skipped {
-  const pattern = compilePattern(wanted, 'value');
-  const respeller = new Respeller(text);
-  const storedMatch = ({ start, end }: TextMatch): TextMatch | undefined =>
-    [...matchesIn(text.stored, pattern, { start, end })].find(
-      (one) => one.start === start && one.end === end,
-    );
-  let [result, from] = ['', 0];
-  for (const shown of text.matches(pattern)) {
-    // If the stored text matches too, a backslash in the replacement is meant as an escape.
-    const match =
-      (wanted.replacement.includes('\\') && shown.view !== text.stored && storedMatch(shown)) || shown;
-    const written = respeller.write(match, expandReplacement(wanted, wanted.replacement, match.found));
-    if (written === null) return { skipped: 'escape' };
-    result += text.source.slice(from, match.start) + written;
-    from = match.end;
-    if (result.length > lengthMax) return { skipped: 'tooLarge' };
-  }
-  return from === 0 && hasAny(matchesIn(text.stored, pattern))
-    ? { skipped: 'escape' }
-    : result + text.source.slice(from);
-}
-
-/** Changes only the bytes of the matches. */
-export async function replaceInValue(
-  wanted: Replacement,
-  znode: SearchedZnode & { readonly data: Uint8Array },
-  bytesMax: number,
-): Promise<ReplacedValue> {
-  const { texts, isPlain } = await textsOf(znode, needsIndentedJson(wanted.text));
-  if (!isPlain) return { skipped: 'binary' };
-  const text = texts[0]!.source;
-  const replaced = withinLimit(
-    () => replaceAll(wanted, texts[0]!, bytesMax),
-    () => znode.path,
-  );
-  if (typeof replaced !== 'string') return replaced;
-  // Half of a surrogate pair has no UTF-8 form.
-  if (/\p{Cs}/u.test(replaced)) return { skipped: 'binary' };
-  const bom = znode.data.subarray(0, znode.data.length - Buffer.byteLength(text));
-  const data = Buffer.concat([bom, Buffer.from(replaced)]);
-  return data.length > bytesMax
-    ? { skipped: 'tooLarge' }
-    : { data, breaks: await brokenFormat(text, replaced) };
 }

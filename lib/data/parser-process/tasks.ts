@@ -7,7 +7,7 @@ import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import type { SearchCriteria } from './match';
-import type { Replacement } from './patterns';
+import type { Replacement } from './replace';
 
 /**
  * All parsing of values and files. A task takes the data that many inputs share, and returns the function for one
@@ -38,21 +38,21 @@ async function schemasIn(set: Uint8Array | null): Promise<(message: string | nul
 }
 
 export const tasks = {
-  async isSameValue({ ignore, substitute }: ComparisonRules) {
+  async isSameValue({ ignore, substitute, ...writing }: ComparisonRules) {
     const { isSameValue } = await import('@/lib/data/compare/contents');
-    const rules = compareRules(ignore, substitute);
+    const rules = compareRules(ignore, substitute, writing);
     return ({ path, left, right }: ValuePair) => isSameValue(left, right, rules.forValue(path));
   },
 
-  async fieldDifferences({ ignore, substitute }: ComparisonRules) {
+  async fieldDifferences({ ignore, substitute, ...writing }: ComparisonRules) {
     const { fieldDifferences } = await import('@/lib/data/compare/field-differences');
-    const rules = compareRules(ignore, substitute);
+    const rules = compareRules(ignore, substitute, writing);
     return ({ path, left, right }: ValuePair) => fieldDifferences(path, left, right, rules.forValue(path));
   },
 
-  async sync({ ignore, substitute }: ComparisonRules) {
+  async sync({ ignore, substitute, ...writing }: ComparisonRules) {
     const { planZnodeSync: planSync } = await import('@/lib/data/compare/plan');
-    const rules = compareRules(ignore, substitute);
+    const rules = compareRules(ignore, substitute, writing);
     return (input: { left: Sync[0]; right: Sync[1]; parts: Sync[2] }) =>
       planSync(input.left, input.right, input.parts, rules);
   },
@@ -82,7 +82,7 @@ export const tasks = {
   },
 
   async replace({ wanted, set }: { readonly wanted: Replacement; readonly set: Uint8Array | null }) {
-    const { replaceInValue } = await import('./patterns');
+    const { replaceInValue } = await import('./replace');
     const schemaOf = await schemasIn(set);
     return ({ path, data, message, bytesMax }: StoredValue & { readonly bytesMax: number }) =>
       replaceInValue(wanted, { path, data, schema: schemaOf(message) }, bytesMax);
@@ -90,6 +90,10 @@ export const tasks = {
 
   async review(_: null) {
     return (await import('@/lib/data/editing/review/stored-change')).reviewStored;
+  },
+
+  async brokenFormat(_: null) {
+    return (await import('@/lib/data/editing/review/stored-change')).brokenFormat;
   },
 
   async checkValue(_: null) {

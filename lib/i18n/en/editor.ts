@@ -89,7 +89,7 @@ export const editor = {
     emptyKey: 'Enter a key. Until then, the field is named “{key}”.',
     takenKey: 'Another field has this key, so this one is still named “{key}”.',
     notLiteral:
-      'This edit was not applied. In a .env file, use the text for a line break, a leading space, a final backslash or \\u.',
+      'This edit was not applied. In a .env file, a value that needs quotes cannot end with a backslash.',
     inexact: 'This edit was not applied, because it could change other parts of the value.',
     types: {
       text: 'Text',
@@ -108,6 +108,7 @@ export const editor = {
     },
     locks: {
       shared: 'A YAML anchor shares this value with other fields.',
+      twoReadings: 'Choose the format below to edit this value.',
       tagged: 'A YAML tag sets the type of this value.',
       tooLong: 'This value has more than {limit, number} characters.',
       carriageReturn: 'This value contains a carriage return, which a form would remove.',

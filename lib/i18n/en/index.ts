@@ -41,6 +41,7 @@ import { quota } from './quota';
 import { reconfig } from './reconfig';
 import { recorder } from './recorder';
 import { restore } from './restore';
+import { readings } from './readings';
 import { review } from './review';
 import { search } from './search';
 import { transfer } from './transfer';
@@ -97,6 +98,7 @@ export const en = {
   reconfig,
   recorder,
   restore,
+  readings,
   review,
   transfer,
   load,

@@ -90,7 +90,7 @@ export const editor: Translation<typeof source> = {
     showText: '显示文本',
     emptyKey: '请输入键名，否则仍使用“{key}”。',
     takenKey: '键名与其他字段重复，仍使用“{key}”。',
-    notLiteral: '修改未生效。.env 文件中的换行、开头空格、末尾反斜杠和 \\u 只能按文本编辑。',
+    notLiteral: '修改未生效：.env 文件中需要加引号的值不能以反斜杠结尾。',
     inexact: '修改未生效：可能影响数据的其他部分。',
     types: {
       text: '文本',
@@ -109,6 +109,7 @@ export const editor: Translation<typeof source> = {
     },
     locks: {
       shared: '该值通过 YAML 锚点与其他字段共用。',
+      twoReadings: '请先在下方选择格式，再编辑该值。',
       tagged: '该值的类型由 YAML 标签指定。',
       tooLong: '该值超过 {limit, number} 个字符。',
       carriageReturn: '该值含回车符，在表单中编辑会丢失回车符。',

@@ -43,6 +43,7 @@ import { quota } from './quota';
 import { reconfig } from './reconfig';
 import { recorder } from './recorder';
 import { restore } from './restore';
+import { readings } from './readings';
 import { review } from './review';
 import { search } from './search';
 import { transfer } from './transfer';
@@ -98,6 +99,7 @@ export const zhCN: Translation<typeof en> = {
   reconfig,
   recorder,
   restore,
+  readings,
   review,
   transfer,
   load,

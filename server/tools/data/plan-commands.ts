@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { exposedPermission } from '@/lib/api/access-rules';
 import type { AclEntry } from '@/lib/api/common';
+import type { MisreadField } from '@/lib/api/text-writing';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { BackupError } from '@/lib/data/backup/error';
@@ -35,6 +36,14 @@ import { printParentsPlan, printParentsResult } from './restore-parents-text';
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
 
 const openEntries = aclView(openAcl);
+function misreadWarning(path: string, { typed, reads, type, dotenv }: MisreadField): string {
+  const shown = (text: string | null): string => (text === null ? 'no valid value' : JSON.stringify(text));
+  if (dotenv !== undefined)
+    return `${path}: for ${shown(typed)}, Java reads ${shown(reads)} and dotenv reads ${shown(dotenv)}. Choose with --key-value-format.`;
+  const read = type === 'text' ? shown(reads) : type === 'null' ? type : `the ${type} ${reads}`;
+  return `${path}: for ${shown(typed)}, the application reads ${read}. To write it as text, use --escapes always.`;
+}
+
 const depthOf = ({ path }: PlannedLine): number => pathDepth(path);
 
 export class ComparePlan {
@@ -70,11 +79,13 @@ export class ComparePlan {
       stays,
       substitutions = [],
       copiesIgnored,
+      misread,
     } = planZnodeSync(left, current, synced, this.rules);
     if (stays !== null)
       this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`);
     if (copiesIgnored === true)
       this.warn(`${path} has no value yet, so it gets the ignored fields of the first side.`);
+    if (misread !== undefined) this.warn(misreadWarning(path, misread));
     this.lines.push(...lines);
     for (const { op, acl } of lines) if (op === 'acl') this.access.setAcl(path, right!.acl, acl!);
     const counts = new Map<string, number>();

@@ -167,3 +167,38 @@ test('the proposal of an assistant offers the ACL of its protected parent', asyn
   await waitFor(async () => expect(await aclAt('/guarded/new')).toEqual([operators]));
   expect(String((await scene.client.getData('/guarded/new')).value.data)).toBe('proposed');
 });
+
+const valueAt = async (path: string) => String((await scene.client.getData(path)).value.data);
+const replacing = (path: string, replacement: string) =>
+  ({ kind: 'replaceText', text: 'old', replacement, znodes: [{ path, version: 0 }] }) as JobRequest;
+
+test('a replacement shows what the application will read, and can write its text in quotes instead', async () => {
+  await plant(scene.client, { '/digits': 'user: app\npassword: old\n' });
+  const { user, dialog } = await review(replacing('/digits', '123456'));
+  expect((await within(dialog).findByRole('alert')).textContent).toMatch(
+    /as you typed it\.Text123456Read as a number123456\/digits/,
+  );
+  await user.click(within(dialog).getByRole('radio', { name: 'Always add' }));
+  await waitFor(() => expect(dialog.textContent).toContain('"123456"'));
+  expect(within(dialog).queryByRole('alert')).toBeNull();
+  await user.click(await within(dialog).findByRole('button', { name: /^Replace/ }));
+  await waitFor(async () => expect(await valueAt('/digits')).toBe('user: app\npassword: "123456"\n'));
+});
+
+test('a replacement that Java and dotenv would read differently waits for the format', async () => {
+  await plant(scene.client, { '/either': 'USER=old\nPORT=1\n' });
+  const { user, dialog } = await review(replacing('/either', 'DOM\\svc'));
+  expect((await within(dialog).findByRole('alert')).textContent).toContain(
+    'Java readsDOMsvcdotenv readsDOM\\svc',
+  );
+  expect(
+    within(dialog)
+      .getByRole<HTMLButtonElement>('button', { name: /^Replace/ })
+      .matches(':disabled, [aria-disabled=true]'),
+  ).toBe(true);
+  await user.keyboard('{Control>}{Enter}{/Control}{Enter}');
+  await user.click(within(dialog).getByRole('radio', { name: 'Java properties' }));
+  await waitFor(() => expect(within(dialog).queryByRole('alert')).toBeNull());
+  await user.click(await within(dialog).findByRole('button', { name: /^Replace/ }));
+  await waitFor(async () => expect(await valueAt('/either')).toBe('USER=DOM\\\\svc\nPORT=1\n'));
+});

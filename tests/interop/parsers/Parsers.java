@@ -2,12 +2,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.io.*;
+import java.net.URLDecoder;
 import java.util.*;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.xml.sax.InputSource;
+import org.xml.sax.helpers.DefaultHandler;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** Reads and writes values with SnakeYAML and Properties. parser.ts describes the protocol. */
+/** Reads and writes values with SnakeYAML and the JDK. parser.ts describes the protocol. */
 public class Parsers {
   static class Tagged extends SafeConstructor {
     Tagged() {
@@ -31,7 +35,7 @@ public class Parsers {
     return value instanceof String text ? text : "(not text) " + value;
   }
 
-  static Object answer(String command, String text) throws IOException {
+  static Object answer(String command, String text) throws Exception {
     var properties = new Properties();
     switch (command) {
       case "readYaml":
@@ -43,6 +47,16 @@ public class Parsers {
       case "readProperties":
         properties.load(new StringReader(text));
         return properties;
+      case "readLatin1Properties":
+        properties.load(new ByteArrayInputStream(text.getBytes(UTF_8)));
+        return properties;
+      case "readXml":
+        var builder = DocumentBuilderFactory.newInstance().newDocumentBuilder();
+        builder.setErrorHandler(new DefaultHandler());
+        var root = builder.parse(new InputSource(new StringReader(text))).getDocumentElement();
+        return List.of(root.getAttribute("k"), root.getTextContent(), root.getElementsByTagName("*").getLength());
+      case "readUrl":
+        return Arrays.stream(text.split("[&#]", -1)).map(part -> URLDecoder.decode(part, UTF_8)).toList();
       default:
         var out = new ByteArrayOutputStream();
         properties.put("k", text);
@@ -57,7 +71,7 @@ public class Parsers {
       String[] parts = line.split(" ", 2);
       try {
         System.out.println(json(Map.of("value", answer(parts[0], new String(Base64.getDecoder().decode(parts[1]), UTF_8)))));
-      } catch (RuntimeException error) {
+      } catch (Exception error) {
         System.out.println(json(Map.of("error", error.toString())));
       }
     }

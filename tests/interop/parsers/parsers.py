@@ -1,11 +1,15 @@
-"""Reads and writes values with PyYAML and json. parser.ts describes the protocol."""
+"""Reads and writes values with PyYAML, python-dotenv and json. parser.ts describes the protocol."""
 import base64
+import io
 import json
+import logging
 import math
 import sys
 
+import dotenv
 import yaml
 
+logging.disable()
 yaml.SafeLoader.add_multi_constructor('!', lambda loader, _, node: loader.construct_mapping(node, deep=True))
 
 
@@ -26,6 +30,8 @@ def plain(value):
 
 commands = {
     'readYaml': lambda text: plain(list(yaml.safe_load_all(text))),
+    'readEnv': lambda text: dotenv.dotenv_values(stream=io.StringIO(text), interpolate=False),
+    'readJson': json.loads,
     'writeYaml': lambda text: yaml.safe_dump({'k': text}, width=20),
     'writeJson': lambda text: json.dumps({'k': text}),
 }

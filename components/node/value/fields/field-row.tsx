@@ -179,7 +179,7 @@ function Note({ document, row, input, noteId, onShowText }: CellProps) {
   const t = useTranslations('editor.fields');
   const { keyProblem, wanted, type } = input;
   const lock = isShared(row.parent) ? null : lockOf(document, row);
-  const refusal = document.format.isLiteral === true ? 'notLiteral' : 'inexact';
+  const refusal = document.format.name === 'env' ? 'notLiteral' : 'inexact';
   const problem = keyProblem ?? (input.isValueRefused === true ? refusal : null);
   return (
     <p

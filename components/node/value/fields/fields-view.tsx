@@ -18,10 +18,13 @@ import {
 } from '@/lib/data/editing/fields/document';
 import { refusedField } from '@/lib/data/editing/fields/form';
 import { canAddTo } from '@/lib/data/editing/fields/tree-edits';
+import { saveHold } from '../save-hold';
 import { FieldList } from './field-list';
+import { FormatQuestion } from './format-question';
 import { useFields } from './use-fields';
 
 export interface FieldsViewProps {
+  readonly path: string;
   /** Without a byte order mark. */
   readonly text: string;
   readonly shape: FieldShape;
@@ -60,15 +63,19 @@ export default function FieldsView(props: FieldsViewProps) {
 function Fields(props: FieldsViewProps & { readonly format: Format }) {
   const { readOnly, onShowText } = props;
   const t = useTranslations('editor.fields');
-  const { state, actions } = useFields(props.format, props.text, props.onChange);
+  const { state, actions } = useFields(props.format, props, props.onChange);
+  const isHeld = !('reason' in state) && refusedField(state.form) !== undefined;
+  useEffect(() => {
+    saveHold.set(isHeld ? actions.showRefused : null);
+    return () => saveHold.set(null);
+  }, [isHeld, actions]);
   if ('reason' in state) return <UnreadableText {...props} unreadable={state} />;
   const { form, rows, matches, notice } = state;
   const top = topOf(form.document);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (shortcutOf(event, 'value') !== 'save') return;
     event.preventDefault();
-    if (refusedField(form) !== undefined) actions.showRefused();
-    else if (!readOnly) props.onSave();
+    if (!readOnly) props.onSave();
   };
   return (
     <div onKeyDown={onKeyDown} className="flex h-full min-h-0 flex-col bg-surface">
@@ -86,6 +93,7 @@ function Fields(props: FieldsViewProps & { readonly format: Format }) {
         )}
       </div>
       <FieldList state={state} actions={actions} readOnly={readOnly} onShowText={onShowText} />
+      {!readOnly && <FormatQuestion state={state} onChoose={actions.chooseFormat} />}
       {notice !== undefined && !readOnly && (
         <div className="flex items-center justify-between gap-2 border-t border-line bg-sunken px-3 py-1 text-xs">
           <span role="alert" className="min-w-0 break-words">

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import {
+  entryFormat,
   formatFor,
   readDocument,
   type Field,
@@ -18,11 +19,13 @@ import {
   setKey,
   setType,
   setValue,
+  withDocument,
   type FieldForm,
 } from '@/lib/data/editing/fields/form';
 import { matchesOf, rowsOf, type Row } from '@/lib/data/editing/fields/rows';
 import type { ScalarType } from '@/lib/data/editing/fields/scalar-type';
 import { makeCollection, removeField } from '@/lib/data/editing/fields/tree-edits';
+import type { KeyValueFormat } from '@/lib/data/formats/detect';
 
 export interface FieldsState {
   readonly form: FieldForm;
@@ -34,6 +37,10 @@ export interface FieldsState {
   /** A request to move the focus. Without a field, it goes to the list. */
   readonly focus?: { readonly field?: Field; readonly isValue?: boolean };
   readonly notice?: 'inexact' | { readonly removed: string; readonly before: FieldsState };
+  /** The format that the user has named, for a text that could be properties or `.env`. */
+  readonly chosen?: KeyValueFormat;
+  /** The user has tried to go on with input that is not final. */
+  readonly isAsked?: boolean;
 }
 
 const filtered = (state: FieldsState, filter: string): FieldsState => ({
@@ -43,18 +50,31 @@ const filtered = (state: FieldsState, filter: string): FieldsState => ({
   matches: filter.trim() === '' ? null : matchesOf(state.rows, state.form.inputs, filter),
 });
 
-function opened(format: Format, text: string, filter: string): FieldsState | Unreadable {
-  const document = readDocument(formatFor(format, text), text);
-  if ('reason' in document) return document;
-  return filtered(
-    { form: formOf(document), rows: rowsOf(document), collapsed: new Set(), filter, matches: null },
+interface Source {
+  readonly path: string;
+  readonly text: string;
+}
+
+const stateOf = (form: FieldForm, filter: string, chosen: KeyValueFormat | undefined): FieldsState =>
+  filtered(
+    { form, rows: rowsOf(form.document), collapsed: new Set(), filter, matches: null, chosen },
     filter,
   );
+
+function opened(format: Format, { path, text }: Source, before?: FieldsState): FieldsState | Unreadable {
+  const document = readDocument(formatFor(format, text, path, before?.chosen), text);
+  return 'reason' in document ? document : stateOf(formOf(document), before?.filter ?? '', before?.chosen);
+}
+
+function showingRefused(state: FieldsState): FieldsState {
+  const field = refusedField(state.form);
+  const isValue = field !== undefined && state.form.inputs.get(field)?.keyProblem === undefined;
+  return { ...filtered(state, ''), focus: { field, isValue }, isAsked: true };
 }
 
 /** Moves the view to the fields of a changed tree. New fields are shown whatever the filter is. */
 function restructured(state: FieldsState, form: FieldForm, changed: Field): FieldsState {
-  const { filter, matches } = state;
+  const { filter, matches, chosen } = state;
   const [rows, collapsed] = [rowsOf(form.document), new Set<Field>()];
   const fields = new Set(matches && rows.map(({ field }) => field));
   let focused: Field | undefined;
@@ -69,6 +89,7 @@ function restructured(state: FieldsState, form: FieldForm, changed: Field): Fiel
     rows,
     collapsed,
     filter,
+    chosen,
     focus: { field: focused },
     matches: matches && { fields, count: matchesOf(rows, form.inputs, filter).count },
   };
@@ -76,7 +97,12 @@ function restructured(state: FieldsState, form: FieldForm, changed: Field): Fiel
 
 function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void) {
   const edit = (change: (form: FieldForm) => FieldForm): void =>
-    update((state) => ({ ...state, form: change(state.form), notice: undefined }));
+    update((state) => ({ ...state, form: change(state.form), notice: undefined, isAsked: false }));
+  // An edit of the tree would fix the spelling of a value that still waits for its format.
+  const restructure = (change: (state: FieldsState) => FieldsState): void =>
+    update((state) =>
+      [...state.form.inputs.values()].some((one) => one.needsFormat) ? showingRefused(state) : change(state),
+    );
   const refused = (state: FieldsState): FieldsState => ({ ...state, notice: 'inexact' });
   return {
     setKey: (row: Row, key: string) => edit((form) => setKey(form, row, key)),
@@ -89,14 +115,14 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
       });
     },
     add: (parent: FieldNode) =>
-      update((state) => {
+      restructure((state) => {
         const result = addTo(state.form, parent);
         return result === null
           ? refused(state)
           : { ...restructured(state, result.form, parent.field), focus: { field: result.added } };
       }),
     remove: (row: Row, name: string) =>
-      update((state) => {
+      restructure((state) => {
         const form = editTree(state.form, row, removeField);
         const before = { ...state, notice: undefined, focus: { field: row.field } };
         return form === null
@@ -112,11 +138,13 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
       }),
     setFilter: (filter: string) => update((state) => filtered(state, filter)),
     focusValue: ({ field }: Row) => update((state) => ({ ...state, focus: { field, isValue: true } })),
-    showRefused: () =>
+    showRefused: () => update(showingRefused),
+    chooseFormat: (chosen: KeyValueFormat) =>
       update((state) => {
-        const field = refusedField(state.form);
-        const isValue = field !== undefined && state.form.inputs.get(field)?.keyProblem === undefined;
-        return { ...filtered(state, ''), focus: { field, isValue } };
+        const document = readDocument(entryFormat(chosen), state.form.document.text);
+        return 'reason' in document
+          ? refused(state)
+          : stateOf(withDocument(state.form, document), state.filter, chosen);
       }),
   };
 }
@@ -124,13 +152,14 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
 export type FieldActions = ReturnType<typeof actionsOf>;
 
 /** The text is read again only if it is not the form's own result. The actions are stable, so typing renders one row. */
-export function useFields(format: Format, text: string, onChange: (text: string) => void) {
-  const [state, setState] = useState(() => opened(format, text, ''));
+export function useFields(format: Format, source: Source, onChange: (text: string) => void) {
+  const { text } = source;
+  const [state, setState] = useState(() => opened(format, source));
   const [seen, setSeen] = useState(text);
   if (seen !== text) {
     setSeen(text);
-    if ('reason' in state) setState(opened(format, text, ''));
-    else if (state.form.text !== text) setState(opened(format, text, state.filter));
+    if ('reason' in state) setState(opened(format, source));
+    else if (state.form.text !== text) setState(opened(format, source, state));
   }
   const latest = useRef({ state, onChange });
   useLayoutEffect(() => {

@@ -82,7 +82,7 @@ export class CommentReader {
   /** A blank line ends the search, so a file's header or a heading that is set apart belongs to no field. */
   private above({ name }: Field, start: number, syntax: Syntax): string[] {
     const gap = this.document.text.slice(this.position, start).split(/\r\n|\r|\n/);
-    const own = gap.pop()!;
+    const own = gap.pop()!.replace(/export\s+$/, '');
     if (!beforeField.test(own)) return [];
     const isItem = own.includes('-');
     const isYaml = syntax === syntaxes.yaml;

@@ -1,6 +1,9 @@
-import { AmbiguousText, DuplicateKey, type Documents, type Field } from '@/lib/data/compare/field';
-import { jsonCharsMax, rootOf, slowCharsMax } from '@/lib/data/compare/root';
-import { looksLikeEnvFile } from '@/lib/data/text/shape';
+import { AmbiguousText, DuplicateKey, type Documents, type Field } from '@/lib/data/formats/field';
+import { jsonCharsMax, rootOf, slowCharsMax } from '@/lib/data/formats/root';
+import { formatOf, type KeyValueFormat } from '@/lib/data/formats/detect';
+import { habitsOf, type Habits } from '@/lib/data/formats/write/habits';
+import { readEnv } from '@/lib/data/formats/read/env';
+import { readKeyValues, readProperties } from '@/lib/data/formats/read/properties';
 
 /** A text and the fields in it. Pure. */
 
@@ -9,9 +12,8 @@ export type FieldShape = 'json' | 'yaml' | 'properties';
 
 export interface Format {
   readonly shape: FieldShape;
-  readonly read: (text: string, isLiteral?: boolean) => Documents | null;
-  /** The values have no escapes, as in a `.env` file. */
-  readonly isLiteral?: boolean;
+  readonly name: FieldShape | 'env' | 'keyValue';
+  readonly read: (text: string) => Documents | null;
 }
 
 export interface FieldDocument {
@@ -20,8 +22,7 @@ export interface FieldDocument {
   readonly dialect: string;
   /** The list of documents. Only YAML can have several. */
   readonly root: Field;
-  /** Whether new characters outside ASCII are written as `\uXXXX`. */
-  readonly escapesUnicode: boolean;
+  readonly habits: Habits;
 }
 
 export type Unreadable =
@@ -38,32 +39,42 @@ export interface FieldNode {
 
 const lengthsMax = { json: jsonCharsMax, yaml: slowCharsMax, properties: 1_048_576 };
 
-/** Each parser is loaded on demand. */
+const entryReaders = { properties: readProperties, keyValue: readKeyValues, env: readEnv };
+
+export const entryFormat = (name: keyof typeof entryReaders): Format => ({
+  shape: 'properties',
+  name,
+  read: entryReaders[name],
+});
+
+/** The larger parsers are loaded on demand. */
 export async function loadFormat(shape: FieldShape): Promise<Format> {
-  if (shape === 'json') return { shape, read: (await import('@/lib/data/compare/formats/json')).readJson };
-  if (shape === 'yaml') return { shape, read: (await import('@/lib/data/compare/formats/yaml')).readYaml };
-  return { shape, read: (await import('@/lib/data/compare/formats/properties')).readKnownProperties };
+  if (shape === 'properties') return entryFormat(shape);
+  const read =
+    shape === 'json'
+      ? (await import('@/lib/data/formats/read/json')).readJson
+      : (await import('@/lib/data/formats/read/yaml')).readYaml;
+  return { shape, name: shape, read };
 }
 
 /** Chosen when a text is opened, so that an edit does not change how the other fields are read. */
-export const formatFor = (format: Format, text: string): Format =>
-  format.shape === 'properties' && /^[ \t\ufeff]*[^\s#]/m.test(text) && looksLikeEnvFile(text)
-    ? { ...format, isLiteral: true }
+export function formatFor(format: Format, text: string, path = '', chosen?: KeyValueFormat): Format {
+  const name = format.shape === 'properties' ? formatOf(text, path) : null;
+  return name === 'env' || name === 'keyValue'
+    ? entryFormat(name === 'env' ? name : (chosen ?? name))
     : format;
-
-/** Java may read properties as ISO-8859-1, so they stay ASCII if they are. */
-const escapesUnicode = (shape: FieldShape, text: string): boolean =>
-  !/[\u0080-\uffff]/.test(text) && (shape === 'properties' || /\\u(?!00[0-7])[\da-f]{4}/i.test(text));
+}
 
 export function readDocument(format: Format, text: string): FieldDocument | Unreadable {
   const limit = lengthsMax[format.shape];
   if (text.length > limit) return { reason: 'tooLarge', limit };
   try {
-    const found = format.read(text, format.isLiteral);
+    const found = format.read(text);
     if (found === null) return { reason: 'noFields' };
     const root = rootOf(found);
     if (root === null) return { reason: 'tooDeep' };
-    return { format, text, dialect: found.dialect, root, escapesUnicode: escapesUnicode(format.shape, text) };
+    const habits = habitsOf(format.name === 'keyValue' ? 'properties' : format.name, text);
+    return { format, text, dialect: found.dialect, root, habits };
   } catch (error) {
     if (error instanceof DuplicateKey) return { reason: 'duplicateKey', key: error.key };
     if (error instanceof RangeError) return { reason: 'tooDeep' };

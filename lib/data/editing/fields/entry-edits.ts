@@ -1,15 +1,16 @@
-import type { Edit } from '@/lib/data/compare/edits';
-import type { Span } from '@/lib/data/compare/field';
+import type { Edit } from '@/lib/data/formats/edits';
+import { isBeforeComment, type Span } from '@/lib/data/formats/field';
 import { isBracketed, readDocument, type Field, type FieldDocument, type FieldNode } from './document';
+import { isReadDifferently } from './two-readings';
 import { typeOf, type ScalarType } from './scalar-type';
-import { blockCommentOf, spellingsOf } from './spellings';
+import { blockCommentOf, spellingsOf } from '@/lib/data/formats/write/spellings';
 
 /**
  * Changes the key or the value of one field. Each edit is read again with the syntax around it, but without the other fields, so its cost
  * does not depend on the size of the text. Pure.
  */
 
-export type Lock = 'shared' | 'tagged' | 'tooLong' | 'carriageReturn';
+export type Lock = 'shared' | 'twoReadings' | 'tagged' | 'tooLong' | 'carriageReturn';
 
 export const inputLengthMax = 20_000;
 
@@ -22,6 +23,7 @@ export function lockOf({ format }: FieldDocument, node: FieldNode): Lock | null 
   if (isShared(node)) return 'shared';
   if (kind !== 'scalar') return null;
   if (format.shape === 'yaml' && /^(?:!|tag:)/.test(meaning)) return 'tagged';
+  if (format.name === 'keyValue' && isReadDifferently(meaning)) return 'twoReadings';
   if (text.length > inputLengthMax) return 'tooLong';
   // A browser's text field converts it to a line feed.
   return text.includes('\r') ? 'carriageReturn' : null;
@@ -73,8 +75,13 @@ export function valueEdit(
   const spellings =
     type === 'text'
       ? spellingsOf(
-          document,
-          { source: style ?? source, text: field.text, isInBrackets: isBracketed(parent) },
+          document.habits,
+          {
+            source: style ?? source,
+            text: field.text,
+            isInBrackets: isBracketed(parent),
+            isBeforeComment: isBeforeComment(document.text, span[1]),
+          },
           text,
           'value',
         )
@@ -96,7 +103,7 @@ export function keySource(
   const source = model === undefined ? '' : document.text.slice(model.entry![0], model.keyEnd);
   if (key === model?.name) return source;
   const spellings = spellingsOf(
-    document,
+    document.habits,
     { source, text: model?.name ?? '', isInBrackets: isBracketed(parent) },
     key,
     'key',
@@ -104,7 +111,9 @@ export function keySource(
   // The key `404` stays a number.
   if (document.format.shape === 'yaml' && [source, key].every((one) => /^(?:0|[1-9]\d*)$/.test(one)))
     return key;
-  return spellings.find((one) => readEntry(document, parent, `${one}: 0`)?.name === key);
+  return spellings.find(
+    (one) => readEntry(document, parent, one + (document.format.name === 'env' ? '=0' : ': 0'))?.name === key,
+  );
 }
 
 export function keyEdit(document: FieldDocument, node: FieldNode, key: string): Edit | null {

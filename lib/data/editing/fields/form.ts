@@ -1,8 +1,9 @@
-import { applyEdits, sortEdits, type Edit } from '@/lib/data/compare/edits';
+import { applyEdits, sortEdits, type Edit } from '@/lib/data/formats/edits';
 import { nodeAt, pathOf, readDocument, type Field, type FieldDocument, type FieldNode } from './document';
-import { keyEdit, valueEdit } from './entry-edits';
+import { keyEdit, replacement, valueEdit } from './entry-edits';
 import { typeFor, typeOf, type ScalarType } from './scalar-type';
 import { addField } from './tree-edits';
+import { isWrittenDifferently } from './two-readings';
 
 /**
  * A document with the input of its form. Input always applies to the text as it was read, so a half-typed value leaves no quotes behind,
@@ -22,6 +23,8 @@ export interface FieldInput {
   /** The quotes of a new field's siblings. */
   readonly style?: string;
   readonly isValueRefused?: boolean;
+  /** Properties and `.env` spell the value differently, and the format is unknown. */
+  readonly needsFormat?: boolean;
   readonly valueEdit?: Edit;
 }
 
@@ -45,9 +48,12 @@ export function storedInput(document: FieldDocument, field: Field): FieldInput {
 const inputOf = ({ document, inputs }: FieldForm, field: Field): FieldInput =>
   inputs.get(field) ?? storedInput(document, field);
 
-/** A field whose input is not in the text. */
+/** A field whose input is not in the text, or not yet in its final spelling. */
 export const refusedField = ({ inputs }: FieldForm): Field | undefined =>
-  [...inputs].find(([, input]) => input.keyProblem !== undefined || input.isValueRefused === true)?.[0];
+  [...inputs].find(
+    ([, input]) =>
+      input.keyProblem !== undefined || input.isValueRefused === true || input.needsFormat === true,
+  )?.[0];
 
 function withInput(form: FieldForm, field: Field, change: Partial<FieldInput>): FieldForm {
   const inputs = new Map(form.inputs).set(field, { ...inputOf(form, field), ...change });
@@ -57,15 +63,26 @@ function withInput(form: FieldForm, field: Field, change: Partial<FieldInput>): 
   return { document: form.document, inputs, text: applyEdits(form.document.text, sortEdits(edits)) };
 }
 
+/** Until the format is known, the text has a value as it was typed. */
+const typedEdit = (document: FieldDocument, { field }: FieldNode, value: string): Edit | null =>
+  /[\r\n]|\\$/.test(value) ? null : replacement(document, field, value);
+
 export function setValue(form: FieldForm, node: FieldNode, value: string, selected?: ScalarType): FieldForm {
   const input = inputOf(form, node.field);
   const wanted = selected ?? input.wanted;
   const type = typeFor(form.document, node.field, value, wanted);
-  const edit = valueEdit(form.document, node, value, type, input.style);
+  const { format, habits } = form.document;
+  const { meaning: source, text } = node.field;
+  const needsFormat =
+    format.name === 'keyValue' && value !== text && isWrittenDifferently(habits, { source, text }, value);
+  const edit = needsFormat
+    ? typedEdit(form.document, node, value)
+    : valueEdit(form.document, node, value, type, input.style);
   return withInput(form, node.field, {
     value,
     wanted,
-    isValueRefused: edit === null,
+    needsFormat,
+    isValueRefused: edit === null && !needsFormat,
     ...(edit !== null && { type, valueEdit: edit }),
   });
 }
@@ -88,6 +105,20 @@ export function setKey(form: FieldForm, node: FieldNode, key: string): FieldForm
   const edit = keyEdit(form.document, node, key);
   if (edit === null) return withInput(form, field, { key, keyProblem: 'inexact' });
   return withInput(form, field, { key, writtenKey: key, keyProblem: undefined, keyEdit: edit });
+}
+
+/** Types the input again into the same text, which is now read in another format. */
+export function withDocument({ inputs }: FieldForm, document: FieldDocument): FieldForm {
+  const { children } = document.root.children[0]!;
+  let form = formOf(document);
+  for (const [old, { key, value }] of inputs) {
+    const index = children.findIndex(({ id }) => id === old.id);
+    if (index < 0) continue;
+    const node = nodeAt(document, [0, index]);
+    if (key !== old.name) form = setKey(form, node, key);
+    if (value !== old.text) form = setValue(form, node, value);
+  }
+  return form;
 }
 
 type TreeEdit = (document: FieldDocument, node: FieldNode) => FieldDocument | null;

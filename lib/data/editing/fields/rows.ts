@@ -1,4 +1,4 @@
-import { fieldName } from '@/lib/data/values/leaf-fields';
+import { childName } from '@/lib/data/formats/field';
 import { CommentReader } from './comments';
 import { topOf, type Field, type FieldDocument, type FieldNode } from './document';
 import type { FieldInput } from './form';
@@ -15,9 +15,6 @@ export interface Row extends FieldNode {
   /** The comments above the field and at the end of its line. Empty if it has none. */
   readonly comment: string;
 }
-
-export const childName = (name: string, parent: Field, child: Field): string =>
-  fieldName(name, parent.kind === 'list' ? Number(child.name) : child.name);
 
 export function rowsOf(document: FieldDocument): Row[] {
   const rows: Row[] = [];

@@ -1,4 +1,4 @@
-import { keepsType, plainTypeOf, type ScalarType } from '@/lib/data/text/yaml-plain';
+import { keepsType, plainTypeOf, type ScalarType } from '@/lib/data/formats/yaml-plain';
 import type { Field, FieldDocument, FieldShape } from './document';
 
 /** The types of scalars. Pure. */

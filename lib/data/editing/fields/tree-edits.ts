@@ -1,5 +1,5 @@
-import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from '@/lib/data/compare/edits';
-import { indentAt, lineEndOf, noChildren, type Span } from '@/lib/data/compare/field';
+import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from '@/lib/data/formats/edits';
+import { indentAt, lineEndOf, noChildren, type Span } from '@/lib/data/formats/field';
 import {
   isBracketed,
   isSameField,

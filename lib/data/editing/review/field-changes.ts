@@ -1,5 +1,5 @@
 import { boundedDiff, type SequenceDiff } from '@/lib/base/sequence-diff';
-import { canonical } from '@/lib/data/compare/field';
+import { canonical, childName } from '@/lib/data/formats/field';
 import {
   formatFor,
   isSameField,
@@ -8,7 +8,6 @@ import {
   type Field,
   type FieldShape,
 } from '../fields/document';
-import { childName } from '../fields/rows';
 
 /** Lists the fields that differ between two texts. Pure. */
 

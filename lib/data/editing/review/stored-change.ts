@@ -1,8 +1,8 @@
 import { excerpts } from '@/lib/base/text-changes';
-import { valuePreview } from '@/lib/data/values/change-preview';
+import { valuePreview } from '@/lib/data/formats/change-preview';
 import { readValue } from '@/lib/data/values/read';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
-import { intendedShape } from '@/lib/data/text/shape';
+import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
 import { summarize, type SignedSummary } from './summary';
 
 export interface StoredChange {
@@ -14,19 +14,37 @@ export interface StoredChange {
 
 const unpackedBytesMax = 1_048_576;
 
+const readBoth = ({ path, before, after }: StoredChange) =>
+  Promise.all(
+    [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax })),
+  );
+
+/** The text of a binary format is only a rendering. */
+const textOf = (value: Awaited<ReturnType<typeof readBoth>>[number]): string | null =>
+  value?.form?.startsWith('utf-') === true ? value.text : null;
+
+/** The name of the format that the new value breaks, unless the old one did too. */
+export async function brokenFormat(change: StoredChange): Promise<string | null> {
+  const [from = null, to = null] = (await readBoth(change)).map(textOf);
+  if (to === null) return null;
+  const shape = intendedShape(to, from);
+  const syntax = syntaxFor(shape, from ?? to, change.path);
+  if ((await checkSyntax(syntax, to)) === null) return null;
+  const wasBroken =
+    from !== null && intendedShape(from) === shape && (await checkSyntax(syntax, from)) !== null;
+  return wasBroken ? null : shape === 'properties' ? shape : shape.toUpperCase();
+}
+
 /** Summarizes and checks a value that is written without the editor. */
 export async function reviewStored({
   path,
   before,
   after,
 }: StoredChange): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
-  const [old, now] = await Promise.all(
-    [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax })),
-  );
+  const [old, now] = await readBoth({ path, before, after });
   const [from, to] = [old?.text ?? null, now?.text ?? null];
-  // The text of a binary format is only a rendering.
-  const isText = to !== null && now?.form?.startsWith('utf-') === true;
-  const problem = isText ? await checkSyntax(intendedShape(to, from), to) : null;
+  const isText = to !== null && textOf(now) !== null;
+  const problem = isText ? await checkSyntax(syntaxFor(intendedShape(to, from), from ?? to, path), to) : null;
   if (from !== null && to !== null && from !== to) return { value: await summarize(from, to), problem };
   if (before === undefined && to !== null)
     return { value: { changes: [excerpts(undefined, to)], more: 0, isPartial: false }, problem };

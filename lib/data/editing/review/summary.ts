@@ -2,7 +2,7 @@ import type { ValueSummary } from '@/lib/api/advice';
 import { withSharedContext, type MarkedChange } from '@/lib/base/marked-change';
 import { boundedDiff, type SequenceDiff } from '@/lib/base/sequence-diff';
 import { differences, excerpts, markedChange } from '@/lib/base/text-changes';
-import { shapeOf } from '@/lib/data/text/shape';
+import { shapeOf } from '@/lib/data/formats/shape';
 import { fieldChanges, type ChangedText } from './field-changes';
 
 /** Reduces changes to the few lines with which a review begins. Pure. */

@@ -1,3 +1,4 @@
+import { withoutJsonExtras } from '@/lib/data/formats/json-text';
 import type { SyntaxProblem } from './problem';
 
 /** Finds the first syntax error of a text. Each parser is loaded on demand. */
@@ -13,7 +14,8 @@ export interface LocatedProblem extends Required<Omit<SyntaxProblem, 'firstOffse
 
 const subjectLengthMax = 40;
 
-export const hasSyntax = (shape: string): boolean => ['json', 'yaml', 'xml', 'properties'].includes(shape);
+export const hasSyntax = (shape: string): boolean =>
+  ['json', 'jsonc', 'yaml', 'xml', 'properties'].includes(shape);
 
 async function problemOf(
   shape: string,
@@ -21,6 +23,7 @@ async function problemOf(
   signal: AbortSignal | undefined,
 ): Promise<SyntaxProblem | null> {
   if (shape === 'json') return (await import('./json')).jsonProblem(text);
+  if (shape === 'jsonc') return problemOf('json', withoutJsonExtras(text).text, signal);
   if (shape === 'properties') return (await import('./properties')).propertiesProblem(text);
   if (shape === 'xml') return (await import('./xml')).xmlProblem(text);
   return (await import('./yaml')).yamlProblem(text, async () => {

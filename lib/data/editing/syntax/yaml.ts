@@ -1,6 +1,6 @@
 import { Composer, isAlias, isMap, isScalar, Lexer, Parser, visit } from 'yaml';
 import type { CST, Document, ErrorCode, Node, YAMLError } from 'yaml';
-import { missingQuotes } from '@/lib/data/text/yaml-scalars';
+import { missingQuotes } from '@/lib/data/formats/yaml-scalars';
 import { repeatedKeyIn, type SyntaxCode, type SyntaxProblem } from './problem';
 
 const codes: Partial<Record<ErrorCode, SyntaxCode>> = {

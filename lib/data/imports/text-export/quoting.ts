@@ -1,4 +1,4 @@
-import { isPlainText } from '@/lib/data/text/yaml-plain';
+import { isPlainText } from '@/lib/data/formats/yaml-plain';
 
 /** Writes any text so that the import, Java's Properties, SnakeYAML, PyYAML and JSON parsers read it back. Pure. */
 

@@ -148,7 +148,7 @@ export async function classifyPairs(
   { rules, cancelled, sees }: ClassifyOptions,
 ): Promise<void> {
   const hasAll = rules.all;
-  const compiled = compareRules(rules.ignore, rules.substitute);
+  const compiled = compareRules(rules.ignore, rules.substitute, rules);
   const closed = { left: new ClosedSubtrees(), right: new ClosedSubtrees() };
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && (node.isSystem || isRuntimeState({ path, kind: node.kind }))) ? null : node;

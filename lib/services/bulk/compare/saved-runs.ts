@@ -31,13 +31,21 @@ interface QueuedComparison {
 
 async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<SavedRun> {
   const at = clock.now();
-  const { left, right, ignore, substitute, all } = saved.settings;
+  const { left, right, ignore, substitute, all, escapes, keyValueFormat } = saved.settings;
   const actor = actorOf(saved);
   try {
     if (!isAccountValid(actor))
       throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
     const run = await asActor(actor, async () => {
-      const comparison = await openComparison(cluster, { left, right, ignore, substitute, all });
+      const comparison = await openComparison(cluster, {
+        left,
+        right,
+        ignore,
+        substitute,
+        all,
+        escapes,
+        keyValueFormat,
+      });
       const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();
       await comparison
         .execute(() => comparison.compare())

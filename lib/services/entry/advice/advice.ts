@@ -8,6 +8,7 @@ import type { Locale } from '@/lib/i18n/locale';
 import { AccessCheck } from '@/lib/services/bulk/jobs/checks/access-check';
 import { ItemChecks } from '@/lib/services/bulk/jobs/checks/item-checks';
 import { summarizePlan } from '@/lib/services/bulk/jobs/review/plan-summary';
+import { readingsOf } from '@/lib/services/bulk/jobs/review/readings';
 import { findJob, jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -96,6 +97,7 @@ export async function adviseOnPlan(
   const applications = found.flatMap((one) => one.applications);
   return {
     ...summary,
+    ...(await withApiErrors(clusterSession(cluster), job.path, () => readingsOf(job))),
     exposed,
     access,
     lost,

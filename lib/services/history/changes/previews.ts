@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { makerOf } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { valuePreview } from '@/lib/data/values/change-preview';
+import { valuePreview } from '@/lib/data/formats/change-preview';
 import { changedLimits } from '@/lib/protocol/quota';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';

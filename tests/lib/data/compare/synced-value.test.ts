@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { compareRules } from '@/lib/data/compare/rules';
-import { structureOf } from '@/lib/data/compare/structure';
+import { structureOf } from '@/lib/data/formats/structure';
 import { syncedValue } from '@/lib/data/compare/synced-value';
 
 /** The exact text that a sync writes, and the values that it rejects. */
@@ -104,7 +104,8 @@ test.each([
   [['#$.a: db1=db?x'], 'a: [db1]\nb: db1', 'a: ["db?x"]\nb: db1'],
   [['[db]=[db?x]'], 'a: [db]', 'refused: substitution'],
   [['#$.url: dev:1=live:2'], 'url=dev\\:1\nb=dev\\:1', 'url=live\\:2\nb=dev\\:1'],
-  [['dev=a"b'], '{"x":"dev"}', 'refused: substitution'],
+  [['dev=a"b'], '{"x":"dev"}', '{"x":"a\\"b"}'],
+  [['5=a b'], '{"x":5}', 'refused: substitution'],
   [[`a=${'b'.repeat(9_000)}`], 'a'.repeat(200), 'refused: substitution'],
 ])('applies or rejects substitutions (case %#)', (rules, left, result) =>
   expect(synced(left, null, rules)).toBe(result),

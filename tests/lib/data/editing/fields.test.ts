@@ -1,10 +1,12 @@
 import { parseEnv } from 'node:util';
 import { expect, test } from 'vitest';
 import {
+  entryFormat,
   formatFor,
   loadFormat,
   readDocument,
   topOf,
+  type FieldDocument,
   type FieldShape,
 } from '@/lib/data/editing/fields/document';
 import { lockOf } from '@/lib/data/editing/fields/entry-edits';
@@ -16,13 +18,14 @@ import {
   setKey,
   setType,
   setValue,
+  withDocument,
   type FieldForm,
 } from '@/lib/data/editing/fields/form';
 import { matchesOf, rowsOf, visibleRows } from '@/lib/data/editing/fields/rows';
 import { makeCollection, removeField } from '@/lib/data/editing/fields/tree-edits';
 
-async function open(shape: FieldShape, text: string): Promise<FieldForm> {
-  const document = readDocument(formatFor(await loadFormat(shape), text), text);
+async function open(shape: FieldShape, text: string, path = ''): Promise<FieldForm> {
+  const document = readDocument(formatFor(await loadFormat(shape), text, path), text);
   if ('reason' in document) throw new Error(document.reason);
   return formOf(document);
 }
@@ -153,7 +156,7 @@ test.each<[string, FieldShape, string]>([
   ['duplicateKey', 'json', '{"a":1,"a":2}'],
   ['duplicateKey', 'properties', 'a=1\na=2'],
   ['noFields', 'json', '{"a":'],
-  ['noFields', 'properties', 'a=C:\\users'],
+  ['noFields', 'properties', 'a.b=C:\\users'],
   ['ambiguous', 'yaml', '[a]: 1'],
   ['tooDeep', 'json', '['.repeat(50_000) + ']'.repeat(50_000)],
   ['tooLarge', 'yaml', '- 1\n'.repeat(40_000)],
@@ -170,16 +173,37 @@ test('the filter finds names and values, and shows their ancestors', async () =>
 });
 
 test('a .env file’s values are shown and written without Java’s escapes', async () => {
-  const form = await open('properties', 'DIR=C:\\data\nNAME=x\n');
-  expect(at(form, 'DIR').field.text).toBe('C:\\data');
-  for (const value of ['订单', 'D:\\temp', '=1', ''])
+  const form = await open('properties', 'DIR=C:\\data\nNAME="x"\n', '/app/.env');
+  expect(rowsOf(form.document).map(({ field }) => field.text)).toEqual(['C:\\data', 'x']);
+  for (const value of ['订单', 'D:\\temp', '=1', '', ' a', 'D:\\', 'a #9', 'a"b', 'a\nB=1'])
     expect(parseEnv(setValue(form, at(form, 'DIR'), value).text)).toEqual({ DIR: value, NAME: 'x' });
-  for (const value of ['a\nB=1', ' a', 'D:\\'])
-    expect(refusedField(setValue(form, at(form, 'DIR'), value))?.name).toBe('DIR');
+  expect(setValue(form, at(form, 'NAME'), 'a"b').text).toBe("DIR=C:\\data\nNAME='a\"b'\n");
+  expect(refusedField(setValue(form, at(form, 'DIR'), 'a #\\'))?.name).toBe('DIR');
 });
 
-test('a .env file is recognized by its entries, also after a million blank lines', async () => {
-  const format = await loadFormat('properties');
-  const texts = [`${'\n'.repeat(1_000_000)}#\nA=1`, '\ufeffA=1', '# A=1\n', 'a=1'];
-  expect(texts.map((text) => formatFor(format, text).isLiteral === true)).toEqual([true, true, false, false]);
+test('a new variable is exported like the others', async () => {
+  const form = await open('properties', '# The port\nexport PORT=1 # tcp\n');
+  expect(rowsOf(form.document)[0]!.comment).toBe('The port');
+  const added = addTo(form, topOf(form.document))!.form;
+  expect(setKey(added, at(added, 'key'), 'HOST').text).toBe(
+    '# The port\nexport PORT=1 # tcp\nexport HOST=\n',
+  );
+});
+
+test('a text that could be either format asks only about values that they spell differently', async () => {
+  const form = await open('properties', 'USER=old\nhttp_proxy=x\nQUOTED="a"\n');
+  expect(lockOf(form.document, at(form, 'QUOTED'))).toBe('twoReadings');
+  const harmless = setValue(form, at(form, 'http_proxy'), 'http://proxy:3128/?a=b c');
+  expect(refusedField(harmless)).toBeUndefined();
+  const asking = setValue(harmless, at(form, 'USER'), 'DOM\\订 #1');
+  expect(refusedField(asking)?.name).toBe('USER');
+  const answered = (['properties', 'env'] as const).map((name) =>
+    withDocument(asking, readDocument(entryFormat(name), form.text) as FieldDocument),
+  );
+  expect(answered.map(refusedField)).toEqual([undefined, undefined]);
+  const rest = '\nhttp_proxy=http://proxy:3128/?a=b c\nQUOTED="a"\n';
+  expect(answered.map(({ text }) => text)).toEqual([
+    `USER=DOM\\\\\\u8ba2 #1${rest}`,
+    `USER='DOM\\订 #1'${rest}`,
+  ]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyEdits } from '@/lib/data/compare/edits';
+import { applyEdits } from '@/lib/data/formats/edits';
 import type { FieldShape } from '@/lib/data/editing/fields/document';
 import { fieldChanges } from '@/lib/data/editing/review/field-changes';
 import { indentedPair } from '@/lib/data/editing/review/indented-pair';

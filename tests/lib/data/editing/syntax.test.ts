@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkSyntax } from '@/lib/data/editing/syntax/check';
-import { shapeOf } from '@/lib/data/text/shape';
+import { shapeOf } from '@/lib/data/formats/shape';
 import { Random } from '../../../sim/random';
 import { randomSettings } from '../compare/generated/settings';
 import { written } from '../compare/generated/writers';

@@ -1,6 +1,7 @@
 import type { AclEntry } from '@/lib/api/common';
 import type { Substitution } from '@/lib/api/comparisons';
 import type { FinishOp, ItemOp, JobOp } from '@/lib/api/jobs';
+import type { MisreadField } from '@/lib/api/text-writing';
 import type { Acl } from '@/lib/protocol/data';
 import type { NodeKind } from '@/lib/protocol/owners';
 
@@ -63,6 +64,8 @@ export interface ItemArgs {
   readonly undoes?: number;
   /** For a sync: the replacements that rules made in the value. */
   readonly substitutions?: readonly Substitution[];
+  /** For a sync or a replacement: the first field that an application will not read as it was typed. */
+  readonly misread?: MisreadField;
   /** For a sync: the value has ignored fields of the left side. */
   readonly copiesIgnored?: boolean;
   /** The znode from which a create reads its value when it runs. */
@@ -91,6 +94,8 @@ export interface NewItem {
   readonly counter?: number;
   /** For a copy that gets another ACL than its source has. Only planning uses it. */
   readonly sourceAcl?: readonly AclEntry[] | undefined;
+  /** For a set: the value that it replaces, if that was read. Only planning uses it. */
+  readonly oldData?: Uint8Array | null | undefined;
   /** For a copy: the size of its value. Only planning uses it. */
   readonly bytes?: number;
 }

@@ -182,7 +182,7 @@ class ImportComparison {
     const czxid = formatZxid(now.stat.czxid);
     if (!same) {
       const args = { version: now.stat.version, czxid };
-      await plan.addFound({ cluster, op: 'set', path, args, data }, now);
+      await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
       plan.facts.bytes += data?.byteLength ?? 0;
     }
     if (!sameAcl && acl !== null)

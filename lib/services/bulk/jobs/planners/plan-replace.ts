@@ -1,5 +1,5 @@
 import 'server-only';
-import { jobListedMax, type JobRequestOf } from '@/lib/api/jobs';
+import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { topmost } from '@/lib/data/subtree/roots';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -74,14 +74,11 @@ async function planReplace(
     else if ('skipped' in outcome.value) plan.skip(path, outcome.value.skipped);
     else if (node.data.equals(outcome.value.data)) plan.facts.unchanged += 1;
     else {
-      const { data, breaks } = outcome.value;
-      const args = { version: stat.version, czxid: zxidsOf(stat).czxid };
-      await plan.add({ cluster: cluster.id, op: 'set', path, args, data }, node);
+      const { data, misread, isEscaped } = outcome.value;
+      const args = { version: stat.version, czxid: zxidsOf(stat).czxid, ...(misread && { misread }) };
+      await plan.add({ cluster: cluster.id, op: 'set', path, args, data, oldData: node.data }, node);
       plan.facts.bytes += data.length;
-      if (breaks === null) continue;
-      const broken = (plan.facts.brokenFormats ??= { count: 0, listed: [] });
-      broken.count += 1;
-      if (broken.listed.length < jobListedMax) broken.listed.push({ path, format: breaks });
+      if (isEscaped) plan.facts.escapedCount = (plan.facts.escapedCount ?? 0) + 1;
     }
   }
 }

@@ -96,11 +96,15 @@ async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonl
 }
 
 /** Adds what the rules did to a value, so that the plan can show it. */
-function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }: ZnodeSyncPlan): NewItem {
+function withNotes(
+  item: NewItem,
+  { substitutions = [], copiesIgnored = false, misread }: ZnodeSyncPlan,
+): NewItem {
   if (item.op !== 'create' && item.op !== 'set') return item;
   const notes = {
     ...(substitutions.length > 0 && { substitutions }),
     ...(copiesIgnored && { copiesIgnored }),
+    ...(misread && { misread }),
   };
   return { ...item, args: { ...item.args, ...notes } };
 }
@@ -121,7 +125,10 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const { certainty } = run.side('left').state;
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
   const wanted = new SelectedDifferences(request);
-  const { rules } = run.view;
+  const rules = {
+    ...run.view.rules,
+    keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
+  };
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
@@ -155,11 +162,15 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
         const skipReason = syncPlan === null ? 'parserLimit' : syncPlan.stays;
         if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
         if (syncPlan === null) continue;
+        const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(
-          ...syncPlan.lines.map((line) => withNotes(itemOf(cluster, request.path, line), syncPlan)),
+          ...syncPlan.lines.map((line) => ({
+            ...withNotes(itemOf(cluster, request.path, line), syncPlan),
+            oldData,
+          })),
         );
         page.substitutions += syncPlan.substitutions?.length ?? 0;
-        page.bytes += syncPlan.lines[0]?.data?.byteLength ?? 0;
+        page.bytes += (syncPlan.lines[0]?.data?.byteLength ?? 0) + (oldData?.byteLength ?? 0);
         if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
         await add(page.items);
         page = { items: [], substitutions: 0, bytes: 0 };

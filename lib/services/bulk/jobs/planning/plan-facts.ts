@@ -103,7 +103,7 @@ export class PlanFacts {
     list((this.facts.quotasLeft ??= []), path);
   }
 
-  protected noteItem(item: NewItem, { isDenied, lockout, loss, exceeds }: Findings): void {
+  protected noteItem(item: NewItem, { isDenied, lockout, loss, exceeds }: Findings, seq: number): void {
     const { facts } = this;
     const { op, path } = item;
     facts.ops[op] += 1;
@@ -120,10 +120,18 @@ export class PlanFacts {
       total.znodes += 1;
       if (path.endsWith(limitsName)) total.quotas += 1;
     }
-    this.noteRules(item);
+    this.noteRules(item, seq);
   }
 
-  private noteRules({ path, args: { substitutions, copiesIgnored } }: NewItem): void {
+  private noteRules({ path, args: { substitutions, copiesIgnored, misread } }: NewItem, seq: number): void {
+    if (misread !== undefined) {
+      const total = (this.facts[misread.dotenv === undefined ? 'misread' : 'unknownFormats'] ??= {
+        count: 0,
+        listed: [],
+      });
+      total.count += 1;
+      list(total.listed, { path, seq });
+    }
     if (substitutions !== undefined && substitutions.length > 0) {
       const total = (this.facts.substitutions ??= { count: 0, znodes: 0, listed: [] });
       total.count += substitutions.length;

@@ -18,6 +18,7 @@ import { aclHash } from '@/lib/services/core/journal/image';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { someMemberLacks } from '@/lib/services/tree/edit/create-modes';
 import { AccessCheck } from '../checks/access-check';
+import { FormatCheck } from '../checks/format-check';
 import { expiringKindOf, ItemChecks } from '../checks/item-checks';
 import { JournalForecast } from '../checks/journal-forecast';
 import { expiringParentsOf, missingParentsOf } from '../checks/needed-parents';
@@ -73,6 +74,7 @@ export class PlanBuilder extends PlanFacts {
   private readonly writer: PlanWriter;
   private readonly trees = new OpenTrees(() => this.cancelled());
   private readonly checks = new Map<string, ItemChecks>();
+  private readonly formats = new Map<string, FormatCheck>();
   private readonly history = new JournalForecast(undoBytesMax());
   private readonly skipped = new LRUCache<string, true>({ max: skippedMax });
   private readonly reserved = new Set<string>();
@@ -102,6 +104,7 @@ export class PlanBuilder extends PlanFacts {
     const checks = await ItemChecks.of(cluster, await this.treeOf(cluster));
     await this.quotas.loadQuotas(cluster, checks.tree);
     this.checks.set(id, checks);
+    this.formats.set(id, new FormatCheck(checks, this.facts));
     return checks;
   }
 
@@ -193,7 +196,8 @@ export class PlanBuilder extends PlanFacts {
     this.noteApprovalAt(cluster, path);
     this.writer.add({ seq, cluster, op, path, args: item.args, data: item.data ?? null });
     checks.note(item, now, stage);
-    this.noteItem(item, found);
+    this.noteItem(item, found, seq);
+    if (given.data?.length) await this.formats.get(cluster)!.note(given);
     this.quotas.grow(item, bytes, stage);
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.facts.undo = this.history.add(item, bytes);
@@ -310,6 +314,7 @@ export class PlanBuilder extends PlanFacts {
   async finish(): Promise<void> {
     const { facts } = this;
     this.writer.flush();
+    for (const formats of this.formats.values()) if (!this.cancelled()) await formats.flush();
     if (this.isNumberedFromZero) await this.writer.renumber(0, lastStage);
     else if (facts.lockout.length > 0) await this.writer.renumber(stages.acl, stages.acl);
     Object.assign(facts, this.access.facts());

@@ -4,7 +4,7 @@ import type { Advice } from '@/lib/api/advice';
 import { groupChanges, type SingleChange } from '@/lib/api/advice-rules';
 import type { NodeImage } from '@/lib/api/changes';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
-import { valuePreview } from '@/lib/data/values/change-preview';
+import { valuePreview } from '@/lib/data/formats/change-preview';
 import { aclOf } from '@/lib/protocol/acl';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { imageOf, partsOf } from '@/lib/services/core/journal/image';
@@ -15,7 +15,7 @@ import { JobGate } from '../lifecycle/job-gate';
 import type { JobRecord } from '../store/job-store';
 import { jobs } from '../lifecycle/registry';
 
-/** Groups the first changes of a plan as old → new, and checks the syntax of their values. */
+/** Groups the first changes of a plan as old → new, and locates the syntax errors in their values. */
 
 const itemsMax = 1_000;
 const bytesMax = 4 * 1_048_576;
@@ -74,22 +74,23 @@ export async function summarizePlan(
   job: JobRecord,
   signal: AbortSignal,
 ): Promise<Pick<Advice, 'groups' | 'syntax' | 'unchecked'>> {
-  const { ops, copy, pairs, aclChange, brokenFormats } = job.facts;
+  const { ops, copy, pairs, aclChange, brokenFormats, uncheckedValues } = job.facts;
   // A copy keeps its values, and a grant has its own groups.
   if (copy ?? pairs ?? aclChange) return { groups: [], syntax: [], unchecked: 0 };
   const changes: SingleChange[] = [];
   const syntax = new Map<string, Advice['syntax'][number]['problem']>(
     brokenFormats?.listed.map(({ path }) => [path, null]),
   );
-  let unchecked = ops.create + ops.set;
-  const parsed = parseEach(
-    'review',
-    null,
-    imagesOf(job, await firstItems(job), signal),
-    ({ item, before, after }) =>
-      item.op !== 'acl' && isShown(after)
-        ? { path: item.path, before: isShown(before) ? bytesOf(before) : undefined, after: bytesOf(after) }
-        : null,
+  const items = await firstItems(job);
+  // Planning has checked the rest, except in earlier releases.
+  let unchecked =
+    uncheckedValues === undefined
+      ? ops.create + ops.set
+      : items.filter(({ op }) => op === 'create' || op === 'set').length;
+  const parsed = parseEach('review', null, imagesOf(job, items, signal), ({ item, before, after }) =>
+    item.op !== 'acl' && isShown(after)
+      ? { path: item.path, before: isShown(before) ? bytesOf(before) : undefined, after: bytesOf(after) }
+      : null,
   );
   for await (const [{ item, before, after }, outcome] of parsed) {
     const { op, path } = item;
@@ -113,6 +114,6 @@ export async function summarizePlan(
   return {
     groups: groupChanges(changes),
     syntax: [...syntax].map(([path, problem]) => ({ path, problem })),
-    unchecked,
+    unchecked: Math.max(unchecked, uncheckedValues ?? 0),
   };
 }

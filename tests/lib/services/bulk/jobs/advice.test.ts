@@ -236,3 +236,84 @@ test('a sync that keeps ACLs needs no acl permission, and lists the znodes whose
   });
   expect(await aclAt('/prod/db')).toEqual(withPublic(0));
 });
+
+test('a value that stops parsing is found at any place in a plan, and one that never parsed is no news there', async () => {
+  const paths = Array.from({ length: 1_200 }, (_, at) => `/n${String(at).padStart(4, '0')}`);
+  const before: Record<string, string> = {
+    '/n1151': 'a:\n  b: 1\n',
+    '/n1152': '<a>1</a>',
+    '/n1153': '{"a":1',
+    '/secret': '{}',
+  };
+  const after: Record<string, string> = {
+    '/n1151': 'a: b: 1',
+    '/n1152': '<a>&</a>',
+    '/n1153': '{"a":2',
+    '/n1154': '',
+    '/n1155': 'null,',
+    '/secret': '{"a"',
+    '/z': '{"a":',
+  };
+  const values = (root: string, own: typeof before, usual: string) =>
+    Object.fromEntries([...paths, ...Object.keys(own)].map((path) => [root + path, own[path] ?? usual]));
+  await plant(scene.client, {
+    ...values('/parsed', before, '{"a":1}'),
+    ...values('/broken', after, '{"a":2}'),
+  });
+  const { id } = await compare(
+    { left: tree('c', '/broken'), right: tree('c', '/parsed') },
+    asUser('ann'),
+    'c',
+  );
+  const sync = await plan({
+    kind: 'bringOver',
+    path: '/parsed',
+    comparison: id,
+    lists: ['left', 'different'],
+    paths: [],
+  });
+  const broken = ['/parsed/n1151', '/parsed/n1152', '/parsed/n1155', '/parsed/z'];
+  const { syntax } = await send('GET clusters/[cluster]/jobs/[id]/advice', { id: sync.id });
+  expect(syntax.map(({ path }) => path).sort()).toEqual(broken);
+  expect(sync.brokenFormats!.listed.map(({ format }) => format)).toEqual(['JSON', 'YAML', 'XML', 'JSON']);
+
+  const one = await plan({
+    kind: 'setValues',
+    values: [{ path: '/parsed/secret', version: 0, data: btoa('{"a"') }],
+  });
+  expect([one.brokenFormats, one.uncheckedValues]).toEqual([undefined, 1]);
+}, 120_000);
+
+test('the advice of a sync says what applications read, and a format answers its question', async () => {
+  await plant(scene.client, {
+    '/typed/yaml': 'image: latest\n',
+    '/typed/either': 'USER=nobody\n',
+    '/read': '',
+  });
+  const substitute = ['latest="1.10"', 'nobody=DOM\\svc'];
+  const sides = { left: tree('c', '/typed'), right: tree('c', '/read'), substitute };
+  const { id: comparison } = await compare(sides, asUser('ann'), 'c');
+  const request = {
+    kind: 'bringOver',
+    path: '/read',
+    comparison,
+    lists: ['left'],
+    paths: [],
+  } satisfies JobRequest;
+  expect(await adviceOf(request)).toMatchObject({
+    misread: { count: 1, listed: [{ path: '/read/yaml', field: { typed: '"1.10"', reads: '1.10' } }] },
+    unknownFormats: {
+      count: 1,
+      listed: [{ path: '/read/either', field: { reads: 'DOMsvc', dotenv: 'DOM\\svc' } }],
+    },
+  });
+  const answered = await plan({ ...request, keyValueFormat: 'properties' });
+  expect(answered.unknownFormats).toBeUndefined();
+  expect(JSON.stringify(answered)).not.toContain('1.10');
+  await run(answered);
+  expect(String((await scene.client.getData('/read/either')).value.data)).toBe('USER=DOM\\\\svc\n');
+  expect((await compare(sides, asUser('ann'), 'c')).counts).toMatchObject({ left: 0, different: 0 });
+  expect((await compare({ ...sides, escapes: 'always' }, asUser('ann'), 'c')).counts).toMatchObject({
+    different: 1,
+  });
+});

@@ -162,9 +162,17 @@ test('a plan warns of broken JSON and YAML, and leaves out a value that would be
   });
   const pattern = { text: 'HOST', syntax: 'text', matchCase: true } as const;
   const znodes = previewed(await search('/formats', pattern));
-  const planned = await plan({ kind: 'replaceText', ...pattern, replacement: 'a"quote', znodes });
+  const planned = await plan({
+    kind: 'replaceText',
+    ...pattern,
+    replacement: 'a"quote',
+    escapes: 'never',
+    znodes,
+  });
   expect(planned.brokenFormats!.listed.map(({ format }) => format).sort()).toEqual(['JSON', 'YAML']);
   expect([planned.items, reasons(planned)]).toEqual([3, { '/formats/large': 'tooLarge' }]);
+  const escaped = await plan({ kind: 'replaceText', ...pattern, replacement: 'a"quote', znodes });
+  expect([escaped.escapedCount, escaped.brokenFormats, escaped.misread]).toEqual([2, undefined, undefined]);
   const valid = await plan({ kind: 'replaceText', ...pattern, replacement: 'db', znodes });
   expect([valid.items, valid.brokenFormats]).toEqual([4, undefined]);
 });

@@ -1,0 +1,53 @@
+import { CST, Lexer } from 'yaml';
+import type { Span } from './field';
+import { breaksOldParsers } from './yaml-plain';
+
+/** Locates the keys and values of YAML without parsing it, which is many times faster. Pure. */
+
+export interface YamlScalar {
+  readonly style: 'plain' | 'single' | 'double' | 'literal' | 'folded';
+  /** Without quotes, and without the header of a block. */
+  readonly start: number;
+  readonly end: number;
+  readonly outer: Span;
+  readonly isInBrackets: boolean;
+}
+
+export function* yamlScalars(source: string): Generator<YamlScalar> {
+  let [end, depth, header, isUnquoted] = [0, 0, 0, false];
+  let style: YamlScalar['style'] = 'plain';
+  for (const token of new Lexer().lex(source)) {
+    if (token === CST.SCALAR) isUnquoted = true;
+    if (token === CST.FLOW_END) depth = 0;
+    if (token === CST.SCALAR || token === CST.FLOW_END || token === CST.DOCUMENT) continue;
+    const [start, first, isInBrackets] = [end, token[0], depth > 0];
+    end += token.length;
+    if (isUnquoted) {
+      yield { style, start, end, outer: [style === 'plain' ? start : header, end], isInBrackets };
+      [isUnquoted, style] = [false, 'plain'];
+    } else if (first === '"' || first === "'")
+      yield {
+        style: first === '"' ? 'double' : 'single',
+        start: start + 1,
+        end: end - 1,
+        outer: [start, end],
+        isInBrackets,
+      };
+    else if (first === '|' || first === '>') [style, header] = [first === '|' ? 'literal' : 'folded', start];
+    else if (first === '[' || first === '{') depth += 1;
+    else if (first === ']' || first === '}') depth -= 1;
+  }
+}
+
+/** The scalars that parsers of YAML 1.1 accept only in quotes. */
+export function missingQuotes(source: string): YamlScalar[] {
+  if (!/[[{]/.test(source) || !/\?|[\s,[{]:\S/.test(source)) return [];
+  return [...yamlScalars(source)].filter(
+    ({ style, start, end, isInBrackets }) =>
+      style === 'plain' && breaksOldParsers(source.slice(start, end), isInBrackets),
+  );
+}
+
+/** Whether a text that was made from others is the first that such parsers cannot read. */
+export const losesOldParsers = (result: string, ...origins: readonly string[]): boolean =>
+  origins.every((origin) => missingQuotes(origin).length === 0) && missingQuotes(result).length > 0;
