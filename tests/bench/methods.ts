@@ -27,7 +27,7 @@ Parts:
              parent has 1,000 znodes of 100 bytes. The baselines are a plain client with
              transactions of 1,000 creates, and zkCli.sh deleteall.
   search     A search of plain JSON values, in turns with --release, from the recorder and
-             from a member.
+             from a member. Also the processor time of previews of changed values.
   pace       A search and a copy of 40,000 znodes, alone and beside a client that sends
              600 reads a second. It compares that client's p99.
   recorder   A recorder follows three members. The flood has transactions of 100 changes.

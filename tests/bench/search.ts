@@ -3,10 +3,11 @@ import type { Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { startLeader, writeLargeTree } from './large-tree';
 import { median } from './median';
+import { previewRows } from './previews';
 import { untilIdle } from './proc';
 import { TreeConsole } from './tree-tasks';
 
-/** Measures a search of plain values, in turns with an earlier release that reads the same source. */
+/** Measures a search of plain values and the previews of changes, in turns with an earlier release that reads the same source. */
 
 export interface SearchBenchOptions {
   readonly nodes: number;
@@ -56,6 +57,7 @@ export async function benchSearch(options: SearchBenchOptions): Promise<string> 
       '| --- | ---: | ---: | ---: |',
       ...(await rowsOf(member, 'recorder', checkout, options)),
       ...(await rowsOf(member, 'members', checkout, options)),
+      ...(await previewRows(checkout, dir, options.rounds)),
     ].join('\n');
   } finally {
     await member?.stop();
