@@ -286,6 +286,7 @@ test('a value that stops parsing is found at any place in a plan, and one that n
 
 test('the advice of a sync says what applications read, and a format answers its question', async () => {
   await plant(scene.client, {
+    '/typed': '',
     '/typed/yaml': 'image: latest\n',
     '/typed/either': 'USER=nobody\n',
     '/read': '',
