@@ -74,7 +74,8 @@ export async function runModel(
     const follow = async () => {
       const before = truth.follow(await readTree(eye, root));
       await world.pass(3_000);
-      await world.recorded();
+      // Otherwise the recorder's own timer could drop a moment between a request and its plan.
+      await (has('full') ? world.tidy() : world.recorded());
       return before;
     };
     const ask = new ApiCaller(world.cluster.id);
