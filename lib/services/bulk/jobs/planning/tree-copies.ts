@@ -18,7 +18,7 @@ const recentMinutes = 5;
 export class TreeCopies {
   private readonly gate: ValueGate;
   private readonly recentFrom = clock.now() - recentMinutes * 60_000;
-  private hasOlderZnodes = false;
+  private isEstablished = false;
 
   private constructor(
     private readonly source: ClusterSettings,
@@ -95,9 +95,9 @@ export class TreeCopies {
     return true;
   }
 
-  /** A tree that was just created or imported is not in use for that reason. The walk finds parents first. */
-  private isRecentlyWritten({ ctime, mtime, version }: Stat): boolean {
-    this.hasOlderZnodes ||= Number(ctime) < this.recentFrom;
-    return Number(mtime) >= this.recentFrom && (version !== 0 || this.hasOlderZnodes);
+  /** A tree that was just created or imported is not in use for that reason, unless it has lost children. The walk finds parents first. */
+  private isRecentlyWritten({ ctime, mtime, version, cversion, numChildren }: Stat): boolean {
+    this.isEstablished ||= Number(ctime) < this.recentFrom || cversion !== numChildren;
+    return Number(mtime) >= this.recentFrom && (version !== 0 || this.isEstablished);
   }
 }
