@@ -7,7 +7,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
-import { awaitsFormat, PlanChoices, type Choice } from './plan-choices';
+import { choicesOf, type Choice } from './plan-choices';
 import { subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
@@ -119,8 +119,7 @@ export function JobDialog(props: JobDialogProps) {
       valueChange={props.valueChange}
       exposed={choice.revision === revision && !hasFailed ? choice.exposed : undefined}
       onParentAcl={(parentAcl) => choose({ parentAcl })}
-      choices={<PlanChoices request={request} view={view} choice={choice} onChoose={choose} />}
-      isUndecided={awaitsFormat(view, choice)}
+      {...choicesOf({ request, view, choice, onChoose: choose })}
     />
   );
 }

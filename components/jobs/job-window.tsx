@@ -49,7 +49,8 @@ export interface JobWindowProps extends JobActions {
   readonly exposed?: JobView['exposed'];
   readonly requestForm?: RequestForm | undefined;
   /** Options with which the job is planned again. */
-  readonly choices?: ReactNode;
+  readonly aclChoice?: ReactNode;
+  readonly textChoices?: ReactNode;
   /** One of them must be chosen first. */
   readonly isUndecided?: boolean;
 }
@@ -99,17 +100,20 @@ export function JobWindow(props: JobWindowProps) {
     <ReviewDialog
       {...buttons}
       confirm={
-        buttons.confirm && props.isUndecided ? { ...buttons.confirm, disabled: true } : buttons.confirm
+        buttons.confirm && props.isUndecided
+          ? { ...buttons.confirm, disabled: true, run: () => undefined }
+          : buttons.confirm
       }
       cluster={cluster}
       title={useJobTitle(subject)}
       advice={advice}
       plan={plan}
+      textChoices={!hasBegun && props.textChoices}
       onParentAcl={hasBegun ? undefined : props.onParentAcl}
       options={
         <>
           {plan && <JobOptions {...props} view={plan} form={form} />}
-          {!hasBegun && props.choices}
+          {!hasBegun && props.aclChoice}
         </>
       }
       submission={form.canRun ? form.submission : undefined}

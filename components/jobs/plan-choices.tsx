@@ -6,6 +6,7 @@ import { Switch } from '@/components/ui/switch';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
+import type { JobWindowProps } from './job-window';
 
 /** What the user chose in the review. */
 export interface Choice extends Pick<JobView, 'exposed'> {
@@ -27,34 +28,49 @@ interface PlanChoicesProps {
 /** An answer without a format keeps the plan as it is. */
 const hasAnswer = ({ options = {} }: Choice): boolean => 'keyValueFormat' in options;
 
-export const awaitsFormat = (view: JobView | undefined, choice: Choice): boolean =>
-  view?.state === 'planned' &&
-  view.approval === null &&
-  view.unknownFormats !== undefined &&
-  !hasAnswer(choice);
-
 /** Each choice appears once the plan shows that it makes a difference, and stays while the job is planned again. */
-export function PlanChoices({ request, view, choice, onChoose }: PlanChoicesProps) {
-  const t = useTranslations();
-  const { keepAcls, escapes, keyValueFormat } = choice.options ?? {};
+export function choicesOf(
+  props: PlanChoicesProps,
+): Pick<JobWindowProps, 'aclChoice' | 'textChoices' | 'isUndecided'> {
+  const { request, view, choice, onChoose } = props;
+  const { keepAcls, escapes } = choice.options ?? {};
+  const asksFormat = view?.unknownFormats !== undefined || hasAnswer(choice);
+  const asksEscapes =
+    request.kind === 'replaceText' && (view?.escapedCount ?? view?.misread ?? escapes) !== undefined;
+  return {
+    aclChoice: request.kind === 'bringOver' && (view?.keptAcls ?? keepAcls) !== undefined && (
+      <SyncAcls keepsAcls={request.keepAcls === true} onChoose={onChoose} />
+    ),
+    textChoices: (asksFormat || asksEscapes) && (
+      <>
+        {asksFormat && <Format choice={choice} onChoose={onChoose} />}
+        {asksEscapes && <EscapesChoice value={escapes} onChange={(next) => onChoose({ escapes: next })} />}
+      </>
+    ),
+    isUndecided: asksFormat && !hasAnswer(choice) && view?.state === 'planned' && view.approval === null,
+  };
+}
+
+function Format({ choice, onChoose }: Pick<PlanChoicesProps, 'choice' | 'onChoose'>) {
+  const t = useTranslations('readings');
   return (
-    <>
-      {(view?.unknownFormats !== undefined || hasAnswer(choice)) && (
-        <RadioChoice
-          label={t('readings.format')}
-          value={hasAnswer(choice) ? (keyValueFormat ?? 'other') : undefined}
-          options={[...keyValueFormats, 'other' as const].map((one) => [one, t(`readings.${one}`)])}
-          onChange={(format) => onChoose({ keyValueFormat: format === 'other' ? undefined : format })}
-        />
-      )}
-      {request.kind === 'replaceText' && (view?.escapedCount ?? view?.misread ?? escapes) !== undefined && (
-        <EscapesChoice value={escapes} onChange={(next) => onChoose({ escapes: next })} />
-      )}
-      {request.kind === 'bringOver' && (view?.keptAcls ?? keepAcls) !== undefined && (
-        <Switch checked={request.keepAcls !== true} onChange={(isOn) => onChoose({ keepAcls: !isOn })}>
-          {t('jobs.syncAcls')}
-        </Switch>
-      )}
-    </>
+    <RadioChoice
+      label={t('format')}
+      value={hasAnswer(choice) ? (choice.options!.keyValueFormat ?? 'other') : undefined}
+      options={[...keyValueFormats, 'other' as const].map((one) => [one, t(one)])}
+      onChange={(format) => onChoose({ keyValueFormat: format === 'other' ? undefined : format })}
+    />
+  );
+}
+
+function SyncAcls({
+  keepsAcls,
+  onChoose,
+}: Pick<PlanChoicesProps, 'onChoose'> & { readonly keepsAcls: boolean }) {
+  const t = useTranslations('jobs');
+  return (
+    <Switch checked={!keepsAcls} onChange={(isOn) => onChoose({ keepAcls: !isOn })}>
+      {t('syncAcls')}
+    </Switch>
   );
 }

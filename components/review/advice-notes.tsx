@@ -1,6 +1,6 @@
 'use client';
 
-import { useId } from 'react';
+import { useId, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { CommandLine } from '@/components/lenses/command-line';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -9,7 +9,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { LocatedProblem } from '@/lib/data/editing/syntax/check';
 import { AccessNotes } from './access-notes';
 import { showsAllAcls } from './change-groups';
-import { MisreadNote } from './misread-note';
+import { MisreadNotes } from './misread-note';
 import { Note } from './note';
 import { useSyntaxMessage } from './use-syntax-error';
 
@@ -21,21 +21,14 @@ export interface AdviceNotesProps {
   readonly path?: string;
   /** Chooses whether new znodes get the ACL of their protected parent. */
   readonly onParentAcl?: (isUsed: boolean) => void;
+  /** The options for the text of a replacement or a sync. They follow the notes that ask for them. */
+  readonly textChoices?: ReactNode;
 }
 
-export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNotesProps) {
+export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoices }: AdviceNotesProps) {
   const t = useTranslations();
   const messageOf = useSyntaxMessage();
-  const {
-    applications,
-    exposed,
-    access,
-    lost,
-    lostCount = lost.length,
-    lockout,
-    misread,
-    unknownFormats,
-  } = advice;
+  const { applications, exposed, access, lost, lostCount = lost.length, lockout } = advice;
   const syntax = advice.syntax.map(({ path, problem }) => ({
     path,
     note: problem && messageOf(problem as LocatedProblem),
@@ -69,16 +62,6 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNo
           paths={only ? [] : syntax}
         />
       )}
-      {misread && (
-        <MisreadNote
-          text={t('readings.misread', { count: misread.count })}
-          values={misread}
-          next={plan?.kind === 'bringOver' && t('readings.inRules')}
-        />
-      )}
-      {unknownFormats && (
-        <MisreadNote text={t('readings.question', { count: unknownFormats.count })} values={unknownFormats} />
-      )}
       {advice.refused && (
         <Note text={t('jobs.refused', { count: advice.refused.length })} paths={advice.refused} />
       )}
@@ -88,6 +71,12 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl }: AdviceNo
           paths={lost.map(({ path, why }) => ({ path, note: t(`jobs.lostWhy.${why}`) }))}
         />
       )}
+      <MisreadNotes
+        misread={advice.misread}
+        unknownFormats={advice.unknownFormats}
+        isSync={plan?.kind === 'bringOver'}
+        choices={textChoices}
+      />
     </div>
   );
 }

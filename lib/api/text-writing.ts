@@ -21,6 +21,8 @@ export const misreadField = z.object({
   /** Null if it is not one valid value. */
   reads: z.string().nullable(),
   type: z.enum(['text', 'number', 'boolean', 'null', 'date']),
+  /** The text has its own quotes or escapes, so this reading is probably the intended one. */
+  isSpelled: z.boolean().optional(),
   /** Set if the value needs `keyValueFormat`. `reads` is then what Java reads. */
   dotenv: z.string().nullable().optional(),
 });

@@ -135,8 +135,8 @@ test('a value that could be properties or .env is saved only when its format is 
     const question = page.getByRole('alert').filter({ hasText: 'Java and dotenv read DIR differently' });
     expect(await question.textContent()).toContain('Java readsC:data #1dotenv readsC:\\data');
     await input(page, 'PORT').press('Control+s');
-    await input(page, 'DIR').and(page.locator(':focus')).waitFor();
-    await page.getByRole('radio', { name: '.env' }).check();
+    await page.getByRole('radio', { name: 'Java properties' }).and(page.locator(':focus')).waitFor();
+    await page.keyboard.press('ArrowRight');
     await input(page, 'PORT').press('Control+s');
     expect(await saved(page, '/env')).toBe("DIR='C:\\data #1'\nPORT=1\n");
   }));

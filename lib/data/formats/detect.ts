@@ -17,6 +17,8 @@ export function formatOf(text: string, path = ''): Format | null {
   const named = /\.properties$/i.test(path) ? 'properties' : /\.env(?:\.[\w-]+)?$/i.test(path) ? 'env' : null;
   if (looksLikeYaml(body)) return named === 'properties' ? named : 'yaml';
   const format = formatOfEntries(body);
+  // These look like properties, but have other escapes.
+  if (format === 'properties' && /\.(?:toml|ini|cnf|sh)$/i.test(path)) return 'keyValue';
   return format && (named ?? format);
 }
 

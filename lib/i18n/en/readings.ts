@@ -11,6 +11,8 @@ export const readings = {
     'Java and dotenv read the new text differently in {count, plural, one {# value} other {# values}}. Which format {count, plural, one {is it} other {are they}}?',
   misread:
     'In {count, plural, one {# value} other {# values}}, the application will not read the new text as you typed it.',
+  spelled:
+    'The new text has its own quotes or escapes, and is written as typed in {count, plural, one {# value} other {# values}}.',
   inRules: 'To change that, set “Quotes and escapes” under “Ignore rules”.',
   format: 'Format',
   properties: 'Java properties',

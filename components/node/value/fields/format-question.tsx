@@ -1,5 +1,6 @@
 'use client';
 
+import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { FormatChoice, Readings } from '@/components/review/readings';
 import { lockOf } from '@/lib/data/editing/fields/entry-edits';
@@ -27,9 +28,16 @@ export function FormatQuestion({ state, onChoose }: FormatQuestionProps) {
   const t = useTranslations('readings');
   const { document } = state.form;
   const example = document.format.name === 'keyValue' ? exampleOf(state) : undefined;
+  const bar = useRef<HTMLDivElement>(null);
+  const { isAsked, focus } = state;
+  const waits = isAsked && focus?.field !== undefined && state.form.inputs.get(focus.field)?.needsFormat;
+  useEffect(() => {
+    if (waits) bar.current?.querySelector('input')?.focus();
+  }, [waits, focus]);
   if (example === undefined && state.chosen === undefined) return null;
   return (
     <div
+      ref={bar}
       className={`flex flex-col gap-1 border-t border-line px-3 py-1.5 text-xs ${example ? 'bg-warn-soft' : 'bg-sunken'}`}
     >
       {example && (

@@ -38,6 +38,10 @@ export function xmlProblem(text: string): SyntaxProblem | null {
       subject,
     });
     if (whole === '<') return text.startsWith('<!--', offset) ? here('missing', '-->') : here('tag');
+    const banned = whole.startsWith('<!--') ? /--(?!>$)/ : words === undefined ? null : /]]>/;
+    const found = banned?.exec(words ?? whole.slice(4));
+    if (found)
+      return { code: 'unexpected', offset: offset + found.index + (words ? 0 : 4), length: found[0].length };
     if (offset > 0 && /^<\?xml\s/i.test(whole)) return here('unexpected', '<?xml');
     if (open.length === 0 && (opened === undefined ? /\S/.test(data ?? words ?? '') : hasRoot))
       return { code: 'outsideRoot', offset: offset + whole.search(/\S/), length: whole.trim().length };

@@ -8,6 +8,8 @@ export interface Habits {
   readonly format: Exclude<Format, 'keyValue'>;
   readonly escapesLetters: boolean;
   readonly isUpperCase: boolean;
+  /** Its variables are exported, so a shell may read it. */
+  readonly isShell: boolean;
   /** Escapes that some writers make without need, such as Java's `Properties`, Gson and PHP. */
   readonly optional: ReadonlyMap<string, string>;
 }
@@ -37,6 +39,7 @@ export const habitsOf = (format: Habits['format'], text: string): Habits => ({
   format,
   escapesLetters: escapesLetters(format, text),
   isUpperCase: /\\u\d{0,3}[A-F]/.test(text),
+  isShell: format === 'env' && /^[ \t]*export[ \t]/m.test(text),
   optional: new Map(),
 });
 

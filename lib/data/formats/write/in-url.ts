@@ -10,14 +10,14 @@ const special = /[%&+#]/;
 /** Such as `utf8&useSSL=false`. */
 const addsParameters = /^[^%&+#]*(?:&[\w.-]{2,}=[^%&+#]*)+$/;
 
-/** `raw` has the characters that the stored text does not encode. */
-function encoded(text: string, raw: string, spacesArePlus: boolean): string {
+/** Keeps the characters that the stored text `model` does not encode either. */
+function encoded(text: string, model: string): string {
   const escaped = text.replace(/[^\w.-]/gu, (one) =>
-    raw.includes(one) && !'%+'.includes(one)
+    model.includes(one) && !'%+'.includes(one)
       ? one
       : Buffer.from(one).toString('hex').toUpperCase().replace(/../g, '%$&'),
   );
-  return spacesArePlus ? escaped.replaceAll('%20', '+') : escaped;
+  return model.includes('+') ? escaped.replaceAll('%20', '+') : escaped;
 }
 
 function isInQuery({ source, format }: StoredText, { start, end }: Range): boolean {
@@ -30,37 +30,68 @@ function isInQuery({ source, format }: StoredText, { start, end }: Range): boole
   );
 }
 
+const isInUserInfo = (source: string, { start, end }: Range): boolean =>
+  /:\/\/[^\s/@"'<>]*$/.test(source.slice(Math.max(0, start - contextChars), start)) &&
+  /^[^\s/@"'<>]*@/.test(source.slice(end, end + contextChars));
+
+type Change = Range & { readonly text: string };
+
+interface UrlText {
+  readonly text: string;
+  readonly misread?: Misread;
+}
+
+/** For a match that was found as it is stored. */
+function inStoredUrl(stored: StoredText, { text, ...range }: Change, escapes: Escapes): UrlText {
+  const { source } = stored;
+  const old = source.slice(range.start, range.end);
+  // In `password=old`, only the value is text.
+  const name = /^[^]*=/.exec(old)?.[0];
+  if (name !== undefined && text.startsWith(name)) {
+    const value = inStoredUrl(
+      stored,
+      { start: range.start + name.length, end: range.end, text: text.slice(name.length) },
+      escapes,
+    );
+    return { ...value, text: name + value.text };
+  }
+  // The match has the URL's own syntax, and so does its replacement.
+  if (/[\s"'<>&=?]/.test(old) || (mayHaveUrlEscapes(old) && escapes !== 'always')) return { text };
+  const around = urlPartAround(source, range);
+  const isCredential = /[@/#?%]/.test(text) && !/[@/:]/.test(old) && isInUserInfo(source, range);
+  const isEncoded = !isCredential && /[%&+#\s]|\P{ASCII}/u.test(text) && isUrlEncoded(around);
+  if (!isEncoded && !isCredential && !(special.test(text) && isInQuery(stored, range))) return { text };
+  if (escapes === 'always') return { text: encoded(text, isEncoded ? around : '') };
+  if (addsParameters.test(text) && !/%3D/i.test(around)) return { text };
+  const isSpelled = isUrlEncoded(text) && !/[&#]/.test(text);
+  if (isEncoded && escapes === 'auto' && !isSpelled) return { text: encoded(text, around) };
+  const reads = urlDecoded(
+    isCredential ? text.split(/[@/#?]/)[0]!.replaceAll('+', '%2B') : text.split(/[&#]/)[0]!,
+  );
+  return reads === text
+    ? { text }
+    : { text, misread: { typed: text, reads, type: 'text', ...(isSpelled && { isSpelled }) } };
+}
+
 /** Null if the match has a character both as a delimiter and encoded, and the new text has it too. */
 export function urlTextOf(
   stored: StoredText,
   match: TextMatch,
-  { text, ...range }: Range & { readonly text: string },
+  change: Change,
   escapes: Escapes,
-): { readonly text: string; readonly misread?: Misread } | null {
+): UrlText | null {
   const { source, inUrl, inFields } = stored;
-  const isDecoded = match.view === inUrl && inUrl !== inFields;
-  if (!isDecoded && !/[%&+#\s]|\P{ASCII}/u.test(text)) return { text };
-  const old = source.slice(range.start, range.end);
-  const around = urlPartAround(source, range);
-  const encode = (raw: string) => ({ text: encoded(text, raw.replace(/%../g, ''), around.includes('+')) });
-  if (isDecoded && escapes !== 'never') {
-    const inMatch = source.slice(match.start, match.end);
-    const isUnclear = inUrl
-      .escapesIn(range)
-      .some(
-        ({ start, text: one }) =>
-          source[start] === '%' && /[&=?]/.test(one) && inMatch.includes(one) && text.includes(one),
-      );
-    const isEncoded = (one: string): boolean => inUrl.escapesIn(match).some((escape) => escape.text === one);
-    return isUnclear ? null : encode(around + inMatch.replace(/[^]/g, (one) => (isEncoded(one) ? '' : one)));
-  }
-  // The match has the URL's own syntax, and so does its replacement.
-  if (/[\s"'<>&=?]/.test(old) || (mayHaveUrlEscapes(old) && escapes !== 'always')) return { text };
-  const isEncoded = isUrlEncoded(around);
-  if (!isEncoded && !(special.test(text) && isInQuery(stored, range))) return { text };
-  if (escapes === 'always') return encode(isEncoded ? around : '');
-  if (addsParameters.test(text)) return { text };
-  if (isEncoded && escapes === 'auto' && !isUrlEncoded(text)) return encode(around);
-  const reads = urlDecoded(text.split(/[&#]/)[0]!);
-  return reads === text ? { text } : { text, misread: { typed: text, reads, type: 'text' } };
+  const { text } = change;
+  if (match.view !== inUrl || inUrl === inFields || escapes === 'never')
+    return /[%&+#@/?\s]|\P{ASCII}/u.test(text) ? inStoredUrl(stored, change, escapes) : { text };
+  const inMatch = source.slice(match.start, match.end);
+  const isUnclear = inUrl
+    .escapesIn(change)
+    .some(
+      ({ start, text: one }) =>
+        source[start] === '%' && /[&=?]/.test(one) && inMatch.includes(one) && text.includes(one),
+    );
+  const isEncoded = (one: string): boolean => inUrl.escapesIn(match).some((escape) => escape.text === one);
+  const unencoded = inMatch.replace(/[^]/g, (one) => (isEncoded(one) ? '' : one));
+  return isUnclear ? null : { text: encoded(text, urlPartAround(source, change) + unencoded) };
 }

@@ -19,6 +19,8 @@ export interface Misread {
   /** Null if it is not one valid value. */
   readonly reads: string | null;
   readonly type: ScalarType;
+  /** The text has its own quotes or escapes, so this reading is probably the intended one. */
+  readonly isSpelled?: boolean;
   /** Set if the format is unknown. `reads` is then what Java reads. */
   readonly dotenv?: string | null;
 }
@@ -26,7 +28,7 @@ export interface Misread {
 const [contextChars, shownChars] = [24, 200];
 
 /** Cuts long texts around their first difference, because a plan stores them. */
-export function shortened({ typed, reads, type, dotenv }: Misread): Misread {
+export function shortened({ typed, reads, dotenv, ...rest }: Misread): Misread {
   const same = Math.min(
     ...[reads, dotenv].map((text) =>
       text === undefined || text === typed ? Infinity : changeOf(typed, text ?? '')[0],
@@ -38,7 +40,7 @@ export function shortened({ typed, reads, type, dotenv }: Misread): Misread {
   return {
     typed: cut(typed),
     reads: reads && cut(reads),
-    type,
+    ...rest,
     ...(dotenv !== undefined && { dotenv: dotenv && cut(dotenv) }),
   };
 }

@@ -22,6 +22,8 @@ export interface Part extends Range {
   readonly is: 'text' | 'source' | 'syntax';
   /** The match was found by decoding the escapes of its format. */
   readonly isDecoded: boolean;
+  /** It is written as typed because it has its own quotes or escapes. */
+  readonly isSpelled?: boolean;
   readonly misread?: Misread;
 }
 
@@ -116,7 +118,8 @@ export function partOf(stored: StoredText, insertion: Insertion, escapes: Escape
   const part = { ...changed, ...inUrl, match, isDecoded, scalar: stored.scalarAround(changed) };
   if (part.scalar !== undefined && escapes === 'never') return { ...part, is: 'source' };
   if (within !== undefined && (isDecoded || escapes === 'always')) return { ...part, is: 'text' };
-  if (within !== undefined && !hasEscapes) return { ...part, is: kindOf(stored, within, part) };
+  if (within !== undefined && !hasEscapes)
+    return { ...part, is: kindOf(stored, within, part), isSpelled: isSpelled(stored.format!, within, part) };
   const isUnclear = (one: Escape): boolean => isNeeded(stored, one) && part.text.includes(one.text);
   if (escapes !== 'never' && view.escapesIn(part).some(isUnclear)) return null;
   const isMeant =

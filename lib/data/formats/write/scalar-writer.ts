@@ -171,14 +171,17 @@ export class ScalarWriter {
     if (wanted === null && this.parts.every(isWord)) return null;
     const typed = wanted ?? this.parts[0]!.text;
     if (read === null || wanted === null) return { typed, reads: null, type: 'text' };
-    return read.text === wanted && this.keepsMeaning(read)
-      ? null
-      : { typed, reads: shownReading(read), type: read.type };
+    if (read.text === wanted && this.keepsMeaning(read)) return null;
+    // `DOM\tom` also looks escaped.
+    const isSpelled = this.parts.every((part) => part.isSpelled) && !/\p{Cc}/u.test(read.text);
+    return { typed, reads: shownReading(read), type: read.type, ...(isSpelled && { isSpelled }) };
   }
 
   /** The version `1.10` is the number 1.1. */
   private keepsMeaning({ text, type }: Reading): boolean {
-    if (type === 'text') return true;
+    // What replaces `30s` or `${PORT}` is not a password of digits.
+    if (type === 'text' || (/^(?:\d+[a-z]{1,3}|\$\{.*\})$/i.test(this.old) && printsAgain.test(text)))
+      return true;
     const isLikeOld = type === plainTypeOf(this.old) && (type === 'boolean' || keepsType(text, this.old));
     return isLikeOld && !/\.\d+0$/.test(text);
   }

@@ -43,6 +43,11 @@ function property(habits: Habits, old: Spelled, text: string, isKey: boolean): s
   ]);
 }
 
+/** A shell expands it, except between single quotes. */
+const reference = /\$[{(A-Z_]/;
+const breaksShell = (text: string): boolean =>
+  /[\s&;|<>()"'\\`]/.test(text) || (text.includes('$') && !reference.test(text));
+
 /**
  * Node ends a value without quotes at any `#`, and knows no `\"`. Python reads `\\` and `\'` as escapes between single quotes, and
  * misses a closing quote after a backslash.
@@ -50,12 +55,14 @@ function property(habits: Habits, old: Spelled, text: string, isKey: boolean): s
 function variable(habits: Habits, { source, isBeforeComment = false }: Spelled, text: string): string[] {
   const quote = /^["']/.exec(source)?.[0];
   const isCut = text.includes('#') && (quote !== undefined || !source.includes('#') || /\s#/.test(text));
-  const plain = isCut || (text === '' && isBeforeComment) || needsEnvQuotes(text) ? [] : [text];
+  const isCode = habits.isShell && breaksShell(text) && (quote !== undefined || !breaksShell(source));
+  const plain = isCut || isCode || (text === '' && isBeforeComment) || needsEnvQuotes(text) ? [] : [text];
   if (text.endsWith('\\')) return plain;
-  const single = /['\r\n]|\\\\/.test(text) ? [] : [`'${text}'`];
+  const expands = quote !== "'" && (reference.test(text) || (quote === '"' && source.includes('$')));
+  const single = expands || /['\r\n]|\\\\/.test(text) ? [] : [`'${text}'`];
   const double = `"${escapeIn(habits, 'double', text)}"`;
   if (quote === undefined) return [...plain, ...single, double];
-  return quote === '"' && !/["\\]/.test(text) ? [double] : [...single, double];
+  return quote === '"' && !/["\\$`]/.test(text) ? [double] : [...single, double];
 }
 
 /** Keeps the line breaks of a folded scalar, whose source and text differ only in white space. */

@@ -64,7 +64,11 @@ function writeScalar(
   return writer.inBothFormats(written, habits, { ...habits, format: 'env' });
 }
 
-/** The matches are in order. Null if it is unclear which characters of a replacement are syntax. Reports the first misreading. */
+/** A question about the format comes first, and a reading that is probably intended comes last. */
+const rankOf = (misread: Misread | null): number =>
+  misread === null ? 0 : misread.dotenv === undefined ? (misread.isSpelled ? 1 : 2) : 3;
+
+/** The matches are in order. Null if it is unclear which characters of a replacement are syntax. Reports one misreading. */
 export function writeMatches(
   stored: StoredText,
   insertions: readonly Insertion[],
@@ -87,9 +91,7 @@ export function writeMatches(
     const isAlone = (parts[first - 1]?.match.end ?? 0) <= start && (parts[next]?.match.start ?? end) >= end;
     const written = writeScalar(context, parts.slice(first, next), isAlone, assumesJava);
     for (const edit of written.edits) edits.push(edit);
-    // A question about the format comes before all else.
-    if (misread === null || (misread.dotenv === undefined && written.misread?.dotenv !== undefined))
-      misread = written.misread;
+    if (rankOf(written.misread) > rankOf(misread)) misread = written.misread;
   }
   return { edits, misread: misread && shortened(misread) };
 }

@@ -48,6 +48,7 @@ test.each([
   ['/app/db.env', 'a=1', 'env'],
   ['/app/db.properties', 'A=1', 'properties'],
   ['/app/db.properties', 'a: 1\nb: 2', 'properties'],
+  ['/app/db.toml', "db.name = 'a'", 'keyValue'],
   ['/app/env', 'A=1', 'keyValue'],
   ['/app.env/db', 'A=1', 'keyValue'],
   ['/app/spring.env', 'prod', null],
