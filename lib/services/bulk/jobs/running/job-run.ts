@@ -82,7 +82,7 @@ export class JobRun {
     const isCopy = job.kind === 'copyTree';
     // The cause of a copy's failures may be gone. If not, each run still gets further than the one before.
     const faultsAllowed = faultsMax + (isCopy ? store.counts(job.id).faults : 0);
-    if (faultsAllowed > faultsMax) store.items.retryFailed(job.id);
+    if (faultsAllowed > faultsMax) await store.items.retryFailed(job.id);
     for (const { op, path, code } of store.items.faults(job.id, store.counts(job.id).faults))
       this.noteFault({ op, path }, code);
     this.undoGuard = await CopyUndoGuard.of(this.writer);

@@ -18,7 +18,7 @@ import {
   type JobItem,
 } from '../items/item';
 import { storedItemArgs } from './stored-job';
-import { inSteps, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
+import { inSteps, scatteredStepRows, stepRows, writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
 
@@ -182,16 +182,23 @@ export class JobItems {
   }
 
   /** Makes the failed items of a copy pending again, except those that may have been applied. Other items have lost their values. */
-  retryFailed(job: string): void {
-    this.db.transaction(() => {
-      const { changes } = this.db
-        .prepare(
-          `UPDATE OR FAIL ${byState} SET state = ${pending}, code = NULL, message = NULL
-           WHERE job = ? AND state = ${failedState} AND code <> 'OUTCOME_UNKNOWN'`,
-        )
-        .run(job);
+  async retryFailed(job: string): Promise<void> {
+    const failed = this.db.prepare(
+      `SELECT seq FROM ${byState} WHERE job = ? AND state = ${failedState} AND seq > ? ORDER BY seq LIMIT ${scatteredStepRows}`,
+    );
+    const retry = this.db.prepare(
+      `UPDATE OR FAIL jobItems SET state = ${pending}, code = NULL, message = NULL
+       WHERE job = ? AND seq IN (SELECT value FROM json_each(?)) AND code <> 'OUTCOME_UNKNOWN'`,
+    );
+    let after = beforeAllItems;
+    const step = this.db.transaction(() => {
+      const seqs = (failed.all(job, after) as { seq: number }[]).map(({ seq }) => seq);
+      const { changes } = retry.run(job, JSON.stringify(seqs));
       this.db.prepare('UPDATE jobs SET faults = faults - ? WHERE id = ?').run(changes, job);
-    })();
+      after = seqs.at(-1) ?? after;
+      return seqs.length === scatteredStepRows;
+    });
+    await inSteps(this.db, step);
   }
 
   /** Returns null for a step. */
