@@ -20,6 +20,7 @@ export interface CodeEditorProps {
   /** Names the znode and the state that the text is based on. Undo does not cross a change of it, which would revert another client's change. */
   readonly revision: string;
   readonly shape: Shape;
+  readonly syntax?: string;
   readonly readOnly: boolean;
   readonly wrapLines: boolean;
   readonly label: string;
@@ -41,7 +42,7 @@ const wrappingOf = (isOn: boolean) => (isOn ? EditorView.lineWrapping : []);
 
 /** The text editor. A new `text` prop replaces only the part that differs, which preserves cursor and scroll position. */
 export function CodeEditor(props: CodeEditorProps) {
-  const { text, revision, shape, readOnly, wrapLines, label, takeFocus, onFocused } = props;
+  const { text, revision, shape, syntax, readOnly, wrapLines, label, takeFocus, onFocused } = props;
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const shown = useRef({ text, revision });
@@ -64,7 +65,7 @@ export function CodeEditor(props: CodeEditorProps) {
         Prec.lowest(
           bind(shortcutTable.value.leave, ({ scrollDOM }) => latest.current.onLeave(scrollDOM.scrollTop)),
         ),
-        editorExtensions({ text: doc, shape, readOnly, wrapLines: false, label }),
+        editorExtensions({ text: doc, shape, syntax, readOnly, wrapLines: false, label }),
         wrapping.of(wrappingOf(latest.current.wrapLines)),
         undoHistory.of(extension),
         texts,
@@ -86,7 +87,7 @@ export function CodeEditor(props: CodeEditorProps) {
       keepHistory(historyKey(), created.state);
       created.destroy();
     };
-  }, [shape, readOnly, label, texts]);
+  }, [shape, syntax, readOnly, label, texts]);
   useEffect(
     () => view.current?.dispatch({ effects: wrapping.reconfigure(wrappingOf(wrapLines)) }),
     [wrapLines],

@@ -83,6 +83,8 @@ function search(view: EditorView, panel: 'find' | 'line'): boolean {
 export function editorExtensions(options: {
   readonly text: string;
   readonly shape: Shape;
+  /** What is checked, if that is not the shape's own syntax. */
+  readonly syntax?: string | undefined;
   readonly readOnly: boolean;
   readonly wrapLines: boolean;
   readonly label: string;
@@ -96,7 +98,9 @@ export function editorExtensions(options: {
     // Select all in the Find panel needs it.
     EditorState.allowMultipleSelections.of(true),
     EditorState.tabSize.of(4),
-    options.readOnly ? [EditorState.readOnly.of(true)] : [highlightActiveLine(), syntaxErrors(options.shape)],
+    options.readOnly
+      ? [EditorState.readOnly.of(true)]
+      : [highlightActiveLine(), syntaxErrors(options.syntax ?? options.shape)],
     options.shape === 'hex' ? hexGutters : lineNumbers(),
     options.wrapLines ? EditorView.lineWrapping : [],
     highlightSpecialChars(),

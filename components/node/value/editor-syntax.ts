@@ -1,7 +1,6 @@
 import { Facet, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, ViewPlugin, type Panel } from '@codemirror/view';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
-import { syntaxFor, type Shape } from '@/lib/data/formats/shape';
 
 /** Marks the first syntax error when typing pauses, and explains it below the editor. */
 
@@ -61,9 +60,8 @@ function explanation(view: EditorView): Panel {
   return { dom, mount: update, update };
 }
 
-function checker(shape: Shape): Extension {
+function checker(syntax: string): Extension {
   return ViewPlugin.define((view) => {
-    const syntax = syntaxFor(shape, view.state.doc.toString());
     const schedule = (): (() => void) => {
       const check = new AbortController();
       const timer = setTimeout(() => {
@@ -107,5 +105,5 @@ const theme = EditorView.theme({
   },
 });
 
-export const syntaxErrors = (shape: Shape): Extension =>
-  hasSyntax(shape) ? [shownProblem, checker(shape), theme] : [];
+export const syntaxErrors = (syntax: string): Extension =>
+  hasSyntax(syntax) ? [shownProblem, checker(syntax), theme] : [];

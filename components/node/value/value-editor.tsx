@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { useReadablePath } from '@/components/ui/readable-path';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { syntaxFor } from '@/lib/data/formats/shape';
 import { readOnlyCauseOf, type Draft } from './draft';
 import { LazyFieldsView, LazyHexValue } from './lazy-editors';
 import { lineSeparatorOf } from './line-separator';
@@ -55,6 +56,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   const editButton = useRef<HTMLButtonElement>(null);
   const unedited = draft.layout?.shown ?? draft.baseText;
   const separator = useMemo(() => lineSeparatorOf(unedited), [unedited]);
+  const syntax = useMemo(() => syntaxFor(shape, unedited, draft.path), [shape, unedited, draft.path]);
   const isLocked = readOnly !== null || readOnlyCauseOf(draft) !== null;
   const showsFields = value.choice.fields === true && hasFields(shape) && editing === false;
   const begin = (): void => {
@@ -115,6 +117,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
               editButton.current?.focus();
             }}
             shape={shape}
+            syntax={syntax}
             wrapLines={value.choice.noWrap !== true}
             onChange={(text) => {
               setBegun(true);

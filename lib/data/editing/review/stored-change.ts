@@ -23,12 +23,18 @@ const readBoth = ({ path, before, after }: StoredChange) =>
 const textOf = (value: Awaited<ReturnType<typeof readBoth>>[number]): string | null =>
   value?.form?.startsWith('utf-') === true ? value.text : null;
 
+/** New JSON must be strict, but a new `.env` file need not follow Java's rules. */
+function syntaxOf(path: string, from: string | null, to: string): string {
+  const shape = intendedShape(to, from);
+  return syntaxFor(shape, from ?? (shape === 'json' ? '' : to), path);
+}
+
 /** The name of the format that the new value breaks, unless the old one did too. */
 export async function brokenFormat(change: StoredChange): Promise<string | null> {
   const [from = null, to = null] = (await readBoth(change)).map(textOf);
   if (to === null) return null;
   const shape = intendedShape(to, from);
-  const syntax = syntaxFor(shape, from ?? to, change.path);
+  const syntax = syntaxOf(change.path, from, to);
   if ((await checkSyntax(syntax, to)) === null) return null;
   const wasBroken =
     from !== null && intendedShape(from) === shape && (await checkSyntax(syntax, from)) !== null;
@@ -44,7 +50,7 @@ export async function reviewStored({
   const [old, now] = await readBoth({ path, before, after });
   const [from, to] = [old?.text ?? null, now?.text ?? null];
   const isText = to !== null && textOf(now) !== null;
-  const problem = isText ? await checkSyntax(syntaxFor(intendedShape(to, from), from ?? to, path), to) : null;
+  const problem = isText ? await checkSyntax(syntaxOf(path, from, to), to) : null;
   if (from !== null && to !== null && from !== to) return { value: await summarize(from, to), problem };
   if (before === undefined && to !== null)
     return { value: { changes: [excerpts(undefined, to)], more: 0, isPartial: false }, problem };

@@ -123,6 +123,7 @@ export async function planJob(
   const planned = planner
     .plan(cluster, request, plan)
     .then(() => finishCreates(plan))
+    .then(() => plan.checkFormats())
     .finally(() => plan.close())
     .then(async () => {
       await plan.finish();

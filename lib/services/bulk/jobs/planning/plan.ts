@@ -125,6 +125,11 @@ export class PlanBuilder extends PlanFacts {
     }
   }
 
+  /** Checks the syntax of the last values. That reads their znodes, so call it before `close`. */
+  async checkFormats(): Promise<void> {
+    for (const formats of this.formats.values()) if (!this.cancelled()) await formats.flush();
+  }
+
   /** Call this when planning has ended. An open copy would keep the earlier state of all that the job changes. */
   close(): void {
     this.trees.close();
@@ -314,7 +319,6 @@ export class PlanBuilder extends PlanFacts {
   async finish(): Promise<void> {
     const { facts } = this;
     this.writer.flush();
-    for (const formats of this.formats.values()) if (!this.cancelled()) await formats.flush();
     if (this.isNumberedFromZero) await this.writer.renumber(0, lastStage);
     else if (facts.lockout.length > 0) await this.writer.renumber(stages.acl, stages.acl);
     Object.assign(facts, this.access.facts());
