@@ -263,7 +263,8 @@ test('a move in several transactions warns of recent writes, but not of a tree t
 test('it also warns of a new queue, whose znodes are created and deleted but never set', async () => {
   await plant(world.main.client, many('/queue'));
   await world.main.client.delete('/queue/n3', -1);
-  expect((await planMove('/queue', '/new')).recentlyWritten?.count).toBeGreaterThan(100);
+  const { recentlyWritten, ops } = await planMove('/queue', '/new');
+  expect(recentlyWritten?.count).toBe(ops.create);
 });
 
 test('a job that has made changes does not say that nothing was changed, nor does its refused resumption', async () => {
