@@ -32,9 +32,11 @@ test('the review warns of a lockout, and Keep editing saves nothing', async () =
   const user = await openAclTab('/locked');
   await user.click(await cell('Everyone: Admin'));
   await user.click(await button('Review and save'));
-  await within(await screen.findByRole('dialog')).findByText('This would lock the console out');
+  // The toast of an earlier test is a dialog too.
+  const dialog = await screen.findByRole('dialog', { name: /^Change the ACL/ });
+  await within(dialog).findByText('This would lock the console out');
   await user.click(await button('Keep editing'));
-  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  await waitFor(() => expect(dialog.isConnected).toBe(false));
   expect((await cell('Everyone: Admin')).checked).toBe(false);
   expect(await storedPermissions('/locked')).toEqual([31]);
 });
