@@ -108,6 +108,8 @@ test('with free ports the bundled ensemble starts, and once stopped it stays sto
   await page.getByRole('link', { name: 'Overview', exact: true }).click();
   await button('Stop ensemble').click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
+  // The Overview shows the same heading until it has been left.
+  await page.waitForURL(({ pathname }) => !pathname.startsWith('/c/'));
   await page.getByRole('heading', { name: 'The bundled ensemble is stopped' }).waitFor();
   await page.goBack();
   await page.getByRole('link', { name: 'Start it under Add cluster' }).waitFor();

@@ -87,8 +87,9 @@ test('every scene is played by keyboard, shows its facts and leaves everything a
   await page.goto(pageUrl(console.url, cluster, 'overview'));
   await page.getByRole('link', { name: 'zk4, Observer' }).waitFor();
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('ZooKeeper at work');
   await page.getByRole('option', { name: 'See ZooKeeper at work' }).waitFor();
+  await page.keyboard.type('ZooKeeper at work');
+  await page.getByRole('option', { name: 'See ZooKeeper at work', selected: true }).waitFor();
   await page.keyboard.press('Enter');
   const panel = page.getByRole('complementary', { name: texts.title });
   await panel.getByRole('heading', { name: texts.title }).waitFor();

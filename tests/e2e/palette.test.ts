@@ -19,7 +19,26 @@ const inPage = (
   path: string,
   work: (page: Page) => Promise<void>,
   expected: readonly RegExp[] = [],
-) => workInTree(scene, cluster, path, work, { permissions: ['clipboard-read', 'clipboard-write'] }, expected);
+) => {
+  const options = { permissions: ['clipboard-read', 'clipboard-write'] };
+  return workInTree(
+    scene,
+    cluster,
+    path,
+    (page) => offersActions(page).then(() => work(page)),
+    options,
+    expected,
+  );
+};
+
+/** The tree, its menu and the pane load separately. An action that arrives after its name was typed is not highlighted. */
+async function offersActions(page: Page): Promise<void> {
+  await page.keyboard.press('Control+k');
+  for (const name of [/^Create child/, /^Edit value/])
+    await palette(page).getByRole('option', { name }).waitFor();
+  await page.keyboard.press('Escape');
+  await palette(page).waitFor({ state: 'detached' });
+}
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Command palette' });
 const chosen = (page: Page) => palette(page).getByRole('option', { selected: true });
@@ -39,7 +58,7 @@ async function command(page: Page, text: string, entry: string | RegExp = text):
 }
 
 test('letters typed right after the palette first opens are not lost', async () => {
-  await inPage('zoodeck', '/', async (page) => {
+  await workInTree(scene, 'zoodeck', '/', async (page) => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type('/zookeeper');
     const input = palette(page).getByRole('combobox');
@@ -225,6 +244,7 @@ test('opens a path that ends in a space exactly as typed', async () => {
 
 test('the list scrolls with the arrow keys, and wraps around at both ends', async () => {
   await inPage('zoodeck', '/', async (page) => {
+    await offersActions(page);
     await find(page, '', 'Edit value');
     await palette(page).getByRole('option', { name: 'Create child' }).waitFor();
     const list = palette(page).getByRole('listbox');
