@@ -14,6 +14,8 @@ const scope = z.enum(watchScopes);
 export const savedWatch = z.object({
   path: z.string(),
   mode: scope,
+  /** The subtrees that it leaves out. */
+  ignored: z.array(z.string()),
   /** Its changes are listed, but neither counted nor announced. */
   isMuted: z.boolean(),
   /** The name of the alert target that also gets its changes. */
@@ -35,6 +37,11 @@ export const savedWatch = z.object({
   pause: z.object({ from: epochMs, to: epochMs.nullable() }).nullable(),
   /** The znodes that it covers, including its own. Null if they are not counted, as with a recorder. */
   znodes: z.int().nullable(),
+  /** The size of the values that are kept for it, and the znodes that were read for it in the last minute. Null like `znodes`. */
+  bytes: z.int().nullable(),
+  readsPerMinute: z.int().nullable(),
+  /** Set while it has more changes than it can read: those since this time come later, perhaps as net changes. */
+  behindSince: epochMs.nullable(),
   /** The znodes within it that an ACL hides from the console. Their changes and their descendants are not reported. */
   unreadable: z.int(),
   /**
@@ -78,6 +85,11 @@ export const savedWatchesRequest = z.strictObject({
       z.strictObject({
         path: znodePath,
         mode: scope.optional().describe('A new watch covers the subtree by default'),
+        ignored: z
+          .array(znodePath)
+          .max(watchLimits.ignored)
+          .optional()
+          .describe('Subtrees below the path that are neither read nor reported'),
         isMuted: z.boolean().optional(),
         target: z.string().max(200).nullable().optional().describe('Needs the permission `settings`'),
       }),

@@ -1,4 +1,4 @@
-import { isDescendant, parentPath } from '@/lib/protocol/path';
+import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 
 /** Which changes a user's watch reports. Every page loads this file, so it has no schemas. */
 
@@ -9,6 +9,8 @@ export type WatchScope = (typeof watchScopes)[number];
 export interface WatchFilter {
   readonly path: string;
   readonly mode: WatchScope;
+  /** Subtrees below `path` that are left out, each with its own root. */
+  readonly ignored?: readonly string[] | undefined;
 }
 
 export const watchLimits = {
@@ -17,6 +19,8 @@ export const watchLimits = {
   /** Different paths and modes of all users and scripts in a cluster. */
   clusterWatches: 1_000,
   pathLength: 4_096,
+  /** Ignored subtrees of one watch. */
+  ignored: 50,
   /** Open streams of scripts in a cluster, and their different paths within an hour. */
   streams: 200,
   scriptWatches: 500,
@@ -38,7 +42,8 @@ export function watchCovers(
   watch: WatchFilter,
   { kind, path }: { readonly kind: string; readonly path: string },
 ): boolean {
-  const { mode } = watch;
+  const { mode, ignored } = watch;
+  if (ignored?.some((root) => isWithin(path, root)) === true) return false;
   if (mode === 'subtree' && isDescendant(path, watch.path)) return true;
   if (kind === 'gap') return path === watch.path || isDescendant(watch.path, path);
   if (kind === 'set' || kind === 'acl') return path === watch.path && mode !== 'children';

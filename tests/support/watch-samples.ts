@@ -5,7 +5,7 @@ import type { SavedWatch, SavedWatchesResponse, WatchedChange } from '@/lib/api/
 export const savedWatch = (path: string, fields: Partial<SavedWatch> = {}): SavedWatch => ({
   ...{ path, mode: 'subtree', isMuted: false, target: null, targetFault: null, since: 0, state: 'active' },
   ...{ reason: null, pause: null, znodes: null, unreadable: 0, leavesOut: null },
-  ...{ seen: 0, seenAt: null, unread: 0 },
+  ...{ seen: 0, seenAt: null, unread: 0, ignored: [], bytes: null, readsPerMinute: null, behindSince: null },
   ...fields,
 });
 

@@ -24,6 +24,8 @@ import { listSegments } from './segments';
 export interface HistoryRoot {
   readonly path: string;
   readonly depth: number;
+  /** Subtrees that watches need not read. A search of the history does not leave them out. */
+  readonly ignored?: readonly string[];
 }
 
 export const reaches = ({ path: root, depth }: HistoryRoot, path: string): boolean =>

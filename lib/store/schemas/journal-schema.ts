@@ -215,4 +215,6 @@ export const journalMigrations: readonly string[] = [
      openedAt INTEGER NOT NULL, pausedAt INTEGER, resumedAt INTEGER, target TEXT, actor TEXT, sent INTEGER NOT NULL,
      PRIMARY KEY (cluster, owner, path)
    );`,
+  // The subtrees that a watch ignores, as a JSON array.
+  "ALTER TABLE watches ADD COLUMN ignored TEXT NOT NULL DEFAULT '[]';",
 ];

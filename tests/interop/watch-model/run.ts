@@ -147,7 +147,7 @@ class ModelRun {
     // A change that is not yet recorded may already be outside the new mode.
     if (last !== undefined) last.to = truth.length;
     this.watches.set(filter.path, { filter, spans });
-    await me.add(filter);
+    await me.add({ path: filter.path, mode: filter.mode });
     spans.push({ filter, from: truth.length, to: Infinity });
   }
 
@@ -161,7 +161,8 @@ class ModelRun {
 
   private async openStream(): Promise<void> {
     const lastId = this.streamed.findLast(({ id }) => id !== undefined)?.id;
-    const query = new URLSearchParams({ ...this.script.filter }).toString();
+    const { path, mode } = this.script.filter;
+    const query = new URLSearchParams({ path, mode }).toString();
     this.stream = await me.openChanges(query, lastId === undefined ? {} : { 'last-event-id': lastId });
     await this.stream.untilCount('ready', 1);
     await until('the stream is active', () => {

@@ -72,7 +72,7 @@ export class ClusterWatches {
   }
 
   private cover(): void {
-    const roots = new Map(this.running.map(rootOf).map((root) => [`${root.depth} ${root.path}`, root]));
+    const roots = new Map(this.running.map(rootOf).map((root) => [JSON.stringify(root), root]));
     const covered = [...roots.keys()].sort().join('\n');
     if (covered !== this.covered && !this.isStopped) coverWatches(this.cluster, [...roots.values()]);
     this.covered = covered;
@@ -158,7 +158,10 @@ export class ClusterWatches {
     const filters = new Map(running.map((watch) => [filterKey(watch), watch]));
     const statuses = new Map([...filters].map(([key, watch]) => [key, this.statusOf(watch)]));
     this.states = new Map(
-      [...statuses].map(([key, status]) => [key, JSON.stringify({ ...status, znodes: 0 })]),
+      [...statuses].map(([key, status]) => [
+        key,
+        JSON.stringify({ ...status, znodes: 0, bytes: 0, readsPerMinute: 0 }),
+      ]),
     );
     const isLive = (watch: StoredWatch): boolean =>
       ['active', 'denied'].includes(statuses.get(filterKey(watch))!.state);

@@ -8,10 +8,15 @@ import { joinPath } from '@/lib/protocol/path';
 
 const depths = { value: 0, children: 1, node: 1, subtree: Infinity } as const;
 
-export const rootOf = ({ path, mode }: WatchFilter): HistoryRoot => ({ path, depth: depths[mode] });
+export const rootOf = ({ path, mode, ignored = [] }: WatchFilter): HistoryRoot => ({
+  path,
+  depth: depths[mode],
+  ignored,
+});
 
 /** Equal for all watches that report the same changes. */
-export const filterKey = ({ path, mode }: WatchFilter): string => `${mode} ${path}`;
+export const filterKey = ({ path, mode, ignored = [] }: WatchFilter): string =>
+  [`${mode} ${path}`, ...ignored].join('\0');
 
 /** `path` is the change's path, relative to the chroot. */
 export function reports(watch: WatchFilter, { kind, thinned, before }: StoredChange, path: string): boolean {

@@ -33,5 +33,6 @@ export function visibleStatus(cluster: ClusterSettings, watch: StoredWatch): Wat
   if (isPaused(watch)) return plainStatus('paused');
   const status = clusterWatches(cluster).statusOf(watch);
   const reason = isWhole ? status.reason : null;
-  return seesBelow(watch.path) ? { ...status, reason } : { ...status, reason, znodes: null, unreadable: 0 };
+  const hidden = { znodes: null, bytes: null, readsPerMinute: null, unreadable: 0 };
+  return { ...status, reason, ...(!seesBelow(watch.path) && hidden) };
 }

@@ -23,7 +23,7 @@ import { waitForRecorder } from '../recorder/time-range';
 import { clusterWatches } from './cluster-watches';
 import { chosenWatches, ownWatches, visibleStatus } from './own-watches';
 import { unreadIds } from './unread';
-import { requireWatchPath } from './watch-path';
+import { ignoredBelow, requireWatchPath } from './watch-path';
 import { isPaused, newWatch, type StoredWatch } from './watch-store';
 
 /** The routes of a user's watches. */
@@ -61,7 +61,8 @@ export async function listWatches(
     const pause = pausedAt === null ? null : { from: pausedAt, to: resumedAt };
     const targetFault = targets.faultOf(cluster, watch);
     const facts = { path, mode, isMuted: muted === 1, target, targetFault, since, pause, seen, seenAt };
-    watches.push({ ...facts, ...visibleStatus(cluster, watch), unread: ids.length });
+    const status = visibleStatus(cluster, watch);
+    watches.push({ ...facts, ignored: [...watch.ignored], ...status, unread: ids.length });
   }
   return {
     watches,
@@ -86,6 +87,7 @@ function changedWatch(
   const watch: StoredWatch = {
     ...known,
     mode,
+    ignored: wanted.ignored === undefined ? known.ignored : ignoredBelow(known.path, wanted.ignored),
     muted: isMuted ? 1 : 0,
     openedAt: now,
     target,

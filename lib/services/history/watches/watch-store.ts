@@ -1,5 +1,7 @@
 import 'server-only';
+import { z } from 'zod';
 import type { WatchFilter } from '@/lib/api/watch-modes';
+import { parseStored } from '@/lib/base/stored-json';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 
@@ -8,6 +10,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 export interface StoredWatch extends WatchFilter {
   /** See `userKey`, and `scriptOwner`. */
   readonly owner: string;
+  readonly ignored: readonly string[];
   readonly muted: 0 | 1;
   /** When it was added, or last got another mode. */
   readonly since: number;
@@ -30,7 +33,7 @@ export interface StoredWatch extends WatchFilter {
 
 const columns = [
   ...(['owner', 'path', 'mode', 'muted', 'since', 'added', 'started', 'seen', 'seenAt', 'openedAt'] as const),
-  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent'] as const),
+  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent', 'ignored'] as const),
 ] satisfies (keyof StoredWatch)[];
 
 export const isPaused = ({ pausedAt, resumedAt }: StoredWatch): boolean =>
@@ -48,15 +51,21 @@ export function newWatch(
 ): StoredWatch {
   const ids = { added: position, started: null, seen: position, sent: position };
   const times = { since: now, seenAt: null, openedAt: now, pausedAt: null, resumedAt: null };
-  return { owner, path, mode, muted: 0, target: null, actor: null, ...ids, ...times };
+  return { owner, path, mode, ignored: [], muted: 0, target: null, actor: null, ...ids, ...times };
 }
+
+type Row = Omit<StoredWatch, 'ignored'> & { readonly ignored: string; readonly seq: number };
+
+const paths = z.array(z.string());
 
 /** Returns them in the order in which they were added. */
 export function storedWatches(cluster: string): StoredWatch[] {
   if (awaitsItsRows(cluster)) return [];
   const select = `SELECT *, rowid AS seq FROM watches WHERE cluster = ?`;
-  const rows = journalDatabase().prepare(select).all(cluster) as (StoredWatch & { seq: number })[];
-  return rows.sort((one, other) => one.seq - other.seq);
+  const rows = journalDatabase().prepare(select).all(cluster) as Row[];
+  return rows
+    .sort((one, other) => one.seq - other.seq)
+    .map((row) => ({ ...row, ignored: parseStored(paths, row.ignored, 'list of ignored paths') }));
 }
 
 export function writeWatches(
@@ -71,7 +80,10 @@ export function writeWatches(
   );
   const remove = db.prepare('DELETE FROM watches WHERE cluster = ? AND owner = ? AND path = ?');
   db.transaction(() => {
-    for (const watch of saved) upsert.run(cluster, ...columns.map((name) => watch[name]));
+    for (const watch of saved) {
+      const row = { ...watch, ignored: JSON.stringify(watch.ignored) };
+      upsert.run(cluster, ...columns.map((name) => row[name]));
+    }
     for (const { owner, path } of removed) remove.run(cluster, owner, path);
   })();
 }

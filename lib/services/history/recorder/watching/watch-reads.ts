@@ -15,6 +15,7 @@ import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { everywhere, UnreadableZnodes } from '../unreadable';
+import { noteLostAccess } from './lost-access';
 import { OneTimeWatches } from './one-time-watches';
 import { ReportedZnodes, type Reported } from './reported';
 import { RootAncestors } from './root-ancestors';
@@ -268,21 +269,10 @@ export class WatchReads {
     return this.roots.covering(node).some((root) => !root.isUnlimited && knowsAll(root));
   }
 
-  /** The znode may have changed in any way since its last read, and its watches have lost it. */
-  private noteHidden(node: string): void {
-    const known = this.history.known.get(node);
-    if (known === null) return;
-    const own = this.roots.covering(node).filter((root) => root.sizes.has(node));
-    const sinceMs = Math.min(Number(known.stat.mtime) + this.history.writer.clock.offsetMs, clock.now());
-    if (own.length === 0) return;
-    this.history.addGap(node, Math.max(sinceMs, 1), undefined);
-    this.onWatched();
-  }
-
   private remember(node: string, after: Found, changes: readonly ChangeDraft[], isInGap: boolean): void {
     const { roots, history } = this;
     const image = after === 'hidden' ? null : after;
-    if (after === 'hidden') this.noteHidden(node);
+    if (after === 'hidden' && noteLostAccess(this.cluster, roots, history, node)) this.onWatched();
     const isKept = roots.update(node, after === 'hidden' ? after : (image?.stat.dataLength ?? null));
     if (after === 'hidden') this.unreadable.refused(node);
     // The recorder keeps the last state of a hidden znode, because it still exists.

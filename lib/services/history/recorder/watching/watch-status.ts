@@ -5,12 +5,18 @@ import type { Root, Roots } from './roots';
 
 /** The state of a user's watch, from the state of whatever records it. Pure. */
 
-export type WatchStatus = Pick<SavedWatch, 'state' | 'reason' | 'znodes' | 'unreadable' | 'leavesOut'>;
+export type WatchStatus = Pick<
+  SavedWatch,
+  'state' | 'reason' | 'znodes' | 'bytes' | 'readsPerMinute' | 'behindSince' | 'unreadable' | 'leavesOut'
+>;
 
 export const plainStatus = (state: WatchStatus['state'], reason: string | null = null): WatchStatus => ({
   state,
   reason,
   znodes: null,
+  bytes: null,
+  readsPerMinute: null,
+  behindSince: null,
   unreadable: 0,
   leavesOut: null,
 });
@@ -22,6 +28,7 @@ export function statusOfRoot(roots: Roots, root: Root | undefined): WatchStatus 
   return {
     ...plainStatus('active'),
     znodes: root.excess === null ? root.sizes.size + root.hidden.size : null,
+    bytes: root.bytes,
     unreadable: root.hidden.size,
     leavesOut: root.excess === null || roots.isWhole(root) ? null : { what, ...root.excess },
   };
