@@ -52,7 +52,7 @@ export const recorderFailures = [
   'tooLarge',
   /** A watch must start at a znode that the console may read. Choose `subtrees`. */
   'denied',
-  /** Recursive watches need ZooKeeper 3.6 or ClickHouse Keeper 25.12. */
+  /** Recursive watches need ZooKeeper 3.6. Those of ClickHouse Keeper do not name the znode that changed. */
   'noWatches',
   /** The recorder exited. `reason` has its message. */
   'ended',

@@ -81,7 +81,7 @@ export const recorder = {
     tooLarge: 'The tree is too large for one watch. Choose the subtrees to record.',
     denied: 'The console may not read the znode at which the watch starts. Choose subtrees that it may read.',
     noWatches:
-      'These members do not support recursive watches. They need ZooKeeper 3.6 or ClickHouse Keeper 25.12.',
+      'Recording needs the recursive watches of ZooKeeper 3.6 or later. Those of ClickHouse Keeper do not name the znode that changed.',
     ended: 'The recorder exited unexpectedly.',
   },
   subtrees: 'Paths to record',

@@ -76,7 +76,8 @@ export const recorder: Translation<typeof source> = {
     refused: 'Leader 关闭了连接，可能要求认证（配置文件中的 history.sasl）。',
     tooLarge: '数据树太大，一个监听无法覆盖。请选择要记录的子树。',
     denied: '控制台无权读取监听的起始节点。请选择控制台有权读取的子树。',
-    noWatches: '这些服务器不支持递归监听，需要 ZooKeeper 3.6 或 ClickHouse Keeper 25.12 及以上版本。',
+    noWatches:
+      '记录变更需要 ZooKeeper 3.6 及以上版本的递归监听。ClickHouse Keeper 的递归监听不会指出哪个节点发生了变更。',
     ended: '记录器意外退出。',
   },
   subtrees: '要记录的路径',

@@ -195,6 +195,7 @@ export class KeeperTree {
     this.nodes.delete(path);
     parent.children.delete(nameOf(path));
     parent.cversion += 1;
+    parent.pzxid = this.zxid;
     const notify = () => {
       trigger(this.dataWatches, path, events.deleted);
       trigger(this.childWatches, path, events.deleted);
@@ -208,6 +209,8 @@ export class KeeperTree {
     if (error !== errors.ok) return { error };
     const node = this.nodes.get(path)!;
     Object.assign(node, { data, version: node.version + 1, mzxid: this.zxid, mtime: now() });
+    // Unlike ZooKeeper, Keeper counts a write in the parent.
+    if (path !== '/') this.nodes.get(parentOf(path))!.cversion += 1;
     const notify = () => trigger(this.dataWatches, path, events.dataChanged);
     return { error, body: writeStat(new Writer(), node), notify };
   }

@@ -2,7 +2,7 @@ import type { Stat } from '@/lib/protocol/data';
 
 /**
  * The children of a znode that one-time watches follow. Its `cversion` counts every creation and deletion of a child.
- * Those that no read has found are missed. Pure.
+ * Those that no read has found are missed. Keeper's also counts writes, so there only the names and `pzxid` tell. Pure.
  */
 export class ChildList {
   readonly czxid: bigint;
@@ -14,6 +14,7 @@ export class ChildList {
   /** The same for the changes that lists have counted and no read has found yet. */
   countedMs: number | null = null;
   private cversion: number;
+  private pzxid: bigint;
   /** Negative while reads are ahead of the last list. */
   private unexplained = 0;
   /** The children that existed when they were last read, each with a zxid from their creation on. */
@@ -26,9 +27,11 @@ export class ChildList {
   constructor(
     { czxid, cversion, pzxid }: Pick<Stat, 'czxid' | 'cversion' | 'pzxid'>,
     names: readonly string[],
+    private readonly isKeeper: boolean,
   ) {
     this.czxid = czxid;
-    this.beginsLate = cversion > names.length;
+    this.beginsLate = !isKeeper && cversion > names.length;
+    this.pzxid = pzxid;
     this.cversion = cversion;
     this.names = names;
     this.found = new Map(names.map((name) => [name, pzxid]));
@@ -44,11 +47,14 @@ export class ChildList {
   }
 
   /** Returns the children in which the list differs from the reads. */
-  update({ cversion }: Stat, names: readonly string[]): { added: string[]; removed: string[] } {
-    this.unexplained += cversion - this.cversion;
-    this.cversion = cversion;
-    this.names = names;
+  update({ cversion, pzxid }: Stat, names: readonly string[]): { added: string[]; removed: string[] } {
     const listed = new Set(names);
+    const differing =
+      names.length + this.names.length - 2 * this.names.filter((one) => listed.has(one)).length;
+    this.unexplained += this.isKeeper
+      ? differing || 2 * Number(pzxid !== this.pzxid)
+      : cversion - this.cversion;
+    [this.cversion, this.pzxid, this.names] = [cversion, pzxid, names];
     return {
       added: names.filter((name) => !this.found.has(name)),
       removed: [...this.found.keys()].filter((name) => !listed.has(name)),

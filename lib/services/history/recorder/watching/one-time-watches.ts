@@ -160,7 +160,11 @@ export class OneTimeWatches {
       this.unlisted.set(path, stat.czxid);
       return true;
     }
-    const list = new ChildList({ czxid: stat.czxid, cversion: 0, pzxid: stat.czxid }, []);
+    const list = new ChildList(
+      { czxid: stat.czxid, cversion: 0, pzxid: stat.czxid },
+      [],
+      this.roots.isKeeper,
+    );
     // An ephemeral cannot have children.
     if (!isEphemeral(stat.ephemeralOwner)) list.changedMs = createdMs;
     for (const child of early)
@@ -185,7 +189,7 @@ export class OneTimeWatches {
     this.tooLong.delete(path);
     if (children < watchLimits.oneTimeZnodes) return true;
     this.tooLong.add(path);
-    for (const root of this.roots.covering(joinPath(path, 'child'))) root.exceed(tooMany);
+    for (const root of this.roots.coveringChildren(path)) root.exceed(tooMany);
     return false;
   }
 
@@ -207,10 +211,15 @@ export class OneTimeWatches {
     const pathsOf = (names: readonly string[]): string[] => names.map((name) => joinPath(path, name));
     if (known === undefined) {
       this.unlisted.delete(path);
-      if (this.mayList(path, children.length)) this.lists.set(path, new ChildList(stat, children));
+      if (this.mayList(path, children.length))
+        this.lists.set(path, new ChildList(stat, children, this.roots.isKeeper));
       return { created: [], unread: pathsOf(children).filter((child) => this.admit(child)), bytes };
     }
     const { added, removed } = known.update(stat, children);
+    // An ignored child is never read, so the list itself explains its change.
+    const isIgnored = (name: string): boolean => this.roots.covering(joinPath(path, name)).length === 0;
+    for (const name of added.filter(isIgnored)) known.onRead(name, stat.pzxid);
+    for (const name of removed.filter(isIgnored)) known.onRead(name, null);
     known.countedMs ??= changedMs ?? clock.now() - toleranceMs;
     this.owing.set(path, known);
     const held = pathsOf(added).filter((child) => this.roots.holds(child));
@@ -241,7 +250,8 @@ export class OneTimeWatches {
         if (stat === null || (path !== root.path && root.depth <= 1) || root.depth === 0)
           return { path, stat };
         const list = await this.list(client, path, stat);
-        for (const name of list?.names ?? []) waiting.push(joinPath(path, name));
+        for (const name of list?.names ?? [])
+          if (root.covers(joinPath(path, name))) waiting.push(joinPath(path, name));
         return { path, stat: list?.stat ?? stat };
       });
       yield (await Promise.all(visits)).flat();
@@ -261,7 +271,7 @@ export class OneTimeWatches {
     if (!this.mayList(path, stat.numChildren)) return null;
     const listed = (await client.getChildren(path, true).catch(unlessUnreadable))?.value;
     if (listed !== undefined && !this.lists.has(path)) {
-      const list = new ChildList(listed.stat, listed.children);
+      const list = new ChildList(listed.stat, listed.children, this.roots.isKeeper);
       if (this.isStale(path)) list.changedMs = clock.now() - toleranceMs;
       this.lists.set(path, list);
     }

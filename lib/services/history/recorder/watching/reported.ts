@@ -1,7 +1,10 @@
 import type { WatchEvent } from '@/lib/client/session-client';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 
-/** The queue of znodes that watches reported and that have not been read yet. A busy znode waits longer. Pure. */
+/**
+ * The znodes that watches reported and that have not been read yet. Each waits in the queue of every root that needs it,
+ * and the queues are served in turn. A busy znode waits longer. Pure.
+ */
 
 /** All events of one znode since it was last read. */
 export interface Reported {
@@ -64,8 +67,14 @@ function includedCount({ events }: OpenRead, zxid: bigint | null): number {
 }
 
 export class ReportedZnodes {
-  /** Null for a znode that must be read although no event reported it. */
-  private readonly waiting = new Map<string, Reported | null>();
+  /** `reported` is null for a znode that must be read although no event reported it. `place` only grows. */
+  private readonly waiting = new Map<
+    string,
+    { reported: Reported | null; place: number; owners: object[] }
+  >();
+  /** The queue whose turn it is comes first. None is empty. */
+  private readonly queues = new Map<object, Set<string>>();
+  lastPlace = 0;
   /** The monotonic time until which earlier reads have used up each znode's pace. */
   private readonly spent = new Map<string, number>();
   private readonly open = new Map<string, OpenRead>();
@@ -74,7 +83,10 @@ export class ReportedZnodes {
   private dated = { order: 0, atMs: 0 };
 
   /** `unmarkedMs` returns the earliest time of the missed changes that no gap marks yet. */
-  constructor(private readonly unmarkedMs: () => number = () => Infinity) {}
+  constructor(
+    private readonly ownersOf: (path: string) => object[],
+    private readonly unmarkedMs: () => number = () => Infinity,
+  ) {}
 
   get size(): number {
     return this.waiting.size;
@@ -85,10 +97,47 @@ export class ReportedZnodes {
     return Math.min(this.dated.atMs, this.unmarkedMs());
   }
 
-  /** A lower bound for the time of all changes that wait. */
-  get oldestMs(): number {
-    for (const reported of this.waiting.values()) if (reported !== null) return reported.earliestMs;
+  get firstPlace(): number {
+    return this.waiting.values().next().value?.place ?? Infinity;
+  }
+
+  sizeOf(owner: object): number {
+    return this.queues.get(owner)?.size ?? 0;
+  }
+
+  /** A lower bound for the time of the changes that wait, in one queue or in all. */
+  oldestMs(owner?: object): number {
+    for (const path of owner === undefined ? this.waiting.keys() : (this.queues.get(owner) ?? [])) {
+      const { reported } = this.waiting.get(path)!;
+      if (reported !== null) return reported.earliestMs;
+    }
     return Infinity;
+  }
+
+  private set(path: string, reported: Reported | null): void {
+    const place = this.waiting.get(path)?.place ?? (this.lastPlace += 1);
+    const owners = [...new Set([...(this.waiting.get(path)?.owners ?? []), ...this.ownersOf(path)])];
+    if (owners.length === 0) owners.push(this);
+    this.waiting.set(path, { reported, place, owners });
+    for (const owner of owners)
+      this.queues.set(owner, (this.queues.get(owner) ?? new Set<string>()).add(path));
+  }
+
+  private delete(path: string): void {
+    for (const owner of this.waiting.get(path)?.owners ?? [])
+      if (this.queues.get(owner)?.delete(path) === true && this.sizeOf(owner) === 0)
+        this.queues.delete(owner);
+    this.waiting.delete(path);
+  }
+
+  /** Empties one queue. The znodes that wait in another stay there. */
+  drop(owner: object): void {
+    for (const path of this.queues.get(owner) ?? []) {
+      const entry = this.waiting.get(path)!;
+      entry.owners = entry.owners.filter((one) => one !== owner);
+      if (entry.owners.length === 0) this.waiting.delete(path);
+    }
+    this.queues.delete(owner);
   }
 
   has(path: string): boolean {
@@ -114,7 +163,7 @@ export class ReportedZnodes {
       lastMs: nowMs,
       order: listedFromMs === undefined ? (this.events += 1) : 0,
     };
-    this.waiting.set(path, joined(this.waiting.get(path) ?? undefined, event));
+    this.set(path, joined(this.waiting.get(path)?.reported ?? undefined, event));
     const read = this.open.get(path);
     read?.events.push({ event, afterZxid: read.lastZxid() });
   }
@@ -125,17 +174,28 @@ export class ReportedZnodes {
   }
 
   forceRead(path: string): void {
-    if (!this.waiting.has(path)) this.waiting.set(path, null);
+    if (!this.waiting.has(path)) this.set(path, null);
     const read = this.open.get(path);
     if (read !== undefined) read.isForced = true;
   }
 
-  /** Returns the oldest znodes whose pace allows a read at this monotonic time. */
+  /** Takes turns among the queues for their oldest znodes whose pace allows a read at this monotonic time. */
   next(count: number, atMs: number): string[] {
-    const paths: string[] = [];
-    for (const path of this.waiting.keys())
-      if ((this.spent.get(path) ?? 0) - creditMs <= atMs && paths.push(path) === count) break;
-    return paths;
+    const paths = new Set<string>();
+    const turns = [...this.queues].map(([owner, queue]) => ({ owner, queue, left: queue.values() }));
+    // A queue that is served goes to the end of both lists.
+    for (const turn of turns) {
+      if (paths.size === count) break;
+      let path = turn.left.next().value;
+      while (path !== undefined && (this.spent.get(path) ?? 0) - creditMs > atMs)
+        path = turn.left.next().value;
+      if (path === undefined) continue;
+      paths.add(path);
+      turns.push(turn);
+      this.queues.delete(turn.owner);
+      this.queues.set(turn.owner, turn.queue);
+    }
+    return [...paths].sort((one, other) => this.waiting.get(one)!.place - this.waiting.get(other)!.place);
   }
 
   /** Counts a read toward the znode's pace. */
@@ -153,8 +213,8 @@ export class ReportedZnodes {
    * reply. It then also gets the events that arrived in between and that the reply includes, so that none counts twice.
    */
   take(path: string, lastZxid?: () => bigint): (zxid?: bigint | null) => Reported | null {
-    const first = this.waiting.get(path) ?? undefined;
-    this.waiting.delete(path);
+    const first = this.waiting.get(path)?.reported ?? undefined;
+    this.delete(path);
     if (lastZxid === undefined) return () => first ?? null;
     const read: OpenRead = { lastZxid, events: [], isForced: false };
     this.open.set(path, read);
@@ -162,8 +222,8 @@ export class ReportedZnodes {
       this.open.delete(path);
       const [events, count] = [read.events.map(({ event }) => event), includedCount(read, zxid)];
       const later = events.slice(count).reduce<Reported | undefined>(joined, undefined);
-      if (later !== undefined || read.isForced) this.waiting.set(path, later ?? null);
-      else this.waiting.delete(path);
+      if (later !== undefined || read.isForced) this.set(path, later ?? null);
+      else this.delete(path);
       const all = events.slice(0, count).reduce(joined, first);
       if (all === undefined) return null;
       const { order, atMs } = this.dated;
@@ -180,9 +240,5 @@ export class ReportedZnodes {
 
   date({ order }: Reported, atMs: number): void {
     if (order > this.dated.order) this.dated = { order, atMs };
-  }
-
-  clear(): void {
-    this.waiting.clear();
   }
 }

@@ -1,7 +1,8 @@
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import { watchLimits } from '@/lib/api/watch-modes';
+import { minuteMs } from '@/lib/base/duration';
 import { reaches, type HistoryRoot } from '@/lib/data/history/reader';
-import { ancestorPaths, joinPath } from '@/lib/protocol/path';
+import { ancestorPaths, isWithin } from '@/lib/protocol/path';
 
 /** Which znodes a watch recorder covers, and which of them fit its limits. Paths are relative to the chroot. Pure. */
 
@@ -14,19 +15,47 @@ export type Excess = Omit<NonNullable<SavedWatch['leavesOut']>, 'what'>;
 
 const hiddenMax = 1_000;
 
-export const rootKey = ({ path, depth, isUnlimited }: WatchRoot): string => `${isUnlimited} ${depth} ${path}`;
+/** A time in which the events of a root were lost. */
+export interface Gap {
+  fromMs: number;
+  /** A znode with a later zxid may have changed in it. */
+  readonly zxid: bigint;
+  /** The known tree had all znodes of the root when it began, except these and their descendants. */
+  readonly wasWhole: boolean;
+  readonly hidden: ReadonlySet<string>;
+  /** Something has changed in it, or may have. */
+  hasTraces: boolean;
+}
 
+export const rootKey = ({ path, depth, isUnlimited, ignored = [] }: WatchRoot): string =>
+  [`${isUnlimited} ${depth} ${path}`, ...ignored].join('\0');
+
+/** WatchRecorder describes the states that these fields form. */
 export class Root implements WatchRoot {
   readonly path: string;
   readonly depth: number;
   readonly isUnlimited: boolean;
+  readonly ignored: readonly string[];
+  isWanted = true;
   /** It has been read once, so later differences are changes. */
   isLoaded = false;
   /** The known tree has all its readable znodes. So one that it lacks did not exist. */
   isComplete = false;
+  /** It has been scanned on this connection, and the history has the result. */
+  isActive = false;
+  /** Setting this during a scan begins the scan again. */
   needsScan = true;
-  /** Set while its events are lost: it was set aside in a flood, or a recursive watch that it relied on has ended. */
-  lapse: { readonly fromMs: number; readonly zxid: bigint } | null = null;
+  isScanning = false;
+  /** The gap in which its events are being lost, and the one that its scan is closing. */
+  lapse: Gap | null = null;
+  compared: Gap | null = null;
+  /** The start of a gap that cannot be compared, because the known tree lacks the root. */
+  blindSinceMs: number | null = null;
+  behindSinceMs: number | null = null;
+  /** The monotonic time until which its last flood postpones its scan. */
+  restsUntilMs = -Infinity;
+  /** The known znodes that its scan has not found yet. */
+  readonly unseen = new Set<string>();
   /** Otherwise each of its znodes has one-time watches, unless a recursive watch above covers it. */
   isRecursive = false;
   excess: Excess | null = null;
@@ -35,11 +64,33 @@ export class Root implements WatchRoot {
   bytes = 0;
   /** Znodes that the console may not read. */
   readonly hidden = new Set<string>();
+  /** The znodes that were read for it, by the second. */
+  private readonly reads = new Map<number, number>();
 
-  constructor({ path, depth, isUnlimited }: WatchRoot) {
+  constructor({ path, depth, isUnlimited, ignored = [] }: WatchRoot) {
     this.path = path;
     this.depth = depth;
     this.isUnlimited = isUnlimited;
+    this.ignored = ignored;
+  }
+
+  get gap(): Gap | null {
+    return this.compared ?? this.lapse;
+  }
+
+  covers(path: string): boolean {
+    return reaches(this, path) && !this.ignored.some((one) => isWithin(path, one));
+  }
+
+  countReads(count: number, nowMs: number): void {
+    const secondMs = nowMs - (nowMs % 1_000);
+    if (!this.reads.has(secondMs)) this.readsPerMinute(nowMs);
+    this.reads.set(secondMs, (this.reads.get(secondMs) ?? 0) + count);
+  }
+
+  readsPerMinute(nowMs: number): number {
+    for (const atMs of this.reads.keys()) if (Math.abs(nowMs - atMs) > minuteMs) this.reads.delete(atMs);
+    return [...this.reads.values()].reduce((sum, count) => sum + count, 0);
   }
 
   get isDenied(): boolean {
@@ -59,6 +110,8 @@ export class Roots {
   private bytes = 0;
   /** The members have no recursive watches. */
   isOneTime = false;
+  /** On ClickHouse Keeper, a `cversion` also counts the writes of children. */
+  isKeeper = false;
 
   get all(): Root[] {
     return [...this.byPath.values()].flat();
@@ -89,7 +142,21 @@ export class Roots {
   }
 
   covering(path: string): Root[] {
-    return this.above(path).filter((root) => reaches(root, path));
+    return this.above(path).filter((root) => root.covers(path));
+  }
+
+  coveringChildren(path: string): Root[] {
+    return this.covering(path).filter((root) => root.depth > (root.path === path ? 0 : 1));
+  }
+
+  /** Whether the znode is in a subtree of the recorder. */
+  isRecorded(path: string): boolean {
+    return this.above(path).some(({ isUnlimited }) => isUnlimited);
+  }
+
+  beginGap(root: Root, fromMs: number, zxid: bigint): void {
+    const wasWhole = root.isLoaded && this.isWhole(root);
+    root.lapse ??= { fromMs, zxid, wasWhole, hidden: new Set(root.hidden), hasTraces: false };
   }
 
   /** Such a znode must get no one-time watch, because 3.8 keeps only one mode for each path. */
@@ -99,12 +166,13 @@ export class Roots {
 
   /** Whether new children of the znode can only be found by listing them. */
   needsList(path: string): boolean {
-    return !this.hasRecursiveWatch(path) && this.covering(joinPath(path, 'child')).length > 0;
+    return !this.hasRecursiveWatch(path) && this.coveringChildren(path).length > 0;
   }
 
   /** Whether the known tree has all of the root's znodes, perhaps for another root. */
   isWhole(root: Root): boolean {
-    return root.isComplete || this.above(root.path).some(({ isComplete, depth }) => isComplete && depth > 1);
+    const holdsAll = (one: Root): boolean => one.isComplete && one.depth > 1 && one.ignored.length === 0;
+    return root.isComplete || this.above(root.path).some(holdsAll);
   }
 
   holds(path: string): boolean {

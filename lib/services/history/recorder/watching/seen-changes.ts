@@ -48,7 +48,7 @@ function wasDeleted({ before, after, reported }: ZnodeObservation): boolean {
   if (before === null) return after === null ? creations > 0 : creations > 1 && deletions > 0;
   if (before === undefined)
     return after === null || (creations > 0 && deletions > 0) || reported?.first === 'NodeDeleted';
-  return before.stat.czxid !== after?.stat.czxid;
+  return before.stat.czxid !== after?.stat.czxid || before.stat.ctime !== after.stat.ctime;
 }
 
 /** Counts the changes before a deletion that no read has seen. With one-time watches, this is a lower bound. */

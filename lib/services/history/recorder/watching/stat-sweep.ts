@@ -1,8 +1,9 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
-import type { ScanParts } from './scan-parts';
+import type { ScanParts } from './root-scans';
 import { readBatchSize } from './watch-reads';
 
 /**
@@ -34,7 +35,10 @@ export class StatSweep {
 
   private async check(client: ZooKeeperClient, path: string, isOver: () => boolean): Promise<void> {
     const { roots, reads } = this.parts;
-    const isHidden = roots.covering(path).some(({ hidden }) => hidden.has(path));
+    const covering = roots.covering(path);
+    if (covering.length === 0) return;
+    for (const root of covering) root.countReads(1, clock.now());
+    const isHidden = covering.some(({ hidden }) => hidden.has(path));
     try {
       const { value } = await client.exists(path);
       if (isOver()) return;

@@ -1,16 +1,16 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import { minuteMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { WatchEvent } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
-import type { Pacer } from '@/lib/data/subtree/pace';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { ancestorPaths, joinPath, parentPath } from '@/lib/protocol/path';
+import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { asPurpose } from '@/lib/services/core/meter/meter';
@@ -19,7 +19,7 @@ import { noteLostAccess } from './lost-access';
 import { OneTimeWatches } from './one-time-watches';
 import { ReportedZnodes, type Reported } from './reported';
 import { RootAncestors } from './root-ancestors';
-import type { Root, Roots } from './roots';
+import type { Gap, Root, Roots } from './roots';
 import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
 import type { WatchHistory } from './watch-history';
 
@@ -27,19 +27,39 @@ import type { WatchHistory } from './watch-history';
 
 export const readBatchSize = 32;
 const recentBytesMax = 8 * 2 ** 20;
+/** In the long run, one reported znode of users' watches is read in this time. Reads can be ahead by the credit. */
+const readMs = 1;
+const creditMs = 20_000;
+/** A root with more znodes in its queue is compared instead. */
+const queueMax = { watched: 8_000, recorded: 10_000 };
+/** A single flood, such as an import, is compared soon, and a lasting one once a minute. */
+const rest = { firstMs: 2_000, laterMs: minuteMs, lastingMs: 5 * minuteMs };
+/** A root whose queue is this old says that it is behind. */
+const behindMs = 5_000;
 
-export interface Gap {
-  readonly fromMs: number;
-  /** Whether the known tree lacks this znode because it did not exist. */
-  readonly wasAbsent: (path: string) => boolean;
+/** Returns a function that runs its works one at a time, in the order of the calls. */
+function oneAtATime(): <T>(work: () => Promise<T> | T) => Promise<T> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (work) => {
+    const result = last.then(work);
+    last = result.catch(() => undefined);
+    return result;
+  };
 }
 
 type Found = ZnodeImage | null | 'hidden';
 
 export class WatchReads {
-  readonly waiting = new ReportedZnodes(() => this.unmarkedMs);
+  readonly waiting = new ReportedZnodes(
+    (path) => this.listening(path),
+    () => this.unmarkedMs,
+  );
   /** The parents whose one-time watch on their children has fired. */
-  private readonly stale = new ReportedZnodes();
+  private readonly stale = new ReportedZnodes((path) => this.roots.coveringChildren(path));
+  /** Runs work that must not overlap with a read, because it uses or changes what is known. */
+  readonly inTurn = oneAtATime();
+  /** Runs one step of a scan. Each scan asks for one at a time, so they take turns, and a read waits for at most one. */
+  readonly inStep = oneAtATime();
   readonly unreadable = new UnreadableZnodes();
   readonly oneTime: OneTimeWatches;
   readonly ancestors: RootAncestors;
@@ -51,11 +71,7 @@ export class WatchReads {
   /** The roots in which znodes can have come and gone without being counted, each with the earliest time. */
   private readonly uncounted = new Map<string, number>();
   private reading: readonly string[] = [];
-  private turn: Promise<unknown> = Promise.resolve();
-  /** The root that a scan is reading. The known tree may still lack its znodes. */
-  scanned: Root | null = null;
-  /** The gap of the root that is being compared while the other roots are live. */
-  lapse: Gap | null = null;
+  private spentMs = -Infinity;
   isStopped = false;
 
   constructor(
@@ -66,7 +82,7 @@ export class WatchReads {
     private readonly onWatched: () => void,
   ) {
     const onUncounted = (parent: string, fromMs: number): void => {
-      for (const { path } of roots.covering(joinPath(parent, 'child'))) this.noteUncounted(path, fromMs);
+      for (const { path } of roots.coveringChildren(parent)) this.noteUncounted(path, fromMs);
     };
     const isWaiting = (path: string): boolean => this.waiting.has(path) || this.reading.includes(path);
     this.oneTime = new OneTimeWatches(roots, onUncounted, (parent) => this.stale.has(parent), isWaiting);
@@ -86,7 +102,13 @@ export class WatchReads {
   }
 
   get oldestMs(): number {
-    return Math.min(this.waiting.oldestMs, this.stale.oldestMs);
+    return Math.min(this.waiting.oldestMs(), this.stale.oldestMs());
+  }
+
+  /** Returns a function that tells whether some of the znodes and lists that wait now are still waiting. */
+  mark(): () => boolean {
+    const [node, list] = [this.waiting.lastPlace, this.stale.lastPlace];
+    return () => this.waiting.firstPlace <= node || this.stale.firstPlace <= list;
   }
 
   get hasMissed(): boolean {
@@ -108,11 +130,11 @@ export class WatchReads {
     this.ancestors.dropUnused();
   }
 
-  /** Runs work that must not overlap with a read, because it uses or changes what is known. */
-  inTurn<T>(work: () => Promise<T> | T): Promise<T> {
-    const result = this.turn.then(work);
-    this.turn = result.catch(() => undefined);
-    return result;
+  /** The roots that want the events of a znode. A one-time watch is set again only by a read, so its event always counts. */
+  private listening(path: string): Root[] {
+    return this.roots
+      .covering(path)
+      .filter(({ lapse }) => lapse === null || !this.roots.hasRecursiveWatch(path));
   }
 
   onEvent(event: WatchEvent): void {
@@ -120,16 +142,42 @@ export class WatchReads {
       if (this.oneTime.follows(event.path)) this.stale.add(event, clock.now());
       return this.oneTime.onChildrenChanged(event);
     }
-    if (this.roots.covering(event.path).length === 0) return;
+    if (event.path !== '/' && this.roots.covering(parentPath(event.path)).length > 0)
+      this.unreadable.onEvent(event);
+    const listening = this.listening(event.path);
+    if (listening.length === 0) return;
     if (event.type === 'NodeCreated') this.oneTime.onCreated(event.path);
     this.waiting.add(event, clock.now());
-    this.unreadable.onEvent(event);
+    for (const root of listening) if (this.waiting.sizeOf(root) > queueMax.watched) this.setAside(root);
+  }
+
+  private setAside(root: Root): void {
+    const { roots, waiting } = this;
+    const [isRecorded, atMs] = [roots.isRecorded(root.path), performance.now()];
+    // The limits of a root bound the events of its one-time watches.
+    if (!roots.hasRecursiveWatch(root.path) || (isRecorded && waiting.sizeOf(root) <= queueMax.recorded))
+      return;
+    const restMs = atMs - root.restsUntilMs < rest.lastingMs ? rest.laterMs : rest.firstMs;
+    root.restsUntilMs = atMs + (isRecorded ? 0 : restMs);
+    roots.beginGap(root, Math.min(waiting.oldestMs(root), clock.now()), this.history.quietZxid);
+    waiting.drop(root);
+    this.dropUncovered();
+  }
+
+  /** Keeps the first time until the root has caught up, so that its users are told only twice. Returns whether that is due. */
+  noteBehind(root: Root): boolean {
+    const oldestMs = this.waiting.sizeOf(root) > readBatchSize ? this.waiting.oldestMs(root) : Infinity;
+    const isLate = oldestMs < clock.now() - (root.behindSinceMs === null ? behindMs : 0);
+    const sinceMs = root.gap?.fromMs ?? (isLate ? oldestMs : null);
+    if ((sinceMs === null) === (root.behindSinceMs === null)) return false;
+    root.behindSinceMs = sinceMs;
+    return true;
   }
 
   /** Checks for changes that watches do not report. */
   check(node: string, stat: Stat): void {
     const covering = this.roots.covering(node);
-    if (covering.some(({ depth }) => depth > 1)) this.unreadable.check(node, stat);
+    if (!this.roots.isKeeper && covering.some(({ depth }) => depth > 1)) this.unreadable.check(node, stat);
     const known = covering.length === 0 || stat.aversion === 0 ? null : this.history.known.get(node);
     if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.forceRead(node);
   }
@@ -149,12 +197,16 @@ export class WatchReads {
     for (const queue of [this.waiting, this.stale]) queue.forgetCharges(performance.now());
   }
 
-  /** Reads one batch. `isUrgent` ignores the pace of busy znodes. Returns false if nothing was due. */
+  /** Reads one batch. `isUrgent` ignores the paces of watches and of busy znodes. Returns false if nothing was due. */
   async readSome(client: ZooKeeperClient, isUrgent: boolean): Promise<boolean> {
     const atMs = isUrgent ? Infinity : performance.now();
+    if (this.spentMs - creditMs > atMs) return false;
     const [parents, nodes] = [this.stale.next(readBatchSize, atMs), this.waiting.next(readBatchSize, atMs)];
     const { reads } = pacesOf(this.cluster);
-    if (nodes.length > 0) await this.look(client, nodes, null, reads);
+    const limited = nodes.filter((node) => !this.roots.isRecorded(node));
+    this.spentMs = Math.max(this.spentMs, performance.now()) + limited.length * readMs;
+    await reads.wait(nodes.length * 2);
+    if (nodes.length > 0) await this.look(client, nodes, null);
     if (parents.length > 0) {
       await reads.wait(parents.length);
       await this.inTurn(() => this.asLive(() => Promise.all(parents.map((one) => this.relist(client, one)))));
@@ -186,87 +238,103 @@ export class WatchReads {
     this.uncounted.clear();
   }
 
-  /** Reads znodes and records their changes. Returns the number of changes. */
-  async look(
-    client: ZooKeeperClient,
-    nodes: readonly string[],
-    gap: Gap | null,
-    pace: Pacer,
-  ): Promise<number> {
-    let found = 0;
-    for (let at = 0; at < nodes.length && !this.isStopped; at += readBatchSize) {
-      const batch = nodes.slice(at, at + readBatchSize);
-      await pace.wait(batch.length * 2);
-      found += await this.inTurn(() => {
-        this.reading = batch;
-        return this.lookNow(client, batch, gap).finally(() => {
-          this.reading = [];
-          this.waiting.closeReads();
-        });
+  /** Reads one batch and records its changes. `gap` is that of the scan which asks. */
+  look(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<void> {
+    return this.inTurn(() => {
+      this.reading = batch;
+      return this.lookNow(client, batch, gap).finally(() => {
+        this.reading = [];
+        this.waiting.closeReads();
       });
-    }
-    return found;
+    });
   }
 
-  private async lookNow(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<number> {
+  /** Returns the gap in which the znode's events were lost, unless a root without a gap vouches for it. */
+  private gapOf(node: string): Gap | null {
+    const covering = this.roots.covering(node);
+    const knows = (root: Root): boolean =>
+      root.gap === null && root.isLoaded && (root.isComplete || root.sizes.has(node));
+    if (covering.some(knows)) return null;
+    return (
+      covering.flatMap(({ gap }) => gap ?? []).sort((one, other) => one.fromMs - other.fromMs)[0] ?? null
+    );
+  }
+
+  private async lookNow(
+    client: ZooKeeperClient,
+    batch: readonly string[],
+    scanned: Gap | null,
+  ): Promise<void> {
     const { roots, history } = this;
     const all = batch.map((node) => ({ node, report: this.waiting.take(node, () => client.lastZxid) }));
     const wanted = all.filter(({ node }) => roots.covering(node).length > 0);
+    for (const root of wanted.flatMap(({ node }) => roots.covering(node))) root.countReads(1, clock.now());
     const images = await this.asLive(() => Promise.all(wanted.map(({ node }) => this.imageOf(client, node))));
-    if (this.isStopped) return 0;
+    if (this.isStopped) return;
     const read = wanted.map(({ node, report }, index) => {
       const { after, zxid } = images[index]!;
       const reported = report(zxid);
-      if (after === 'hidden') return { node, after, reported, changes: [] };
-      const known = this.before(node, after, reported, gap);
-      // A write can be reported before the comparison has found the znode's creation.
-      const lapse = known === undefined && this.lapse?.wasAbsent(node) === true ? this.lapse : null;
-      const seen = { path: fromChroot(this.cluster, node), before: lapse ? null : known, after, reported };
-      const gapFromMs = (gap ?? lapse)?.fromMs ?? null;
-      return { node, after, reported, changes: this.changesOf({ ...seen, gapFromMs }) };
+      const gap = this.gapOf(node) ?? scanned;
+      if (after === 'hidden') return { node, after, reported, gap, changes: [] };
+      const seen = {
+        path: fromChroot(this.cluster, node),
+        before: this.before(node, after, reported),
+        after,
+        reported,
+      };
+      return {
+        node,
+        after,
+        reported,
+        gap,
+        changes: this.changesOf({ ...seen, gapFromMs: gap?.fromMs ?? null }),
+      };
     });
-    const changes = read.flatMap((one) => one.changes);
-    const drafts =
-      gap === null ? await Promise.all(changes.map((one) => this.withDeleteZxid(client, one))) : changes;
-    if (this.isStopped) return 0;
+    const drafts = await Promise.all(
+      read.flatMap(({ changes, gap }) =>
+        changes.map(async (one) => (gap === null ? this.withDeleteZxid(client, one) : one)),
+      ),
+    );
+    for (const { node } of read.filter(({ changes }) => changes.length > 0))
+      for (const { gap } of roots.covering(node)) if (gap !== null) gap.hasTraces = true;
+    if (this.isStopped) return;
     history.add(drafts);
     history.known.inTransaction(() =>
-      read.forEach((one) => this.remember(one.node, one.after, one.changes, gap !== null)),
+      read.forEach((one) => this.remember(one.node, one.after, one.changes, one.gap !== null)),
     );
     const isWatched = (node: string): boolean => roots.covering(node).some(({ isUnlimited }) => !isUnlimited);
     if (read.some((one) => one.changes.length > 0 && isWatched(one.node))) this.onWatched();
-    const checks = read.map(async ({ node, after, reported, changes: own }) => {
+    const checks = read.map(async ({ node, after, reported, gap, changes: own }) => {
       if (after === 'hidden' || !(await this.ancestors.onRead(client, node, after !== null, own, reported)))
         return;
       if (gap === null) this.noteUncounted(node, reported?.earliestMs ?? clock.now() - toleranceMs);
     });
     await this.asLive(() => Promise.all(checks));
-    return changes.length;
   }
 
   /** Returns the state of the last read: null if the znode did not exist, and undefined if that is not known. */
-  private before(node: string, after: ZnodeImage | null, reported: Reported | null, gap: Gap | null) {
+  private before(node: string, after: ZnodeImage | null, reported: Reported | null) {
     const known = this.history.known.get(node);
     if (known !== null) return known;
     const recent = this.recent.get(node);
     if (recent !== undefined) return recent.image;
-    if (gap?.wasAbsent(node) === true) return null;
-    if (reported === null) return this.isKnownAbsent(node) ? null : undefined;
+    const line = [...ancestorPaths(node), node];
+    const wasAbsent = ({ gap }: Root): boolean =>
+      gap?.wasWhole === true && !line.some((one) => gap.hidden.has(one));
+    // A scan for one root can find a new znode before the lists of another root do.
+    const knowsAll = (root: Root): boolean =>
+      !root.isUnlimited &&
+      root.isComplete &&
+      !root.needsScan &&
+      !root.isScanning &&
+      !line.some((one) => root.hidden.has(one));
+    const covering = this.roots.covering(node);
+    if (covering.some(wasAbsent)) return null;
+    if (reported === null) return covering.some(knowsAll) ? null : undefined;
     if (reported.first === 'NodeCreated') return null;
     // In a complete root, an earlier read has already found this deletion.
     const isGone = reported.first === 'NodeDeleted' || after === null;
-    return isGone && this.roots.covering(node).some(({ isComplete }) => isComplete) ? null : undefined;
-  }
-
-  /** A scan for one root can find a new znode before the lists of another root do. */
-  private isKnownAbsent(node: string): boolean {
-    const line = [...ancestorPaths(node), node];
-    const knowsAll = (root: Root): boolean =>
-      root.isComplete &&
-      !root.needsScan &&
-      root !== this.scanned &&
-      !line.some((one) => root.hidden.has(one));
-    return this.roots.covering(node).some((root) => !root.isUnlimited && knowsAll(root));
+    return isGone && covering.some(({ isComplete }) => isComplete) ? null : undefined;
   }
 
   private remember(node: string, after: Found, changes: readonly ChangeDraft[], isInGap: boolean): void {

@@ -4,7 +4,6 @@ import { minuteMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { roundTrip } from '@/lib/client/presence';
-import type { WatchEvent } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
@@ -12,24 +11,38 @@ import type { HistoryRoot } from '@/lib/data/history/reader';
 import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import { isWithin } from '@/lib/protocol/path';
 import { ClusterSession, clusterSession } from '@/lib/services/core/clusters/sessions';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { ownAclListeners } from '@/lib/services/tree/live/feeds';
 import { authorsEveryMs } from './authors';
 import { deniedRoot } from './denied-root';
-import { FloodGuard } from './flood-guard';
 import { checkScope, type HistoryScope } from './history-scope';
 import { RootScans } from './root-scans';
-import { rootKey, Roots, type Root, type WatchRoot } from './roots';
-import type { ScanParts } from './scan-parts';
+import { Roots, type Root } from './roots';
 import { WatchHistory } from './watch-history';
-import { readBatchSize, WatchReads } from './watch-reads';
+import { WatchReads } from './watch-reads';
 import { plainStatus, statusOfRoot, type WatchStatus } from './watch-status';
 
 /**
- * Records changes if no leader is followed: a watch reports which znode changed, and the console reads it. After a lost
- * connection it compares all Stats. It has its own session, because the live stream adds and removes watches in the
- * shared one.
+ * Records changes if no leader is followed: a watch reports which znode changed, and the console reads it. It has its own
+ * session, because the live stream adds and removes watches in the shared one. Each root is in one of these states:
+ *
+ * - Starting (not `isLoaded`): its first scan fills the known tree. Only events are changes. Then it is live.
+ * - Live (no `gap`): each event waits in its queue until the znode is read.
+ * - Behind (`lapse`): its events are lost, because its queue overflowed, or a connection or a watch has ended.
+ * - Comparing (`compared`): its scan records the net changes, and then the gap. Events count again, so it ends live,
+ *   or behind if its queue has overflowed once more.
+ *
+ * Invariants:
+ *
+ * 1. A change of a loaded root is in the history, waits in its queue, or lies in a gap that the root still has.
+ * 2. The history's complete time does not advance while a root has a gap. So a crash widens a gap, and never hides it.
+ * 3. No root waits for another's queue or scan to end. Queues take turns by the znode, scans by the batch, and at most
+ *    one batch of a scan runs between two batches of the queues.
+ * 4. Batches of reads never overlap, so the known tree has the last state that the history has, or is about to get.
+ * 5. A root is removed only after those that overlap it are loaded, so a changed watch keeps its old values.
  */
 
 /** Changes are batched for this long before they are attributed and written, unless a user watches them. */
@@ -40,8 +53,6 @@ const tidyEveryMs = 10_000;
 const busyEveryMs = 50;
 /** A root above a limit is read again at every tenth check, if it has room to double by then. */
 const checksPerRetry = 10;
-/** If more znodes wait to be read, the whole tree is compared instead. */
-const waitingMax = 10_000;
 
 export interface WatchRecorderParts {
   readonly cluster: ClusterSettings;
@@ -59,12 +70,12 @@ export class WatchRecorder {
   private readonly roots = new Roots();
   private readonly history: WatchHistory;
   private readonly reads: WatchReads;
-  private readonly flood: FloodGuard;
-  private wanted = new Set<string>();
-  private phase: RecorderPhase = 'connecting';
-  /** The work of the current connection. */
+  /** The work of the current connection. Its roots are read once it is ready. */
   private scans: RootScans | null = null;
-  private scanning: Promise<void> = Promise.resolve();
+  private isReady = false;
+  /** Set while the known tree does not continue the history, so that nothing can be written. */
+  private isFirstWalk = false;
+  private isRemoving = false;
   private reading: Promise<void> | null = null;
   private writing: Promise<void> = Promise.resolve();
   private readTimer: NodeJS.Timeout | null = null;
@@ -74,10 +85,7 @@ export class WatchRecorder {
   /** How many callers of `settle` wait. */
   private urgent = 0;
   private checks = 0;
-  /** Set while a check waits for other scans. */
-  private checking: RootScans | null = null;
-  private isFirstWalk = false;
-  private isComparing = false;
+  private isChecking = false;
   private isStopped = false;
   private readonly timers: NodeJS.Timeout[];
   private cancelCheck: () => void;
@@ -88,17 +96,20 @@ export class WatchRecorder {
     this.setWatched(parts.watched);
     this.history = new WatchHistory(cluster, folder, this.roots);
     this.reads = new WatchReads(cluster, this.roots, this.history, () => this.writeSoon());
-    this.flood = new FloodGuard(this.roots, this.reads.waiting);
     this.session = new ClusterSession(cluster);
     this.session.onOpen((client) => {
-      client.onWatch((event) => this.onWatch(event));
+      client.onWatch((event) => {
+        this.reads.onEvent(event);
+        this.readSoon();
+      });
       client.onAttached(() => this.catchUp(client));
       client.onWatchesLost(() => this.catchUp(client));
     });
     this.session.onChange(({ state }) => {
       if (state === 'connected') return;
       this.scans = null;
-      this.setPhase('connecting');
+      this.isReady = false;
+      this.reportStatus();
     });
     this.session.hold();
     ownAclListeners(cluster.id).add(this.onOwnAcl);
@@ -139,9 +150,11 @@ export class WatchRecorder {
     }
   }
 
-  private setPhase(phase: RecorderPhase): void {
-    this.phase = phase;
-    this.reportStatus();
+  /** The state of the recorder's own subtrees. */
+  private get phase(): RecorderPhase {
+    if (this.scans === null) return 'connecting';
+    const isReceiving = (root: Root): boolean => root.isUnlimited && (!root.isActive || root.gap !== null);
+    return !this.isReady || this.roots.all.some(isReceiving) ? 'receiving' : 'level';
   }
 
   private reportStatus(): void {
@@ -155,71 +168,111 @@ export class WatchRecorder {
 
   /** Replaces the roots of users' watches. The others are recorded without a gap. */
   setWatched(watched: readonly HistoryRoot[]): void {
-    const all: WatchRoot[] = [
-      ...this.parts.subtrees.map((path) => ({ path, depth: Infinity, isUnlimited: true })),
-      ...watched.map(({ path, depth }) => ({ path, depth, isUnlimited: false })),
-    ];
-    this.wanted = new Set(all.map(rootKey));
-    for (const root of all) this.roots.add(root);
+    for (const root of this.roots.all) root.isWanted = false;
+    for (const path of this.parts.subtrees)
+      this.roots.add({ path, depth: Infinity, isUnlimited: true }).isWanted = true;
+    for (const root of watched) this.roots.add({ ...root, isUnlimited: false }).isWanted = true;
     this.scanSoon();
   }
 
-  statusOf({ path, depth }: HistoryRoot): WatchStatus {
+  statusOf(root: HistoryRoot): WatchStatus {
     const { state, fault } = this.session.view();
-    const isOffline = this.phase === 'connecting' && (state !== 'connecting' || fault !== null);
-    if (isOffline) return plainStatus('offline');
-    if (this.phase !== 'level') return plainStatus('starting');
-    return statusOfRoot(this.roots, this.roots.find({ path, depth, isUnlimited: false }));
+    if (this.scans === null)
+      return plainStatus(state !== 'connecting' || fault !== null ? 'offline' : 'starting');
+    return statusOfRoot(this.roots, this.roots.find({ ...root, isUnlimited: false }), clock.now());
   }
 
-  /** Scans run one at a time, and those of an earlier connection end early. */
-  private enqueue(scans: RootScans, work: () => Promise<void>): void {
-    this.scanning = this.scanning
-      .then(() => (scans.isOver() ? undefined : asPurpose(this.parts.cluster.id, 'live', work)))
-      .catch((error: unknown) => (scans.isOver() ? undefined : this.fail(error)));
+  /** Never rejects. The failures of an earlier connection do not count. */
+  private async run(scans: RootScans, work: () => Promise<void>): Promise<void> {
+    await asPurpose(this.parts.cluster.id, 'live', work).catch(
+      (error: unknown) => scans.isOver() || this.fail(error),
+    );
   }
 
+  /** Begins each scan that is due, and one removal. */
   private scanSoon(): void {
-    const { scans } = this;
-    if (scans !== null && this.roots.all.some((root) => root.needsScan || this.isUnwanted(root)))
-      this.enqueue(scans, () => this.updateRoots(scans));
-  }
-
-  private isUnwanted(root: Root): boolean {
-    return !this.wanted.has(rootKey(root));
-  }
-
-  /** Loads before it removes, so that a watch that gets another mode keeps its old values. */
-  private async updateRoots(scans: RootScans): Promise<void> {
-    while (this.phase === 'level' && !scans.isOver()) {
-      const due = this.roots.all.filter((root) => root.needsScan && !this.isUnwanted(root));
-      const next = due.sort((one, other) => one.depth - other.depth || 0)[0];
-      const unwanted = this.roots.all.find((root) => this.isUnwanted(root));
-      // Their changes are reported while a large root is read, though without old values.
-      for (const root of due.filter(({ isRecursive }) => !isRecursive)) await scans.setWatch(root);
-      if (next !== undefined) await scans.load(next);
-      else if (unwanted !== undefined) await scans.remove(unwanted);
-      else return;
-      await this.write();
-      if (next === undefined) await scans.forget([...unwanted!.sizes.keys()]);
-      this.reportStatus();
-      this.readSoon();
+    const { scans, roots } = this;
+    if (scans === null || !this.isReady || this.isStopped) return;
+    for (const root of roots.all.filter((one) => !one.isScanning && (one.isWanted || one.isLoaded))) {
+      root.needsScan ||=
+        scans.outgrowsOneTime(root) || (root.lapse !== null && root.restsUntilMs <= performance.now());
+      if (root.needsScan) void this.run(scans, () => this.scan(scans, root));
     }
+    const starting = roots.all.filter(({ isWanted, isLoaded }) => isWanted && !isLoaded);
+    const isRelieved = ({ path }: Root): boolean =>
+      !starting.some((one) => isWithin(one.path, path) || isWithin(path, one.path));
+    const unwanted = roots.all.find((root) => !root.isWanted && !root.isScanning && isRelieved(root));
+    if (unwanted !== undefined && !this.isRemoving) void this.run(scans, () => this.remove(scans, unwanted));
+  }
+
+  private async scan(scans: RootScans, root: Root): Promise<void> {
+    let isDone = false;
+    root.isScanning = true;
+    try {
+      // The recorder's subtrees keep no list of their znodes.
+      if (root.isUnlimited && root.isActive && root.gap !== null)
+        await this.write().then(() => scans.recall());
+      isDone = !scans.isOver() && (await scans.scan(root));
+      if (isDone && !scans.outgrowsOneTime(root)) await this.activate(scans, root);
+    } finally {
+      root.isScanning = false;
+      root.needsScan ||= !isDone;
+    }
+    this.scanSoon();
+  }
+
+  private async activate(scans: RootScans, root: Root): Promise<void> {
+    const { roots, history, reads } = this;
+    const awaitsOthers = root.isUnlimited && roots.all.some((one) => one.isUnlimited && !one.isLoaded);
+    const takesOver = this.isFirstWalk && !awaitsOthers;
+    if (takesOver) {
+      const { knownMs } = history.writer;
+      history.takeOver();
+      if (knownMs !== null) history.addGap(null, knownMs, undefined);
+      // The gap goes on for the roots that are not read yet.
+      if (knownMs !== null || recordedHistoryOf(this.parts.cluster).newestId > 0)
+        for (const one of roots.all) one.blindSinceMs = one.isLoaded ? null : clock.now();
+      this.isFirstWalk = false;
+    } else if (root.blindSinceMs !== null) {
+      if (root.isUnlimited || !roots.isRecorded(root.path))
+        history.addGap(root.isUnlimited ? null : root.path, root.blindSinceMs, undefined);
+      root.blindSinceMs = null;
+    }
+    reads.noteUnreadable();
+    if (takesOver || (!root.isActive && !this.hasGaps))
+      this.markComplete(Math.min(clock.now(), reads.oldestMs));
+    await this.write(takesOver ? history.newestZxid : null);
+    root.isActive = !scans.isOver();
+    reads.noteBehind(root);
+    this.reportStatus();
+  }
+
+  private async remove(scans: RootScans, root: Root): Promise<void> {
+    this.isRemoving = true;
+    try {
+      await this.reads.inStep(() => scans.remove(root));
+      this.scanSoon();
+      await this.write();
+      await scans.forget([...root.sizes.keys(), ...root.unseen]);
+    } finally {
+      this.isRemoving = false;
+    }
+    this.reportStatus();
+    this.scanSoon();
   }
 
   /** Finds what no event reports: a new ACL of a watched znode, room below a limit, and watches that nobody needs. */
   private checkRoots(): void {
     this.cancelCheck = clock.after(minuteMs, () => this.checkRoots());
     const { scans } = this;
-    if (scans === null || this.checking === scans) return;
-    this.checking = scans;
-    this.enqueue(scans, async () => {
-      this.checking = null;
-      if (scans.hasUnusedWatches) return this.renew();
-      this.checks += 1;
-      await scans.checkRoots(this.checks % checksPerRetry === 0);
+    if (scans === null || !this.isReady || this.isChecking) return;
+    if (scans.hasUnusedWatches && !this.roots.all.some(({ isScanning }) => isScanning)) return this.renew();
+    this.isChecking = true;
+    this.checks += 1;
+    void this.run(scans, () => scans.checkRoots(this.checks % checksPerRetry === 0)).then(() => {
+      this.isChecking = false;
       this.readSoon();
-      await this.updateRoots(scans);
+      this.scanSoon();
     });
   }
 
@@ -227,71 +280,36 @@ export class WatchRecorder {
 
   private catchUp(client: ZooKeeperClient): void {
     const { roots, history, reads } = this;
-    const parts: ScanParts = { cluster: this.parts.cluster, roots, history, reads };
+    const parts = { cluster: this.parts.cluster, roots, history, reads };
     const scans: RootScans = new RootScans(parts, client, () => this.isStopped || this.scans !== scans);
     this.scans = scans;
-    this.setPhase('receiving');
+    this.isReady = false;
+    for (const root of roots.all) root.isActive = false;
+    this.reportStatus();
     history.writer.clock.disconnected();
-    this.enqueue(scans, async () => {
-      await this.reading;
-      reads.reset();
-      for (const root of roots.all) await scans.setWatch(root);
-      const denied = await deniedRoot(client, this.parts.subtrees);
-      if (denied !== null && !this.isStopped) return this.parts.failed('denied', denied);
-      // A new session may be on a member that has less than the known tree.
-      if (client.status.state === 'connected') await client.sync('/');
-      await this.compare(scans, client.lastZxid);
-      if (scans.isOver()) return;
-      this.setPhase('level');
-      this.readSoon();
-      await this.updateRoots(scans);
-    });
+    void this.run(scans, () => reads.inStep(() => this.prepare(scans, client)));
   }
 
-  /** The first walk only fills the known tree. */
-  private async compare(scans: RootScans, from: bigint): Promise<void> {
-    const { roots, history } = this;
-    this.isComparing = false;
-    if (history.isContinuous) await this.write();
+  /** Sets the recursive watches, and gives each root its gap. */
+  private async prepare(scans: RootScans, client: ZooKeeperClient): Promise<void> {
+    await this.reading;
     if (scans.isOver()) return;
-    const sinceMs = history.writer.knownMs;
-    this.isFirstWalk = !history.isContinuous;
-    if (this.isFirstWalk) {
-      history.known.clear();
-      for (const root of roots.all) root.isLoaded = root.isComplete = false;
-    } else history.noteCoverage();
-    this.isComparing = true;
-    const addGap = this.isFirstWalk ? null : await scans.compare(sinceMs!);
-    for (const root of roots.all)
-      if (!root.isLoaded && (addGap === null || root.isUnlimited) && !scans.isOver()) await scans.load(root);
+    await scans.setWatches();
+    const denied = await deniedRoot(client, this.parts.subtrees);
+    if (denied !== null && !this.isStopped) return this.parts.failed('denied', denied);
+    // A new session may be on a member that has less than the known tree.
+    if (client.status.state === 'connected') await client.sync('/');
+    await this.write();
     if (scans.isOver()) return;
-    for (const root of roots.all) root.needsScan ||= !root.isLoaded || scans.outgrowsOneTime(root);
-    if (addGap !== null) addGap();
-    else {
-      history.takeOver();
-      if (sinceMs !== null) history.addGap(null, sinceMs, undefined);
-    }
-    this.isFirstWalk = this.isComparing = false;
-    this.reads.noteUnreadable();
-    this.completeMs = clock.now();
-    history.noteZxid(from);
-    await this.write(from);
+    this.isFirstWalk = !this.history.isContinuous;
+    await scans.beginGaps(this.isFirstWalk);
+    if (scans.isOver()) return;
+    this.isReady = true;
+    this.scanSoon();
+    this.readSoon();
   }
 
   // --- changes ----------------------------------------------------------------------------------------------------
-
-  private onWatch(event: WatchEvent): void {
-    if (this.flood.ignores(event.path)) return;
-    this.reads.onEvent(event);
-    const lapseOf = () => ({
-      fromMs: Math.min(this.reads.oldestMs, clock.now()),
-      zxid: this.history.quietZxid,
-    });
-    if (this.flood.relieve(lapseOf, performance.now())) this.reads.dropUncovered();
-    if (this.reads.waiting.size <= waitingMax) return this.readSoon();
-    this.reads.waiting.clear();
-    this.catchUp(this.session.use());
-  }
 
   private force(path: string): void {
     if (this.roots.covering(path).length > 0) this.reads.waiting.forceRead(path);
@@ -299,8 +317,8 @@ export class WatchRecorder {
   }
 
   private readSoon(): void {
-    if (this.phase !== 'level' || this.reads.size === 0 || this.isStopped) return;
-    this.reading ??= this.readSome().then(
+    if (!this.isReady || this.reads.size === 0 || this.isStopped) return;
+    this.reading ??= this.reads.readSome(this.session.use(), this.urgent > 0).then(
       (wasDue) => {
         this.reading = null;
         if (wasDue) return this.readSoon();
@@ -313,35 +331,32 @@ export class WatchRecorder {
         this.reading = null;
         this.fail(error);
         // The events of this batch are lost, and a request can time out while the connection lasts.
-        if (this.phase === 'level' && !this.isStopped) this.catchUp(this.session.use());
+        if (this.isReady && !this.isStopped) this.catchUp(this.session.use());
       },
     );
-  }
-
-  private async readSome(): Promise<boolean> {
-    const [isUrgent, atMs] = [this.urgent > 0, performance.now()];
-    if (!isUrgent && !this.flood.mayRead(atMs)) return false;
-    this.flood.charge(this.reads.waiting.next(readBatchSize, atMs), atMs);
-    return this.reads.readSome(this.session.use(), isUrgent);
   }
 
   /** Events precede later replies. So if none are pending, the history is complete up to the reply's zxid. */
   private async advance(): Promise<void> {
     const seen = parseZxid(clusterSession(this.parts.cluster).view().zxid) ?? 0n;
-    if (this.phase !== 'level' || seen <= this.history.newestZxid) return;
+    if (!this.isReady || seen <= this.history.newestZxid) return;
     const client = this.session.use();
     const { scans } = this;
     if (client.lastZxid < seen) await roundTrip(client).catch(() => undefined);
     if (scans === this.scans && this.isIdle) this.history.noteZxid(client.lastZxid);
   }
 
-  private get isIdle(): boolean {
+  /** Whether changes can be missing that neither wait in a queue nor have their gap in the history. */
+  private get hasGaps(): boolean {
     return (
-      this.phase === 'level' &&
-      this.reads.size === 0 &&
-      this.reading === null &&
-      this.flood.lapsedMs === Infinity
+      !this.isReady ||
+      this.isFirstWalk ||
+      this.roots.all.some((root) => root.gap !== null || root.blindSinceMs !== null)
     );
+  }
+
+  private get isIdle(): boolean {
+    return this.reads.size === 0 && this.reading === null && !this.hasGaps;
   }
 
   private markComplete(untilMs: number): void {
@@ -357,12 +372,13 @@ export class WatchRecorder {
       return false;
     this.urgent += 1;
     // Do not wait for an empty queue: under constant writes, it never is. A list leads to more reads.
-    for (let left = Math.ceil(this.reads.size / readBatchSize) + 2; left > 0 && isOn(); left -= 1) {
+    const isWaiting = this.reads.mark();
+    for (let left = 3; left > 0 && isOn(); left -= Number(!isWaiting())) {
       this.readSoon();
       await this.reading;
     }
     this.urgent -= 1;
-    if (!isOn() || this.flood.lapsedMs < Infinity) return false;
+    if (!isOn() || this.hasGaps) return false;
     this.markComplete(beganMs);
     this.reads.noteUnreadable();
     await this.writeAll();
@@ -389,9 +405,8 @@ export class WatchRecorder {
 
   private writeAll(): Promise<void> {
     this.reads.addMissed();
-    for (const root of this.roots.all)
-      root.needsScan ||=
-        this.scans?.outgrowsOneTime(root) === true || this.flood.isDue(root, performance.now());
+    if (this.roots.all.filter((root) => root.isActive && this.reads.noteBehind(root)).length > 0)
+      this.reportStatus();
     this.scanSoon();
     return this.write();
   }
@@ -405,20 +420,14 @@ export class WatchRecorder {
 
   private async writeNow(comparedZxid: bigint | null): Promise<void> {
     await this.advance();
-    if (this.isStopped || this.isFirstWalk || this.phase === 'connecting') return;
+    if (this.isStopped || this.isFirstWalk || this.scans === null) return;
     // The known tree is not yet the state at the end of the history.
-    if (comparedZxid === null && this.phase !== 'level' && !this.history.isContinuous) return;
-    // The net changes of a gap are written together, so that they can be put in order.
-    if (comparedZxid === null && this.isComparing && !this.history.hasManyDrafts) return;
+    if (comparedZxid === null && !this.isReady && !this.history.isContinuous) return;
     const { reads, isIdle } = this;
     // A connection that is silent for a whole session timeout is dropped, so older events cannot be missing.
     const silentMs = clock.now() - this.parts.cluster.sessionTimeoutMs;
     if (isIdle) this.markComplete(Math.max(reads.waiting.datedMs, silentMs));
-    else if (
-      this.phase === 'level' &&
-      Math.min(reads.oldestMs, this.flood.lapsedMs) > (silentMs + clock.now()) / 2
-    )
-      this.markComplete(silentMs);
+    else if (!this.hasGaps && reads.oldestMs > (silentMs + clock.now()) / 2) this.markComplete(silentMs);
     const quietZxid = isIdle && !reads.hasMissed ? this.session.use().lastZxid : comparedZxid;
     const count = await this.history.write({ completeMs: this.completeMs, quietZxid }, this.findsAuthors);
     if (count > 0) this.reportStatus();
@@ -428,7 +437,7 @@ export class WatchRecorder {
     if (this.isIdle) this.markComplete(clock.now() - toleranceMs);
     this.reads.noteUnreadable();
     this.reads.addMissed();
-    if (this.phase === 'level') await this.write();
+    if (this.isReady) await this.write();
     this.isStopped = this.reads.isStopped = true;
     for (const timer of [...this.timers, this.readTimer, this.writeTimer]) clearTimeout(timer ?? undefined);
     this.cancelCheck();

@@ -21,14 +21,16 @@ export const plainStatus = (state: WatchStatus['state'], reason: string | null =
   leavesOut: null,
 });
 
-export function statusOfRoot(roots: Roots, root: Root | undefined): WatchStatus {
-  if (root?.isLoaded !== true) return plainStatus('starting');
+export function statusOfRoot(roots: Roots, root: Root | undefined, nowMs: number): WatchStatus {
+  if (root?.isActive !== true) return plainStatus('starting');
   if (root.isDenied) return plainStatus('denied');
   const what = roots.hasRecursiveWatch(root.path) ? 'oldValues' : 'changes';
   return {
     ...plainStatus('active'),
     znodes: root.excess === null ? root.sizes.size + root.hidden.size : null,
     bytes: root.bytes,
+    readsPerMinute: root.readsPerMinute(nowMs),
+    behindSince: root.behindSinceMs && Math.floor(root.behindSinceMs),
     unreadable: root.hidden.size,
     leavesOut: root.excess === null || roots.isWhole(root) ? null : { what, ...root.excess },
   };
