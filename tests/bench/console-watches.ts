@@ -21,7 +21,7 @@ import { userHeader, WatchingUser } from './watch-users';
  * page, the members' cost of many users, and the harm of a busy znode.
  */
 
-const cluster = 'bench';
+export const cluster = 'bench';
 const znodesCount = 20;
 const usersCount = 100;
 const busyPerSecond = 1_000;
@@ -221,7 +221,7 @@ async function benchScene(scene: Scene, browser: Browser): Promise<Line[]> {
   return [...lines, ...(await benchUsers({ ...scene, changes: Math.ceil(scene.changes / 3) }))];
 }
 
-const configOf = ({ members }: MixedEnsemble, hasRecorder: boolean): string => `
+export const configOf = ({ members }: MixedEnsemble, hasRecorder: boolean): string => `
 trustedProxies: [127.0.0.1]
 login: { proxy: { userHeader: ${userHeader} } }
 roles: [{ name: readers, who: ['*'], can: [read] }]

@@ -22,6 +22,7 @@ import { benchQuiet } from './console-quiet';
 import { benchRest } from './console-rest';
 import { benchScripts } from './console-scripts';
 import { benchTyping } from './console-typing';
+import { benchWatchTurns } from './console-watch-turns';
 import { benchWatches } from './console-watches';
 import { LoadConnection } from './load-connection';
 import { median, percentile } from './median';
@@ -241,6 +242,7 @@ export const consoleFigures = [
   'feed',
   'jobs',
   'watches',
+  'turns',
   'harm',
   'restore',
   'rest',
@@ -258,6 +260,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   const lines: Line[] = [];
   const own: readonly ConsoleFigure[] = [
     'watches',
+    'turns',
     'harm',
     'restore',
     'rest',
@@ -269,6 +272,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('watches')) lines.push(...(await benchWatches(options.watched)));
+  if (wants('turns')) lines.push(...(await benchWatchTurns(options.watched)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
     lines.push(...(await benchHarm({ pairs, browsers })));

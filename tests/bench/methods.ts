@@ -41,6 +41,8 @@ Figures of the part console:
   watches    The time from an acknowledged write to its row on the Watches page, with and
              without a recorder. Request counts include probes and the check of ACLs, so
              they vary more between two windows than between 1 and 100 users.
+  turns      The same time for a quiet watch: alone, while another user's watch of 300,000
+             znodes starts, and beside a flood in that watch.
   harm       The share of one core that browsers cost three Apache members. Windows with
              the console alternate with windows in which it is paused.
   rest       30 clusters of 3 members with active clients and no browser, compared with

@@ -130,7 +130,7 @@ export class RootScans {
   /** Reads every znode that differs from the known tree, up to the root's limit. Returns false if it ended early. */
   async scan(root: Root): Promise<boolean> {
     const { roots, reads } = this.parts;
-    const isOver = (): boolean => this.isOver() || root.needsScan || !(root.isWanted || root.isLoaded);
+    const isOver = (): boolean => this.isOver() || root.needsScan || !root.isWanted;
     const step = async <T>(work: () => Promise<T>) => reads.inStep(() => (isOver() ? undefined : work()));
     const gap = (root.compared = root.gap);
     const reader = this.reader(gap !== null || root.isUnlimited);

@@ -193,7 +193,7 @@ export class WatchRecorder {
   private scanSoon(): void {
     const { scans, roots } = this;
     if (scans === null || !this.isReady || this.isStopped) return;
-    for (const root of roots.all.filter((one) => !one.isScanning && (one.isWanted || one.isLoaded))) {
+    for (const root of roots.all.filter((one) => one.isWanted && !one.isScanning)) {
       root.needsScan ||=
         scans.outgrowsOneTime(root) || (root.lapse !== null && root.restsUntilMs <= performance.now());
       if (root.needsScan) void this.run(scans, () => this.scan(scans, root));
