@@ -241,4 +241,9 @@ export class ReportedZnodes {
   date({ order }: Reported, atMs: number): void {
     if (order > this.dated.order) this.dated = { order, atMs };
   }
+
+  clear(): void {
+    this.waiting.clear();
+    this.queues.clear();
+  }
 }
