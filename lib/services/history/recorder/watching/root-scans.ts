@@ -2,7 +2,6 @@ import 'server-only';
 import { watchLimits } from '@/lib/api/watch-modes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
-import type { ClusterSettings } from '@/lib/config/settings';
 import { reaches } from '@/lib/data/history/reader';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -13,23 +12,15 @@ import { isWithin } from '@/lib/protocol/path';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import type { ScannedZnode } from './one-time-watches';
-import type { Gap, Root, Roots } from './roots';
+import type { Gap, Root } from './roots';
+import type { ScanParts } from './scan-parts';
 import { StatSweep } from './stat-sweep';
-import type { WatchHistory } from './watch-history';
-import { readBatchSize, type WatchReads } from './watch-reads';
+import { readBatchSize } from './watch-reads';
 
 /** Sets the watches of roots on one connection, and reads their znodes: for the first time, or after a gap. */
 
 const forgetBatchSize = 200;
 const unusedWatchesMax = 1_000;
-
-/** The state of a watch recorder, which the work of each connection shares. */
-export interface ScanParts {
-  readonly cluster: ClusterSettings;
-  readonly roots: Roots;
-  readonly history: WatchHistory;
-  readonly reads: WatchReads;
-}
 
 /** An ensemble that was wiped and filled again can have the same zxids, but not the same times. */
 const isSameState = (one: Stat | null, other: Stat): boolean =>
