@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { DamagedBlockError, imageOf } from './block';
-import { nextChangeId } from './change-ids';
+import { idStep } from './change-ids';
 import {
   recordedKinds,
   type ZnodeImage,
@@ -178,6 +178,11 @@ export class HistoryReader {
     }
   }
 
+  /** Returns the gaps of the whole tree whose changes are unknown, newest first. */
+  uncomparedGaps(): ReadChange[] {
+    return [...this.find({ path: '/', kinds: ['gap'] })].flat().filter(({ before }) => before === undefined);
+  }
+
   get(id: number): ReadChange | null {
     const change = this.blockWith(id)?.changes.find((one) => one.id === id);
     return change === undefined ? null : { ...change, images: () => this.images(id) };
@@ -235,7 +240,7 @@ export class HistoryReader {
 
   /** Whether changes with a higher id have been deleted. */
   hasExpiredAfter(id: number): boolean {
-    return (this.current().at(-1)?.first ?? 0) > nextChangeId(id, 0, 'recorder');
+    return (this.current().at(-1)?.first ?? 0) > id + idStep;
   }
 
   /** Returns the start and the size of the history, or null before the recorder was first in sync. */

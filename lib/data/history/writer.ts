@@ -3,7 +3,7 @@ import { dayMs, minuteMs } from '@/lib/base/duration';
 import { futureAfter, isInFuture } from '@/lib/base/clock-history';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { isDamageCode } from '@/lib/store/sqlite/integrity';
-import { firstIdAt, nextChangeId } from './change-ids';
+import { firstIdAt, nextChangeId, type IdMaker } from './change-ids';
 import type { ChangeDraft, DraftWithId } from './changes';
 import { correctedChange, correctedPeriods, takeFutureChanges } from './future-changes';
 import { LeaderClock } from './leader-clock';
@@ -87,6 +87,7 @@ export class HistoryWriter {
     private readonly nowMs: () => number = Date.now,
     /** See `ClockHistory`. Without it, the clock is trusted. */
     private readonly settledMs: () => number = () => Infinity,
+    private readonly maker: IdMaker = 'recorder',
   ) {
     // The history contains values that ACLs protect.
     mkdirSync(folder, { recursive: true });
@@ -120,6 +121,11 @@ export class HistoryWriter {
 
   get newestId(): number {
     return this.lastId;
+  }
+
+  /** Gives all further changes higher ids than this one. */
+  continueAfter(id: number): void {
+    this.lastId = Math.max(this.lastId, id);
   }
 
   get isLarge(): boolean {
@@ -248,7 +254,7 @@ export class HistoryWriter {
   private assignId(change: ChangeDraft): DraftWithId {
     const nowMs = this.nowMs();
     // A clock that was set back must not put later changes into the future.
-    this.lastId = nextChangeId(this.lastId, Math.min(change.atMs, nowMs), 'recorder');
+    this.lastId = nextChangeId(this.lastId, Math.min(change.atMs, nowMs), this.maker);
     const { kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count = 0 } = change;
     return { id: this.lastId, kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count };
   }
@@ -337,7 +343,7 @@ export class HistoryWriter {
     const beforeJump = this.segment.state(state.beforeJump);
     this.segment.finish();
     this.createdMs = this.nowMs();
-    this.lastId = nextChangeId(this.lastId, 0, 'recorder');
+    this.lastId = nextChangeId(this.lastId, 0, this.maker);
     const first = this.firstState()
       .set(state.began, String(Math.max(this.createdMs, lastMs + 1)))
       .set(state.offset, String(this.clock.offsetMs))

@@ -143,8 +143,11 @@ class Capture {
    * Logs come last, because a recorder's history must not be ahead of them.
    */
   *folder(name: string): Generator<void> {
-    // A recorder writes only to its newest database. The others may be large, so they are copied once.
-    const finished = new Set(filesAt(this.dataDir, name).filter(isDatabase).slice(0, -1));
+    // Only the newest database of each history is written. The others may be large, so they are copied once.
+    const databases = filesAt(this.dataDir, name).filter(isDatabase);
+    const finished = new Set(
+      databases.filter((file, index) => path.dirname(databases[index + 1] ?? '') === path.dirname(file)),
+    );
     for (const file of finished) yield this.file(file);
     for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
       const files = filesAt(this.dataDir, name);

@@ -8,6 +8,7 @@ import { absolutePath, relativePath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { SideNode } from '@/lib/data/compare/store/records';
 import type { ZnodeImage } from '@/lib/data/history/changes';
+import type { History } from '@/lib/data/history/joined-history';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
@@ -17,7 +18,11 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
-import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/time-range';
+import {
+  historyAt,
+  requireRecorderInSync,
+  requirePointInTime,
+} from '@/lib/services/history/recorder/time-range';
 import { type SideWriter, type SideState } from './side';
 
 /** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
@@ -55,7 +60,7 @@ const unknownNode = (path: string): SideNode => ({
 
 /** Returns a function that marks current znodes as unknown if the recorder did not cover them since `at`. */
 export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
-  const coverage = Coverage.of(recordedHistoryOf(cluster));
+  const coverage = Coverage.of(historyAt(cluster, at ?? Infinity));
   const covered = (place: string) => coverage.of(fromChroot(cluster, absolutePath(path, place)), at);
   const isAll = covered('/') === 'all';
   return (nodes: readonly SideNode[]): readonly SideNode[] =>
@@ -99,7 +104,7 @@ async function nodeFromTrail(
   return nodeOf(tree, { path, place, later: (last?.after ?? last?.before)?.acl ?? null }, image, gate);
 }
 
-async function readRewinds(tree: PastTree, sides: readonly PastSide[], coverage: Coverage) {
+async function readRewinds(tree: PastTree, sides: readonly PastSide[], history: History, coverage: Coverage) {
   const { cluster, path, sees, settledZxid } = tree;
   const rewinds = sides.map(({ at }) =>
     at === null ? null : new Rewind({ coverage, fromMs: at, settledZxid }),
@@ -108,7 +113,7 @@ async function readRewinds(tree: PastTree, sides: readonly PastSide[], coverage:
   const fromMs = Math.min(...past.map(({ readsFromMs }) => readsFromMs));
   const { into } = sides[0]!;
   const slice = new TimeSlice();
-  for (const batch of recordedHistoryOf(cluster).find({
+  for (const batch of history.find({
     path: fromChroot(cluster, path),
     scope: 'below',
     fromMs,
@@ -136,11 +141,10 @@ async function readRewinds(tree: PastTree, sides: readonly PastSide[], coverage:
 export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): Promise<void> {
   const { cluster, path: root } = tree;
   const since = Math.min(...sides.map(({ at }) => at ?? Infinity));
-  await requireRecorderInSync(cluster, since, { below: root });
-  const history = recordedHistoryOf(cluster);
+  const history = await requireRecorderInSync(cluster, since, { below: root });
   const coverage = Coverage.of(history);
-  const rewinds = await readRewinds(tree, sides, coverage);
-  for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at);
+  const rewinds = await readRewinds(tree, sides, history, coverage);
+  for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at, history);
   const gate = new ValueGate(cluster);
   const changed = new Set(rewinds.flatMap((rewind) => [...(rewind?.paths() ?? [])]));
   const slice = new TimeSlice();

@@ -13,6 +13,8 @@ export interface Allowance {
 export interface RecorderAllowance {
   readonly changes: Allowance;
   readonly restore: Allowance;
+  /** The history of users' watches. */
+  readonly watched: Allowance;
 }
 
 interface Allowances {
@@ -31,7 +33,7 @@ export const allowances = singleton<Allowances>('diskAllowances', () => ({
 }));
 
 export const recorderAllowance = (cluster: string): RecorderAllowance =>
-  allowances().recorders.get(cluster) ?? { changes: unlimited, restore: unlimited };
+  allowances().recorders.get(cluster) ?? { changes: unlimited, restore: unlimited, watched: unlimited };
 
 /** The rest of the history's allowance is for single changes, plans and indexes. */
 export const undoBytesMax = (): number =>

@@ -2,8 +2,10 @@ import 'server-only';
 import path from 'node:path';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { JoinedHistory, watchesFolderName } from '@/lib/data/history/joined-history';
 import { MemoryValues } from '@/lib/data/history/memory-values';
-import { HistoryReader } from '@/lib/data/history/reader';
+import { adoptWatchedHistory } from '@/lib/data/history/watched-folder';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { journalSafely } from './journal';
 import { awaitsItsRows } from '../databases/ensembles';
 import { journalDatabase } from '../databases/journal-database';
@@ -31,6 +33,9 @@ function folderName(id: string): string {
 export const recorderFolder = ({ id, snapshot }: Pick<ClusterSettings, 'id' | 'snapshot'>): string =>
   snapshot ? path.join(snapshot.folder, 'recorder') : path.join(recordersFolder(), folderName(id));
 
+export const watchesFolder = (cluster: ClusterSettings): string =>
+  path.join(recorderFolder(cluster), watchesFolderName);
+
 export const memoryValuesOf = perCluster(
   'memoryValues',
   (_: ClusterSettings) => new MemoryValues(),
@@ -39,8 +44,17 @@ export const memoryValuesOf = perCluster(
 
 export const recordedHistoryOf = perCluster(
   'recordedHistory',
-  (cluster: ClusterSettings) =>
-    new HistoryReader(path.join(recorderFolder(cluster), 'changes'), memoryValuesOf(cluster)),
+  (cluster: ClusterSettings) => {
+    // On a full disk, it is read where it is.
+    tryWrite(() => adoptWatchedHistory(recorderFolder(cluster)));
+    return new JoinedHistory(recorderFolder(cluster), memoryValuesOf(cluster));
+  },
   (reader) => reader.close(),
   'databases',
 );
+
+/** Call this before a writer starts. It throws if the folder of an earlier release cannot be converted. */
+export function prepareHistory(cluster: ClusterSettings): void {
+  adoptWatchedHistory(recorderFolder(cluster));
+  recordedHistoryOf(cluster).reload();
+}

@@ -3,10 +3,11 @@ import { historyDefaults, restoreDefaults } from '@/lib/api/recorder';
 import { minuteMs } from '@/lib/base/duration';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
+import { futureFrom } from '@/lib/config/retention-clock';
 import { singleton } from '@/lib/config/singleton';
 import { metricsAreDurable, metricsDatabase } from '@/lib/services/core/databases/database';
 import { journalDatabase, journalIsDurable } from '@/lib/services/core/databases/journal-database';
-import { allowances, type Allowance } from '@/lib/services/core/disk/allowances';
+import { allowances, recorderAllowance, type Allowance } from '@/lib/services/core/disk/allowances';
 import { consoleFolder, fullDisk } from '@/lib/services/core/disk/disk-state';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { every } from '@/lib/services/core/periodic/every';
@@ -23,10 +24,12 @@ import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
 import {
   ageOut,
+  bytesOf,
   expireWatched,
   noteOwner,
   noteRetention,
   trimChanges,
+  watchedPart,
   type RecorderFolder,
 } from './recorder-folders';
 import { removalTest } from './removed-clusters';
@@ -75,7 +78,7 @@ export const lastBudget = (): Budget | null => state().last;
 export async function measureBudget(): Promise<Budget> {
   const inventory = await takeInventory();
   const { metrics, history } = inventory.bytes;
-  const recorders = budgeted(inventory).reduce((sum, one) => sum + one.changes.bytes + one.restore.bytes, 0);
+  const recorders = budgeted(inventory).reduce((sum, one) => sum + bytesOf(one), 0);
   const [volume, configured] = [volumeOf(consoleFolder()), consoleHost().settings.diskBudgetBytes ?? null];
   const bytes = budgetOf(volume?.totalBytes ?? Infinity, inventory.keptBytes, configured);
   const inside: StoreName[] = [];
@@ -99,12 +102,14 @@ const budgeted = ({ recorders, device }: Inventory): RecorderFolder[] =>
 const isRecording = ({ cluster }: RecorderFolder): boolean =>
   cluster !== null && (clusterRecorder.made(cluster.id)?.state ?? 'off') !== 'off';
 
-const isWritten = ({ cluster }: RecorderFolder): boolean =>
-  cluster !== null && clusterRecorder.made(cluster.id)?.isWriting === true;
+const isWatched = ({ cluster }: RecorderFolder): boolean =>
+  cluster !== null && (clusterRecorder.made(cluster.id)?.users.recorder ?? null) !== null;
+
+const parts = ['changes', 'restore', 'watched'] as const;
 
 /** Only a running recorder can shorten its snapshots and logs, and it needs two snapshots. */
-function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer] {
-  const { cluster, changes, restore } = one;
+function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer, watched: Consumer] {
+  const { cluster, changes, restore, watched } = one;
   const limits =
     cluster === null
       ? [Math.max(historyDefaults.bytes, changes.bytes), restoreDefaults.bytes]
@@ -113,6 +118,10 @@ function consumersOf(one: RecorderFolder): [changes: Consumer, restore: Consumer
   return [
     { used: changes.bytes, limit: limits[0]!, floor: floorBytes },
     { used: restore.bytes, limit: limits[1]!, floor: Math.max(needed, floorBytes) },
+    // Most clusters have no watches, and need no share for them.
+    watched.bytes === 0
+      ? { used: 0, limit: 0, floor: 0 }
+      : { used: watched.bytes, limit: limits[0]!, floor: floorBytes },
   ];
 }
 
@@ -129,7 +138,7 @@ const reaches = ({ used, limit }: Consumer, bytes: number, share: number): boole
 /** Free pages that a file cannot return are lost to the recorders, though not to its own new rows. */
 const stuckBytes = (db: Db): number => (canShrink(db) ? 0 : pagesOf(db).freeBytes);
 
-function allow(budget: Budget): Map<RecorderFolder, number> {
+function allow(budget: Budget): void {
   const { enforcedBytes: bytes, inside, inventory } = budget;
   const folders = budgeted(inventory);
   const recorders = folders.flatMap(consumersOf);
@@ -152,34 +161,47 @@ function allow(budget: Budget): Map<RecorderFolder, number> {
     own[name] = allowanceOf(name, allowed, reaches(consumers[name], allowed, share), budget);
   }
   const at = (index: number): Allowance => {
-    const [one, consumer, allowedBytes] = [folders[index >> 1]!, recorders[index]!, forRecorders[index]!];
-    const part = index % 2 === 0 ? 'changes' : 'restore';
+    const [one, part] = [folders[Math.floor(index / parts.length)]!, parts[index % parts.length]!];
+    const [consumer, allowedBytes] = [recorders[index]!, forRecorders[index]!];
+    if (part === 'watched' && consumer.used === 0) return { bytes: Infinity, isLimiting: false };
     const name = `${one.folder} ${part}`;
-    const isReached = reaches(consumer, allowedBytes, isWritten(one) ? reachedShare : share);
-    if (isReached && isWritten(one) && !state().limited.has(name))
+    const isWritten = part === 'watched' ? isWatched(one) : isRecording(one);
+    const isReached = reaches(consumer, allowedBytes, isWritten ? reachedShare : share);
+    if (isReached && isWritten && !state().limited.has(name))
       logRecorderLimit({ cluster: one.key, part, usedBytes: consumer.used, allowedBytes });
     return allowanceOf(name, allowedBytes, isReached, budget);
   };
   own.recorders = new Map(
-    folders.map(({ key }, index) => [key, { changes: at(2 * index), restore: at(2 * index + 1) }]),
+    folders.map(({ key }, index) => [
+      key,
+      { changes: at(3 * index), restore: at(3 * index + 1), watched: at(3 * index + 2) },
+    ]),
   );
-  return new Map(folders.map((one, index) => [one, forRecorders[2 * index]!]));
 }
 
-async function limitRecorder(one: RecorderFolder, bytes: number): Promise<void> {
-  const { cluster, folder, changes } = one;
+async function limitRecorder(one: RecorderFolder): Promise<void> {
+  const { cluster, folder, key } = one;
   noteOwner(one);
   if (cluster !== null) {
     await noteRetention(folder, cluster);
     clusterRecorder.made(cluster.id)?.applyRetention();
-    recordedHistoryOf.made(cluster.id)?.closeDeleted();
   }
-  const isCutByBudget = changes.bytes > bytes && bytes < (cluster?.history.bytes ?? Infinity);
-  if (isCutByBudget && !isWritten(one)) {
-    const deleted = await trimChanges(one, { bytes, keptFrom: 0 });
-    if (deleted.files > 0) logDeletion('recorders', { cluster: one.key, ...deleted });
-  } else if (cluster === null && removalTest()(one.key)) await ageOut(one);
-  else if (cluster !== null && !isWritten(one)) await expireWatched(one, cluster, () => isWritten(one));
+  const { changes, watched } = recorderAllowance(key);
+  const histories = [
+    [one, changes.bytes, isRecording] as const,
+    [watchedPart(one), watched.bytes, isWatched] as const,
+  ];
+  for (const [part, bytes, isWritten] of histories) {
+    if (part.changes.bytes <= bytes || bytes >= (cluster?.history.bytes ?? Infinity) || isWritten(one))
+      continue;
+    const deleted = await trimChanges(part, { bytes, keptFrom: 0 });
+    if (deleted.files > 0) logDeletion('recorders', { cluster: key, ...deleted });
+  }
+  if (cluster === null) return removalTest()(key) ? ageOut(one) : undefined;
+  if (!isWatched(one)) await expireWatched(one, cluster, () => isWatched(one));
+  const history = recordedHistoryOf.made(cluster.id);
+  history?.reload();
+  tryWrite(() => history?.dropShiftsAfter(futureFrom()));
 }
 
 /** One failure must not keep the other stores from making room. */
@@ -197,10 +219,10 @@ export async function applyBudget(): Promise<void> {
     own.hasLoggedExcess = true;
     logExcess({ usedBytes, budgetBytes: bytes, allowedBytes: enforcedBytes });
   }
-  const forChanges = allow(budget);
+  allow(budget);
   const isNeeded = usedBytes > bytes || diskReading().filling !== null || fullDisk() !== null;
   await runAll([
-    ...budget.inventory.recorders.map((one) => () => limitRecorder(one, forChanges.get(one) ?? Infinity)),
+    ...budget.inventory.recorders.map((one) => () => limitRecorder(one)),
     ...storeNames.map((name) => async () => {
       const { db, trim } = stores[name];
       if (usedBytes > enforcedBytes) tryWrite(() => emptyLog(db()));

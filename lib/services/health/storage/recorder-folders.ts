@@ -1,5 +1,5 @@
 import 'server-only';
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
@@ -8,7 +8,8 @@ import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { listSegments, removeSegment } from '@/lib/data/history/segments';
+import { watchesFolderName } from '@/lib/data/history/joined-history';
+import { listSegments } from '@/lib/data/history/segments';
 import type { Ensemble } from '@/lib/services/core/assignment/ensemble';
 import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import {
@@ -19,8 +20,6 @@ import {
   recordersFolder,
   writeOwnerFile,
 } from '@/lib/services/core/databases/recorder-owners';
-import { knownTreeName } from '@/lib/services/history/recorder/watching/known-tree';
-import { watchesMarkName } from '@/lib/services/history/recorder/watching/watch-history';
 import { updateFile } from '@/lib/store/files/durable-file';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { databaseUsage, deviceOf, namesIn, totalOf, usageOf, type Usage } from './folder-usage';
@@ -39,10 +38,15 @@ export interface RecorderFolder {
   readonly changes: Usage;
   /** Snapshots and logs, and the small files of the recorder's state. */
   readonly restore: Usage;
+  /** The history of users' watches, and the last known values of their znodes. */
+  readonly watched: Usage;
 }
 
+export const bytesOf = ({ changes, restore, watched }: RecorderFolder): number =>
+  changes.bytes + restore.bytes + watched.bytes;
+
 const retentionName = 'retention.json';
-const notRestoreData = ['changes', retentionName, ownerFileName];
+const notRestoreData = ['changes', watchesFolderName, retentionName, ownerFileName];
 /** Release 0.6.0 wrote `notBefore` where it had only guessed the days. */
 const storedRetention = z.object({ days: z.number().positive(), notBefore: z.number().default(0) });
 
@@ -67,7 +71,8 @@ export async function recorderFolders(): Promise<RecorderFolder[]> {
     const restore = totalOf(await Promise.all(others.map((name) => usageOf(path.join(folder, name)))));
     const [changes, device] = [await usageOf(path.join(folder, 'changes')), await deviceOf(folder)];
     const [cluster, ensemble] = [clusters.get(key) ?? null, ensembles.get(key) ?? null];
-    found.push({ folder, key, cluster, ensemble, device, changes, restore });
+    const watched = await usageOf(path.join(folder, watchesFolderName));
+    found.push({ folder, key, cluster, ensemble, device, changes, restore, watched });
   }
   return found;
 }
@@ -98,9 +103,17 @@ export async function noteRetention(folder: string, { history: { days } }: Clust
   if (stored?.days !== days || stored.notBefore !== 0) writeRetention(folder, { days });
 }
 
+export const watchedPart = ({
+  folder,
+  watched,
+}: RecorderFolder): Pick<RecorderFolder, 'folder' | 'changes'> => ({
+  folder: path.join(folder, watchesFolderName),
+  changes: watched,
+});
+
 /** Deletes the oldest files of changes. The newest one stays, because a recorder continues there. */
 export async function trimChanges(
-  { folder, changes }: RecorderFolder,
+  { folder, changes }: Pick<RecorderFolder, 'folder' | 'changes'>,
   limits: { readonly bytes: number; readonly keptFrom: number },
 ): Promise<{ files: number; bytes: number }> {
   const deleted = { files: 0, bytes: 0 };
@@ -120,13 +133,9 @@ export async function expireWatched(
   { history }: ClusterSettings,
   isWritten: () => boolean,
 ): Promise<void> {
-  if (!existsSync(path.join(one.folder, watchesMarkName))) return;
-  const keptFrom = retentionNow() - history.days * dayMs;
-  if (one.changes.writtenAt >= keptFrom) return void (await trimChanges(one, { bytes: Infinity, keptFrom }));
-  if (isWritten()) return;
-  rmSync(path.join(one.folder, 'changes'), { recursive: true, force: true });
-  removeSegment(path.join(one.folder, knownTreeName));
-  rmSync(path.join(one.folder, watchesMarkName), { force: true });
+  const [part, keptFrom] = [watchedPart(one), retentionNow() - history.days * dayMs];
+  if (one.watched.writtenAt >= keptFrom) await trimChanges(part, { bytes: Infinity, keptFrom });
+  else if (one.watched.bytes > 0 && !isWritten()) rmSync(part.folder, { recursive: true, force: true });
 }
 
 /** Applies the last known retention to the folder of a removed cluster. One that was removed before 0.6.0 has none, and stays. */
@@ -134,10 +143,12 @@ export async function ageOut(one: RecorderFolder): Promise<void> {
   const retention = await readRetention(one.folder);
   if (retention === null || retention.notBefore !== 0) return;
   const keptFrom = retentionNow() - retention.days * dayMs;
-  const whole = totalOf([one.changes, one.restore]);
+  const whole = totalOf([one.changes, one.restore, one.watched]);
   const isExpired = whole.writtenAt < keptFrom;
   if (isExpired) await rm(one.folder, { recursive: true, force: true });
-  const { bytes } = isExpired ? whole : await trimChanges(one, { bytes: Infinity, keptFrom });
+  let bytes = isExpired ? whole.bytes : 0;
+  for (const part of [one, watchedPart(one)])
+    bytes += (await trimChanges(part, { bytes: Infinity, keptFrom })).bytes;
   if (bytes > 0)
     consoleHost().log.info(
       { event: 'recordingExpired', cluster: one.key, days: retention.days, bytes },

@@ -9,7 +9,7 @@ import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isSegmentName, isSetAsideName } from '@/lib/data/history/segments';
-import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { recorderFolder, watchesFolder } from '@/lib/services/core/journal/recorded-history';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { databaseNames, readKnownDatabases, recordDatabases } from '@/lib/store/files/known-databases';
@@ -62,8 +62,8 @@ async function see(file: string): Promise<Seen | null> {
   };
 }
 
-async function historyFiles(cluster: ClusterSettings): Promise<Seen[]> {
-  const folder = path.join(recorderFolder(cluster), 'changes');
+async function historyFiles(parent: string): Promise<Seen[]> {
+  const folder = path.join(parent, 'changes');
   const names = (await readdir(folder).catch(unlessMissing)) ?? [];
   const seen = names
     .filter((name) => isSegmentName(name) || isSetAsideName(name))
@@ -119,7 +119,9 @@ class DatabaseChecks {
       if (!recorded.some((one) => one.id === id)) this.histories.delete(id);
     const cluster = recorded[this.turn++ % recorded.length];
     if (cluster === undefined || this.isStopped) return;
-    const files = await historyFiles(cluster);
+    const files = (
+      await Promise.all([recorderFolder(cluster), watchesFolder(cluster)].map(historyFiles))
+    ).flat();
     if (!hasEnded(cluster)) this.histories.set(cluster.id, files);
   }
 

@@ -3,7 +3,8 @@ import { patternOf, pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import type { ChangeRow, GroupStart } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { firstIdAt } from '@/lib/data/history/change-ids';
-import type { HistoryQuery, HistoryReader, ReadChange } from '@/lib/data/history/reader';
+import type { History } from '@/lib/data/history/joined-history';
+import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -27,7 +28,7 @@ interface Search {
   readonly gapId: number;
 }
 
-function gapBefore(history: HistoryReader, before: number): number {
+function gapBefore(history: History, before: number): number {
   for (const [gap] of history.find({ kinds: ['gap'], before })) if (gap !== undefined) return gap.id;
   return 0;
 }

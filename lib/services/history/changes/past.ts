@@ -26,7 +26,6 @@ import type { ReadChange } from '@/lib/data/history/reader';
 import { partStat } from '@/lib/data/subtree/part-stat';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
-import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { requireVisible } from '@/lib/services/core/access/visibility';
 import { sortChildren } from '@/lib/services/tree/browse/child-order';
@@ -40,7 +39,7 @@ import { clusterSession, type ClusterSession } from '@/lib/services/core/cluster
 import { requirePath, statView } from '@/lib/services/core/clusters/views';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
-import { syncFor, unknownPastError } from '../recorder/time-range';
+import { historyAt, syncFor, unknownPastError } from '../recorder/time-range';
 import { PointInTimeView, type PastZnode } from './point-in-time';
 import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
 
@@ -82,7 +81,7 @@ async function visibleStat(
 /** Sets `pzxid` to the last change of children before the point in time, or to `czxid` if the history has none. */
 function lastChildren(cluster: ClusterSettings, path: string, stat: Stat, atMs: number): Stat {
   const query = { path: fromChroot(cluster, path), scope: 'children', untilMs: atMs } as const;
-  for (const [last] of recordedHistoryOf(cluster).find(query))
+  for (const [last] of historyAt(cluster, atMs).find(query))
     if (last !== undefined) return { ...stat, pzxid: last.zxid > stat.czxid ? last.zxid : stat.czxid };
   return { ...stat, pzxid: stat.czxid };
 }

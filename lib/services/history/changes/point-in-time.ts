@@ -6,14 +6,15 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { StoredChange } from '@/lib/data/history/changes';
-import type { ReadChange } from '@/lib/data/history/reader';
+import type { HistoryReader, ReadChange } from '@/lib/data/history/reader';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { Coverage } from '../recorder/coverage';
+import { Coverage, type Covered } from '../recorder/coverage';
 import { requireRecorderInSync, requirePointInTime, syncFor } from '../recorder/time-range';
+import { Interruptions } from './interrupted';
 import { Rewind } from './rewind';
 
 /** Reconstructs znodes at a point in time: reads their current state, and reverts the changes recorded since. */
@@ -81,6 +82,9 @@ export class PointInTimeView {
     private readonly parents: ReadonlyMap<string, Parent>,
     private readonly coverage: Coverage,
     private readonly rewind: Rewind,
+    private readonly history: HistoryReader,
+    /** Null for the history of users' watches. */
+    private readonly interruptions: Interruptions | null,
   ) {}
 
   static async of(
@@ -98,10 +102,15 @@ export class PointInTimeView {
     const stats = found.flatMap(([path, { now }]) =>
       now === null || now === 'hidden' ? [] : { path, stat: now },
     );
-    await requireRecorderInSync(cluster, atMs, { stats });
-    const history = recordedHistoryOf(cluster);
+    const history = await requireRecorderInSync(cluster, atMs, { stats });
+    const isRecorder = history === recordedHistoryOf(cluster).recorder;
     const coverage = Coverage.of(history);
-    const rewind = new Rewind({ coverage, fromMs: atMs, settledZxid });
+    const rewind = new Rewind({
+      coverage,
+      fromMs: atMs,
+      settledZxid,
+      ...(isRecorder && { coveredUntilMs: atMs }),
+    });
     const parents = new Map(found.map(([path, parent]) => [fromChroot(cluster, path), parent]));
     const slice = new TimeSlice();
     for (const batch of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
@@ -121,8 +130,9 @@ export class PointInTimeView {
       }
     }
     // Check this last, because the history may have dropped its oldest part or found a gap in the meantime.
-    await requirePointInTime(cluster, atMs);
-    return new PointInTimeView(cluster, atMs, parents, coverage, rewind);
+    const interruptions = isRecorder ? new Interruptions(history, coverage, atMs) : null;
+    await requirePointInTime(cluster, atMs, history, interruptions?.bridges);
+    return new PointInTimeView(cluster, atMs, parents, coverage, rewind, history, interruptions);
   }
 
   at(path: string): Past<PastZnode> {
@@ -130,11 +140,22 @@ export class PointInTimeView {
     const past = this.rewind.at(full);
     if (past.level === 'unknown') return past;
     const parent = this.parents.get(full)!;
-    const change = past.state && recordedHistoryOf(this.cluster).get(past.state.oldest);
+    let change = past.state && this.history.get(past.state.oldest);
     if (past.state !== null && change === null) return { level: 'unknown', reasons: ['damaged'] };
+    const { interruptions, atMs } = this;
+    const isInterrupted = interruptions?.isRecorded(full, atMs) === false;
+    if (isInterrupted && (change === null || !interruptions.isRecorded(full, atMs, change.atMs))) {
+      const later = change === null ? parent.now : (change.before?.stat ?? null);
+      if (later === null || (later !== 'hidden' && !interruptions.isOlder(later))) {
+        change = interruptions.stateLeft(full);
+        if (change === null) return { level: 'unknown', reasons: ['gap'] };
+      }
+    }
     const found = change === null ? parent.now : (change.before?.stat ?? null);
     const stat = found === null || found === 'hidden' ? found : parent.pastStat(found);
     const doubts = [...past.reasons, ...(stat === null ? [] : parent.doubts)];
+    // Its ACL and its children may have changed unseen.
+    if (isInterrupted) doubts.push('gap');
     const isIncomplete = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
     if (
       isIncomplete(full) ||
@@ -146,7 +167,11 @@ export class PointInTimeView {
 
   /** Whether the znode is not recorded itself, and is only an ancestor of recorded ones. */
   isWay(path: string): boolean {
-    return this.coverage.of(fromChroot(this.cluster, path), this.atMs) === 'way';
+    return this.covered(fromChroot(this.cluster, path)) === 'way';
+  }
+
+  private covered(full: string): Covered {
+    return this.coverage.of(full, this.atMs, this.interruptions === null ? Infinity : this.atMs);
   }
 
   /** Returns the past children of a znode, given its current ones. Children that are not recorded are left out. */
@@ -160,6 +185,6 @@ export class PointInTimeView {
       else if (past.state !== null) names.delete(nodeName(child));
     }
     if (!this.isWay(path)) return [...names];
-    return [...names].filter((name) => this.coverage.of(joinPath(full, name), this.atMs) !== 'none');
+    return [...names].filter((name) => this.covered(joinPath(full, name)) !== 'none');
   }
 }

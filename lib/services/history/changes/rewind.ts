@@ -41,6 +41,8 @@ export interface RewindOptions {
   readonly coverage: Coverage;
   /** Changes from this time on are reverted. Null if they are not selected by time. */
   readonly fromMs: number | null;
+  /** The caller checks itself whether znodes were recorded after this time. */
+  readonly coveredUntilMs?: number;
   /** The other criterion by which changes are selected. */
   readonly chosenBy?: 'kind' | 'session' | 'transaction';
   /** Znodes that were created and deleted again up to this transaction are forgotten. */
@@ -155,8 +157,9 @@ export class Rewind {
 
   /** The state is null if the znode is unchanged. */
   at(path: string): Past<ChangeTrail | null> {
-    const { coverage, fromMs } = this.options;
-    if (coverage.of(path, fromMs) !== 'all') return { level: 'unknown', reasons: ['notWatched'] };
+    const { coverage, fromMs, coveredUntilMs } = this.options;
+    if (coverage.of(path, fromMs, coveredUntilMs) !== 'all')
+      return { level: 'unknown', reasons: ['notWatched'] };
     const trail = this.trails.get(path) ?? null;
     if (trail !== null && trail.before === undefined) return { level: 'unknown', reasons: ['gap'] };
     const doubts = [...(trail?.doubts ?? none)];

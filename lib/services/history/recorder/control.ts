@@ -19,8 +19,6 @@ import { choose, chosenSubtrees, isWanted } from './wanted';
 
 /** A console that exits right after its start needs no recorder. */
 const startAfterMs = 1_500;
-/** Operators end a pause by stopping and starting. Watches in between would cost the recorder its place in the history. */
-const restartGraceMs = 120_000;
 
 export async function setRecorder(
   cluster: ClusterSettings,
@@ -32,7 +30,6 @@ export async function setRecorder(
       `Whether changes of ${cluster.id} are recorded is set in the console's configuration file; change it there.`,
     );
   const recorder = clusterRecorder(cluster);
-  const wasPaused = recorder.state === 'paused';
   // New subtrees take effect at the next start.
   if (subtrees !== undefined) await recorder.stop();
   choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
@@ -41,7 +38,6 @@ export async function setRecorder(
     await recorder.stop();
     // This lets an operator end a pause after fixing its cause.
     if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
-    if (wasPaused) recorder.users.postpone(restartGraceMs);
     runWatchesIfOff(cluster);
   }
   return recorder.view();
@@ -52,7 +48,7 @@ function startIfWanted(cluster: ClusterSettings): void {
   else runWatchesIfOff(cluster);
 }
 
-/** A recorder that is about to start must find the history as it left it. */
+/** A recorder that is wanted decides this itself once it has started. */
 function runWatchesIfOff(cluster: ClusterSettings): void {
   if (
     isRehearsal() ||
@@ -62,7 +58,7 @@ function runWatchesIfOff(cluster: ClusterSettings): void {
     isWanted(cluster)
   )
     return;
-  clusterRecorder.made(cluster.id)?.runWatchesAlone();
+  clusterRecorder.made(cluster.id)?.steerWatches();
 }
 
 /** Makes the history cover the roots of users' watches. */
@@ -73,7 +69,7 @@ export function coverWatches(cluster: ClusterSettings, roots: readonly HistoryRo
 
 /** The process gets its settings when it starts. It resumes at the last recorded zxid. */
 async function restart(cluster: ClusterSettings): Promise<void> {
-  await clusterRecorder.made(cluster.id)?.stop();
+  await clusterRecorder.made(cluster.id)?.stopWithWatches();
   startIfWanted(cluster);
 }
 

@@ -1,6 +1,6 @@
+import type { History } from '@/lib/data/history/joined-history';
 import { marginAt } from '@/lib/data/history/leader-clock';
 import { watchedRoots, type Period } from '@/lib/data/history/periods';
-import type { HistoryReader } from '@/lib/data/history/reader';
 import { isDescendant, isWithin } from '@/lib/protocol/path';
 import { everywhere } from './unreadable';
 
@@ -16,7 +16,7 @@ export class Coverage {
     private readonly unreadable: readonly Period[] = [],
   ) {}
 
-  static of(history: HistoryReader): Coverage {
+  static of(history: History): Coverage {
     return new Coverage(history.periods('watch'), history.periods('clock'), history.periods('unreadable'));
   }
 
@@ -42,11 +42,11 @@ export class Coverage {
     return this.watches.some((one) => (one.fromMs ?? 0) <= toMs && fromMs <= (one.toMs ?? Infinity));
   }
 
-  /** Returns the coverage from `fromMs` until now. Without a time, only the recorded changes matter, so it is `all`. */
-  of(path: string, fromMs: number | null): Covered {
+  /** Returns the coverage from `fromMs` on. Without a time, only the recorded changes matter, so it is `all`. */
+  of(path: string, fromMs: number | null, toMs = Infinity): Covered {
     let covered: Covered = 'all';
     for (const watch of this.watches) {
-      if (fromMs === null || (watch.toMs ?? Infinity) < fromMs) continue;
+      if (fromMs === null || (watch.toMs ?? Infinity) < fromMs || (watch.fromMs ?? 0) > toMs) continue;
       const roots = watchedRoots(watch);
       if (roots.some((root) => isWithin(path, root))) continue;
       if (!roots.some((root) => isDescendant(root, path))) return 'none';

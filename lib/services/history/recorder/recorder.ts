@@ -9,17 +9,22 @@ import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { HistoryRoot } from '@/lib/data/history/reader';
 import type { RecorderStatus } from '@/lib/data/history/recorder-messages';
+import { isWithin } from '@/lib/protocol/path';
 import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import {
+  prepareHistory,
+  recordedHistoryOf,
+  recorderFolder,
+} from '@/lib/services/core/journal/recorded-history';
 import { changeFeed } from '@/lib/services/tree/live/change-feed';
 import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
-import { clusterProber } from '@/lib/services/core/probes/prober';
 import { copyProviders } from '@/lib/services/core/trees/source';
 import { AuditLogs } from './audit-logs';
+import { hasCaughtUp, reportWrites } from './catching-up';
 import { costOf } from './cost';
 import { Interruptions, type RecorderReading } from './interruptions';
 import { LeaderSearch } from './leader-search';
@@ -44,8 +49,6 @@ import { speakTls, findQuorumAddresses, type QuorumAddresses } from './quorum-ad
 const checkEveryMs = 10_000;
 /** The interval while the quorum addresses are unknown. */
 const checkSoonMs = 1_000;
-/** How often members are read during a long sync. */
-const writesEveryMs = 2_000;
 /** How old the members' roles may be in a search for the leader, and while a watch records. */
 const readingsMs = 2_000;
 const idleReadingsMs = 30_000;
@@ -64,9 +67,11 @@ interface Fault {
 
 export class ClusterRecorder {
   private isOn = false;
-  /** At most one of these three runs, because all write the same history. */
+  /** At most one of these two runs, because both write the same history. */
   private process: RecorderProcess | null = null;
   private watcher: WatchRecorder | null = null;
+  /** What the watcher records. */
+  private subtrees: readonly string[] = [];
   readonly users: UserWatches;
   private ending: Promise<void> = Promise.resolve();
   private status: RecorderStatus | null = null;
@@ -87,7 +92,11 @@ export class ClusterRecorder {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.search = new LeaderSearch(cluster);
-    this.users = new UserWatches(cluster, () => this.listeners.notify());
+    this.users = new UserWatches(
+      cluster,
+      () => this.listeners.notify(),
+      () => hasCaughtUp(cluster, this),
+    );
   }
 
   /** Calls the listener when the history has new changes, or its writer a new state. */
@@ -98,30 +107,42 @@ export class ClusterRecorder {
     return (this.watcher ?? this.users.recorder) !== null;
   }
 
+  /** Whether users' watches get their changes from the leader. */
   get followsLeader(): boolean {
-    return this.process !== null;
+    return this.process !== null && !this.users.isActive;
   }
 
-  /** Whether the history is open for writing, or about to be. */
+  /** Whether a history is open for writing, or about to be. */
   get isWriting(): boolean {
     return this.isOn || this.hasWatcher;
   }
 
   setWatched(roots: readonly HistoryRoot[]): void {
-    this.watcher?.setWatched(roots);
     this.users.setRoots(roots);
+    this.watcher?.setWatched(this.coveredRoots);
+    if (this.isOn) this.steerWatches();
   }
 
-  runWatchesAlone(): void {
-    if (this.process === null && this.watcher === null) this.users.allow(this.ending);
+  private get coveredRoots(): HistoryRoot[] {
+    return this.users.roots.filter(({ path }) => this.subtrees.some((root) => isWithin(path, root)));
+  }
+
+  /** Tells users' watches whether they must run. */
+  steerWatches(): void {
+    const { state, users, watcher } = this;
+    const coversAll = watcher === null || this.coveredRoots.length === users.roots.length;
+    const isGone =
+      state === 'off' || state === 'paused' || (state === 'failed' && this.fault?.fault !== 'ended');
+    if (isGone || !coversAll) users.follow('absent');
+    else users.follow(state === 'level' ? 'serves' : state === 'lagging' ? 'lags' : 'returns');
   }
 
   renewWatcher(): void {
-    (this.watcher ?? this.users.recorder)?.renew();
+    for (const watcher of [this.watcher, this.users.recorder]) watcher?.renew();
   }
 
   watchStatus(root: HistoryRoot): WatchStatus {
-    const own = this.watcher?.statusOf(root) ?? this.users.statusOf(root);
+    const own = this.users.statusOf(root) ?? this.watcher?.statusOf(root) ?? null;
     if (own !== null) return own;
     const isOffline = clusterSession(this.cluster).view().state === 'disconnected';
     return statusOfRecorder(this.reading, this.status, isOffline);
@@ -141,7 +162,7 @@ export class ClusterRecorder {
     return this.isInSync ? (this.process?.copySocket.path ?? null) : null;
   }
 
-  /** Makes the watch record everything up to now. Returns false if it cannot. */
+  /** Makes the watch record everything up to now: the recorder's if it has one. Returns false if it cannot. */
   async catchUp(checked: HistoryScope): Promise<boolean> {
     return (await (this.watcher ?? this.users.recorder)?.settle(checked)) ?? false;
   }
@@ -164,6 +185,7 @@ export class ClusterRecorder {
     this.task = new Task('recorder', { hasOwnProblem: true });
     this.loop = every('recorderSources', checkEveryMs, () => this.checkSource().catch(failed));
     this.scheduleCheck(0);
+    this.steerWatches();
   }
 
   scheduleCheck(delayMs: number): void {
@@ -211,7 +233,7 @@ export class ClusterRecorder {
   }
 
   private follow(addresses: readonly Member[]): void {
-    if (this.watcher !== null || this.users.blocksRecorder) {
+    if (this.watcher !== null) {
       this.endSources();
       return this.scheduleCheck(0);
     }
@@ -221,7 +243,7 @@ export class ClusterRecorder {
     // The members name the quorum addresses, and only the console's dialer enforces `manage.hosts` on them.
     const isRelayed = hasTunnel(this.cluster) || this.cluster.source === 'form';
     const tunnel = isRelayed ? clusterDialer(this.cluster) : null;
-    if (this.process === null) this.users.unmark();
+    if (this.process === null) prepareHistory(this.cluster);
     this.process ??= new RecorderProcess(processSettings(this.cluster, this.serverId), tunnel, {
       status: (status) => this.handleStatus(status),
       sessions: () => noteSessions(this.cluster),
@@ -247,8 +269,9 @@ export class ClusterRecorder {
         this.reachedLeader();
       else if (status.reason !== null) void this.explain(status.reason);
       if (status.phase === 'receiving' && (status.behindSeconds ?? 0) > 1)
-        void this.reportWrites(this.process);
+        void reportWrites(this.cluster, this.process);
     }
+    this.steerWatches();
     this.listeners.notify();
   }
 
@@ -258,23 +281,11 @@ export class ClusterRecorder {
     if (this.fault?.fault !== 'ended') this.fault = null;
   }
 
-  /** The status changes every second during a sync. A long sync needs to know how much the leader queues behind it. */
-  private async reportWrites(process: RecorderProcess): Promise<void> {
-    const prober = clusterProber(this.cluster);
-    // Without readings, the recorder limits the sync by time.
-    await prober.refresh(writesEveryMs).catch(() => undefined);
-    const readings = prober
-      .list()
-      .flatMap(({ reading }) => (reading?.up === true && reading.zxid !== null ? [reading] : []));
-    const reading = readings.find(({ role }) => role === 'leader') ?? readings[0];
-    if (reading === undefined) return;
-    const bytes = reading.lastProposalBytes ?? 0;
-    process.report({ zxid: reading.zxid!, proposalBytes: bytes > 0 ? bytes : null });
-  }
-
   /** The live stream uses the recorder while it is in sync, and sets watches otherwise. */
   private onSyncChanged(): void {
     const { cluster, process, isInSync: inSync } = this;
+    const history = inSync ? recordedHistoryOf(cluster) : recordedHistoryOf.made(cluster.id);
+    if (history !== undefined) history.isRecorderLevel = inSync;
     changeFeed(cluster.id).set(inSync && process !== null ? feedOf(cluster, process) : null);
     // Sessions that already exist were opened unobserved.
     if (inSync) noteSessions(cluster);
@@ -322,6 +333,7 @@ export class ClusterRecorder {
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.onSyncChanged();
+    this.steerWatches();
     this.listeners.notify();
     this.scheduleCheck(restartMs);
   }
@@ -334,27 +346,28 @@ export class ClusterRecorder {
     const subtrees = chosenSubtrees(cluster);
     const { znodes } = costOf(cluster);
     const isTooLarge = subtrees.length === 0 && (znodes ?? 0) > watchedMax;
-    if (this.process !== null || (this.users.blocksRecorder && !isTooLarge)) {
+    if (this.process !== null) {
       this.endSources();
       return this.scheduleCheck(0);
     }
     if (isTooLarge) {
       this.fault = { fault: 'tooLarge', reason: null };
-      return this.runWatchesAlone();
+      return this.steerWatches();
     }
-    this.users.unmark();
+    prepareHistory(cluster);
+    this.subtrees = subtrees.length === 0 ? ['/'] : subtrees;
     this.watcher = new WatchRecorder({
       cluster,
       folder: recorderFolder(cluster),
-      subtrees: subtrees.length === 0 ? ['/'] : subtrees,
-      watched: this.users.roots,
+      subtrees: this.subtrees,
+      watched: this.coveredRoots,
       status: (status) => this.handleStatus(status),
       failed: (fault, reason) => {
         this.endSources();
         // Members without recursive watches can still be followed, so that is what the user must fix.
         const isFixable = this.fault?.fault === 'unnamed' || this.fault?.fault === 'closed';
         if (fault !== 'noWatches' || !isFixable) this.fault = { fault, reason };
-        this.runWatchesAlone();
+        this.steerWatches();
         this.scheduleCheck(closedRetryMs);
       },
     });
@@ -365,13 +378,14 @@ export class ClusterRecorder {
     this.process = this.watcher = this.status = null;
     this.onSyncChanged();
     const { log } = consoleHost();
-    this.ending = Promise.all([this.ending, process?.end(), watcher?.end(), this.users.stop()]).then(
+    this.ending = Promise.all([this.ending, process?.end(), watcher?.end()]).then(
       () => undefined,
       (error: unknown) =>
         log.warn({ event: 'recorderNotEnded', err: error }, 'a recorder did not shut down cleanly'),
     );
   }
 
+  /** Stops the recorder. Users' watches that run go on. */
   async stop(): Promise<void> {
     this.isOn = false;
     this.loop?.stop();
@@ -382,6 +396,10 @@ export class ClusterRecorder {
     this.search.forget();
     this.endSources();
     await this.ending;
+  }
+
+  async stopWithWatches(): Promise<void> {
+    await Promise.all([this.stop(), this.users.stop()]);
   }
 
   get state(): RecorderView['state'] {
@@ -428,5 +446,5 @@ export class ClusterRecorder {
 export const clusterRecorder = perCluster(
   'recorders',
   (cluster: ClusterSettings) => new ClusterRecorder(cluster),
-  (recorder) => recorder.stop(),
+  (recorder) => recorder.stopWithWatches(),
 );

@@ -2,6 +2,7 @@ import 'server-only';
 import { restoreDefaults } from '@/lib/api/recorder';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { RecorderSettings, RestoreRetention } from '@/lib/data/history/recorder-messages';
+import type { HistoryBounds } from '@/lib/data/history/writer';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 
@@ -30,4 +31,9 @@ export function limitsOf(cluster: ClusterSettings): Pick<RecorderSettings, 'boun
     bounds: { days: cluster.history.days, bytes: Math.min(cluster.history.bytes, changes.bytes) },
     retention: { hours, bytes: Math.min(bytes, restore.bytes) },
   };
+}
+
+/** Users' watches have the same limits once more, so that they never displace what the recorder has stored. */
+export function watchBoundsOf({ id, history }: ClusterSettings): HistoryBounds {
+  return { days: history.days, bytes: Math.min(history.bytes, recorderAllowance(id).watched.bytes) };
 }

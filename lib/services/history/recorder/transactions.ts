@@ -1,10 +1,11 @@
-import type { HistoryReader, ReadChange } from '@/lib/data/history/reader';
+import type { History } from '@/lib/data/history/joined-history';
+import type { ReadChange } from '@/lib/data/history/reader';
 
 /** The maximum number of ids per second. */
 const idsPerSecond = 2_048_000;
 
 /** Returns the newest block below an id that has zxids. Changes found after a gap have none. */
-function blockBelow(history: HistoryReader, before: number): readonly ReadChange[] {
+function blockBelow(history: History, before: number): readonly ReadChange[] {
   for (const batch of history.find({ before })) {
     const known = batch.filter(({ zxid }) => zxid !== 0n);
     if (known.length > 0) return known;
@@ -16,7 +17,7 @@ function blockBelow(history: HistoryReader, before: number): readonly ReadChange
  * Returns an id just above all changes of a transaction. Blocks have no index of transactions, but ids and zxids both
  * increase, so a binary search finds it.
  */
-export function idAfter(history: HistoryReader, zxid: bigint): number {
+export function idAfter(history: History, zxid: bigint): number {
   let [low, high, next] = [0, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
   while (high - low > idsPerSecond) {
     const later = blockBelow(history, next).filter((change) => change.zxid > zxid);

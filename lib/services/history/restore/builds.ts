@@ -128,7 +128,8 @@ export function startBuild(cluster: ClusterSettings, request: RecoveryBuildReque
     ids,
     startedAt: clock.now(),
     laterSpans: spans.length - 1 - spans.indexOf(span),
-    clockMarginMs: typeof at === 'string' ? 0 : marginAt(recordedHistoryOf(cluster).periods('clock'), at),
+    clockMarginMs:
+      typeof at === 'string' ? 0 : marginAt(recordedHistoryOf(cluster).recorder.periods('clock'), at),
   });
   recoveryBuilds().set(build.id, renew({ build, cluster, caller: callerKey(), cancelExpiry: () => {} }));
   const details = { point: typeof at === 'string' ? at : new Date(at).toISOString() };

@@ -38,7 +38,7 @@ export function recordedSpans(cluster: ClusterSettings): Span[] {
   const spans = readSpans(tree);
   if (spans.length > 0) return spans;
   // The recorder describes a folder of an earlier release when it starts, but it needs a member for that.
-  const history = recordedHistoryOf(cluster);
+  const history = recordedHistoryOf(cluster).recorder;
   const { end } = history;
   if (end === null || history.periods('watch').length > 0) return [];
   const last = { zxid: end.zxid, atMs: end.knownMs, znodes: null };

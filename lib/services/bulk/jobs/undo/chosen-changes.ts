@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseZxid } from '@/lib/protocol/zxid';
+import type { History } from '@/lib/data/history/joined-history';
 import { matches, type HistoryQuery, type ReadChange } from '@/lib/data/history/reader';
 import { completenessOf } from '@/lib/services/history/changes/completeness';
 import { Rewind } from '@/lib/services/history/changes/rewind';
@@ -13,6 +14,7 @@ import { Coverage } from '@/lib/services/history/recorder/coverage';
 import {
   waitForRecorder,
   requireRecorderInSync,
+  historyAt,
   requirePointInTime,
 } from '@/lib/services/history/recorder/time-range';
 import { historyQuery } from '@/lib/services/history/recorder/recorded-rows';
@@ -38,7 +40,7 @@ function chosenBy({ zxid, session, client, kinds }: UndoRequest) {
 
 /** Yields changes newest first, until the plan is cancelled or they are older than `zxid`. */
 async function* changesOf(
-  cluster: ClusterSettings,
+  history: History,
   query: HistoryQuery,
   {
     zxid,
@@ -47,7 +49,7 @@ async function* changesOf(
   }: { readonly zxid: bigint | null; readonly rewind: Rewind; readonly plan: PlanBuilder },
 ): AsyncGenerator<ReadChange[]> {
   const slice = new TimeSlice();
-  for (const batch of recordedHistoryOf(cluster).find(query)) {
+  for (const batch of history.find(query)) {
     await slice.yieldIfDue();
     if (plan.cancelled()) return;
     rewind.isDamaged ||= batch.isDamaged;
@@ -82,16 +84,17 @@ export async function chosenChanges(
   plan: PlanBuilder,
 ): Promise<Rewind> {
   const query = historyQuery(cluster, { ...request, below: true });
+  const past = request.from === undefined ? null : historyAt(cluster, request.from);
   await noteDoubts(cluster, request, query, plan);
-  const history = recordedHistoryOf(cluster);
-  const coverage = Coverage.of(history);
+  const history = isPointInTimeRestore(request) ? past! : recordedHistoryOf(cluster);
+  const coverage = Coverage.of(past ?? history);
   const settledZxid = history.position ?? 0n;
   const rewind = new Rewind({ coverage, fromMs: request.from ?? null, settledZxid, ...chosenBy(request) });
   const zxid = request.zxid === undefined ? null : (parseZxid(request.zxid) ?? 0n);
   const before = zxid === null ? {} : { before: idAfter(history, zxid) };
   const parts = { zxid, rewind, plan };
   let firstDeleteMs = Infinity;
-  for await (const batch of changesOf(cluster, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
+  for await (const batch of changesOf(history, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
     for (const change of batch) {
       if (zxid !== null && change.zxid !== zxid) continue;
       // Other parts of the transaction may have been recorded without its zxid.
@@ -107,7 +110,7 @@ export async function chosenChanges(
         `These changes affect more than ${undoneMax} znodes; choose a deeper path or a shorter time range.`,
       );
   }
-  if (isPointInTimeRestore(request)) await requirePointInTime(cluster, request.from!);
+  if (isPointInTimeRestore(request)) await requirePointInTime(cluster, request.from!, past!);
   else if (firstDeleteMs < Infinity) {
     const deletes = {
       path: query.path!,
@@ -115,7 +118,7 @@ export async function chosenChanges(
       kinds: ['delete', 'sessionEnd'],
       fromMs: firstDeleteMs,
     } as const;
-    for await (const batch of changesOf(cluster, deletes, parts))
+    for await (const batch of changesOf(history, deletes, parts))
       for (const change of batch)
         if (!matches(query, change) || (zxid !== null && change.zxid !== zxid)) rewind.deletedByOther(change);
   }

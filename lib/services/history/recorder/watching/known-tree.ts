@@ -12,8 +12,6 @@ import { openDatabase } from '@/lib/store/sqlite/open';
  * images of a later start lack them.
  */
 
-export const knownTreeName = 'known.db';
-
 const migrations: readonly string[] = [
   `CREATE TABLE znodes (path TEXT PRIMARY KEY, stat BLOB NOT NULL, acl BLOB NOT NULL, data BLOB, walk INTEGER NOT NULL);
    CREATE TABLE state (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;`,
@@ -42,17 +40,39 @@ export class KnownTree {
   /** Not written until the history has their changes, so that a killed console detects them again. */
   private readonly staged = new Map<string, ZnodeImage | null>();
 
-  private readonly memory: Map<string, Buffer> | null;
+  private readonly memory = new Map<string, Buffer>();
 
-  constructor(file: string, isInMemory: boolean) {
+  constructor(
+    file: string,
+    isInMemory: boolean,
+    /** Whether the value of a znode must stay off the disk. */
+    private readonly withholds: (path: string) => boolean = () => isInMemory,
+  ) {
     this.db = openDatabase(file, migrations);
-    this.memory = isInMemory ? new Map() : null;
     if (isInMemory && this.state('values') !== 'memory') {
       this.db.exec('PRAGMA secure_delete = ON');
       this.clear();
     }
     this.setState('values', isInMemory ? 'memory' : 'disk');
     this.walk = Number(this.state('walk') ?? 0);
+  }
+
+  /** Takes the values off the disk that were stored before they had to be withheld, also from free pages and the log. */
+  withholdStored(): void {
+    const rows = this.db.prepare('SELECT path FROM znodes WHERE length(data) > 0').all() as {
+      path: string;
+    }[];
+    const paths = rows.map(({ path }) => path).filter((path) => this.withholds(path));
+    if (paths.length === 0) return;
+    this.inTransaction(() => {
+      for (const path of paths) {
+        const { data } = this.db.prepare('SELECT data FROM znodes WHERE path = ?').get(path) as Row;
+        this.memory.set(path, Buffer.from(data!));
+        this.db.prepare('UPDATE znodes SET data = NULL WHERE path = ?').run(path);
+      }
+    });
+    this.db.exec('VACUUM');
+    this.db.prepare('PRAGMA wal_checkpoint(TRUNCATE)').all();
   }
 
   state(name: string): string | null {
@@ -126,7 +146,7 @@ export class KnownTree {
     if (this.staged.has(path)) return this.staged.get(path)?.stat ?? null;
     if (row === undefined) return null;
     const stat = readStat(row.stat);
-    return row.bytes === null && stat.dataLength > 0 && this.memory?.has(path) !== true ? null : stat;
+    return row.bytes === null && stat.dataLength > 0 && !this.memory.has(path) ? null : stat;
   }
 
   unseen(): string[] {
@@ -143,17 +163,17 @@ export class KnownTree {
     return {
       stat: readStat(row.stat),
       acl: readAcl(new JuteReader(Buffer.from(row.acl))),
-      data: row.data === null ? (this.memory?.get(path) ?? null) : Buffer.from(row.data),
+      data: row.data === null ? (this.memory.get(path) ?? null) : Buffer.from(row.data),
     };
   }
 
   private set(path: string, image: ZnodeImage | null): void {
     const { changes } = this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
     if (this.count !== null) this.count += Number(image !== null) - changes;
-    this.memory?.delete(path);
+    this.memory.delete(path);
     if (image === null) return;
     const { stat, acl, data } = image;
-    const isWithheld = this.memory !== null && data !== null && data.length > 0;
+    const isWithheld = data !== null && data.length > 0 && this.withholds(path);
     // A slice would keep the whole reply in memory.
     if (isWithheld) this.memory.set(path, Buffer.from(data));
     this.db.prepare('INSERT INTO znodes VALUES (?, ?, ?, ?, ?)').run(
@@ -167,7 +187,7 @@ export class KnownTree {
 
   clear(): void {
     this.staged.clear();
-    this.memory?.clear();
+    this.memory.clear();
     this.count = null;
     this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name NOT IN ('walk', 'values')");
   }

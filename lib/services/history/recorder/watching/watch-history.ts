@@ -1,24 +1,36 @@
 import 'server-only';
-import { chmodSync, existsSync, rmSync } from 'node:fs';
+import { chmodSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { dayMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
 import { retentionNow, settledTime } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ChangeDraft } from '@/lib/data/history/changes';
 import { closeSpans } from '@/lib/data/history/closed-spans';
+import type { HistoryRoot } from '@/lib/data/history/reader';
 import { HistoryWriter, type HistoryBounds } from '@/lib/data/history/writer';
+import { knownTreeName } from '@/lib/data/history/watched-folder';
+import { mayBeCredential } from '@/lib/lenses/secrets';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
-import { memoryValuesOf } from '@/lib/services/core/journal/recorded-history';
-import { limitsOf } from '../retention';
+import {
+  memoryValuesOf,
+  recordedHistoryOf,
+  watchesFolder,
+} from '@/lib/services/core/journal/recorded-history';
+import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
+import { limitsOf, watchBoundsOf } from '../retention';
 import { withAuthorSessions } from './authors';
-import { KnownTree, knownTreeName } from './known-tree';
+import { KnownTree } from './known-tree';
 import type { Roots } from './roots';
 
-/** Writes what watches have found to the history, and keeps the known tree at the same position. */
+/**
+ * Writes what watches have found to the history in its folder, and keeps the known tree at the same position. That is the
+ * recorder's history, or the one of users' watches, whose files never get a masked value.
+ */
 
 const storedRoots = z.array(
   z.object({
@@ -28,6 +40,7 @@ const storedRoots = z.array(
     isUnlimited: z.boolean(),
     isComplete: z.boolean(),
     hidden: z.array(z.string()),
+    ignored: z.array(z.string()).optional(),
   }),
 );
 
@@ -37,9 +50,6 @@ export interface WriteProgress {
   /** No change up to this transaction waits to be read. Null if some do. */
   readonly quietZxid: bigint | null;
 }
-
-/** Marks a history that only users' watches have written. That of a stopped recorder does not expire. */
-export const watchesMarkName = 'watches';
 
 const draftsMax = 4_096;
 
@@ -63,12 +73,40 @@ export function withDeletionsFirst(drafts: readonly ChangeDraft[]): readonly Cha
   return [...ordered, ...rest];
 }
 
+const ignoredOf = (root: HistoryRoot): readonly string[] => root.ignored ?? [];
+
+const isWholeGap = ({ kind, path, before }: ChangeDraft): boolean =>
+  kind === 'gap' && path === '/' && before === undefined;
+
+function gapAt(path: string, sinceMs: number, before: null | undefined, thinned = 0): ChangeDraft {
+  const facts = { path, atMs: clock.now(), sinceMs, zxid: 0n, session: 0n, thinned };
+  return { kind: 'gap', ...facts, before, after: null };
+}
+
+function openWriter(folder: string, bounds: HistoryBounds, maker: 'recorder' | 'watches'): HistoryWriter {
+  return new HistoryWriter(path.join(folder, 'changes'), bounds, () => clock.now(), settledTime, maker);
+}
+
+/** Marks that users' watches have ended before they had recorded everything. Call it only while they do not run. */
+export function appendGap(cluster: ClusterSettings): void {
+  const writer = openWriter(watchesFolder(cluster), watchBoundsOf(cluster), 'watches');
+  try {
+    writer.add(gapAt('/', writer.knownMs ?? clock.now(), undefined));
+    writer.flush(writer.position ?? 0n);
+  } finally {
+    writer.close();
+  }
+}
+
 export class WatchHistory {
   readonly writer: HistoryWriter;
   readonly known: KnownTree;
   newestZxid: bigint;
   private drafts: ChangeDraft[] = [];
   private readonly isInMemory: boolean;
+  private readonly isRecorder: boolean;
+  /** The masks that the known tree was last checked against. */
+  private masks: unknown = null;
   private isClosed = false;
 
   constructor(
@@ -76,25 +114,39 @@ export class WatchHistory {
     private readonly folder: string,
     private readonly roots: Roots,
   ) {
-    const { bounds } = this;
+    this.isRecorder = folder !== watchesFolder(cluster);
     this.isInMemory = cluster.history.recorder === false;
-    this.writer = new HistoryWriter(path.join(folder, 'changes'), bounds, () => clock.now(), settledTime);
+    this.writer = openWriter(folder, this.bounds, this.isRecorder ? 'recorder' : 'watches');
     // The known tree has values that ACLs protect.
     chmodSync(folder, 0o700);
-    this.known = new KnownTree(path.join(folder, knownTreeName), this.isInMemory);
+    this.known = new KnownTree(path.join(folder, knownTreeName), this.isInMemory, (one) =>
+      this.withholds(one),
+    );
+    // The recorder has served the watches since then, so a comparison would repeat its changes.
+    if (this.beginsShift) this.known.clear();
+    this.applyMasks();
     this.newestZxid = this.writer.position ?? 0n;
     if (this.isContinuous) this.restoreRoots();
   }
 
-  private get isRecorder(): boolean {
-    return this.roots.all.some(({ isUnlimited }) => isUnlimited);
+  private get bounds(): HistoryBounds {
+    return this.isRecorder ? limitsOf(this.cluster).bounds : watchBoundsOf(this.cluster);
   }
 
-  /** A user's watch must not cost an operator the history of a stopped recorder. */
-  private get bounds(): HistoryBounds {
-    const { bounds } = limitsOf(this.cluster);
-    const expires = this.isRecorder || existsSync(path.join(this.folder, watchesMarkName));
-    return expires ? bounds : { ...bounds, days: Infinity };
+  private get beginsShift(): boolean {
+    return !this.isRecorder && recordedHistoryOf(this.cluster).shift === null;
+  }
+
+  /** A possible credential is withheld by its path alone, because its system may be recognized only later. */
+  private withholds(own: string): boolean {
+    const { id, chroot } = this.cluster;
+    return this.isInMemory || (!this.isRecorder && (isMaskedByUser(id, own) || mayBeCredential(chroot, own)));
+  }
+
+  private applyMasks(): void {
+    const { masked } = consoleHost().settings.access;
+    if (!this.isRecorder && masked !== this.masks) this.known.withholdStored();
+    this.masks = masked;
   }
 
   /** Whether the known tree is the state at the end of the history. */
@@ -107,14 +159,15 @@ export class WatchHistory {
     const text = this.known.state('roots');
     const earlier =
       this.writer.watched ?? this.roots.all.flatMap((one) => (one.isUnlimited ? this.full(one) : []));
-    const stored =
+    const stored: z.output<typeof storedRoots> =
       text === null
         ? earlier.map((one) => ({ path: one, depth: null, isUnlimited: true, isComplete: true, hidden: [] }))
         : parseStored(storedRoots, text, 'list of watched subtrees');
-    for (const { path: full, depth, isUnlimited, isComplete, hidden } of stored) {
+    for (const { path: full, depth, isUnlimited, isComplete, hidden, ignored = [] } of stored) {
       const own = belowChroot(this.cluster, full);
-      const root =
-        own === null ? undefined : this.roots.find({ path: own, depth: depth ?? Infinity, isUnlimited });
+      const ownIgnored = ignored.flatMap((one) => belowChroot(this.cluster, one) ?? []);
+      const wanted = { depth: depth ?? Infinity, isUnlimited, ignored: ownIgnored };
+      const root = own === null ? undefined : this.roots.find({ path: own, ...wanted });
       if (root === undefined) continue;
       root.isLoaded = true;
       root.isComplete = isComplete;
@@ -135,21 +188,30 @@ export class WatchHistory {
       isUnlimited: root.isUnlimited,
       isComplete: root.isComplete,
       hidden: [...root.hidden],
+      ...(ignoredOf(root).length > 0 && { ignored: ignoredOf(root).map((path) => this.full({ path })) }),
     }));
     return JSON.stringify(stored);
   }
 
   /** The tree of a recorder that followed the leader is stale from now on, but a recovery may still need it. */
   takeOver(): void {
-    const { folder, cluster, isRecorder } = this;
-    // A user's watch must not cost an operator a restorable span.
-    closeSpans(path.join(folder, 'tree'), isRecorder ? retentionNow() - cluster.history.days * dayMs : 0);
-    rmSync(path.join(folder, 'before'), { recursive: true, force: true });
+    const { folder, cluster } = this;
+    if (this.isRecorder) {
+      closeSpans(path.join(folder, 'tree'), retentionNow() - cluster.history.days * dayMs);
+      rmSync(path.join(folder, 'before'), { recursive: true, force: true });
+    }
     this.writer.setWatched(this.completeSubtrees(), clock.now());
   }
 
+  /** The recorder's coverage does not depend on the watches that it serves. */
   private completeSubtrees(): string[] {
-    const complete = this.roots.all.filter(({ isComplete, depth }) => isComplete && depth > 1);
+    const complete = this.roots.all.filter(
+      (root) =>
+        root.isComplete &&
+        root.depth > 1 &&
+        root.isUnlimited === this.isRecorder &&
+        ignoredOf(root).length === 0,
+    );
     return [...new Set(complete.map((root) => this.full(root)))].sort();
   }
 
@@ -167,8 +229,7 @@ export class WatchHistory {
   /** `before` is null if the net changes of the gap have been added. */
   addGap(root: string | null, sinceMs: number, before: null | undefined, missed = 0): void {
     const where = root === null ? '/' : this.full({ path: root });
-    const facts = { path: where, atMs: clock.now(), sinceMs, zxid: 0n, session: 0n, thinned: missed };
-    this.drafts.push({ kind: 'gap', ...facts, before, after: null });
+    this.drafts.push(gapAt(where, sinceMs, before, missed));
   }
 
   get hasManyDrafts(): boolean {
@@ -183,6 +244,7 @@ export class WatchHistory {
   async write({ completeMs, quietZxid }: WriteProgress, asksMembers: boolean): Promise<number> {
     const drafts = withDeletionsFirst(this.drafts.splice(0));
     this.noteCoverage();
+    this.applyMasks();
     const commit = this.known.prepare({
       roots: this.rootsText(),
       ...(quietZxid !== null && { quiet: String(quietZxid) }),
@@ -190,14 +252,30 @@ export class WatchHistory {
     const changes =
       drafts.length === 0 ? drafts : await withAuthorSessions(this.cluster, drafts, asksMembers);
     if (this.isClosed) return 0;
-    for (const change of changes) {
-      this.writer.add(this.isInMemory ? memoryValuesOf(this.cluster).withhold(change) : change);
-      this.noteZxid(change.zxid);
-    }
+    for (const change of changes) this.noteZxid(change.zxid);
     if (this.newestZxid === 0n) return 0;
+    const written = this.beginsShift ? this.beginShift(changes) : changes;
+    for (const change of written) {
+      const isWithheld = this.withholds(belowChroot(this.cluster, change.path) ?? '/');
+      this.writer.add(isWithheld ? memoryValuesOf(this.cluster).withhold(change) : change);
+    }
     this.writer.flush(this.newestZxid, completeMs);
     commit(this.newestZxid);
-    return changes.length;
+    return written.length;
+  }
+
+  /** From now on, watches report this history instead of the recorder's. Returns the changes that follow the recorder's. */
+  private beginShift(changes: readonly ChangeDraft[]): readonly ChangeDraft[] {
+    const history = recordedHistoryOf(this.cluster);
+    const { newestId, end } = history.recorder;
+    history.setShift({ after: newestId, end: null });
+    this.writer.continueAfter(newestId);
+    if (end === null) return changes;
+    // A recorder that still runs may have been faster.
+    const isRecorded = ({ zxid }: ChangeDraft): boolean =>
+      history.isRecorderLevel && zxid !== 0n && zxid <= end.zxid;
+    const later = changes.filter((change) => !isWholeGap(change) && !isRecorded(change));
+    return [...later, gapAt('/', Math.min(end.knownMs, clock.now()), undefined)];
   }
 
   /** A znode with a later zxid may have had changes that the history lacks. */

@@ -78,13 +78,14 @@ test('the values of a removed watch leave the disk with the history’s days', a
   await set('/config/a', '2');
   await me.untilLine('set /config/a 1 → 2');
   await me.remove('/config');
-  const files = () => readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'));
-  await expect.poll(files).not.toContain('known.db');
+  const files = () =>
+    readdirSync(path.join(host.dataDir, 'console', 'recorder', 'main'), { recursive: true });
+  await expect.poll(files).not.toContain('watched/known.db');
   await applyBudget();
-  expect(files()).toContain('changes');
+  expect(files()).toContain('watched/changes');
   await clock.advance(2 * dayMs);
   await applyBudget();
-  expect(files()).not.toContain('changes');
+  expect(files().filter((name) => name.includes('changes'))).toEqual([]);
 });
 
 test('a watch does not make the history of a stopped recorder expire', async () => {

@@ -1,0 +1,43 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { z } from 'zod';
+import { parseStored } from '@/lib/base/stored-json';
+import { updateFile } from '@/lib/store/files/durable-file';
+import type { StoredChange } from './changes';
+
+/** A shift is a range of ids in which users' watches got their changes from their own history, and not from the recorder's. */
+
+export const shiftsName = 'shifts.json';
+
+const shift = z.object({
+  /** The recorder's newest id when it began. */
+  after: z.number(),
+  /** Null while it lasts. */
+  end: z
+    .object({
+      /** The recorder's changes count again after this id. */
+      upTo: z.number(),
+      /** The newest id of the watches' history. */
+      lastId: z.number(),
+      /** For znodes that the watches read after `upTo`, the last zxid that they reported. */
+      ahead: z.record(z.string(), z.string()),
+    })
+    .nullable(),
+});
+export type Shift = z.infer<typeof shift>;
+
+/** Whether the watches have reported a change of the recorder's history themselves. */
+export const isReportedIn = ({ after, end }: Shift, { id, path, zxid }: StoredChange): boolean =>
+  id > after && (end === null || id <= end.upTo || (zxid !== 0n && zxid <= BigInt(end.ahead[path] ?? 0)));
+
+/** Oldest first. Without a usable list, the watches' history is all that they have reported so far. */
+export function readShifts(file: string): readonly Shift[] {
+  if (!existsSync(file)) return [];
+  try {
+    return parseStored(z.array(shift), readFileSync(file, 'utf8'), 'list of the shifts of watches');
+  } catch {
+    return [{ after: 0, end: null }];
+  }
+}
+
+export const writeShifts = (file: string, shifts: readonly Shift[]): void =>
+  updateFile(file, JSON.stringify(shifts));
