@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
+import { minuteMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
 import { updateFile } from '@/lib/store/files/durable-file';
+import { timeOfId } from './change-ids';
 import type { StoredChange } from './changes';
 
 /** A shift is a range of ids in which users' watches got their changes from their own history, and not from the recorder's. */
@@ -26,8 +28,12 @@ const shift = z.object({
 export type Shift = z.infer<typeof shift>;
 
 /** Whether the watches have reported a change of the recorder's history themselves. */
-export const isReportedIn = ({ after, end }: Shift, { id, path, zxid }: StoredChange): boolean =>
-  id > after && (end === null || id <= end.upTo || (zxid !== 0n && zxid <= BigInt(end.ahead[path] ?? 0)));
+export function isReportedIn({ after, end }: Shift, { id, path, zxid }: StoredChange): boolean {
+  if (end === null || id <= end.upTo) return id > after;
+  // Another ensemble at the same address may repeat zxids later.
+  const isNear = timeOfId(id) <= timeOfId(end.lastId) + minuteMs;
+  return isNear && zxid !== 0n && zxid <= BigInt(end.ahead[path] ?? 0);
+}
 
 /** Oldest first. Without a usable list, the watches' history is all that they have reported so far. */
 export function readShifts(file: string): readonly Shift[] {

@@ -62,7 +62,7 @@ export async function handOver(cluster: ClusterSettings, parts: HandoverParts): 
   // Ids follow the leader's clock, which may be a little behind.
   const passes = async (id: number): Promise<boolean> => {
     await sleep(Math.max(0, Math.min(toleranceMs, timeOfId(id) + toleranceMs - clock.now())));
-    return isWanted() && parts.awaitRecorder();
+    return parts.awaitRecorder();
   };
   const settles = async (after: number): Promise<boolean> =>
     watches!.settle({ stats: await changedAcls(cluster, history.recorder, after) });
@@ -77,9 +77,9 @@ export async function handOver(cluster: ClusterSettings, parts: HandoverParts): 
       if (!isWanted()) return false;
       if (await settles(history.recorder.newestId)) {
         heldId = history.heldId = history.newestId;
-        const hasPassed = await passes(heldId);
+        const hasPassed = isWanted() && (await passes(heldId));
         upTo = Math.max(heldId, history.recorder.newestId);
-        isSettled = hasPassed && (await settles(shift.after));
+        isSettled = hasPassed && (await settles(shift.after)) && isWanted();
       }
       if (isSettled) break;
       history.heldId = null;

@@ -54,6 +54,7 @@ export class UserWatches {
   setRoots(roots: readonly HistoryRoot[]): void {
     this.roots = roots;
     if (roots.length > 0) this.recorder?.setWatched(roots);
+    else if (this.recorder !== null) this.endAtOnce(true);
     this.adjustSoon();
   }
 
@@ -106,16 +107,16 @@ export class UserWatches {
 
   private async adjust(): Promise<void> {
     if (!this.isActive) return;
-    if (this.roots.length === 0 && this.recorder !== null) await this.end(true);
     if (this.service === 'serves') await this.handOver();
     if (this.isActive && this.recorder === null && this.cancelRetry === null && this.roots.length > 0)
       this.start();
   }
 
   private async handOver(): Promise<void> {
+    const watches = this.recorder;
     const hasEnded = await handOver(this.cluster, {
-      watches: this.recorder,
-      isWanted: () => this.service === 'serves',
+      watches,
+      isWanted: () => this.service === 'serves' && this.recorder === watches,
       awaitRecorder: this.awaitRecorder,
       endWatches: () => this.end(),
     });
@@ -134,7 +135,8 @@ export class UserWatches {
     prepareHistory(cluster);
     const failed = (_: unknown, reason: string): void => {
       this.fail(reason);
-      this.enqueue(() => this.end());
+      this.endAtOnce(false);
+      this.adjustSoon();
     };
     const folder = watchesFolder(cluster);
     this.recorder = new WatchRecorder({ cluster, folder, subtrees: [], watched, status, failed });
@@ -154,6 +156,12 @@ export class UserWatches {
     this.onChange();
   }
 
+  private endAtOnce(isUnused: boolean): void {
+    const ended = this.end(isUnused).catch((error: unknown) => this.fail((error as Error).message));
+    this.enqueue(() => ended);
+  }
+
+  /** With `isUnused`, the values of the known tree are deleted too. */
   private async end(isUnused = false): Promise<void> {
     const { recorder } = this;
     this.recorder = null;
