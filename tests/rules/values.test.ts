@@ -74,7 +74,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/transfer/export-text',
   ],
   'It serves only users who may reveal the whole cluster': ['history/restore/builds'],
-  'Its callers use the gate': ['history/recorder/recorded-rows'],
+  'Its callers use the gate': ['history/changes/interrupted', 'history/recorder/recorded-rows'],
 };
 
 const files = sources(/^(app|lib\/services)\/.*\.tsx?$/).map(({ file, text }) => ({

@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { minuteMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
-import { updateFile } from '@/lib/store/files/durable-file';
 import { timeOfId } from './change-ids';
 import type { StoredChange } from './changes';
 
@@ -45,5 +44,7 @@ export function readShifts(file: string): readonly Shift[] {
   }
 }
 
-export const writeShifts = (file: string, shifts: readonly Shift[]): void =>
-  updateFile(file, JSON.stringify(shifts));
+export function writeShifts(file: string, shifts: readonly Shift[]): void {
+  writeFileSync(`${file}.tmp`, JSON.stringify(shifts), { mode: 0o600, flush: true });
+  renameSync(`${file}.tmp`, file);
+}

@@ -127,7 +127,7 @@ export class ClusterRecorder {
     return this.users.roots.filter(({ path }) => this.subtrees.some((root) => isWithin(path, root)));
   }
 
-  /** Tells users' watches whether they must run. */
+  /** Decides whether users' watches must run. */
   steerWatches(): void {
     const { state, users, watcher } = this;
     const coversAll = watcher === null || this.coveredRoots.length === users.roots.length;

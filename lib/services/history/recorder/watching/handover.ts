@@ -33,7 +33,7 @@ interface HandoverParts {
   readonly endWatches: () => Promise<void>;
 }
 
-/** No event reports a new ACL, so the watches are told where the recorder has seen one. */
+/** No event reports a new ACL, so the watches check the znodes where the recorder has seen one. */
 async function changedAcls(cluster: ClusterSettings, recorder: HistoryReader, after: number) {
   const stats = new Map<string, { path: string; stat: Stat | null }>();
   const slice = new TimeSlice();

@@ -22,7 +22,7 @@ import { plainStatus, type WatchStatus } from './watch-status';
  * What the cluster's recorder does for the watches.
  *
  * - `serves`: it has caught up, and covers them all. They hand over to it.
- * - `lags`: it follows the leader, but late. Whoever serves them continues.
+ * - `lags`: it follows the leader, but late. Their source stays as it is.
  * - `returns`: it may be back soon, with all that it missed. Watches that start would leave a gap, so they wait a little.
  * - `absent`: they run.
  */
