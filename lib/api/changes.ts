@@ -130,6 +130,8 @@ export const changeRow = z.object({
       replaced: z.literal(true).optional(),
       /** Set on a gap whose net changes are listed. */
       compared: z.literal(true).optional(),
+      /** Set on a change of the ACL after which the console could no longer read the znode. */
+      unreadable: z.literal(true).optional(),
       /** Set if the logs of an opened data folder do not show that the change was committed. */
       uncertain: z.literal(true).optional(),
     })

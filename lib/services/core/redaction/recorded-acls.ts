@@ -6,11 +6,18 @@ import { singleton } from '@/lib/config/singleton';
 import type { KnownAcl } from './hidden-images';
 import { ownIdentities, reportedIdentities } from '../acls/identities';
 import type { Identity } from '../acls/lockout';
+import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 
-/** Returns the last recorded ACL of each znode, if any, from one search. Restricting a znode also restricts its older values. */
+/** Whether a watch found that the console may no longer read the znode. */
+export const isLostAccess = ({ kind, after }: StoredChange): boolean => kind === 'acl' && after === null;
+
+/**
+ * Returns the last recorded ACL of each znode, if any, from one search. It is null if the console could not read it.
+ * Restricting a znode also restricts its older values.
+ */
 export async function laterAclsOf(
   cluster: ClusterSettings,
   paths: readonly string[],
@@ -25,10 +32,11 @@ export async function laterAclsOf(
     for (const change of batch) {
       const path = open.get(change.path);
       // Gaps have no image, and watches record some znodes only by their deletion.
-      if (path === undefined || !(change.before ?? change.after)) continue;
+      if (path === undefined || !(change.before ?? change.after ?? isLostAccess(change))) continue;
       const { before, after } = change.images();
       const image = after ?? before;
-      if (image) found.set(path, [image.acl]);
+      if (isLostAccess(change)) found.set(path, [null]);
+      else if (image) found.set(path, [image.acl]);
       open.delete(change.path);
     }
     if (open.size === 0) break;

@@ -20,6 +20,7 @@ const verbs: Readonly<Record<string, string>> = {
   delete: 'deleted',
   acl: 'got a new ACL',
 };
+const unreadable = 'is no longer readable by the console, so its changes are not reported';
 const omissions = {
   masked: 'value masked',
   noAuth: 'value hidden',
@@ -41,7 +42,8 @@ function valuesOf({ kind, preview }: WatchedChange): string | null {
 
 function lineOf(change: WatchedChange): string {
   const [author, values, merged] = [authorOf(change), valuesOf(change), change.recorded?.thinned ?? 0];
-  const what = `${shortened(change.path, pathCharsMax)} ${verbs[change.kind] ?? 'changed'}`;
+  const verb = change.recorded?.unreadable === true ? unreadable : (verbs[change.kind] ?? 'changed');
+  const what = `${shortened(change.path, pathCharsMax)} ${verb}`;
   const earlier = merged === 0 ? '' : ` (after ${counted(merged, 'other change')})`;
   return oneLine(
     `${what}${author === null ? '' : ` by ${author}`}${values === null ? '' : `: ${values}`}${earlier}`,

@@ -134,6 +134,7 @@ async function gatedPreview(
   const row = found.row && visibleChange(cluster.id, found.row);
   if (row === null || row.kind === 'gap' || (row.outcome !== 'done' && row.recorded?.uncertain !== true))
     return null;
+  if (row.recorded?.unreadable === true) return { omitted: 'noAuth' };
   if (found.isLarge) return row.kind === 'acl' ? null : { omitted: 'tooLarge', ...found.missing };
   const entry = found.load();
   if (entry === null) return null;

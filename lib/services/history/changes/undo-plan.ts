@@ -40,6 +40,7 @@ export function planUndo(change: JournalEntry, found: UndoTargetState | 'noParen
   if (does === 'wholeJob' || does === 'noWay') return blocked(null, does);
   if (row.outcome !== 'done') return blocked(does, 'notDone');
   if (row.undoneBy !== null) return blocked(does, 'alreadyUndone');
+  if (row.recorded?.unreadable === true) return blocked(does, 'aclNotKept');
   if (does === 'create') {
     const undo = undoDelete(before, now);
     return undo.block === null && found === 'noParent' ? blocked('create', 'noParent') : undo;

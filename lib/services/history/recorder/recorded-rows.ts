@@ -12,6 +12,7 @@ import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { imageOf } from '@/lib/services/core/journal/image';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { isLostAccess } from '@/lib/services/core/redaction/recorded-acls';
 import { clientOf, sessionsOf } from './session-clients';
 
 /** Converts recorded changes to the journal's format, for lists and for undo. */
@@ -72,6 +73,7 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
       ...(change.kind !== 'sessionEnd' && isOwnSession(cluster.id, change.session) && { own: true as const }),
       ...(isReplacement(cluster, change) && { replaced: true as const }),
       ...(change.kind === 'gap' && change.before === null && { compared: true as const }),
+      ...(isLostAccess(change) && { unreadable: true as const }),
       ...(isUncertain && { uncertain: true as const }),
     },
   };

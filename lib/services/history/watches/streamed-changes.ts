@@ -93,6 +93,7 @@ export async function* streamEvents(
       const kind = change.kind === 'sessionEnd' ? 'delete' : change.kind;
       const sideOf = async (side: 'before' | 'after'): Promise<StreamedValue | null> => {
         if (kind === (side === 'before' ? 'create' : 'delete')) return null;
+        if (row.recorded?.unreadable === true) return { omitted: 'noAuth', version: null, acl: null };
         const image = images[side];
         const shown = image && (await gate.image(path, imageOf(image), { isRecorded: true, acls }));
         return shown

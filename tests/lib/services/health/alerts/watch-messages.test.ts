@@ -150,3 +150,15 @@ test('a replaced console keeps sending, and says that it is replaced', async () 
   await change('/config/n', '1');
   expect(await messages()).toEqual([expect.stringMatching(/^From the replaced console on .*: 1 change in/)]);
 });
+
+test('a znode that the console may no longer read is sent, without its earlier values', async () => {
+  await change('/config/n', 'secret');
+  await scene.client.setACL('/config/n', [{ perms: 31, scheme: 'digest', id: 'other:aGFzaA==' }], -1);
+  await clock.advance(minuteMs);
+  await me.untilLine('acl /config/n');
+  expect((await messages())[0]!.split('\n')).toEqual([
+    '2 changes in the watch of /config',
+    '/config/n changed: value hidden',
+    '/config/n is no longer readable by the console, so its changes are not reported',
+  ]);
+});

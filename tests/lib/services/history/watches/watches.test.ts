@@ -251,7 +251,7 @@ test('another client’s new ACL is found within a minute, also if it locks the 
   await client.setACL('/config/a', [{ perms: 1, scheme: 'world', id: 'anyone' }], -1);
   await client.setACL('/config/b/c', closedAcl, -1);
   await clock.advance(minuteMs);
-  await expect.poll(async () => (await me.lines()).sort()).toEqual(['acl /config/a', 'gap /config/b/c']);
+  await expect.poll(async () => (await me.lines()).sort()).toEqual(['acl /config/a', 'acl /config/b/c']);
   expect(await me.list()).toMatchObject({ unread: 2, watches: [{ unreadable: 1, znodes: 4 }] });
   await client.delete('/config/b/c', -1);
   await clock.advance(minuteMs);
