@@ -217,4 +217,7 @@ export const journalMigrations: readonly string[] = [
    );`,
   // The subtrees that a watch ignores, as a JSON array.
   "ALTER TABLE watches ADD COLUMN ignored TEXT NOT NULL DEFAULT '[]';",
+  // Whose roles limit a watch, and the names that a `*` in them matches, both as JSON.
+  `ALTER TABLE watches ADD COLUMN reader TEXT;
+   ALTER TABLE watches ADD COLUMN listed TEXT NOT NULL DEFAULT '{}';`,
 ];

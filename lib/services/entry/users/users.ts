@@ -9,6 +9,7 @@ import { currentActor } from '@/lib/services/core/access/actor';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
+import { reviewWatches } from '@/lib/services/history/watches/cluster-watches';
 
 /** Manages local users, with the same effects as `zoodeck user`. Callers cannot lock themselves out. */
 
@@ -95,6 +96,7 @@ export async function updateUser(
   if (isCaller) requireSafeOwnUpdate(name, update);
   const keptLogin = isCaller ? cookieOf(request, loginCookie()) : null;
   if (!(await accounts().users.update(name, update, keptLogin))) throw unknownUser(name);
+  reviewWatches();
   return listUsers();
 }
 
@@ -106,5 +108,6 @@ export function removeUser(name: string): UsersResponse {
   const { users, tokens } = accounts();
   if (!users.remove(name)) throw unknownUser(name);
   auditContext.details = { name, tokens: tokens.removeAllOf(name) };
+  reviewWatches();
   return listUsers();
 }

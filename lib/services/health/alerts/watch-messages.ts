@@ -20,7 +20,7 @@ import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
 import { recordedWrites } from '@/lib/services/history/watches/matching';
 import type { WatchTargets } from '@/lib/services/history/watches/saved-watches';
 import { scanWatched, type IdRange } from '@/lib/services/history/watches/watch-scan';
-import type { StoredWatch } from '@/lib/services/history/watches/watch-store';
+import { watchKey as keyOf, type StoredWatch } from '@/lib/services/history/watches/watch-store';
 import { watchedRows } from '@/lib/services/history/watches/watched-changes';
 import { linkTo } from './links';
 import { activeTargets, type ActiveTarget } from './targets';
@@ -45,7 +45,6 @@ interface Progress {
 }
 
 const progressOf = perCluster('watchMessages', (_: ClusterSettings) => new Map<string, Progress>(), 'forget');
-const keyOf = ({ owner, path }: StoredWatch): string => `${owner}\n${path}`;
 
 const findTarget = ({ id }: ClusterSettings, name: string | null): ActiveTarget | undefined =>
   activeTargets().find((one) => one.name === name && one.delivery.covers(id));

@@ -7,7 +7,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { timeOfId } from '@/lib/data/history/change-ids';
 import { asActor, currentActor } from '@/lib/services/core/access/actor';
-import { callerValidator } from '@/lib/services/core/access/caller';
+import { callerValidator, userKey } from '@/lib/services/core/access/caller';
 import { requireVisible } from '@/lib/services/core/access/visibility';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -22,8 +22,9 @@ import { SentWrites } from './sent-writes';
 import { streamEvents } from './streamed-changes';
 import { restAfter } from './watch-notices';
 import { requireWatchPath } from './watch-path';
+import { currentReader } from './watch-reader';
 import type { ScannedWatch } from './watch-scan';
-import { isOfScript, newWatch, scriptOwner } from './watch-store';
+import { isOfScript, newWatch, scriptOwner, watchKey } from './watch-store';
 
 /**
  * The stream of GET /changes/stream. It reads the history at the script's own pace, so a slow script holds no queue, and
@@ -66,7 +67,14 @@ function lastIdOf(request: Request, query: URLSearchParams): number | null {
   );
 }
 
-/** Stores the filters that no script has yet. */
+/** Each token of a user has its own watches, because its limits can differ. */
+function currentCaller(): string {
+  const { person } = currentActor();
+  const token = person === null || person === 'console' ? undefined : person.facts['token'];
+  return token === undefined ? userKey() : `${userKey()}\n${token}`;
+}
+
+/** Stores the filters that the caller's scripts do not have yet. */
 function register(cluster: ClusterSettings, watches: ClusterWatches, filters: readonly WatchFilter[]): void {
   const { streams, scriptWatches } = watchLimits;
   if (watches.notices.scripts.size >= streams)
@@ -74,21 +82,32 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
       'TOO_MANY',
       `${streams} streams of changes are open on ${cluster.id}, which is the limit.`,
     );
-  const added = filters.filter(({ path, mode }) => watches.find(scriptOwner(mode), path) === undefined);
-  const count = watches.all.filter(isOfScript).length + added.length;
-  if (added.length === 0) return;
-  if (count > scriptWatches)
+  const [caller, reader] = [currentCaller(), currentReader(true)];
+  const stale = ({ path, mode }: WatchFilter): boolean => watches.find(scriptOwner(mode, caller), path)?.reader !== reader;
+  if (!filters.some(stale)) return;
+  // The watches of an earlier account with this name end first.
+  watches.cover();
+  const known = new Set(watches.all.filter(isOfScript).map(filterKey));
+  const { size } = new Set([...known, ...filters.map(filterKey)]);
+  if (size > known.size && size > scriptWatches)
     throw new ApiError(
       'TOO_MANY',
-      `Scripts can stream at most ${scriptWatches} paths of ${cluster.id} within an hour; this would be ${count}.`,
+      `Scripts can stream at most ${scriptWatches} paths of ${cluster.id} within an hour; this would be ${size}.`,
     );
   const position = recordedHistoryOf(cluster).newestId;
-  watches.save(added.map((filter) => newWatch(scriptOwner(filter.mode), filter, position, clock.now())));
+  const saved = filters.map((filter) => {
+    const owner = scriptOwner(filter.mode, caller);
+    // In 0.7.0, all scripts shared their watches.
+    const earlier = watches.find(owner, filter.path) ?? watches.find(scriptOwner(filter.mode, ''), filter.path);
+    return { ...(earlier ?? newWatch(owner, filter, position, clock.now())), owner, reader };
+  });
+  watches.save(saved);
 }
 
 class ChangeStream {
   private readonly watches: ClusterWatches;
   private readonly keys: readonly string[];
+  private readonly caller = currentCaller();
   private readonly sent = new SentWrites();
   private isOpen = true;
   private isBehind = true;
@@ -107,9 +126,8 @@ class ChangeStream {
     const watches = (this.watches = clusterWatches(cluster));
     this.keys = filters.map(filterKey);
     register(cluster, watches, filters);
-    for (const key of this.keys) watches.held.set(key, (watches.held.get(key) ?? 0) + 1);
     watches.notices.scripts.add(this.onChanges);
-    watches.onStop.add(this.close);
+    watches.streams.set(this.close, this.stored().map(watchKey));
   }
 
   readonly close = (): void => {
@@ -117,16 +135,13 @@ class ChangeStream {
     const { watches } = this;
     this.isOpen = false;
     watches.notices.scripts.delete(this.onChanges);
-    watches.onStop.delete(this.close);
-    for (const key of this.keys)
-      if (watches.held.get(key) === 1) watches.held.delete(key);
-      else watches.held.set(key, watches.held.get(key)! - 1);
+    watches.streams.delete(this.close);
     watches.note(this.stored().map((watch) => ({ ...watch, openedAt: clock.now() })));
     this.wake();
   };
 
   private stored() {
-    return this.filters.flatMap(({ path, mode }) => this.watches.find(scriptOwner(mode), path) ?? []);
+    return this.filters.flatMap(({ path, mode }) => this.watches.find(scriptOwner(mode, this.caller), path) ?? []);
   }
 
   /** Returns what may be missing after an id: it has expired, or nothing recorded the path then. */
@@ -148,7 +163,8 @@ class ChangeStream {
       mode: watch.mode,
       ...visibleStatus(this.cluster, watch),
     }));
-    return JSON.stringify({ watches: watches.map(({ znodes: _, ...watch }) => watch) });
+    // Its cost changes all the time, and is not a new state.
+    return JSON.stringify({ watches: watches.map(({ znodes: _, bytes: _b, readsPerMinute: _r, ...watch }) => watch) });
   }
 
   private rest(ms: number, endsEarly: boolean): Promise<void> {
@@ -165,7 +181,7 @@ class ChangeStream {
   async *texts(lastId: number | null): AsyncGenerator<string, void> {
     const history = recordedHistoryOf(this.cluster);
     const openedAt = history.newestId;
-    await this.watches.whenStarted(this.filters);
+    await this.watches.whenStarted(this.stored());
     if (!this.isOpen) return;
     const started = Math.max(...this.stored().map((watch) => watch.started ?? 0));
     let after = lastId === null ? Math.max(openedAt, started) : Math.min(lastId, history.newestId);

@@ -1,17 +1,22 @@
 import 'server-only';
+import { visibilityOf } from '@/lib/access/visibility';
 import { ApiError } from '@/lib/api/errors';
-import { watchLimits, type WatchFilter } from '@/lib/api/watch-modes';
+import { watchLimits } from '@/lib/api/watch-modes';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { Listeners } from '@/lib/base/store';
+import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
-import { forEachCluster } from '@/lib/config/live-settings';
+import { forEachCluster, onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import { futureFrom } from '@/lib/config/retention-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { firstIdAt } from '@/lib/data/history/change-ids';
+import { isKeeperError } from '@/lib/protocol/errors';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
 import { withoutSync } from '@/lib/services/core/databases/journal-database';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -20,37 +25,40 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { coverWatches } from '../recorder/control';
 import { clusterRecorder } from '../recorder/recorder';
 import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
-import { filterKey, rootOf } from './matching';
+import { filterKey } from './matching';
+import { joinedStatus, partsMax, readableParts, type WatchParts } from './readable-roots';
 import { WatchNotices } from './watch-notices';
-import { isOfScript, isPaused, storedWatches, writeWatches, type StoredWatch } from './watch-store';
+import { ownerAccess } from './watch-reader';
+import { isOfScript, isPaused, storedWatches, watchKey as keyOf, writeWatches, type StoredWatch } from './watch-store';
 
-/** Runs the watches of one cluster: it has the history cover them, and follows their states and changes. */
+/** Runs the watches of one cluster: it has the history cover what their owners may read, and follows their states and changes. */
 
 /** How long a script can be away before its paths are no longer recorded. */
 const resumableMs = hourMs;
 /** How long a request waits for its new watches to be read. */
 const startWaitMs = 5_000;
 
-const keyOf = ({ owner, path }: Pick<StoredWatch, 'owner' | 'path'>): string => `${owner}\n${path}`;
-
 export class ClusterWatches {
   readonly notices: WatchNotices;
-  readonly onStop = new Set<() => void>();
   private isStopped = false;
-  /** The filters of open streams, with their number. */
-  readonly held = new Map<string, number>();
+  /** The open streams: the function that closes each, and the keys of its watches. */
+  readonly streams = new Map<() => void, readonly string[]>();
+  private parts = new Map<string, WatchParts>();
+  private listing: Promise<void> | null = null;
   private byKey = new Map<string, StoredWatch>();
   private covered = '';
-  /** The last state that the users of each filter were notified of. */
+  /** The last state that the owner of each watch was notified of. */
   private states = new Map<string, string>();
   private readonly waiters = new Listeners();
   private following: Promise<void> | null = null;
   private isBehind = false;
+  private readonly unsubscribe: () => void;
 
   constructor(private readonly cluster: ClusterSettings) {
     this.notices = new WatchNotices(cluster);
     this.reload();
     clusterRecorder(cluster).onChange(() => this.followSoon());
+    this.unsubscribe = onSettingsChange(() => this.cover());
   }
 
   get all(): StoredWatch[] {
@@ -71,11 +79,65 @@ export class ClusterWatches {
     this.cover();
   }
 
-  private cover(): void {
-    const roots = new Map(this.running.map(rootOf).map((root) => [JSON.stringify(root), root]));
+  /** Applies the owners' present roles, and ends the watches of removed accounts. */
+  cover(): void {
+    if (this.isStopped) return;
+    const ended: StoredWatch[] = [];
+    this.parts = new Map();
+    for (const watch of this.all) {
+      const access = ownerAccess(this.cluster.id, watch);
+      if (access === null) ended.push(watch);
+      else if (!isPaused(watch)) this.parts.set(keyOf(watch), readableParts(visibilityOf(access), watch));
+    }
+    if (ended.length > 0) tryWrite(() => writeWatches(this.cluster.id, [], ended));
+    this.apply([], ended);
+    const all = [...this.parts.values()].flatMap(({ roots }) => roots);
+    const roots = new Map(all.map((root) => [JSON.stringify(root), root]));
     const covered = [...roots.keys()].sort().join('\n');
-    if (covered !== this.covered && !this.isStopped) coverWatches(this.cluster, [...roots.values()]);
+    if (covered !== this.covered) coverWatches(this.cluster, [...roots.values()]);
     this.covered = covered;
+    this.listSoon(false);
+    this.followSoon();
+  }
+
+  private listsOf(watch: StoredWatch, isRenewal: boolean): readonly string[] {
+    const { lists = [] } = this.parts.get(keyOf(watch)) ?? {};
+    return isRenewal ? lists : lists.filter((path) => watch.listed[path] === undefined);
+  }
+
+  /** Finds the names that a `*` in a role matches. After a failure, the next `tidy` tries again. */
+  private listSoon(isRenewal: boolean): void {
+    const paths = new Set(this.all.flatMap((watch) => this.listsOf(watch, isRenewal)));
+    if (paths.size === 0) return;
+    this.listing ??= asActor(backgroundActor, () => this.list(paths)).catch((error: unknown) => {
+      this.listing = null;
+      if (this.isStopped || isConnectionFault(error)) return;
+      const fields = { event: 'watchesNotFollowed', cluster: this.cluster.id, err: error };
+      consoleHost().log.error(fields, 'children could not be listed for watches');
+    });
+  }
+
+  private async list(paths: ReadonlySet<string>): Promise<void> {
+    const found = new Map<string, readonly string[]>();
+    for (const path of paths) {
+      await pacesOf(this.cluster).scans.wait(1);
+      if (this.isStopped) return;
+      try {
+        const { value } = await clusterSession(this.cluster).use().getChildren(path);
+        found.set(path, value.children.toSorted().slice(0, partsMax + 1));
+      } catch (error) {
+        if (!isKeeperError(error, 'NONODE') && !isKeeperError(error, 'NOAUTH')) throw error;
+        found.set(path, []);
+      }
+    }
+    const changed = this.running.flatMap((watch) => {
+      const lists = this.listsOf(watch, true).map((path) => [path, found.get(path) ?? watch.listed[path]]);
+      const listed: StoredWatch['listed'] = Object.fromEntries(lists);
+      return JSON.stringify(listed) === JSON.stringify(watch.listed) ? [] : { ...watch, listed };
+    });
+    this.note(changed);
+    this.listing = null;
+    this.cover();
   }
 
   /** Stores changes that users have made. */
@@ -93,7 +155,6 @@ export class ClusterWatches {
     writeWatches(id, saved, removed);
     this.apply(saved, removed);
     this.cover();
-    this.followSoon();
   }
 
   /** Stores positions and times, whose loss does no harm. So it neither waits for the disk nor fails on a full one. */
@@ -106,16 +167,22 @@ export class ClusterWatches {
   private apply(saved: readonly StoredWatch[], removed: readonly StoredWatch[]): void {
     for (const watch of saved) this.byKey.set(keyOf(watch), watch);
     for (const watch of removed) this.byKey.delete(keyOf(watch));
+    if (removed.length === 0) return;
+    for (const [close, keys] of this.streams) if (!keys.every((key) => this.byKey.has(key))) close();
   }
 
-  statusOf(watch: WatchFilter): WatchStatus {
-    return isFrozen(this.cluster)
-      ? plainStatus('active')
-      : clusterRecorder(this.cluster).watchStatus(rootOf(watch));
+  statusOf(watch: StoredWatch): WatchStatus {
+    if (isFrozen(this.cluster)) return plainStatus('active');
+    const parts = this.parts.get(keyOf(watch));
+    const present = this.byKey.get(keyOf(watch));
+    if (parts === undefined || present === undefined) return plainStatus('paused');
+    if (this.listsOf(present, false).length > 0) return plainStatus('starting');
+    const recorder = clusterRecorder(this.cluster);
+    return joinedStatus(parts.roots.map((root) => recorder.watchStatus(root)), parts.isCut);
   }
 
   /** Resolves when none of these is starting any more, or after a few seconds. */
-  async whenStarted(watches: readonly WatchFilter[]): Promise<void> {
+  async whenStarted(watches: readonly StoredWatch[]): Promise<void> {
     await new Promise<void>((resolve) => {
       const end = (): void => {
         clearTimeout(timer);
@@ -155,8 +222,7 @@ export class ClusterWatches {
 
   private followStates(): void {
     const { running, states: before } = this;
-    const filters = new Map(running.map((watch) => [filterKey(watch), watch]));
-    const statuses = new Map([...filters].map(([key, watch]) => [key, this.statusOf(watch)]));
+    const statuses = new Map(running.map((watch) => [keyOf(watch), this.statusOf(watch)]));
     this.states = new Map(
       [...statuses].map(([key, status]) => [
         key,
@@ -164,7 +230,7 @@ export class ClusterWatches {
       ]),
     );
     const isLive = (watch: StoredWatch): boolean =>
-      ['active', 'denied'].includes(statuses.get(filterKey(watch))!.state);
+      ['active', 'denied'].includes(statuses.get(keyOf(watch))!.state);
     const starting = running.filter((watch) => watch.started === null && isLive(watch));
     const started = starting.length === 0 ? 0 : recordedHistoryOf(this.cluster).newestId;
     const now = clock.now();
@@ -176,7 +242,7 @@ export class ClusterWatches {
       !(followsLeader && added > 0) && { pausedAt: since, resumedAt: now };
     this.note(starting.map((watch) => ({ ...watch, started, ...delayOf(watch) })));
     const changed = running.filter(
-      (watch) => this.states.get(filterKey(watch)) !== before.get(filterKey(watch)),
+      (watch) => this.states.get(keyOf(watch)) !== before.get(keyOf(watch)),
     );
     for (const owner of new Set(changed.map((watch) => watch.owner))) this.notices.listChanged(owner);
     if (changed.length > 0) this.notices.wakeScripts(changed);
@@ -197,13 +263,14 @@ export class ClusterWatches {
     this.reload();
     const now = clock.now();
     const scripts = this.all.filter(isOfScript);
-    const isHeld = (watch: StoredWatch): boolean => this.held.has(filterKey(watch));
+    const held = new Set([...this.streams.values()].flat());
+    const isHeld = (watch: StoredWatch): boolean => held.has(keyOf(watch));
     this.note(scripts.filter(isHeld).map((watch) => ({ ...watch, openedAt: now })));
     const left = scripts.filter((watch) => !isHeld(watch) && Math.abs(now - watch.openedAt) >= resumableMs);
     if (left.length > 0) tryWrite(() => this.save([], left));
     this.pauseIdle(this.all.filter(({ target }) => target === null));
     this.returnToPresent();
-    this.followSoon();
+    this.listSoon(true);
   }
 
   /** After the clock was ahead, the history gives its changes lower ids. */
@@ -223,7 +290,8 @@ export class ClusterWatches {
 
   async stop(): Promise<void> {
     this.isStopped = true;
-    for (const close of this.onStop) close();
+    this.unsubscribe();
+    for (const close of this.streams.keys()) close();
     this.waiters.notify();
     await this.following;
     this.notices.stop();
@@ -235,6 +303,11 @@ export const clusterWatches = perCluster(
   (cluster: ClusterSettings) => new ClusterWatches(cluster),
   (watches) => watches.stop(),
 );
+
+/** Call this after users or their groups have changed. */
+export function reviewWatches(): void {
+  for (const { id } of consoleHost().settings.clusters) clusterWatches.made(id)?.cover();
+}
 
 export function startWatches(): void {
   const loop = every('watches', minuteMs, () => {

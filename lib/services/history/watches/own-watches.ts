@@ -6,17 +6,28 @@ import { userKey } from '@/lib/services/core/access/caller';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
 import { clusterWatches } from './cluster-watches';
+import { currentReader } from './watch-reader';
 import { isPaused, type StoredWatch } from './watch-store';
 
 /** The caller's watches, and what the caller may know about them. */
 
-/** Returns the caller's watches. A limited token does not learn the paths that only its user may see. */
+/**
+ * Returns the caller's watches, and notes the caller's present groups in them. A limited token does not learn the paths
+ * that only its user may see.
+ */
 export function ownWatches(cluster: ClusterSettings): StoredWatch[] {
   const [owner, { person }, { showsName }] = [userKey(), currentActor(), currentVisibility(cluster.id)];
   const isLimited = person !== null && person !== 'console' && person.limits !== null;
-  return clusterWatches(cluster).all.filter(
-    (watch) => watch.owner === owner && (!isLimited || showsName(watch.path)),
-  );
+  const watches = clusterWatches(cluster);
+  const own = (): StoredWatch[] => watches.all.filter((watch) => watch.owner === owner);
+  const reader = currentReader(false);
+  if (own().some((watch) => watch.reader !== reader)) {
+    // The watches of an earlier account with this name end first.
+    watches.cover();
+    watches.note(own().map((watch) => ({ ...watch, reader })));
+    watches.cover();
+  }
+  return own().filter((watch) => !isLimited || showsName(watch.path));
 }
 
 /** Returns the caller's watch of this path, or without a path all of them. */

@@ -24,6 +24,7 @@ import { clusterWatches } from './cluster-watches';
 import { chosenWatches, ownWatches, visibleStatus } from './own-watches';
 import { unreadIds } from './unread';
 import { ignoredBelow, requireWatchPath } from './watch-path';
+import { currentReader } from './watch-reader';
 import { isPaused, newWatch, type StoredWatch } from './watch-store';
 
 /** The routes of a user's watches. */
@@ -88,6 +89,7 @@ function changedWatch(
     ...known,
     mode,
     ignored: wanted.ignored === undefined ? known.ignored : ignoredBelow(known.path, wanted.ignored),
+    reader: currentReader(false),
     muted: isMuted ? 1 : 0,
     openedAt: now,
     target,
@@ -135,7 +137,8 @@ export async function saveWatches(
   request: SavedWatchesRequest,
 ): Promise<SavedWatchesResponse> {
   const [watches, owner] = [clusterWatches(cluster), userKey()];
-  if (request.watches.some(({ path }) => watches.find(owner, path) === undefined))
+  const own = new Set(ownWatches(cluster).map(({ path }) => path));
+  if (request.watches.some(({ path }) => !own.has(path)))
     await recordEarlierChanges(cluster);
   const position = recordedHistoryOf(cluster).newestId;
   const saved = new Map<string, StoredWatch>();

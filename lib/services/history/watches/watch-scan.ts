@@ -1,11 +1,12 @@
 import 'server-only';
 import type { Visibility } from '@/lib/access/visibility';
-import type { WatchFilter } from '@/lib/api/watch-modes';
+import { watchCovers, type WatchFilter } from '@/lib/api/watch-modes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { timeOfId } from '@/lib/data/history/change-ids';
 import type { StoredChange } from '@/lib/data/history/changes';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { parentPath } from '@/lib/protocol/path';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -69,7 +70,10 @@ export async function* scanWatched(
     if (path === null || !isVisibleChange(visibility, change, path)) return false;
     const fromOf = ({ added, started }: ScannedWatch): number =>
       change.kind === 'gap' ? (started ?? Infinity) : added;
-    return shown.some((watch) => change.id > fromOf(watch) && reports(watch, change, path));
+    // A watch of a partly visible subtree has several roots, each with its own gaps.
+    const isOfPart = (watch: ScannedWatch): boolean =>
+      change.kind === 'gap' && change.thinned === 0 && !visibility.seesBelow(parentPath(path)) && watchCovers(watch, { kind: 'create', path });
+    return shown.some((watch) => change.id > fromOf(watch) && (reports(watch, change, path) || isOfPart(watch)));
   };
   const roots = shown.map((watch) => ({ ...rootOf(watch), path: fromChroot(cluster, watch.path) }));
   const slice = new TimeSlice();

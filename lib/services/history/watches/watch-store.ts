@@ -11,6 +11,10 @@ export interface StoredWatch extends WatchFilter {
   /** See `userKey`, and `scriptOwner`. */
   readonly owner: string;
   readonly ignored: readonly string[];
+  /** See `currentReader`. Null without a login, and in a watch of 0.7.0 until its owner returns. */
+  readonly reader: string | null;
+  /** The children of each znode at which its owner's roles have a `*`. */
+  readonly listed: Readonly<Record<string, readonly string[]>>;
   readonly muted: 0 | 1;
   /** When it was added, or last got another mode. */
   readonly since: number;
@@ -33,15 +37,21 @@ export interface StoredWatch extends WatchFilter {
 
 const columns = [
   ...(['owner', 'path', 'mode', 'muted', 'since', 'added', 'started', 'seen', 'seenAt', 'openedAt'] as const),
-  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent', 'ignored'] as const),
+  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent', 'ignored', 'reader', 'listed'] as const),
 ] satisfies (keyof StoredWatch)[];
 
 export const isPaused = ({ pausedAt, resumedAt }: StoredWatch): boolean =>
   pausedAt !== null && resumedAt === null;
 
 /** The paths of open streams are stored too, so that a script can resume after a restart of the console. */
-export const scriptOwner = (mode: WatchFilter['mode']): string => `script ${mode}`;
+export const scriptOwner = (mode: WatchFilter['mode'], caller: string): string =>
+  `script ${mode} ${caller}`.trimEnd();
 export const isOfScript = ({ owner }: StoredWatch): boolean => owner.startsWith('script ');
+
+/** Returns `user:ann` or `token:deploy`, or nothing without a login. */
+export const userOf = ({ owner }: StoredWatch): string => owner.replace(/^script \w+ ?|\n.*/gs, '');
+
+export const watchKey = ({ owner, path }: Pick<StoredWatch, 'owner' | 'path'>): string => `${owner}\n${path}`;
 
 export function newWatch(
   owner: string,
@@ -51,12 +61,14 @@ export function newWatch(
 ): StoredWatch {
   const ids = { added: position, started: null, seen: position, sent: position };
   const times = { since: now, seenAt: null, openedAt: now, pausedAt: null, resumedAt: null };
-  return { owner, path, mode, ignored: [], muted: 0, target: null, actor: null, ...ids, ...times };
+  const access = { reader: null, listed: {} };
+  return { owner, path, mode, ignored: [], ...access, muted: 0, target: null, actor: null, ...ids, ...times };
 }
 
-type Row = Omit<StoredWatch, 'ignored'> & { readonly ignored: string; readonly seq: number };
+type Row = Omit<StoredWatch, 'ignored' | 'listed'> & Record<'ignored' | 'listed', string> & { readonly seq: number };
 
 const paths = z.array(z.string());
+const lists = z.record(z.string(), paths);
 
 /** Returns them in the order in which they were added. */
 export function storedWatches(cluster: string): StoredWatch[] {
@@ -65,7 +77,7 @@ export function storedWatches(cluster: string): StoredWatch[] {
   const rows = journalDatabase().prepare(select).all(cluster) as Row[];
   return rows
     .sort((one, other) => one.seq - other.seq)
-    .map((row) => ({ ...row, ignored: parseStored(paths, row.ignored, 'list of ignored paths') }));
+    .map((row) => ({ ...row, ignored: parseStored(paths, row.ignored, 'list of ignored paths'), listed: parseStored(lists, row.listed, 'list of watched children') }));
 }
 
 export function writeWatches(
@@ -81,7 +93,7 @@ export function writeWatches(
   const remove = db.prepare('DELETE FROM watches WHERE cluster = ? AND owner = ? AND path = ?');
   db.transaction(() => {
     for (const watch of saved) {
-      const row = { ...watch, ignored: JSON.stringify(watch.ignored) };
+      const row = { ...watch, ignored: JSON.stringify(watch.ignored), listed: JSON.stringify(watch.listed) };
       upsert.run(cluster, ...columns.map((name) => row[name]));
     }
     for (const { owner, path } of removed) remove.run(cluster, owner, path);

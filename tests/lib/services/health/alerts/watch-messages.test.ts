@@ -162,3 +162,13 @@ test('a znode that the console may no longer read is sent, without its earlier v
     '/config/n is no longer readable by the console, so its changes are not reported',
   ]);
 });
+
+test('a message leaves out ignored subtrees, although another watch records them', async () => {
+  await me.add({ path: '/config/n' });
+  await me.add({ path: '/config', ignored: ['/config/n'] });
+  await change('/config/n', '1');
+  expect(await messages()).toEqual([]);
+  await change('/config/app', '{"pool":50}');
+  await me.untilLine('set /config/app 20 → 50');
+  expect(await messages()).toEqual([expect.stringMatching(/^1 change in/)]);
+});

@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEach, expect, test } from 'vitest';
 import { consoleHost } from '@/lib/config/host';
@@ -6,6 +8,8 @@ import { ops } from '@/lib/protocol/ops';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
 import { cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
@@ -89,6 +93,91 @@ test('a limited token has its user’s watches only within its own paths', async
   const token = watchesOf('main', { authorization: `Bearer ${secret}` });
   expect((await token.remove('/config/hidden')).watches.map(({ path }) => path)).toEqual(['/config/a']);
   expect((await rita.list()).watches).toHaveLength(2);
+});
+
+/** Returns the texts that are in a file of the console. */
+function onDisk(...texts: string[]): string[] {
+  const files = readdirSync(consoleHost().settings.dataDir, { recursive: true, withFileTypes: true })
+    .filter((one) => one.isFile() && one.parentPath.includes('recorder'))
+    .map((one) => readFileSync(join(one.parentPath, one.name)));
+  return texts.filter((text) => files.some((file) => file.includes(text)));
+}
+
+const watches = () => clusterWatches(consoleHost().settings.clusters[0]!);
+const untilZnodes = (count: number) =>
+  expect.poll(() => watches().statusOf(watches().all[0]!)).toMatchObject({ state: 'active', znodes: count });
+
+test('a watch and a stream read and store only what their owner may read', async () => {
+  await Promise.all([set('/config', 'of-parent'), set('/config/hidden', 'of-others')]);
+  const sent: Buffer[] = [];
+  scene.proxy.onFrame((frame) => void sent.push(frame));
+  await ann.add({ path: '/' });
+  const script = await ann.openChanges('path=/config');
+  await script.untilCount('ready', 1);
+  await set('/config/hidden', 'of-others-2');
+  await set('/config/a', 'of-ann');
+  await ann.untilLine('set /config/a 1 → of-ann');
+  await script.untilCount('change', 1);
+  expect(onDisk('of-parent', 'of-others', 'of-ann')).toEqual(['of-ann']);
+  expect(sent.filter((frame) => frame.includes('/config/hidden'))).toEqual([]);
+});
+
+test('a limited user gets no change of an ancestor, although another user’s watch records it', async () => {
+  await Promise.all([ann, rita].map((user) => user.add({ path: '/config' })));
+  const script = await ann.openChanges('path=/config');
+  await script.untilCount('ready', 1);
+  await set('/config', 'parent');
+  await expect.poll(async () => (await rita.list()).unread).toBe(1);
+  await set('/config/a', '2');
+  await ann.untilLine('set /config/a 1 → 2');
+  expect(await ann.lines()).toHaveLength(1);
+  expect((await ann.list()).unread).toBe(1);
+  expect((await script.untilCount('change', 1))[0]!.data.path).toBe('/config/a');
+});
+
+test('the changes of a muted watch do not become unread when it is unmuted', async () => {
+  await rita.add({ path: '/config', isMuted: true });
+  await set('/config/a', '2');
+  await rita.untilLine('set /config/a 1 → 2');
+  expect((await rita.put({ path: '/config', isMuted: false })).body).toMatchObject({ unread: 0 });
+  await set('/config/a', '3');
+  await rita.untilLine('set /config/a 2 → 3');
+  expect((await rita.list()).unread).toBe(1);
+});
+
+test('a watch follows its owner’s roles while they are away, and their groups when they return', async () => {
+  await ann.add({ path: '/config' });
+  await untilZnodes(2);
+  await reload([readers, team('/config/a/**')]);
+  await untilZnodes(1);
+  await watchesOf('main', asUser('ann', 'readers')).list();
+  await untilZnodes(4);
+});
+
+test('a * in a role covers the children that exist, and later ones after the next check', async () => {
+  await plant(scene.client, { '/config/a/open': '1', '/config/a/key': 'of-others' });
+  await reload([team('/config/*/open/**')]);
+  await ann.add({ path: '/' });
+  await untilZnodes(1);
+  await plant(scene.client, { '/config/new/open': '1' });
+  watches().tidy();
+  await untilZnodes(2);
+  await set('/config/new/open', 'of-ann');
+  await ann.untilLine('set /config/new/open 1 → of-ann');
+  expect(onDisk('of-others', 'of-ann')).toEqual(['of-ann']);
+});
+
+test('a watch of 0.7.0 covers what any group could give its owner, until they return', async () => {
+  await ann.add({ path: '/config' });
+  journalDatabase().exec('UPDATE watches SET reader = NULL');
+  watches().reload();
+  await untilZnodes(4);
+  await reload([{ ...readers, who: ['user:rita'] }, team('/config/a/**')]);
+  await untilZnodes(1);
+  await reload([readers, team('/config/a/**')]);
+  await untilZnodes(4);
+  await ann.list();
+  await untilZnodes(1);
 });
 
 test('a hundred users with the same watch send the members what one user does', async () => {

@@ -1,0 +1,74 @@
+import 'server-only';
+import { z } from 'zod';
+import { storedGroups, storedTokenLimits } from '@/lib/access/accounts/stored';
+import { appliesToCluster, noAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
+import { parseStored } from '@/lib/base/stored-json';
+import { consoleHost } from '@/lib/config/host';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { needsLogin, permissionsFor } from '@/lib/services/core/access/person';
+import { isOfScript, userOf, type StoredWatch } from './watch-store';
+
+/** What the owner of a watch may read while they are away, and whether their account still exists. */
+
+const readerSchema = z.object({
+  claims: z.object({ user: z.string().nullable(), groups: storedGroups, token: z.string().nullable() }),
+  limits: storedTokenLimits.nullable(),
+  /** When the local user was added. A later user of the same name is somebody else. */
+  userAdded: z.number().nullable(),
+  /** The token that the watch ends with. */
+  tokenId: z.string().nullable(),
+});
+
+/** Describes the caller. A personal token stands for its user, except in its own stream. */
+export function currentReader(isStream: boolean): string | null {
+  const { person } = currentActor();
+  if (!needsLogin() || person === null || person === 'console') return null;
+  const { claims, way, facts, limits } = person;
+  const { users, tokens } = accounts();
+  const token =
+    way === 'token'
+      ? tokens.list().find(({ name, owner }) => name === facts['token'] && owner === claims.user)
+      : undefined;
+  const isOfToken = token !== undefined && (isStream || token.owner === null);
+  const user = (token?.way ?? way) === 'password' ? users.find(claims.user!) : null;
+  return JSON.stringify({
+    claims,
+    limits: isOfToken ? limits : null,
+    userAdded: user?.added ?? null,
+    tokenId: isOfToken ? token.id : null,
+  } satisfies z.output<typeof readerSchema>);
+}
+
+/** 0.7.0 stored only the owner's name. Of a user of a proxy or a provider, any group is possible. */
+function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions | null {
+  const { login, roles } = consoleHost().settings.access;
+  const name = userOf(watch);
+  if (name === '' && !isOfScript(watch)) return noAccess;
+  const { users, tokens } = accounts();
+  const isToken = name.startsWith('token:');
+  if (isToken && !tokens.list().some((one) => one.owner === null && `token:${one.name}`.toLowerCase() === name))
+    return null;
+  if (name.startsWith('user:') && !(login!.proxy ?? login!.oidc ?? login!.ldap)) {
+    const user = users.list().find((one) => `user:${one.name}`.toLowerCase() === name);
+    if (user === undefined || user.added > watch.since) return null;
+    const claims = { user: user.name, groups: user.groups, token: null };
+    return permissionsFor({ claims, limits: null, way: 'password', facts: {} }, cluster);
+  }
+  const mayMatch = (who: string): boolean =>
+    name === '' || who === '*' || who.toLowerCase() === name || (!isToken && who.startsWith('group:'));
+  return permissionsOfRoles(roles.filter((role) => appliesToCluster(role, cluster) && role.who.some(mayMatch)));
+}
+
+/** Returns null if the owner's account was removed. */
+export function ownerAccess(cluster: string, watch: StoredWatch): ClusterPermissions | null {
+  if (!needsLogin()) return userOf(watch) === '' ? permissionsFor('console', cluster) : noAccess;
+  if (watch.reader === null) return accessByName(cluster, watch);
+  const { claims, limits, userAdded, tokenId } = parseStored(readerSchema, watch.reader, 'owner of a watch');
+  const { users, tokens } = accounts();
+  const user = userAdded === null ? null : users.find(claims.user!);
+  if (userAdded !== null && user?.added !== userAdded) return null;
+  if (tokenId !== null && !tokens.list().some(({ id }) => id === tokenId)) return null;
+  const present = { ...claims, groups: user?.groups ?? claims.groups };
+  return permissionsFor({ claims: present, limits, way: 'token', facts: {} }, cluster);
+}
