@@ -220,4 +220,9 @@ export const journalMigrations: readonly string[] = [
   // Whose roles limit a watch, and the names that a `*` in them matches, both as JSON.
   `ALTER TABLE watches ADD COLUMN reader TEXT;
    ALTER TABLE watches ADD COLUMN listed TEXT NOT NULL DEFAULT '{}';`,
+  // The versions of the latest writes that scripts and alert targets have got.
+  `CREATE TABLE sentWrites (
+     cluster TEXT NOT NULL, path TEXT NOT NULL, id INTEGER NOT NULL, zxid TEXT NOT NULL, version INTEGER NOT NULL,
+     PRIMARY KEY (cluster, path, id)
+   );`,
 ];

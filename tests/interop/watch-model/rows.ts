@@ -34,25 +34,10 @@ export function shownByRows(rows: readonly WatchedChange[]): Shown {
   return { changes, gaps };
 }
 
-/** After a resume, the versions give the exact count (docs/reference/api.md). */
-function withExactCounts(events: readonly SentEvent[]): StreamedChange[] {
-  const last = new Map<string, StreamedChange>();
-  const sinceResume = new Set<string>();
-  return events.flatMap(({ name, data }) => {
-    if (name === 'ready') sinceResume.clear();
-    if (name !== 'change') return [];
-    const earlier = sinceResume.has(data.path) ? undefined : last.get(data.path);
-    sinceResume.add(data.path);
-    last.set(data.path, data);
-    if (earlier?.kind !== 'set' || data.kind !== 'set') return data;
-    return { ...data, merged: Math.min(data.merged, data.new.version - earlier.new!.version! - 1) };
-  });
-}
-
 export function shownByEvents(events: readonly SentEvent[]): Shown {
   const dataOf = (name: string) => events.filter((event) => event.name === name).map(({ data }) => data);
   return {
-    changes: withExactCounts(events).map(({ kind, path, old, new: now, merged, zxid }) => ({
+    changes: dataOf('change').map(({ kind, path, old, new: now, merged, zxid }: StreamedChange) => ({
       ...{ kind, path, merged, zxid },
       old: old?.text ?? undefined,
       value: now?.text ?? undefined,

@@ -1,5 +1,4 @@
 import { cpSync, rmSync } from 'node:fs';
-import { joinPages } from '@/lib/api/merged-writes';
 import type { WatchedChange, WatchedChangesResponse } from '@/lib/api/saved-watches';
 import { watchCovers, watchScopes, type WatchFilter } from '@/lib/api/watch-modes';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -54,14 +53,14 @@ interface Watch {
 const stepsPerRound = 20;
 const me = watchesOf('main');
 
-/** Reads only the new rows, as the page does. */
+/** Reads only the new rows, as a script that polls does. */
 async function rowsOf(watch: Watch): Promise<readonly WatchedChange[]> {
   const { rows = [], position = 0 } = watch.loaded ?? {};
   const query = { watch: watch.filter.path, after: position, limit: 200 };
   const pages: WatchedChangesResponse[] = [await me.page(query)];
   while (pages.at(-1)!.next !== null) pages.push(await me.page({ ...query, before: pages.at(-1)!.next! }));
-  const added = pages.flatMap(({ changes }) => changes);
-  watch.loaded = { rows: joinPages(added, rows.toReversed()).toReversed(), position: pages[0]!.position };
+  const added = pages.flatMap(({ changes }) => changes).toReversed();
+  watch.loaded = { rows: [...rows, ...added], position: pages[0]!.position };
   return watch.loaded.rows;
 }
 

@@ -19,6 +19,7 @@ import { every } from '@/lib/services/core/periodic/every';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
 import { recordedWrites } from '@/lib/services/history/watches/matching';
 import type { WatchTargets } from '@/lib/services/history/watches/saved-watches';
+import { noteSent, sentWriteOf, type SentWrite } from '@/lib/services/history/watches/sent-writes';
 import { scanWatched, type IdRange } from '@/lib/services/history/watches/watch-scan';
 import { watchKey as keyOf, type StoredWatch } from '@/lib/services/history/watches/watch-store';
 import { watchedRows } from '@/lib/services/history/watches/watched-changes';
@@ -33,6 +34,8 @@ const roundMs = 5_000;
 const burstMs = minuteMs;
 const retryMsMax = 10 * minuteMs;
 const linesMax = 10;
+/** Only the znodes that were written last can be counted again by the next message. */
+const lastWritesMax = 5_000;
 
 interface Progress {
   readonly target: string;
@@ -93,11 +96,14 @@ async function send(
 ): Promise<boolean> {
   const merged = new MergedWrites(recordedWrites, 1);
   const totals = { changes: 0, unlisted: 0, hasGap: false };
+  const lastWrites = new Map<string, SentWrite>();
   let since = clock.now();
   for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
     for (const change of changes) {
       const count = change.kind === 'gap' ? 0 : 1 + change.thinned;
       totals.changes += count;
+      for (const write of sentWriteOf(change))
+        if (!lastWrites.has(write.path) && lastWrites.size < lastWritesMax) lastWrites.set(write.path, write);
       // A short gap of one watch follows every fast recursive delete on old members.
       totals.hasGap ||=
         change.kind === 'gap' && (change.before !== null || change.path === '/' || change.thinned > 0);
@@ -108,6 +114,7 @@ async function send(
     }
   // A restart of the console is not news, unless something changed meanwhile.
   if (totals.changes === 0) return true;
+  noteSent(cluster, [...lastWrites.values()]);
   const text = watchText(watch.path, await watchedRows(cluster, merged.kept), totals);
   const facts = { cluster: cluster.id, kind: 'watch', member: null, tone: 'warn', since, text } as const;
   return delivery.notify({ ...facts, ...linkTo(watchPage(cluster.id, watch.path)) }, clock.now());

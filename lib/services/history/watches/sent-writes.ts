@@ -1,7 +1,71 @@
+import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { writesBetween, type WriteFacts } from '@/lib/api/merged-writes';
+import type { WatchedChangesResponse } from '@/lib/api/saved-watches';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { StoredChange } from '@/lib/data/history/changes';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
+import { journalDatabase, withoutSync } from '@/lib/services/core/databases/journal-database';
+import { tryWrite } from '@/lib/store/sqlite/disk-failure';
+
+/**
+ * The history drops most writes of a busy znode, and a later write counts them. That includes writes that a reader
+ * already has, so the versions that were sent are stored. They are facts about the history, and serve all readers.
+ */
 
 const znodesMax = 1_000;
+const storedMax = 50_000;
+
+export interface SentWrite {
+  /** Absolute, like the paths of the history. */
+  readonly path: string;
+  readonly id: number;
+  readonly zxid: bigint;
+  readonly version: number;
+}
+
+export const sentWriteOf = ({ kind, path, id, zxid, after }: StoredChange): SentWrite[] =>
+  kind === 'set' && after !== null ? [{ path, id, zxid, version: after.stat.version }] : [];
+
+/** Call this before the writes leave the console. */
+export function noteSent({ id: cluster }: ClusterSettings, writes: readonly SentWrite[]): void {
+  if (writes.length === 0 || awaitsItsRows(cluster)) return;
+  const db = journalDatabase();
+  const insert = db.prepare('INSERT OR IGNORE INTO sentWrites VALUES (?, ?, ?, ?, ?)');
+  const store = db.transaction(() => {
+    for (const { path, id, zxid, version } of writes) insert.run(cluster, path, id, String(zxid), version);
+    db.prepare('DELETE FROM sentWrites WHERE rowid <= (SELECT max(rowid) FROM sentWrites) - ?').run(storedMax);
+  });
+  tryWrite(() => withoutSync(store));
+}
+
+/** A script that polls continues after the page's position. */
+export function notePage(cluster: ClusterSettings, page: WatchedChangesResponse): WatchedChangesResponse {
+  const writes = page.changes.flatMap(({ kind, path, id, zxid, version }) =>
+    kind === 'set' && zxid && version !== undefined
+      ? { path: fromChroot(cluster, path), id, zxid: BigInt(zxid), version }
+      : [],
+  );
+  noteSent(cluster, writes);
+  return page;
+}
+
+/** Takes the writes up to the id `after` out of a later change's count. */
+export function countedAfter<Change extends StoredChange>(
+  cluster: ClusterSettings,
+  after: number,
+  change: Change,
+): Change {
+  if (change.kind !== 'set' || change.thinned === 0 || change.after === null) return change;
+  const last = journalDatabase()
+    .prepare('SELECT zxid, version FROM sentWrites WHERE cluster = ? AND path = ? AND id <= ? ORDER BY id DESC LIMIT 1')
+    .get(cluster.id, change.path, after) as { zxid: string; version: number } | undefined;
+  const { czxid, version } = change.after.stat;
+  // An earlier znode of this path had its own versions.
+  if (last === undefined || BigInt(last.zxid) <= czxid || last.version >= version) return change;
+  return { ...change, thinned: Math.min(change.thinned, version - last.version - 1) };
+}
 
 /** The last write that a stream has sent for each znode, so that it counts no write twice and loses none. */
 export class SentWrites {

@@ -12,7 +12,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { authoredRow } from '../changes/own-rows';
 import { recordedWrites } from './matching';
-import type { SentWrites } from './sent-writes';
+import { noteSent, sentWriteOf, type SentWrites } from './sent-writes';
 import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
 
 /** Produces the events of a script's stream, oldest first and with whole values. */
@@ -65,6 +65,7 @@ export async function* streamEvents(
 ): AsyncGenerator<StreamEvent, void> {
   const slice = new TimeSlice();
   for await (const changes of oldestFirst(cluster, watches, range)) {
+    noteSent(cluster, changes.flatMap(sentWriteOf));
     const gate = new ValueGate(cluster);
     const paths = changes.flatMap(({ kind, path }) =>
       kind === 'gap' ? [] : (belowChroot(cluster, path) ?? []),

@@ -11,6 +11,7 @@ import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { reports, rootOf } from './matching';
+import { countedAfter } from './sent-writes';
 import type { StoredWatch } from './watch-store';
 
 /** Filters the history by watches, and by the caller's present roles. */
@@ -78,7 +79,7 @@ export async function* scanWatched(
   const roots = shown.map((watch) => ({ ...rootOf(watch), path: fromChroot(cluster, watch.path) }));
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find({ roots, after, before: range.upTo + 1 })) {
-    const changes = batch.isDamaged ? [damageAt(Math.max(batch.from, after + 1))] : batch.filter(isReported);
+    const changes = batch.isDamaged ? [damageAt(Math.max(batch.from, after + 1))] : batch.filter(isReported).map((change) => countedAfter(cluster, after, change));
     yield { changes, from: batch.from };
     await slice.yieldIfDue();
   }

@@ -1,8 +1,9 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { minuteMs } from '@/lib/base/duration';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { HistoryWriter } from '@/lib/data/history/writer';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { sendWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { cluster } from '../../../../support/console-host';
@@ -171,4 +172,15 @@ test('a message leaves out ignored subtrees, although another watch records them
   await change('/config/app', '{"pool":50}');
   await me.untilLine('set /config/app 20 → 50');
   expect(await messages()).toEqual([expect.stringMatching(/^1 change in/)]);
+});
+
+test('a message does not count the writes of the previous one, although the history has merged them', async () => {
+  const flush = vi.spyOn(HistoryWriter.prototype, 'flush');
+  onTestFinished(() => flush.mockRestore());
+  for (let count = 1; count <= 21; count += 1) await change('/config/n', String(count));
+  expect(await messages()).toEqual([expect.stringMatching(/^21 changes/)]);
+  await change('/config/n', 'last');
+  (flush.mock.contexts.at(-1) as HistoryWriter)['compact']();
+  await clock.advance(minuteMs);
+  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 21 → last']);
 });

@@ -2,9 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { WatchedChange } from '@/lib/api/saved-watches';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
-import { WatchedFeed } from '@/lib/queries/watched-feed';
 import * as recordedAcls from '@/lib/services/core/redaction/recorded-acls';
-import { me, set, start, useScene } from './scene';
+import { me, restart, set, start, useScene } from './scene';
 
 /** The history thins a busy znode while somebody reads it. */
 
@@ -25,8 +24,9 @@ beforeEach(async () => {
 afterEach(() => void vi.restoreAllMocks());
 
 async function write(count: number): Promise<void> {
+  const { position } = await me.list();
   await set('/config/a', `v${count}`);
-  await expect.poll(async () => (await me.page({ limit: 1 })).changes[0]?.preview?.after).toBe(`v${count}`);
+  await expect.poll(async () => (await me.list()).position).toBeGreaterThan(position);
 }
 
 function expectRows(rows: readonly WatchedChange[], count: number): void {
@@ -72,12 +72,8 @@ test.each(moments)('a stream counts each write once if they are thinned %s', asy
   await expectEvents(await openStream(), writes);
 });
 
-test('older and newer pages and an open stream count each write once', async () => {
-  const feed = new WatchedFeed((range) => me.page({ ...range, limit: range.before === undefined ? 3 : 100 }));
-  feed.reload();
-  await expect.poll(() => feed.get().changes).toHaveLength(3);
-  const stream = await openStream();
-  await expectEvents(stream, writes);
+/** Adds a write that counts the earlier ones, unless the minute has just ended. */
+async function writeAndThin(): Promise<void> {
   vi.restoreAllMocks();
   const flush = writer.flush.bind(writer);
   vi.spyOn(writer, 'flush').mockImplementation((...args) => {
@@ -86,11 +82,24 @@ test('older and newer pages and an open stream count each write once', async () 
     if (writer.newestId > newestId) thin();
   });
   await write(writes + 1);
-  feed.loadOlder();
-  await expect.poll(() => feed.get().next).toBeNull();
-  expectRows(feed.get().changes!, writes);
-  feed.loadNewer();
-  await expect.poll(() => feed.get().changes![0]!.preview?.after).toBe(`v${writes + 1}`);
-  expectRows(feed.get().changes!, writes + 1);
+}
+
+test('a later page and an open stream count each write once', async () => {
+  const first = await me.page({ limit: 100 });
+  const stream = await openStream();
+  await expectEvents(stream, writes);
+  await writeAndThin();
+  expectRows([...first.changes, ...(await me.page({ after: first.position })).changes], writes + 1);
   await expectEvents(stream, writes + 1);
+});
+
+test.each([writes, 15])('a stream that resumes after write %i and a restart counts each write once', async (got) => {
+  const stream = await openStream();
+  await expectEvents(stream, writes);
+  stream.close();
+  await writeAndThin();
+  await restart(() => Promise.resolve());
+  const resumed = await me.openChanges(`path=/config&lastEventId=${stream.all('change')[got - 1]!.id}`);
+  await expect.poll(() => resumed.all('change').at(-1)?.data.new.text).toBe(`v${writes + 1}`);
+  expect(resumed.all('change').reduce((sum, { data }) => sum + 1 + data.merged, got)).toBe(writes + 1);
 });
