@@ -9,6 +9,7 @@ import { changes } from './changes';
 import { changeRow } from './change-row';
 import { clients } from './clients';
 import { watches } from './watches';
+import { allWatches } from './all-watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
@@ -89,6 +90,7 @@ export const en = {
   changeRow,
   clients,
   watches,
+  allWatches,
   checks,
   backups,
   jobs,

@@ -219,6 +219,8 @@ export const routes = {
     'POST settings/users': 'Adds a local user',
     'PUT settings/users/[name]': 'Resets the password of a local user, or sets the groups',
     'DELETE settings/users/[name]': 'Removes a local user, with all logins and tokens',
+    'GET settings/watches/[cluster]': 'Lists the watches of all users and scripts, with their cost',
+    'DELETE settings/watches/[cluster]': 'Ends the watch of any user or script',
     'GET settings/storage': 'Reports the free space, the disk budget and the stored data by kind',
     'GET settings/storage/clusters': 'Reports the stored data by cluster, including removed clusters',
     'POST settings/storage/deletions': 'Deletes the stored data of a removed cluster',

@@ -11,6 +11,7 @@ import { changes } from './changes';
 import { changeRow } from './change-row';
 import { clients } from './clients';
 import { watches } from './watches';
+import { allWatches } from './all-watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
@@ -90,6 +91,7 @@ export const zhCN: Translation<typeof en> = {
   changeRow,
   clients,
   watches,
+  allWatches,
   checks,
   backups,
   jobs,

@@ -199,6 +199,8 @@ export const routes: Translation<typeof source> = {
     'POST settings/users': '添加本地用户',
     'PUT settings/users/[name]': '重置本地用户的密码，或设置用户组',
     'DELETE settings/users/[name]': '删除本地用户及其所有登录状态和令牌',
+    'GET settings/watches/[cluster]': '列出所有用户和脚本的监听及开销',
+    'DELETE settings/watches/[cluster]': '终止任意用户或脚本的监听',
     'GET settings/storage': '返回剩余空间、磁盘预算和各类已存储的数据',
     'GET settings/storage/clusters': '按集群返回已存储的数据，包括已移除的集群',
     'POST settings/storage/deletions': '删除已移除集群的数据',

@@ -17,6 +17,7 @@ const harmless = [
   'POST settings/users',
   'PUT settings/users/[name]',
   'DELETE settings/users/[name]',
+  'DELETE settings/watches/[cluster]',
   'POST settings/clusters',
   'PUT settings/clusters/[id]',
   'DELETE settings/clusters/[id]',

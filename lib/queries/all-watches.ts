@@ -1,0 +1,17 @@
+import { useMutation, useQuery, useQueryClient, type UseMutationResult, type UseQueryResult } from '@tanstack/react-query';
+import type { AllWatchesResponse, OwnedWatch } from '@/lib/api/all-watches';
+import { api, apiQuery, invalidate } from './api';
+
+const route = 'GET settings/watches/[cluster]';
+
+export const useAllWatches = (cluster: string): UseQueryResult<AllWatchesResponse> =>
+  useQuery({ ...apiQuery(route, { cluster }), staleTime: 0 });
+
+export function useWatchEnding(cluster: string): UseMutationResult<AllWatchesResponse, Error, OwnedWatch> {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: ({ owner, path }: OwnedWatch) =>
+      api('DELETE settings/watches/[cluster]', { cluster, query: { owner, path } }),
+    onSettled: () => invalidate(client, [route]),
+  });
+}
