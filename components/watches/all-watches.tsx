@@ -6,7 +6,8 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
-import { EmptyState, ErrorNote, Skeleton } from '@/components/ui/states';
+import { Skeleton } from '@/components/ui/panel';
+import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
 import type { OwnedWatch } from '@/lib/api/all-watches';
@@ -22,7 +23,7 @@ interface AllWatchesProps {
 export function AllWatchesDialog({ cluster, open, onOpenChange }: AllWatchesProps) {
   const t = useTranslations('allWatches');
   return (
-    <Dialog open={open} onOpenChange={onOpenChange} title={t('title')} description={t('about')} size="lg">
+    <Dialog open={open} onOpenChange={onOpenChange} title={t('title')} description={t('about')} size="large">
       <WatchTable cluster={cluster} />
     </Dialog>
   );
@@ -61,7 +62,8 @@ function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWa
       phone: 'labelled',
       cell: (watch) => (
         <span className="wrap-anywhere">
-          {ownerOf(watch)} {watch.streams !== null && <Badge>{t('script', { streams: watch.streams })}</Badge>}
+          {ownerOf(watch)}{' '}
+          {watch.streams !== null && <Badge>{t('script', { streams: watch.streams })}</Badge>}
           {watch.target !== null && <Badge>{t('target', { target: watch.target })}</Badge>}
         </span>
       ),
@@ -72,7 +74,11 @@ function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWa
       head: <span className="sr-only">{t('actions')}</span>,
       phone: 'aside',
       cell: (watch) => (
-        <IconButton icon={X} label={t('endOf', { path: watch.path, owner: ownerOf(watch) })} onClick={() => onEnd(watch)} />
+        <IconButton
+          icon={X}
+          label={t('endOf', { path: watch.path, owner: ownerOf(watch) })}
+          onClick={() => onEnd(watch)}
+        />
       ),
     },
   ];
@@ -92,7 +98,12 @@ function WatchTable({ cluster }: Pick<AllWatchesProps, 'cluster'>) {
           {t('noneNext')}
         </EmptyState>
       ) : (
-        <Table label={t('title')} columns={columns} rows={data.watches} rowKey={({ owner, path }) => `${owner}\n${path}`} />
+        <Table
+          label={t('title')}
+          columns={columns}
+          rows={data.watches}
+          rowKey={({ owner, path }) => `${owner}\n${path}`}
+        />
       )}
       {chosen !== null && <EndDialog cluster={cluster} watch={chosen} onClose={() => choose(null)} />}
     </>

@@ -5,7 +5,16 @@ import { savedWatch } from './saved-watches';
 /** /api/settings/watches/[cluster]: the watches of all users and scripts, with their cost. */
 
 export const ownedWatch = savedWatch
-  .pick({ path: true, mode: true, target: true, since: true, state: true, znodes: true, bytes: true, readsPerMinute: true })
+  .pick({
+    path: true,
+    mode: true,
+    target: true,
+    since: true,
+    state: true,
+    znodes: true,
+    bytes: true,
+    readsPerMinute: true,
+  })
   .extend({
     /** Names it in a DELETE, together with its path. */
     owner: z.string(),

@@ -1,6 +1,7 @@
 import { union, z } from 'zod';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { parseSshTarget } from '@/lib/base/ssh-target';
+import { clusterTuning, historyKeys } from './cluster-tuning';
 import { clusterColors, clusterLabels, clusterSource } from './clusters';
 import { znodePath } from './common';
 
@@ -28,7 +29,9 @@ const refusedKeys: Readonly<Record<string, string>> = {
   kerberos: fileOnly,
   socks5: fileOnly,
   prometheus: fileOnly,
-  history: fileOnly,
+  quorum: fileOnly,
+  subtrees: fileOnly,
+  auditLogs: fileOnly,
   backups: fileOnly,
   protobuf: fileOnly,
   checks: fileOnly,
@@ -150,6 +153,8 @@ export const clusterRequest = formObject({
     .describe(
       'Also times a transaction that changes no znode. Ignored with `readOnly`, or without `latencyProbe`',
     ),
+  ...clusterTuning.shape,
+  history: formObject(historyKeys).optional(),
 });
 export type ClusterRequest = z.input<typeof clusterRequest>;
 export type FormEntry = z.output<typeof clusterRequest> & { readonly id: string };
@@ -177,6 +182,7 @@ export const managedCluster = z.object({
   metricsProvider: text.optional(),
   latencyProbe: z.boolean(),
   writeProbe: z.boolean(),
+  ...clusterTuning.shape,
   /** Only clusters from the `form` can be edited and removed. */
   source: clusterSource,
   /** The secrets that are stored, such as `auth.0.secret`, `sasl.secret`, `tls.key`, `ssh.key` and `ssh.secret`. */

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { memberCriticalAfterSeconds } from '@/lib/api/cluster-tuning';
 import { check, checksMax } from '@/lib/api/checks';
 import { clusterColors, clusterLabels, clustersMax } from '@/lib/api/clusters';
 import { clusterId } from '@/lib/api/managed-clusters';
@@ -173,7 +174,7 @@ export const clusterEntry = z.strictObject({
   metricsProvider: z.union([z.literal(false), memberUrl('http://{host}:7000/metrics')]).optional(),
   latencyProbe: z.boolean().default(true),
   writeProbe: z.boolean().default(false),
-  memberCriticalAfterSeconds: z.int().min(0).max(86_400).default(defaultMemberCriticalAfterSeconds),
+  memberCriticalAfterSeconds: memberCriticalAfterSeconds.default(defaultMemberCriticalAfterSeconds),
   prometheus: prometheus.optional(),
   backups: backupEntries,
   protobuf: protobufEntry,

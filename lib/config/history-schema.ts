@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { restoreLimits } from '@/lib/api/limits';
-import { historyDefaults, restoreDefaults } from '@/lib/api/recorder';
+import { historyKeys } from '@/lib/api/cluster-tuning';
+import { historyDefaults } from '@/lib/api/recorder';
 import { type Member, parseMember } from '@/lib/base/connection-string';
 import { pathError } from '@/lib/protocol/path';
 import { filePath, secretReference } from './fields';
@@ -9,8 +9,6 @@ import type { Secret } from './secret';
 import type { PemTexts } from './tls';
 
 /** `history:` of a cluster in the configuration file: whether all clients' changes are recorded, how, and for how long. */
-
-const mebibyte = 1_048_576;
 
 /** The port is required, because quorum addresses have no default port. */
 const quorumAddress = z
@@ -27,19 +25,7 @@ const subtree = z
 
 export const historyEntry = z
   .strictObject({
-    recorder: z.boolean().optional(),
-    days: z.int().min(1).max(3_650).default(historyDefaults.days),
-    bytes: z
-      .int()
-      .min(16 * mebibyte)
-      .max(2 ** 50)
-      .default(historyDefaults.bytes),
-    restore: z
-      .strictObject({
-        hours: z.int().min(1).max(restoreLimits.hoursMax).default(restoreDefaults.hours),
-        bytes: z.int().min(restoreLimits.bytesMin).max(restoreLimits.bytesMax).default(restoreDefaults.bytes),
-      })
-      .optional(),
+    ...historyKeys,
     quorum: z.array(quorumAddress).max(50).default([]),
     tls: z
       .strictObject({

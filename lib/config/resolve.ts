@@ -32,6 +32,7 @@ import { destinationsOf } from './resolve-destinations';
 import { historyOf } from './resolve-history';
 import { kerberosOf } from './resolve-kerberos';
 import { checkProtobufFiles, protobufOf } from './resolve-protobuf';
+import { tunedSettings, tuningText } from './resolve-tuning';
 import { socksOf, sshOf } from './resolve-tunnel';
 import { restartSettingsOf, defaultRestartSettings } from './restart-schema';
 import { logSettingsOf } from './logs-schema';
@@ -48,6 +49,7 @@ export interface CommandLine {
   readonly data?: string | undefined;
   readonly basePath?: string | undefined;
   readonly connect?: string | undefined;
+  readonly clusterSettings?: string | undefined;
   readonly serverPort?: string | undefined;
   readonly peerPort?: string | undefined;
   readonly single?: boolean | undefined;
@@ -120,7 +122,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       ['ZOODECK_HOST', env.ZOODECK_HOST],
       ['', file?.content.host],
     ]) ?? defaults.host;
-  const probes = probesOf(inputs, collect);
+  const own = ownSettingsOf(inputs, collect);
   const publicUrl = file?.content.publicUrl === undefined ? null : new URL(file.content.publicUrl);
   const { usable, disabled } = fileClustersOf(inputs, collect);
   const settings: ConsoleSettings = {
@@ -170,10 +172,10 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     isRehearsal: options.rehearsal ?? collect.pick(textYesNo, [['ZOODECK_REHEARSAL', env.ZOODECK_REHEARSAL]]),
     heartbeat: heartbeatOf(inputs, collect),
     clusters: [
-      ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...probes }] : []),
+      ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...own }] : []),
       ...(chosenConnect === undefined
         ? []
-        : [{ ...connectedCluster(chosenConnect, protobufOf(undefined, inputs)), ...probes }]),
+        : [{ ...connectedCluster(chosenConnect, protobufOf(undefined, inputs)), ...own }]),
       ...usable,
     ],
     disabledClusters: disabled,
@@ -229,10 +231,18 @@ function alertsOf(inputs: ConfigInputs, collect: ConfigIssueCollector): ConsoleS
 }
 
 /** The bundled ensemble and `--connect` have no entry in the file that could hold these settings. */
-function probesOf({ env }: ConfigInputs, collect: ConfigIssueCollector): Partial<ClusterSettings> {
+function ownSettingsOf(
+  { options, env }: ConfigInputs,
+  collect: ConfigIssueCollector,
+): Partial<ClusterSettings> {
   const latencyProbe = collect.pick(textSwitch, [['ZOODECK_LATENCY_PROBE', env.ZOODECK_LATENCY_PROBE]]);
   const writeProbe = collect.pick(textSwitch, [['ZOODECK_WRITE_PROBE', env.ZOODECK_WRITE_PROBE]]);
+  const tuning = collect.pick(tuningText, [
+    ['--cluster-settings', options.clusterSettings],
+    ['ZOODECK_CLUSTER_SETTINGS', env.ZOODECK_CLUSTER_SETTINGS],
+  ]);
   return {
+    ...tunedSettings(tuning ?? {}),
     ...(latencyProbe !== undefined && { latencyProbe }),
     ...(writeProbe !== undefined && { writeProbe }),
   };

@@ -24,7 +24,7 @@ export interface Installation {
 
 const environment = (start: string) => `
 Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DATA, ZOODECK_CONNECT, ZOODECK_CONFIG,
-ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
+ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
 ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS, ZOODECK_LATENCY_PROBE and
 ZOODECK_WRITE_PROBE (1 or 0), ZOODECK_HEARTBEAT_URL, ZOODECK_ARCHIVE_FOLDER, ZOODECK_ARCHIVE_KEY, and ZOODECK_LOG_LEVEL (warn, info, debug).
@@ -82,6 +82,10 @@ export function parseOptions(
     .option('--data <folder>', `where data is kept between runs (default ${defaultData})`)
     .addOption(new Option('--data-dir <folder>').hideHelp())
     .option('--connect <members>', 'look at this ensemble: host:port,host:port/chroot')
+    .option(
+      '--cluster-settings <yaml>',
+      'for --connect and the bundled ensemble, such as "history: {days: 7}"',
+    )
     .option('--config <file>', 'YAML or JSON file naming clusters, with TLS and credentials')
     .option('--single', 'start one standalone server instead of the bundled ensemble')
     .option('--server-port <number>', 'client port of the first bundled server (default 2181)')
@@ -101,6 +105,7 @@ export function parseOptions(
     data: options.data ?? options.dataDir,
     basePath: options.basePath,
     connect: options.connect,
+    clusterSettings: options.clusterSettings,
     serverPort: options.serverPort,
     peerPort: options.peerPort,
     single: options.single === true,

@@ -384,6 +384,11 @@ export const sections: readonly { title: string; page: string; keys: readonly st
 export const startOptions: readonly (readonly [string | null, string | null, string])[] = [
   ['--config <file>', 'ZOODECK_CONFIG', 'Configuration file, in YAML or JSON.'],
   ['--connect <members>', 'ZOODECK_CONNECT', 'Adds a cluster with this connection string and the id `main`.'],
+  [
+    '--cluster-settings <yaml>',
+    'ZOODECK_CLUSTER_SETTINGS',
+    '[Settings](../deploy/configuration.md#clusters-without-an-entry) for the bundled ensemble and `--connect`.',
+  ],
   ['--host <address>', 'ZOODECK_HOST', 'Overrides `host`.'],
   ['--port <number>', 'ZOODECK_PORT', 'Overrides `port`.'],
   ['--data <folder>', 'ZOODECK_DATA', 'Overrides `data`.'],

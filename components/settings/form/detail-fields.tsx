@@ -5,9 +5,10 @@ import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
+import { Segmented } from '@/components/ui/segmented';
 import { Switch } from '@/components/ui/switch';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
-import { memberUrls } from './draft';
+import { memberUrls, tuningFields } from './draft';
 import { Section, TextField, twoColumns, useFieldError, type FieldsProps } from './fields';
 
 const colors: readonly ManagedCluster['color'][] = [
@@ -45,6 +46,7 @@ export function DetailFields({ form }: FieldsProps) {
         </div>
       </Section>
       <ProbeFields form={form} />
+      <TuningFields form={form} />
       <Section
         title={t('advanced.title')}
         startsOpen={tuning.some((name) => draft[name] !== '')}
@@ -106,6 +108,49 @@ function ProbeFields({ form: { draft, isNew, change } }: FieldsProps) {
         <p id={writesHelp} className={helpClass}>
           {t(refusal ?? 'writeProbeHelp')}
         </p>
+      </div>
+    </Section>
+  );
+}
+
+const tuningDefaults = {
+  days: '30',
+  bytes: '2147483648',
+  restoreHours: '24',
+  restoreBytes: '1073741824',
+  memberCriticalAfterSeconds: '300',
+};
+
+function TuningFields({ form }: FieldsProps) {
+  const t = useTranslations('settings.form.tuning');
+  const { draft, errors, change } = form;
+  return (
+    <Section
+      title={t('title')}
+      startsOpen={draft.recorder !== 'page' || tuningFields.some(([name]) => draft[name] !== '')}
+      hasError={tuningFields.some(([name]) => name in errors)}
+    >
+      <div className="flex flex-col items-start gap-1">
+        <span className="text-xs font-medium text-ink-2">{t('recorder')}</span>
+        <Segmented
+          label={t('recorder')}
+          value={draft.recorder}
+          options={(['page', 'on', 'off'] as const).map((value) => ({ value, label: t(value) }))}
+          onChange={(recorder) => change({ recorder })}
+        />
+        {draft.recorder === 'off' && <p className="text-xs text-ink-3">{t('offHelp')}</p>}
+      </div>
+      <div className={twoColumns}>
+        {tuningFields.map(([name, key]) => (
+          <TextField
+            key={name}
+            form={form}
+            mono
+            name={name}
+            label={t(key)}
+            placeholder={tuningDefaults[key]}
+          />
+        ))}
       </div>
     </Section>
   );

@@ -31,8 +31,22 @@ const emptyTexts = {
   juteMaxBuffer: '',
   adminServer: '',
   metricsProvider: '',
+  memberCriticalAfterSeconds: '',
+  'history.days': '',
+  'history.bytes': '',
+  'history.restore.hours': '',
+  'history.restore.bytes': '',
 };
 export type TextKey = keyof typeof emptyTexts;
+
+/** The fields for the history and alerts, with their keys in the catalogue. */
+export const tuningFields = [
+  ['history.days', 'days'],
+  ['history.bytes', 'bytes'],
+  ['history.restore.hours', 'restoreHours'],
+  ['history.restore.bytes', 'restoreBytes'],
+  ['memberCriticalAfterSeconds', 'memberCriticalAfterSeconds'],
+] as const;
 
 export interface Draft extends Readonly<Record<TextKey, string>> {
   /** Null lets the server choose. */
@@ -43,6 +57,8 @@ export interface Draft extends Readonly<Record<TextKey, string>> {
   readonly requireReason: boolean;
   readonly latencyProbe: boolean;
   readonly writeProbe: boolean;
+  /** `history.recorder`. With `page`, it is not set. */
+  readonly recorder: 'page' | 'on' | 'off';
   readonly auth: readonly CredentialDraft[];
   readonly sasl: boolean;
   readonly tls: boolean;
@@ -60,6 +76,7 @@ export const emptyDraft: Draft = {
   requireReason: false,
   latencyProbe: true,
   writeProbe: false,
+  recorder: 'page',
   auth: [],
   sasl: false,
   tls: false,
@@ -67,7 +84,7 @@ export const emptyDraft: Draft = {
 };
 
 export function draftOf(cluster: ManagedCluster): Draft {
-  const { id, label, connect, color, production, readOnly, requireReason, sasl, ssh } = cluster;
+  const { id, label, connect, color, production, readOnly, requireReason, sasl, ssh, history } = cluster;
   const tls = typeof cluster.tls === 'object' ? cluster.tls : {};
   return {
     ...emptyTexts,
@@ -95,6 +112,12 @@ export function draftOf(cluster: ManagedCluster): Draft {
     juteMaxBuffer: String(cluster.juteMaxBuffer ?? ''),
     adminServer: String(cluster.adminServer ?? ''),
     metricsProvider: String(cluster.metricsProvider ?? ''),
+    memberCriticalAfterSeconds: String(cluster.memberCriticalAfterSeconds ?? ''),
+    recorder: history?.recorder === undefined ? 'page' : history.recorder ? 'on' : 'off',
+    'history.days': String(history?.days ?? ''),
+    'history.bytes': String(history?.bytes ?? ''),
+    'history.restore.hours': String(history?.restore?.hours ?? ''),
+    'history.restore.bytes': String(history?.restore?.bytes ?? ''),
   };
 }
 
@@ -159,6 +182,20 @@ function tlsOf(draft: Draft): ClusterRequest['tls'] {
   return Object.values(tls).every((value) => value === undefined) ? true : tls;
 }
 
+const unlessEmpty = <Keys extends object>(keys: Keys): Keys | undefined =>
+  Object.values(keys).some((value) => value !== undefined) ? keys : undefined;
+
+const historyOf = (draft: Draft): ClusterRequest['history'] =>
+  unlessEmpty({
+    recorder: draft.recorder === 'page' ? undefined : draft.recorder === 'on',
+    days: numberIn(draft['history.days']),
+    bytes: numberIn(draft['history.bytes']),
+    restore: unlessEmpty({
+      hours: numberIn(draft['history.restore.hours']),
+      bytes: numberIn(draft['history.restore.bytes']),
+    }),
+  });
+
 /** The part of a request that decides whether the console can connect. */
 export function connectionOf(draft: Draft): ClusterRequest {
   return {
@@ -196,5 +233,7 @@ export function requestOf(draft: Draft, takenLabels: readonly string[] = []): Cl
     juteMaxBuffer: numberIn(draft.juteMaxBuffer),
     adminServer: urlIn(draft.adminServer),
     metricsProvider: urlIn(draft.metricsProvider),
+    memberCriticalAfterSeconds: numberIn(draft.memberCriticalAfterSeconds),
+    history: historyOf(draft),
   };
 }

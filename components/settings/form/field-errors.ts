@@ -2,7 +2,7 @@ import { isApiError } from '@/lib/api/errors';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { type ConnectError, connectErrorOf } from './connect-error';
-import { emptyDraft, memberUrls, type Draft } from './draft';
+import { emptyDraft, memberUrls, tuningFields, type Draft } from './draft';
 
 /** The fields whose rule the catalogue explains, by the key of that text. */
 const ruleKeys = {
@@ -59,7 +59,7 @@ export function draftErrors(draft: Draft, stored: readonly string[]): FieldError
     check('sasl.secret', draft['sasl.secret'] !== '' || stored.includes('sasl.secret'));
   }
   if (draft.ssh) check('ssh.jump', typeof parseSshTarget(draft['ssh.jump'])?.user === 'string', 'jump');
-  for (const field of ['sessionTimeoutMs', 'juteMaxBuffer'] as const)
+  for (const field of ['sessionTimeoutMs', 'juteMaxBuffer', ...tuningFields.map(([name]) => name)] as const)
     check(field, /^\d*$/.test(draft[field].trim()), 'number');
   const names = draft.labels.filter((pair) => pair.join('').trim() !== '').map(([name]) => name.trim());
   check('labels', !names.includes('') && new Set(names).size === names.length, 'labels');

@@ -16,6 +16,8 @@ export const allWatches = {
   endOf: 'End the watch of {path} ({owner})',
   end: 'End watch',
   endTitle: 'End the watch of {path}?',
-  endText: 'Its owner ({owner}) gets no more changes from it, and can add it again. Recorded changes stay in the history.',
-  endScript: 'Its streams close. A script that reconnects starts the watch again, unless you delete its token.',
+  endText:
+    'Its owner ({owner}) gets no more changes from it, and can add it again. Recorded changes stay in the history.',
+  endScript:
+    'Its streams close. A script that reconnects starts the watch again, unless you delete its token.',
 } as const;

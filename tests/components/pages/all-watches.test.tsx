@@ -11,7 +11,10 @@ test('it lists a watch with its cost, and ends it after a confirmation', async (
   const me = watchesOf('all-watches');
   await scene.client.create('/flag', Buffer.from('12345'), openAcl, 'persistent');
   await me.add({ path: '/flag' });
-  const user = await open('/c/all-watches/watches', <AllWatchesDialog cluster="all-watches" open onOpenChange={() => undefined} />);
+  const user = await open(
+    '/c/all-watches/watches',
+    <AllWatchesDialog cluster="all-watches" open onOpenChange={() => undefined} />,
+  );
   const row = await screen.findByRole('row', { name: /\/flag/ });
   expect(row.textContent).toMatch(/Subtree.*Everyone.*1.*5\sB/);
   await user.click(within(row).getByRole('button', { name: 'End the watch of /flag (Everyone)' }));

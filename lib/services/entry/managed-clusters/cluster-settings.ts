@@ -2,6 +2,7 @@ import 'server-only';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { consoleHost } from '@/lib/config/host';
 import { connectedCluster } from '@/lib/config/resolve';
+import { tunedSettings } from '@/lib/config/resolve-tuning';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { defaultSshSettings } from '@/lib/config/tunnel-schema';
@@ -21,6 +22,7 @@ export function formClusterSettings({ entry, secrets }: SplitEntry): ClusterSett
   const hasSshKey = 'ssh.key' in secrets;
   return {
     ...defaults,
+    ...tunedSettings(entry),
     id,
     labels,
     production,

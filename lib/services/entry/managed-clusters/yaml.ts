@@ -58,6 +58,8 @@ export function yamlOf({ entry, secretNames }: StoredCluster): string {
     metricsProvider: entry.metricsProvider,
     latencyProbe: entry.latencyProbe ? undefined : false,
     writeProbe: entry.writeProbe || undefined,
+    memberCriticalAfterSeconds: entry.memberCriticalAfterSeconds,
+    history: entry.history,
   };
   return notes.map((note) => `# ${note}\n`).join('') + stringify({ clusters: [cluster] }, { lineWidth: 0 });
 }

@@ -26,7 +26,9 @@ export function endWatch(cluster: ClusterSettings, owner: string, path: string):
   const watches = clusterWatches(cluster);
   const watch = watches.find(owner, path);
   if (watch === undefined)
-    throw new ApiError('BAD_REQUEST', `"${shortened(owner, 100)}" has no watch of ${shortened(path, 300)}.`, { path });
+    throw new ApiError('BAD_REQUEST', `"${shortened(owner, 100)}" has no watch of ${shortened(path, 300)}.`, {
+      path,
+    });
   watches.save([], [watch]);
   watches.notices.listChanged(owner);
   const details = userOf(watch) === '' ? {} : { name: userOf(watch) };

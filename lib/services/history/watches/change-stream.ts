@@ -83,7 +83,8 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
       `${streams} streams of changes are open on ${cluster.id}, which is the limit.`,
     );
   const [caller, reader] = [currentCaller(), currentReader(true)];
-  const stale = ({ path, mode }: WatchFilter): boolean => watches.find(scriptOwner(mode, caller), path)?.reader !== reader;
+  const stale = ({ path, mode }: WatchFilter): boolean =>
+    watches.find(scriptOwner(mode, caller), path)?.reader !== reader;
   if (!filters.some(stale)) return;
   // The watches of an earlier account with this name end first.
   watches.cover();
@@ -98,7 +99,8 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
   const saved = filters.map((filter) => {
     const owner = scriptOwner(filter.mode, caller);
     // In 0.7.0, all scripts shared their watches.
-    const earlier = watches.find(owner, filter.path) ?? watches.find(scriptOwner(filter.mode, ''), filter.path);
+    const earlier =
+      watches.find(owner, filter.path) ?? watches.find(scriptOwner(filter.mode, ''), filter.path);
     return { ...(earlier ?? newWatch(owner, filter, position, clock.now())), owner, reader };
   });
   watches.save(saved);
@@ -141,7 +143,9 @@ class ChangeStream {
   };
 
   private stored() {
-    return this.filters.flatMap(({ path, mode }) => this.watches.find(scriptOwner(mode, this.caller), path) ?? []);
+    return this.filters.flatMap(
+      ({ path, mode }) => this.watches.find(scriptOwner(mode, this.caller), path) ?? [],
+    );
   }
 
   /** Returns what may be missing after an id: it has expired, or nothing recorded the path then. */
@@ -164,7 +168,9 @@ class ChangeStream {
       ...visibleStatus(this.cluster, watch),
     }));
     // Its cost changes all the time, and is not a new state.
-    return JSON.stringify({ watches: watches.map(({ znodes: _, bytes: _b, readsPerMinute: _r, ...watch }) => watch) });
+    return JSON.stringify({
+      watches: watches.map(({ znodes: _, bytes: _b, readsPerMinute: _r, ...watch }) => watch),
+    });
   }
 
   private rest(ms: number, endsEarly: boolean): Promise<void> {

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { visibilityOf } from '@/lib/access/visibility';
 import { ApiError } from '@/lib/api/errors';
 import { watchLimits } from '@/lib/api/watch-modes';
@@ -29,7 +30,14 @@ import { filterKey } from './matching';
 import { joinedStatus, partsMax, readableParts, type WatchParts } from './readable-roots';
 import { WatchNotices } from './watch-notices';
 import { ownerAccess } from './watch-reader';
-import { isOfScript, isPaused, storedWatches, watchKey as keyOf, writeWatches, type StoredWatch } from './watch-store';
+import {
+  isOfScript,
+  isPaused,
+  storedWatches,
+  watchKey as keyOf,
+  writeWatches,
+  type StoredWatch,
+} from './watch-store';
 
 /** Runs the watches of one cluster: it has the history cover what their owners may read, and follows their states and changes. */
 
@@ -83,9 +91,13 @@ export class ClusterWatches {
   cover(): void {
     if (this.isStopped) return;
     const ended: StoredWatch[] = [];
+    // Looking up an account is slow, and its watches share the result.
+    const known = new Map<string, ClusterPermissions | null>();
     this.parts = new Map();
     for (const watch of this.all) {
-      const access = ownerAccess(this.cluster.id, watch);
+      const key = watch.reader ?? keyOf(watch);
+      if (!known.has(key)) known.set(key, ownerAccess(this.cluster.id, watch));
+      const access = known.get(key) ?? null;
       if (access === null) ended.push(watch);
       else if (!isPaused(watch)) this.parts.set(keyOf(watch), readableParts(visibilityOf(access), watch));
     }
@@ -178,7 +190,10 @@ export class ClusterWatches {
     if (parts === undefined || present === undefined) return plainStatus('paused');
     if (this.listsOf(present, false).length > 0) return plainStatus('starting');
     const recorder = clusterRecorder(this.cluster);
-    return joinedStatus(parts.roots.map((root) => recorder.watchStatus(root)), parts.isCut);
+    return joinedStatus(
+      parts.roots.map((root) => recorder.watchStatus(root)),
+      parts.isCut,
+    );
   }
 
   /** Resolves when none of these is starting any more, or after a few seconds. */
@@ -241,9 +256,7 @@ export class ClusterWatches {
       now - since > startWaitMs &&
       !(followsLeader && added > 0) && { pausedAt: since, resumedAt: now };
     this.note(starting.map((watch) => ({ ...watch, started, ...delayOf(watch) })));
-    const changed = running.filter(
-      (watch) => this.states.get(keyOf(watch)) !== before.get(keyOf(watch)),
-    );
+    const changed = running.filter((watch) => this.states.get(keyOf(watch)) !== before.get(keyOf(watch)));
     for (const owner of new Set(changed.map((watch) => watch.owner))) this.notices.listChanged(owner);
     if (changed.length > 0) this.notices.wakeScripts(changed);
   }

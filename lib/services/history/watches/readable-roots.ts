@@ -39,7 +39,8 @@ export function readableParts(
     if (depth === 0 || (seesChildren && depth === 1)) return;
     const named = visibility.children(path);
     if (named === null && hasRoom()) parts.lists.push(path);
-    for (const name of named ?? watch.listed[path] ?? []) visit(joinPath(path, name), depth - 1, seesChildren);
+    for (const name of named ?? watch.listed[path] ?? [])
+      visit(joinPath(path, name), depth - 1, seesChildren);
   };
   visit(watch.path, rootOf(watch).depth, false);
   return parts;

@@ -138,8 +138,7 @@ export async function saveWatches(
 ): Promise<SavedWatchesResponse> {
   const [watches, owner] = [clusterWatches(cluster), userKey()];
   const own = new Set(ownWatches(cluster).map(({ path }) => path));
-  if (request.watches.some(({ path }) => !own.has(path)))
-    await recordEarlierChanges(cluster);
+  if (request.watches.some(({ path }) => !own.has(path))) await recordEarlierChanges(cluster);
   const position = recordedHistoryOf(cluster).newestId;
   const saved = new Map<string, StoredWatch>();
   for (const wanted of request.watches) {

@@ -35,7 +35,9 @@ export function noteSent({ id: cluster }: ClusterSettings, writes: readonly Sent
   const insert = db.prepare('INSERT OR IGNORE INTO sentWrites VALUES (?, ?, ?, ?, ?)');
   const store = db.transaction(() => {
     for (const { path, id, zxid, version } of writes) insert.run(cluster, path, id, String(zxid), version);
-    db.prepare('DELETE FROM sentWrites WHERE rowid <= (SELECT max(rowid) FROM sentWrites) - ?').run(storedMax);
+    db.prepare('DELETE FROM sentWrites WHERE rowid <= (SELECT max(rowid) FROM sentWrites) - ?').run(
+      storedMax,
+    );
   });
   tryWrite(() => withoutSync(store));
 }
@@ -59,7 +61,9 @@ export function countedAfter<Change extends StoredChange>(
 ): Change {
   if (change.kind !== 'set' || change.thinned === 0 || change.after === null) return change;
   const last = journalDatabase()
-    .prepare('SELECT zxid, version FROM sentWrites WHERE cluster = ? AND path = ? AND id <= ? ORDER BY id DESC LIMIT 1')
+    .prepare(
+      'SELECT zxid, version FROM sentWrites WHERE cluster = ? AND path = ? AND id <= ? ORDER BY id DESC LIMIT 1',
+    )
     .get(cluster.id, change.path, after) as { zxid: string; version: number } | undefined;
   const { czxid, version } = change.after.stat;
   // An earlier znode of this path had its own versions.

@@ -47,7 +47,10 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
   if (name === '' && !isOfScript(watch)) return noAccess;
   const { users, tokens } = accounts();
   const isToken = name.startsWith('token:');
-  if (isToken && !tokens.list().some((one) => one.owner === null && `token:${one.name}`.toLowerCase() === name))
+  if (
+    isToken &&
+    !tokens.list().some((one) => one.owner === null && `token:${one.name}`.toLowerCase() === name)
+  )
     return null;
   if (name.startsWith('user:') && !(login!.proxy ?? login!.oidc ?? login!.ldap)) {
     const user = users.list().find((one) => `user:${one.name}`.toLowerCase() === name);
@@ -57,7 +60,9 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
   }
   const mayMatch = (who: string): boolean =>
     name === '' || who === '*' || who.toLowerCase() === name || (!isToken && who.startsWith('group:'));
-  return permissionsOfRoles(roles.filter((role) => appliesToCluster(role, cluster) && role.who.some(mayMatch)));
+  return permissionsOfRoles(
+    roles.filter((role) => appliesToCluster(role, cluster) && role.who.some(mayMatch)),
+  );
 }
 
 /** Returns null if the owner's account was removed. */

@@ -73,13 +73,20 @@ export async function* scanWatched(
       change.kind === 'gap' ? (started ?? Infinity) : added;
     // A watch of a partly visible subtree has several roots, each with its own gaps.
     const isOfPart = (watch: ScannedWatch): boolean =>
-      change.kind === 'gap' && change.thinned === 0 && !visibility.seesBelow(parentPath(path)) && watchCovers(watch, { kind: 'create', path });
-    return shown.some((watch) => change.id > fromOf(watch) && (reports(watch, change, path) || isOfPart(watch)));
+      change.kind === 'gap' &&
+      change.thinned === 0 &&
+      !visibility.seesBelow(parentPath(path)) &&
+      watchCovers(watch, { kind: 'create', path });
+    return shown.some(
+      (watch) => change.id > fromOf(watch) && (reports(watch, change, path) || isOfPart(watch)),
+    );
   };
   const roots = shown.map((watch) => ({ ...rootOf(watch), path: fromChroot(cluster, watch.path) }));
   const slice = new TimeSlice();
   for (const batch of recordedHistoryOf(cluster).find({ roots, after, before: range.upTo + 1 })) {
-    const changes = batch.isDamaged ? [damageAt(Math.max(batch.from, after + 1))] : batch.filter(isReported).map((change) => countedAfter(cluster, after, change));
+    const changes = batch.isDamaged
+      ? [damageAt(Math.max(batch.from, after + 1))]
+      : batch.filter(isReported).map((change) => countedAfter(cluster, after, change));
     yield { changes, from: batch.from };
     await slice.yieldIfDue();
   }

@@ -65,7 +65,8 @@ export function newWatch(
   return { owner, path, mode, ignored: [], ...access, muted: 0, target: null, actor: null, ...ids, ...times };
 }
 
-type Row = Omit<StoredWatch, 'ignored' | 'listed'> & Record<'ignored' | 'listed', string> & { readonly seq: number };
+type Row = Omit<StoredWatch, 'ignored' | 'listed'> &
+  Record<'ignored' | 'listed', string> & { readonly seq: number };
 
 const paths = z.array(z.string());
 const lists = z.record(z.string(), paths);
@@ -77,7 +78,11 @@ export function storedWatches(cluster: string): StoredWatch[] {
   const rows = journalDatabase().prepare(select).all(cluster) as Row[];
   return rows
     .sort((one, other) => one.seq - other.seq)
-    .map((row) => ({ ...row, ignored: parseStored(paths, row.ignored, 'list of ignored paths'), listed: parseStored(lists, row.listed, 'list of watched children') }));
+    .map((row) => ({
+      ...row,
+      ignored: parseStored(paths, row.ignored, 'list of ignored paths'),
+      listed: parseStored(lists, row.listed, 'list of watched children'),
+    }));
 }
 
 export function writeWatches(

@@ -13,7 +13,8 @@ export function noteLostAccess(
 ): boolean {
   const known = history.known.get(node);
   const watching = roots.covering(node).filter(({ isUnlimited }) => !isUnlimited);
-  if (known === null || watching.length === 0 || watching.some(({ hidden }) => hidden.has(node))) return false;
+  if (known === null || watching.length === 0 || watching.some(({ hidden }) => hidden.has(node)))
+    return false;
   const atMs = clock.now();
   const sinceMs = Math.max(1, Math.min(Number(known.stat.mtime) + history.writer.clock.offsetMs, atMs));
   // The znode may have changed in any way since its last read, so neither side is known.

@@ -48,6 +48,8 @@ const whole = () => ({
   auth: [{ scheme: 'digest', secret: `app:${password}` }],
   sasl: { username: 'bob', secret: `${password}-sasl` },
   adminServer: 'https://{host}:8443/commands',
+  memberCriticalAfterSeconds: 0,
+  history: { recorder: false, days: 7, bytes: 2 ** 30, restore: { hours: 2, bytes: 2 ** 30 } },
   latencyProbe: false,
   writeProbe: true,
 });
@@ -223,7 +225,7 @@ test('the form rejects commands, variables, file names and additional hosts', as
     ),
     [{ ssh: { ...ssh, jump: '-oProxyCommand=id' } }, 'one jump host'],
     [{ ssh: { ...ssh, key: clientKey.replace(/\n.*/, '') } }, 'SSH key cannot be read'],
-    ...['restart', 'kerberos', 'socks5', 'prometheus', 'history', 'backups', 'protobuf', 'checks'].map(
+    ...['restart', 'kerberos', 'socks5', 'prometheus', 'backups', 'protobuf', 'checks'].map(
       (key) => [{ [key]: {} }, `"${key}" can only be set in the configuration file`] as const,
     ),
     ...[

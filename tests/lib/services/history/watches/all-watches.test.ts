@@ -27,7 +27,14 @@ const end = (owner: string, path: string, caller = headers) =>
 async function addLee() {
   const { users, tokens } = accounts();
   await users.add('lee', 'a long enough password', []);
-  const secret = tokens.add({ name: 'own', owner: 'lee', way: 'password', groups: [], limits: null, ends: null });
+  const secret = tokens.add({
+    name: 'own',
+    owner: 'lee',
+    way: 'password',
+    groups: [],
+    limits: null,
+    ends: null,
+  });
   return watchesOf('main', { authorization: `Bearer ${secret}` });
 }
 

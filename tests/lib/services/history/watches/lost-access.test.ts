@@ -9,7 +9,8 @@ import { client, clock, closedAcl, me, restart, set, start, useScene } from './s
 useScene();
 
 /** The test's client can still open it again. */
-const close = () => client.setACL('/config/a', [...closedAcl, { perms: 16, scheme: 'world', id: 'anyone' }], -1);
+const close = () =>
+  client.setACL('/config/a', [...closedAcl, { perms: 16, scheme: 'world', id: 'anyone' }], -1);
 const detailsOf = async (id: number) =>
   (await callRoute(change.GET, 'GET', 'main', { params: { id: String(id) } })).body;
 
@@ -29,7 +30,11 @@ test('a znode that the console may no longer read is a change, and its stored va
   expect(loss).toMatchObject({ recorded: { unreadable: true }, preview: { omitted: 'noAuth' } });
   const hidden = { data: null, dataHash: null, dataOmitted: 'noAuth' };
   expect(await detailsOf(write!.id)).toMatchObject({ before: hidden, after: hidden });
-  expect(await detailsOf(loss!.id)).toMatchObject({ before: null, after: null, undo: { block: 'aclNotKept' } });
+  expect(await detailsOf(loss!.id)).toMatchObject({
+    before: null,
+    after: null,
+    undo: { block: 'aclNotKept' },
+  });
   const past = await callRoute(node.GET, 'GET', 'main', { query: { path: '/config/a', at } });
   expect(JSON.stringify(past.body)).not.toContain(btoa('secret'));
   const script = await me.openChanges('path=/config&lastEventId=0');

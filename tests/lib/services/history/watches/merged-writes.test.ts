@@ -93,13 +93,16 @@ test('a later page and an open stream count each write once', async () => {
   await expectEvents(stream, writes + 1);
 });
 
-test.each([writes, 15])('a stream that resumes after write %i and a restart counts each write once', async (got) => {
-  const stream = await openStream();
-  await expectEvents(stream, writes);
-  stream.close();
-  await writeAndThin();
-  await restart(() => Promise.resolve());
-  const resumed = await me.openChanges(`path=/config&lastEventId=${stream.all('change')[got - 1]!.id}`);
-  await expect.poll(() => resumed.all('change').at(-1)?.data.new.text).toBe(`v${writes + 1}`);
-  expect(resumed.all('change').reduce((sum, { data }) => sum + 1 + data.merged, got)).toBe(writes + 1);
-});
+test.each([writes, 15])(
+  'a stream that resumes after write %i and a restart counts each write once',
+  async (got) => {
+    const stream = await openStream();
+    await expectEvents(stream, writes);
+    stream.close();
+    await writeAndThin();
+    await restart(() => Promise.resolve());
+    const resumed = await me.openChanges(`path=/config&lastEventId=${stream.all('change')[got - 1]!.id}`);
+    await expect.poll(() => resumed.all('change').at(-1)?.data.new.text).toBe(`v${writes + 1}`);
+    expect(resumed.all('change').reduce((sum, { data }) => sum + 1 + data.merged, got)).toBe(writes + 1);
+  },
+);

@@ -9,7 +9,9 @@ import { Random } from '../../../../sim/random';
 import { loginWith } from '../../../../support/people';
 
 const visibilityFor = (paths: readonly string[]) =>
-  visibilityOf(permissionsOfRoles(loginWith([{ name: 'r', who: ['*'], on: { paths }, can: ['read'] }]).roles));
+  visibilityOf(
+    permissionsOfRoles(loginWith([{ name: 'r', who: ['*'], on: { paths }, can: ['read'] }]).roles),
+  );
 
 const names = ['a', 'b', 'c'];
 const below = (path: string, depth: number): string[] => [
@@ -27,7 +29,12 @@ test('the roots reach every readable znode of a watch, and of the others only th
   for (let round = 0; round < 300; round += 1) {
     const patterns = Array.from({ length: random.int(1, 3) }, pattern);
     const visibility = visibilityFor(patterns);
-    const watch = { path: random.pick(['/', '/a', '/a/b']), mode: random.pick(watchScopes), ignored: [], listed };
+    const watch = {
+      path: random.pick(['/', '/a', '/a/b']),
+      mode: random.pick(watchScopes),
+      ignored: [],
+      listed,
+    };
     const { roots } = readableParts(visibility, watch);
     const wrong = tree.filter((path) => {
       const isWanted = watchCovers(watch, { kind: 'create', path });
