@@ -29,8 +29,8 @@ export const slowFiles = {
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
     diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters registry`,
   'lib/services/history': `
-    changes/history-model recorder/handover-model recorder/readers restore/builds watches/turns
-    watches/watch-model`,
+    changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
+    watches/ignored watches/turns watches/watch-model`,
   rules: 'report docs imports lint metrics-reference ports query-plans size surface',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss

@@ -153,7 +153,7 @@ declare module '@/lib/queries/routes' {
     'settings/storage/deletions': typeof import('./settings/storage/deletions/route');
     'settings/users': typeof import('./settings/users/route');
     'settings/users/[name]': typeof import('./settings/users/[name]/route');
-    'settings/watches/[cluster]': typeof import('./settings/watches/[cluster]/route');
+    'settings/watches/[id]': typeof import('./settings/watches/[id]/route');
     tokens: typeof import('./tokens/route');
     'tokens/[id]': typeof import('./tokens/[id]/route');
     zstd: typeof import('./zstd/route');

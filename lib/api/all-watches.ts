@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { znodePath } from './common';
 import { savedWatch } from './saved-watches';
 
-/** /api/settings/watches/[cluster]: the watches of all users and scripts, with their cost. */
+/** /api/settings/watches/[id]: the watches of all users and scripts, with their cost. */
 
 export const ownedWatch = savedWatch
   .pick({

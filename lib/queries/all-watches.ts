@@ -8,16 +8,16 @@ import {
 import type { AllWatchesResponse, OwnedWatch } from '@/lib/api/all-watches';
 import { api, apiQuery, invalidate } from './api';
 
-const route = 'GET settings/watches/[cluster]';
+const route = 'GET settings/watches/[id]';
 
 export const useAllWatches = (cluster: string): UseQueryResult<AllWatchesResponse> =>
-  useQuery({ ...apiQuery(route, { cluster }), staleTime: 0 });
+  useQuery({ ...apiQuery(route, { id: cluster }), staleTime: 0 });
 
 export function useWatchEnding(cluster: string): UseMutationResult<AllWatchesResponse, Error, OwnedWatch> {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ owner, path }: OwnedWatch) =>
-      api('DELETE settings/watches/[cluster]', { cluster, query: { owner, path } }),
+      api('DELETE settings/watches/[id]', { id: cluster, query: { owner, path } }),
     onSettled: () => invalidate(client, [route]),
   });
 }

@@ -87,7 +87,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST settings/users': { name: 'unknown', password: 'new password' },
   'PUT settings/users/[name]': { groups: ['sre'] },
   'DELETE settings/users/[name]': null,
-  'DELETE settings/watches/[cluster]': null,
+  'DELETE settings/watches/[id]': null,
   'POST settings/clusters': formCluster,
   'PUT settings/clusters/[id]': formCluster,
   'DELETE settings/clusters/[id]': null,

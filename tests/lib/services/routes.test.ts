@@ -17,7 +17,7 @@ const harmless = [
   'POST settings/users',
   'PUT settings/users/[name]',
   'DELETE settings/users/[name]',
-  'DELETE settings/watches/[cluster]',
+  'DELETE settings/watches/[id]',
   'POST settings/clusters',
   'PUT settings/clusters/[id]',
   'DELETE settings/clusters/[id]',

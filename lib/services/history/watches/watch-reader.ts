@@ -37,7 +37,7 @@ export function currentReader(isStream: boolean): string | null {
     limits: isOfToken ? limits : null,
     userAdded: user?.added ?? null,
     tokenId: isOfToken ? token.id : null,
-  } satisfies z.output<typeof readerSchema>);
+  });
 }
 
 /** 0.7.0 stored only the owner's name. Of a user of a proxy or a provider, any group is possible. */

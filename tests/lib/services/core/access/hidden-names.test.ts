@@ -77,6 +77,7 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
       'GET login/oidc/back',
     ],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],
+    ...['GET settings/watches/[id]', 'DELETE settings/watches/[id]'],
     ...[
       'GET openapi.json',
       'GET health/ready',

@@ -212,8 +212,8 @@ GET    settings/users                                   login      no         no
 POST   settings/users                                   login      no         no         no         yes
 PUT    settings/users/[name]                            login      no         no         no         yes
 DELETE settings/users/[name]                            login      no         no         no         yes
-GET    settings/watches/[cluster]                       login      no         no         no         yes
-DELETE settings/watches/[cluster]                       login      no         no         no         yes
+GET    settings/watches/[id]                            login      no         no         no         yes
+DELETE settings/watches/[id]                            login      no         no         no         yes
 GET    settings/archive                                 login      no         no         no         yes
 POST   settings/archive                                 login      no         no         no         yes
 POST   settings/archive/takeover                        login      no         no         no         yes

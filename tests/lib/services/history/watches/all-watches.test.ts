@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import * as audit from '@/app/api/audit/route';
 import * as user from '@/app/api/settings/users/[name]/route';
-import * as all from '@/app/api/settings/watches/[cluster]/route';
+import * as all from '@/app/api/settings/watches/[id]/route';
+import * as audit from '@/app/api/audit/route';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
@@ -20,9 +20,10 @@ const scene = serviceScenePerTest(
   ]),
 );
 const headers = asUser('admin');
-const list = async () => (await callRoute(all.GET, 'GET', 'main', { headers })).body.watches;
+const params = { id: 'main' };
+const list = async () => (await callRoute(all.GET, 'GET', 'main', { headers, params })).body.watches;
 const end = (owner: string, path: string, caller = headers) =>
-  callRoute(all.DELETE, 'DELETE', 'main', { headers: caller, query: { owner, path } });
+  callRoute(all.DELETE, 'DELETE', 'main', { headers: caller, params, query: { owner, path } });
 
 async function addLee() {
   const { users, tokens } = accounts();
@@ -53,11 +54,11 @@ test('an administrator sees the watches and streams of others with their cost, a
   for (const { owner, path } of await list()) expect((await end(owner, path)).status).toBe(200);
   await script.ended;
   expect([await list(), (await ann.list()).watches]).toEqual([[], []]);
-  const { events } = (await callRoute(audit.GET, 'GET', 'main', { headers })).body;
-  expect(events.filter(({ act, result }) => act === 'watchEnd' && result === 'done')).toMatchObject([
-    { paths: ['/b'], details: { name: 'user:ann' } },
-    { paths: ['/a'], details: { name: 'user:ann' } },
-  ]);
+  const log = await callRoute(audit.GET, 'GET', 'main', { headers, query: { format: 'json' } });
+  const ended = log.body.lines.filter(({ act, result }) => act === 'watchEnd' && result === 'done');
+  expect(ended.map(({ who, path, details }) => `${who} ${path} ${String(details?.['name'])}`).sort()).toEqual(
+    ['user:admin /a user:ann', 'user:admin /b user:ann'],
+  );
   expect((await end('user:ann', '/a')).body.error!.message).toBe('"user:ann" has no watch of /a.');
 });
 
