@@ -7,6 +7,7 @@ import { Badge } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
+import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
@@ -36,6 +37,7 @@ function useOwnerName(): (watch: OwnedWatch) => string {
 
 function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWatch>[] {
   const [t, ofWatches, ownerOf] = [useTranslations('allWatches'), useTranslations('watches'), useOwnerName()];
+  const readable = useReadablePath();
   const cost = (key: 'znodes' | 'bytes' | 'readsPerMinute'): Column<OwnedWatch> => ({
     key,
     head: t(key),
@@ -51,7 +53,7 @@ function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWa
       head: t('path'),
       cell: ({ path, mode, state }) => (
         <span className="wrap-anywhere">
-          <span className="font-mono">{path}</span> <Badge>{ofWatches(`modes.${mode}`)}</Badge>{' '}
+          <ReadablePath path={path} /> <Badge>{ofWatches(`modes.${mode}`)}</Badge>{' '}
           {state !== 'active' && <Badge tone="warn">{ofWatches(`states.${state}`)}</Badge>}
         </span>
       ),
@@ -76,7 +78,7 @@ function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWa
       cell: (watch) => (
         <IconButton
           icon={X}
-          label={t('endOf', { path: watch.path, owner: ownerOf(watch) })}
+          label={t('endOf', { path: readable(watch.path), owner: ownerOf(watch) })}
           onClick={() => onEnd(watch)}
         />
       ),
@@ -118,12 +120,13 @@ interface EndProps {
 
 function EndDialog({ cluster, watch, onClose }: EndProps) {
   const [t, ownerOf, ending] = [useTranslations('allWatches'), useOwnerName(), useWatchEnding(cluster)];
+  const readable = useReadablePath();
   return (
     <AlertDialog
       open
       danger
       onOpenChange={(open) => !open && onClose()}
-      title={t('endTitle', { path: watch.path })}
+      title={t('endTitle', { path: readable(watch.path) })}
       confirm={t('end')}
       busy={ending.isPending}
       onConfirm={() => ending.mutate(watch, { onSuccess: onClose })}

@@ -45,6 +45,10 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     ...['POST ./reconfig', 'POST ./restarts', 'POST ./restarts/[id]/close'],
     ...['GET', 'POST', 'DELETE'].map((method) => `${method} ./restarts/[id]`),
   ],
+  'They need `settings`, and return only the paths that users have entered': [
+    'GET settings/watches/[id]',
+    'DELETE settings/watches/[id]',
+  ],
   'They need `manage`, and return no names or values of znodes': [
     ...['POST settings/clusters', 'PUT settings/clusters/[id]', 'DELETE settings/clusters/[id]'],
     'PUT settings/clusters/[id]/identity',
@@ -77,7 +81,6 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
       'GET login/oidc/back',
     ],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],
-    ...['GET settings/watches/[id]', 'DELETE settings/watches/[id]'],
     ...[
       'GET openapi.json',
       'GET health/ready',
