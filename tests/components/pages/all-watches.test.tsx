@@ -11,7 +11,7 @@ test('it lists a watch with its cost, and ends it after a confirmation', async (
   const me = watchesOf('all-watches');
   await scene.client.create('/flag', Buffer.from('12345'), openAcl, 'persistent');
   await me.add({ path: '/flag' });
-  const user = await open(
+  const user = open(
     '/c/all-watches/watches',
     <AllWatchesDialog cluster="all-watches" open onOpenChange={() => undefined} />,
   );

@@ -52,7 +52,7 @@ export class ClusterWatches {
   /** The open streams: the function that closes each, and the keys of its watches. */
   readonly streams = new Map<() => void, readonly string[]>();
   private parts = new Map<string, WatchParts>();
-  private listing: Promise<void> | null = null;
+  private isListing = false;
   private byKey = new Map<string, StoredWatch>();
   private covered = '';
   /** The last state that the owner of each watch was notified of. */
@@ -120,9 +120,10 @@ export class ClusterWatches {
   /** Finds the names that a `*` in a role matches. After a failure, the next `tidy` tries again. */
   private listSoon(isRenewal: boolean): void {
     const paths = new Set(this.all.flatMap((watch) => this.listsOf(watch, isRenewal)));
-    if (paths.size === 0) return;
-    this.listing ??= asActor(backgroundActor, () => this.list(paths)).catch((error: unknown) => {
-      this.listing = null;
+    if (paths.size === 0 || this.isListing) return;
+    this.isListing = true;
+    asActor(backgroundActor, () => this.list(paths)).catch((error: unknown) => {
+      this.isListing = false;
       if (this.isStopped || isConnectionFault(error)) return;
       const fields = { event: 'watchesNotFollowed', cluster: this.cluster.id, err: error };
       consoleHost().log.error(fields, 'children could not be listed for watches');
@@ -148,7 +149,7 @@ export class ClusterWatches {
       return JSON.stringify(listed) === JSON.stringify(watch.listed) ? [] : { ...watch, listed };
     });
     this.note(changed);
-    this.listing = null;
+    this.isListing = false;
     this.cover();
   }
 
