@@ -20,7 +20,7 @@ export function mergeText(marked: Sides<string>, resolve: Resolve): string {
 function mergeCheckedLines(sides: Sides<string>, resolve: Resolve): string {
   const merged = mergeLines(sides, resolve);
   const format = formatOf(sides.mine);
-  const isValid = (text: string): boolean => structureOf(text, format) !== null;
+  const isValid = (text: string): boolean => structureOf(text, format, Infinity) !== null;
   if (merged.trim() === '' || !isValid(sides.mine) || !isValid(sides.theirs)) return merged;
   const lacksQuotes = format === 'yaml' && losesOldParsers(merged, sides.mine, sides.theirs);
   if (isValid(merged) && !lacksQuotes) return merged;

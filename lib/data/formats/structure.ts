@@ -37,16 +37,16 @@ function hasOnlyEntries(text: string, { documents: [map] }: Documents): boolean 
 }
 
 /** Null if the text is not valid in this format. Throws if parsers disagree about it. */
-export function readAs(format: Format, text: string): Documents | null {
-  if (text.length > (format === 'json' ? jsonCharsMax : slowCharsMax)) return null;
+export function readAs(format: Format, text: string, charsMax = slowCharsMax): Documents | null {
+  if (text.length > (format === 'json' ? jsonCharsMax : charsMax)) return null;
   const found = readers[format](text);
   return found?.dialect.startsWith('.') === true && !hasOnlyEntries(text, found) ? null : found;
 }
 
 /** Null if the text has none of the formats, or if parsers disagree about it. The text has no byte order mark. */
-export function structureOf(text: string, format = formatOf(text)): Structure | null {
+export function structureOf(text: string, format = formatOf(text), charsMax?: number): Structure | null {
   try {
-    const found = format && readAs(format, text);
+    const found = format && readAs(format, text, charsMax);
     const root = found && rootOf(found);
     return root && { dialect: found!.dialect, root };
   } catch {

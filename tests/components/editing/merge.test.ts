@@ -71,6 +71,11 @@ test.each([
   expect(merged(base, mine, theirs)).toEqual({ text, places: [place] });
 });
 
+test('a key that both added is found in a large value too', () => {
+  const base = Array.from({ length: 3_000 }, (_, index) => `key${index}=${'x'.repeat(50)}`).join('\n');
+  expect(merged(base, `c=1\n${base}`, `${base}\nc=2`).places).toEqual(['invalid']);
+});
+
 test('a moved item does not receive another item’s change', () => {
   const list = (hosts: string, port = 1) =>
     JSON.stringify([...hosts].map((host) => ({ host, port: host === 'a' ? port : 1 })));
