@@ -39,9 +39,9 @@ export class MemberWatches {
     private readonly arm: (upstream: Upstream) => Promise<void>,
   ) {}
 
-  /** Members before 3.6, and older releases of ClickHouse Keeper, have only one-time watches. */
+  /** Members before 3.6 have only one-time watches. ClickHouse Keeper's recursive ones do not say which znode changed. */
   get persistent(): boolean {
-    return this.client?.lacks('addWatch') !== true;
+    return this.client?.lacks('addWatch') !== true && this.client?.connectionManager.isKeeper !== true;
   }
 
   /** Marks all watches as lost, after a new connection or when a member has dropped them. */

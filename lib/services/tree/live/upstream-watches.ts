@@ -25,8 +25,7 @@ export const graceMs = 10_000;
 /** Parallel Stat reads when checking for missed changes after a reconnect. */
 const rereadConcurrency = 16;
 
-const noPersistent =
-  'This member watches single znodes only. Subtrees need ZooKeeper 3.6 or ClickHouse Keeper 25.12.';
+const noPersistent = 'This member watches single znodes only. Subtrees need ZooKeeper 3.6.';
 
 export interface WatchState {
   readonly active: boolean;
