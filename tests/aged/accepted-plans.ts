@@ -125,4 +125,12 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['SELECT count(*) AS count FROM znodes', 'COVERING INDEX'],
     ['FROM znodes WHERE walk < ?', 'SCAN znodes'],
   ),
+  ...accept(
+    'Watches keep at most 100,000 znodes. It runs when they start, and when the settings are reloaded.',
+    ['FROM znodes WHERE length(data) > 0', 'SCAN znodes'],
+  ),
+  ...accept('It deletes as many rows as were just added.', [
+    'DELETE FROM sentWrites WHERE rowid <=',
+    '(rowid<?)',
+  ]),
 ];

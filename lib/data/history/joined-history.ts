@@ -140,6 +140,14 @@ export class JoinedHistory {
     ]);
   }
 
+  /** Gives a change that both histories have twice, and leaves out none. */
+  findInBoth(query: HistoryQuery): Batches {
+    if (this.shifts.length === 0) return this.recorder.find(query);
+    return merged(
+      [this.recorder, this.watches].map((one) => ({ batches: one.find(query), keeps: () => true })),
+    );
+  }
+
   get(id: number): ReadChange | null {
     const [first, second] = this.byLikelihood(id);
     return first.get(id) ?? second.get(id);

@@ -27,7 +27,7 @@ export async function laterAclsOf(
   if (open.size === 0) return found;
   const slice = new TimeSlice();
   const query = open.size === 1 ? { path: [...open.keys()][0]! } : { znodes: new Set(open.keys()) };
-  for (const batch of recordedHistoryOf(cluster).find(query)) {
+  for (const batch of recordedHistoryOf(cluster).findInBoth(query)) {
     await slice.yieldIfDue();
     for (const change of batch) {
       const path = open.get(change.path);

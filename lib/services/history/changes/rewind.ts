@@ -61,6 +61,8 @@ export class Rewind {
   private readonly trails = new Map<string, MutableTrail>();
   /** Znodes with a change that may have been before or after the point in time. */
   private readonly near = new Map<string, Doubt>();
+  /** Znodes that watches could no longer read, so their later changes are unknown. */
+  private readonly closed = new Set<string>();
   private readonly marginMs: number;
   /** Part of the history that may contain some of these changes is unreadable. */
   isDamaged = false;
@@ -110,6 +112,7 @@ export class Rewind {
     const doubt = this.timeDoubt(change);
     if (doubt !== null && (doubt !== 'acl' || !this.near.has(path))) this.near.set(path, doubt);
     if (!this.isAfter(change)) return;
+    if (kind === 'acl' && change.after === null) this.closed.add(path);
     const after = marksOf(change.after);
     const known = this.trails.get(path);
     if (known !== undefined && this.isMisplaced(change, known)) {
@@ -161,7 +164,8 @@ export class Rewind {
     if (coverage.of(path, fromMs, coveredUntilMs) !== 'all')
       return { level: 'unknown', reasons: ['notWatched'] };
     const trail = this.trails.get(path) ?? null;
-    if (trail !== null && trail.before === undefined) return { level: 'unknown', reasons: ['gap'] };
+    if (this.closed.has(path) || (trail !== null && trail.before === undefined))
+      return { level: 'unknown', reasons: ['gap'] };
     const doubts = [...(trail?.doubts ?? none)];
     if (this.near.has(path)) doubts.push(this.near.get(path)!);
     if (this.isDamaged) doubts.push('damaged');

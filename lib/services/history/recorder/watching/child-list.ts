@@ -2,7 +2,7 @@ import type { Stat } from '@/lib/protocol/data';
 
 /**
  * The children of a znode that one-time watches follow. Its `cversion` counts every creation and deletion of a child.
- * Those that no read has found are missed. Keeper's also counts writes, so there only the names and `pzxid` tell. Pure.
+ * Those that no read has found are missed. Keeper's also counts writes, so there only the names and `pzxid` show them. Pure.
  */
 export class ChildList {
   readonly czxid: bigint;

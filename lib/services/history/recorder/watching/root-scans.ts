@@ -104,7 +104,7 @@ export class RootScans {
     return walkTree(reader, [root.path], root.depth > 1 ? { skip } : { skip, depth: root.depth });
   }
 
-  /** Tells the loaded roots which znodes they had before a restart, and forgets the others. */
+  /** Gives the loaded roots the znodes that they had before a restart, and forgets the others. */
   async recall(): Promise<void> {
     const { roots, history } = this.parts;
     const [slice, others] = [new TimeSlice(), [] as string[]];

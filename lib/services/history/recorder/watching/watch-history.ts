@@ -14,7 +14,6 @@ import type { HistoryRoot } from '@/lib/data/history/reader';
 import { HistoryWriter, type HistoryBounds } from '@/lib/data/history/writer';
 import { knownTreeName } from '@/lib/data/history/watched-folder';
 import { mayBeCredential } from '@/lib/lenses/secrets';
-import { ancestorPaths } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import {
   memoryValuesOf,
@@ -49,28 +48,6 @@ export interface WriteProgress {
   readonly completeMs: number;
   /** No change up to this transaction waits to be read. Null if some do. */
   readonly quietZxid: bigint | null;
-}
-
-const draftsMax = 4_096;
-
-/** A comparison finds deletions last. A provider that restarted in a gap would then seem to have joined, and then left. */
-export function withDeletionsFirst(drafts: readonly ChangeDraft[]): readonly ChangeDraft[] {
-  const sinceMs = drafts.findLast(({ kind, path }) => kind === 'gap' && path === '/')?.sinceMs;
-  const first = drafts.findIndex((draft) => draft.sinceMs === sinceMs);
-  if (first < 0) return drafts;
-  const ordered = drafts.slice(0, first);
-  const rest: ChangeDraft[] = [];
-  const changed = new Set<string>();
-  for (const draft of drafts.slice(first)) {
-    // A deletion must stay after every change of the znode and its descendants.
-    if (draft.kind === 'delete' && draft.sinceMs === sinceMs && !changed.has(draft.path)) {
-      ordered.push(draft);
-      continue;
-    }
-    rest.push(draft);
-    if (draft.kind !== 'gap') for (const one of [...ancestorPaths(draft.path), draft.path]) changed.add(one);
-  }
-  return [...ordered, ...rest];
 }
 
 const ignoredOf = (root: HistoryRoot): readonly string[] => root.ignored ?? [];
@@ -232,17 +209,13 @@ export class WatchHistory {
     this.drafts.push(gapAt(where, sinceMs, before, missed));
   }
 
-  get hasManyDrafts(): boolean {
-    return this.drafts.length >= draftsMax;
-  }
-
   noteZxid(zxid: bigint): void {
     if (zxid > this.newestZxid) this.newestZxid = zxid;
   }
 
   /** Calls must not overlap, because the history must be in the order of the changes. Returns the number of changes. */
   async write({ completeMs, quietZxid }: WriteProgress, asksMembers: boolean): Promise<number> {
-    const drafts = withDeletionsFirst(this.drafts.splice(0));
+    const drafts = this.drafts.splice(0);
     this.noteCoverage();
     this.applyMasks();
     const commit = this.known.prepare({

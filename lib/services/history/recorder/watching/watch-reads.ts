@@ -15,7 +15,7 @@ import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { everywhere, UnreadableZnodes } from '../unreadable';
-import { noteLostAccess } from './lost-access';
+import { LostAccess } from './lost-access';
 import { OneTimeWatches } from './one-time-watches';
 import { ReportedZnodes, type Reported } from './reported';
 import { RootAncestors } from './root-ancestors';
@@ -63,6 +63,7 @@ export class WatchReads {
   readonly unreadable = new UnreadableZnodes();
   readonly oneTime: OneTimeWatches;
   readonly ancestors: RootAncestors;
+  private readonly lostAccess: LostAccess;
   /** The last reads of znodes that the known tree does not have, because one read can answer several events. */
   private readonly recent = new LRUCache<string, { readonly image: ZnodeImage | null }>({
     maxSize: recentBytesMax,
@@ -86,6 +87,7 @@ export class WatchReads {
     };
     const isWaiting = (path: string): boolean => this.waiting.has(path) || this.reading.includes(path);
     this.oneTime = new OneTimeWatches(roots, onUncounted, (parent) => this.stale.has(parent), isWaiting);
+    this.lostAccess = new LostAccess(cluster, roots, history, onWatched, () => this.isStopped);
     this.ancestors = new RootAncestors(roots, (path) => this.waiting.has(path));
   }
 
@@ -105,7 +107,7 @@ export class WatchReads {
     return Math.min(this.waiting.oldestMs(), this.stale.oldestMs());
   }
 
-  /** Returns a function that tells whether some of the znodes and lists that wait now are still waiting. */
+  /** Returns a function that checks whether some of the znodes and lists that wait now are still waiting. */
   mark(): () => boolean {
     const [node, list] = [this.waiting.lastPlace, this.stale.lastPlace];
     return () => this.waiting.firstPlace <= node || this.stale.firstPlace <= list;
@@ -164,7 +166,7 @@ export class WatchReads {
     this.dropUncovered();
   }
 
-  /** Keeps the first time until the root has caught up, so that its users are told only twice. Returns whether that is due. */
+  /** Keeps the first time until the root has caught up, so that its users are notified only twice. Returns whether that is due. */
   noteBehind(root: Root): boolean {
     const oldestMs = this.waiting.sizeOf(root) > readBatchSize ? this.waiting.oldestMs(root) : Infinity;
     const isLate = oldestMs < clock.now() - (root.behindSinceMs === null ? behindMs : 0);
@@ -194,6 +196,7 @@ export class WatchReads {
   }
 
   tidy(): void {
+    this.lostAccess.searchSoon();
     for (const queue of [this.waiting, this.stale]) queue.forgetCharges(performance.now());
   }
 
@@ -340,7 +343,7 @@ export class WatchReads {
   private remember(node: string, after: Found, changes: readonly ChangeDraft[], isInGap: boolean): void {
     const { roots, history } = this;
     const image = after === 'hidden' ? null : after;
-    if (after === 'hidden' && noteLostAccess(this.cluster, roots, history, node)) this.onWatched();
+    if (after === 'hidden') this.lostAccess.note(node);
     const isKept = roots.update(node, after === 'hidden' ? after : (image?.stat.dataLength ?? null));
     if (after === 'hidden') this.unreadable.refused(node);
     // The recorder keeps the last state of a hidden znode, because it still exists.
