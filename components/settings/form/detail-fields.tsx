@@ -115,9 +115,9 @@ function ProbeFields({ form: { draft, isNew, change } }: FieldsProps) {
 
 const tuningDefaults = {
   days: '30',
-  bytes: '2147483648',
+  bytes: '2048',
   restoreHours: '24',
-  restoreBytes: '1073741824',
+  restoreBytes: '1024',
   memberCriticalAfterSeconds: '300',
 };
 

@@ -39,13 +39,19 @@ const emptyTexts = {
 };
 export type TextKey = keyof typeof emptyTexts;
 
-/** The fields for the history and alerts, with their keys in the catalogue. */
+const mebibyte = 2 ** 20;
+const mebibytesOf = (bytes: number | undefined): string =>
+  bytes === undefined ? '' : String(bytes / mebibyte);
+const bytesIn = (text: string): number | undefined =>
+  text.trim() === '' ? undefined : Math.round(Number(text) * mebibyte);
+
+/** The fields for the history and alerts, with their keys in the catalogue and their ranges. */
 export const tuningFields = [
-  ['history.days', 'days'],
-  ['history.bytes', 'bytes'],
-  ['history.restore.hours', 'restoreHours'],
-  ['history.restore.bytes', 'restoreBytes'],
-  ['memberCriticalAfterSeconds', 'memberCriticalAfterSeconds'],
+  ['history.days', 'days', 1, 3_650],
+  ['history.bytes', 'bytes', 16, 2 ** 30],
+  ['history.restore.hours', 'restoreHours', 1, 87_600],
+  ['history.restore.bytes', 'restoreBytes', 16, 2 ** 30],
+  ['memberCriticalAfterSeconds', 'memberCriticalAfterSeconds', 0, 86_400],
 ] as const;
 
 export interface Draft extends Readonly<Record<TextKey, string>> {
@@ -115,9 +121,9 @@ export function draftOf(cluster: ManagedCluster): Draft {
     memberCriticalAfterSeconds: String(cluster.memberCriticalAfterSeconds ?? ''),
     recorder: history?.recorder === undefined ? 'page' : history.recorder ? 'on' : 'off',
     'history.days': String(history?.days ?? ''),
-    'history.bytes': String(history?.bytes ?? ''),
+    'history.bytes': mebibytesOf(history?.bytes),
     'history.restore.hours': String(history?.restore?.hours ?? ''),
-    'history.restore.bytes': String(history?.restore?.bytes ?? ''),
+    'history.restore.bytes': mebibytesOf(history?.restore?.bytes),
   };
 }
 
@@ -189,10 +195,10 @@ const historyOf = (draft: Draft): ClusterRequest['history'] =>
   unlessEmpty({
     recorder: draft.recorder === 'page' ? undefined : draft.recorder === 'on',
     days: numberIn(draft['history.days']),
-    bytes: numberIn(draft['history.bytes']),
+    bytes: bytesIn(draft['history.bytes']),
     restore: unlessEmpty({
       hours: numberIn(draft['history.restore.hours']),
-      bytes: numberIn(draft['history.restore.bytes']),
+      bytes: bytesIn(draft['history.restore.bytes']),
     }),
   });
 

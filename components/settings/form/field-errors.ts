@@ -21,7 +21,7 @@ const ruleKeys = {
 export interface FieldError {
   /** A key below `settings.form.errors`. */
   readonly kind:
-    | ('required' | 'invalid' | 'secretAgain' | 'jump' | 'number' | 'labels' | 'colon')
+    | ('required' | 'invalid' | 'secretAgain' | 'jump' | 'number' | 'range' | 'labels' | 'colon')
     | ('hostNotAllowed' | 'idTaken' | 'bypass' | 'rules.memberUrl')
     | `rules.${(typeof ruleKeys)[keyof typeof ruleKeys]}`
     | `connect.${ConnectError['kind']}`;
@@ -59,8 +59,15 @@ export function draftErrors(draft: Draft, stored: readonly string[]): FieldError
     check('sasl.secret', draft['sasl.secret'] !== '' || stored.includes('sasl.secret'));
   }
   if (draft.ssh) check('ssh.jump', typeof parseSshTarget(draft['ssh.jump'])?.user === 'string', 'jump');
-  for (const field of ['sessionTimeoutMs', 'juteMaxBuffer', ...tuningFields.map(([name]) => name)] as const)
+  for (const field of ['sessionTimeoutMs', 'juteMaxBuffer'] as const)
     check(field, /^\d*$/.test(draft[field].trim()), 'number');
+  for (const [field, , min, max] of tuningFields) {
+    const text = draft[field].trim();
+    // A limit that was set in bytes need not be a whole number of MiB.
+    const isNumber = (field.endsWith('bytes') ? /^\d+(\.\d+)?$/ : /^\d+$/).test(text);
+    if (text !== '' && !(isNumber && min <= Number(text) && Number(text) <= max))
+      errors[field] = { kind: 'range', value: `${min}–${max}` };
+  }
   const names = draft.labels.filter((pair) => pair.join('').trim() !== '').map(([name]) => name.trim());
   check('labels', !names.includes('') && new Set(names).size === names.length, 'labels');
   return errors;
