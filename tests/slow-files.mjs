@@ -30,7 +30,8 @@ export const slowFiles = {
     diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters registry`,
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
-    watches/ignored watches/turns watches/watch-model`,
+    watches/differences watches/ignored watches/net-model
+    watches/turns watches/watch-model`,
   rules: 'report docs imports lint metrics-reference ports query-plans size surface',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss

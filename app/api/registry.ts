@@ -105,6 +105,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/saved-comparisons/[id]': typeof import('./clusters/[cluster]/saved-comparisons/[id]/route');
     'clusters/[cluster]/saved-watches': typeof import('./clusters/[cluster]/saved-watches/route');
     'clusters/[cluster]/saved-watches/changes': typeof import('./clusters/[cluster]/saved-watches/changes/route');
+    'clusters/[cluster]/saved-watches/differences': typeof import('./clusters/[cluster]/saved-watches/differences/route');
     'clusters/[cluster]/saved-watches/seen': typeof import('./clusters/[cluster]/saved-watches/seen/route');
     'clusters/[cluster]/searches': typeof import('./clusters/[cluster]/searches/route');
     'clusters/[cluster]/searches/[id]': typeof import('./clusters/[cluster]/searches/[id]/route');

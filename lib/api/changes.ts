@@ -175,6 +175,10 @@ export const changesQuery = z.object({
     .optional(),
   /** `0` omits changes of ephemeral znodes. */
   ephemerals: z.enum(['0', '1']).optional(),
+  /** Only the recorded changes that your watch of this path reports, or with `all` any of your watches. */
+  watch: z.string().max(1_000_000).optional(),
+  /** With `watch`: a part of a path, an author, a reason, or the old or new value. */
+  q: z.string().max(1_000).optional(),
   path: z.string().max(1_000_000).optional(),
   below: z.enum(['0', '1']).default('0'),
   job: z.string().max(100).optional(),
@@ -218,8 +222,7 @@ export const previewsQuery = z.object({
 const { permissions } = aclEntry.shape;
 
 /** One line about a change of a value or an ACL. Long texts are shortened. */
-export const changePreview = z.object({
-  id: z.int(),
+const valueChange = z.object({
   /** The first field that differs, in JSON, YAML or properties. `more` counts the other ones. */
   field: z.string().optional(),
   more: z.int().optional(),
@@ -227,6 +230,12 @@ export const changePreview = z.object({
   after: z.string().optional(),
   unchanged: unchangedEnds.optional(),
   moreInText: moreInText.optional(),
+});
+export const changePreview = z.object({
+  id: z.int(),
+  ...valueChange.shape,
+  /** On a creation within a minute of a deletion: the first field that differs from the deleted value. */
+  recreated: valueChange.optional(),
   /** Why there are no texts. */
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'same']).optional(),
   /** The history lacks the old value of a write, or both values. */

@@ -32,6 +32,9 @@ export const watchLimits = {
   /** Members without recursive watches need two watches for each znode. */
   oneTimeZnodes: 5_000,
   oneTimeClusterZnodes: 20_000,
+  /** The rows of one answer about a watch's differences, and the znodes that it compares. */
+  differences: 1_000,
+  comparedZnodes: 100_000,
   /** Unread changes are counted up to this number. */
   unread: 100,
   idleDays: 30,

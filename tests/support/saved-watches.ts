@@ -1,7 +1,9 @@
 import { expect, onTestFinished } from 'vitest';
+import * as allChanges from '@/app/api/clusters/[cluster]/changes/route';
 import * as stream from '@/app/api/clusters/[cluster]/changes/stream/route';
 import * as events from '@/app/api/clusters/[cluster]/events/route';
 import * as changes from '@/app/api/clusters/[cluster]/saved-watches/changes/route';
+import * as differences from '@/app/api/clusters/[cluster]/saved-watches/differences/route';
 import * as watches from '@/app/api/clusters/[cluster]/saved-watches/route';
 import * as seen from '@/app/api/clusters/[cluster]/saved-watches/seen/route';
 import type {
@@ -91,6 +93,13 @@ export function watchesOf(cluster: string, headers: Record<string, string> = {})
       ok(call(watches.DELETE, 'DELETE', { query: { path } })),
     markSeen: (upTo: number, watch?: string): Promise<SavedWatchesResponse> =>
       ok(call(seen.PUT, 'PUT', { body: { upTo, watch } })),
+    differences: (query: QueryOf<typeof differences.GET>) =>
+      until('the comparison is complete', async () => {
+        const body = await ok(call(differences.GET, 'GET', { query }));
+        return body.isComplete ? body : undefined;
+      }),
+    /** The list of Changes. */
+    listed: (query: QueryOf<typeof allChanges.GET>) => ok(call(allChanges.GET, 'GET', { query })),
     untilLine: (line: string, watch?: string) => expect.poll(() => lines(watch)).toContain(line),
     openChanges: (query: string, more: Record<string, string> = {}) =>
       openStream(stream.GET, cluster, query, { ...headers, ...more }),

@@ -27,6 +27,13 @@ interface StoredValue {
   readonly message: string | null;
 }
 
+interface PreviewedChange extends Omit<StoredValue, 'data'> {
+  /** Null is a znode without data, and undefined is no znode. */
+  readonly before: Uint8Array | null | undefined;
+  readonly after: Uint8Array | null | undefined;
+  readonly bytesMax: number;
+}
+
 type Sync = Parameters<typeof planZnodeSync>;
 
 /** `set` has the protobuf descriptors of a cluster. */
@@ -63,6 +70,22 @@ export const tasks = {
     return async ({ data, message, ...options }: StoredValue & { readonly bytesMax?: number }) => {
       const { text, form, layers } = await readValue(data, { ...options, schema: schemaOf(message) });
       return { text, form, packings: layers.map(({ packing }) => packing) };
+    };
+  },
+
+  async preview(set: Uint8Array | null) {
+    const { readValue } = await import('@/lib/data/values/read');
+    const { valuePreview } = await import('@/lib/data/formats/change-preview');
+    const schemaOf = await schemasIn(set);
+    return async ({ before, after, message, ...options }: PreviewedChange) => {
+      const textOf = async (data: PreviewedChange['before']) => {
+        const text = data && (await readValue(data, { ...options, schema: schemaOf(message) })).text;
+        return typeof text === 'string' ? Buffer.from(text) : data;
+      };
+      const [old, now] = [await textOf(before), await textOf(after)];
+      // Only the packing or the encoding has changed.
+      const isSame = old && now && Buffer.compare(old, now) === 0;
+      return isSame ? valuePreview(before, after) : valuePreview(old, now);
     };
   },
 

@@ -49,6 +49,8 @@ export const routes = {
     'PUT clusters/[cluster]/saved-watches': 'Adds or changes your watches',
     'DELETE clusters/[cluster]/saved-watches': 'Removes one of your watches',
     'GET clusters/[cluster]/saved-watches/changes': 'Lists the changes that your watches report',
+    'GET clusters/[cluster]/saved-watches/differences':
+      'Lists what is different in one of your watches since you last read it',
     'PUT clusters/[cluster]/saved-watches/seen': 'Marks the changes of your watches as read',
     'GET clusters/[cluster]/recorder': 'Reports whether the changes of all clients are recorded',
     'PUT clusters/[cluster]/recorder': 'Starts or stops recording the changes of all clients',

@@ -47,6 +47,7 @@ export const routes: Translation<typeof source> = {
     'PUT clusters/[cluster]/saved-watches': '添加或修改当前用户的监听',
     'DELETE clusters/[cluster]/saved-watches': '删除当前用户的一个监听',
     'GET clusters/[cluster]/saved-watches/changes': '列出当前用户监听到的变更',
+    'GET clusters/[cluster]/saved-watches/differences': '列出某个监听自上次查看以来的差异',
     'PUT clusters/[cluster]/saved-watches/seen': '把当前用户监听到的变更标为已读',
     'GET clusters/[cluster]/recorder': '返回是否正在记录所有客户端的变更',
     'PUT clusters/[cluster]/recorder': '开始或停止记录所有客户端的变更',

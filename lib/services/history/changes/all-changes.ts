@@ -41,7 +41,7 @@ type Steps = AsyncGenerator<Step<ChangeRow>, void>;
 const isHiddenPath = ({ hide = [] }: ChangesQuery, path: string): boolean =>
   hide.some((root) => path === root || (root.startsWith('/') && isDescendant(path, root)));
 
-function isHiddenChange(cluster: ClusterSettings, query: ChangesQuery, change: StoredChange): boolean {
+export function isHiddenChange(cluster: ClusterSettings, query: ChangesQuery, change: StoredChange): boolean {
   const owner = (change.after ?? change.before)?.stat.ephemeralOwner ?? 0n;
   if (query.ephemerals === '0' && (change.kind === 'sessionEnd' || isEphemeral(owner))) return true;
   return query.hide !== undefined && isHiddenPath(query, belowChroot(cluster, change.path) ?? '');

@@ -7,7 +7,6 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { makerOf } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { valuePreview } from '@/lib/data/formats/change-preview';
 import { changedLimits } from '@/lib/protocol/quota';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -20,6 +19,8 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { keptChangeOf, rowOf } from '../recorder/recorded-rows';
+import { bytesOf, decodedPreview } from './decoded-values';
+import { deletionsBefore } from './recreations';
 import { isRecorded } from './undo';
 
 /** Returns old → new for the rows that a list shows. Large values are not loaded. */
@@ -54,8 +55,8 @@ function finder(
     }
     if (!known.has(id) && !block.some((one) => one.id === id))
       [block = []] = recordedHistoryOf(cluster).find({ before: id + 1 });
-    const change = known.get(id) ?? block.find((one) => one.id === id);
-    if (change === undefined) return null;
+    const change = known.get(id) ?? block.find((one) => one.id === id) ?? recordedHistoryOf(cluster).get(id);
+    if (change === null) return null;
     const isLarge = [change.before, change.after].some(
       (side) => (side?.stat.dataLength ?? 0) > valueBytesMax,
     );
@@ -97,9 +98,6 @@ function aclPreview(before: NodeImage, after: NodeImage): Preview {
   return { ...excerpts(from, to), ...(more > 0 && { more }), ...(acl && { acl }) };
 }
 
-const bytesOf = (image: NodeImage | null): Buffer | null | undefined =>
-  image === null ? undefined : image.data === null ? null : Buffer.from(image.data, 'base64');
-
 /** A missing image means that there was no znode, except on a side where this kind of change requires one. */
 function unknownOf(kind: ChangeRow['kind'], before: unknown, after: unknown): Pick<Preview, 'unknown'> {
   const isWrite = kind === 'set' || kind === 'acl';
@@ -107,12 +105,20 @@ function unknownOf(kind: ChangeRow['kind'], before: unknown, after: unknown): Pi
   return (isWrite || kind === 'delete') && !before ? { unknown: 'old' } : {};
 }
 
-function previewOf({ kind }: ChangeRow, before: NodeImage | null, after: NodeImage | null): Preview | null {
+/** Takes images that have passed the gate. */
+export async function previewOf(
+  cluster: ClusterSettings,
+  { kind, path }: ChangeRow,
+  before: NodeImage | null,
+  after: NodeImage | null,
+): Promise<Preview | null> {
+  const values = async (old: NodeImage | null): Promise<Preview> =>
+    (await decodedPreview(cluster, path, bytesOf(old), bytesOf(after))) ?? { omitted: 'tooLarge' };
   const { unknown } = unknownOf(kind, before, after);
   if (unknown !== undefined) {
     if (kind !== 'set' || after === null) return { unknown };
     const omitted = after.dataOmitted;
-    return { unknown, ...(omitted === null ? valuePreview(undefined, bytesOf(after)) : { omitted }) };
+    return { unknown, ...(omitted === null ? await values(null) : { omitted }) };
   }
   if (kind === 'acl') return before && after && aclPreview(before, after);
   const omitted = before?.dataOmitted ?? after?.dataOmitted ?? null;
@@ -121,8 +127,8 @@ function previewOf({ kind }: ChangeRow, before: NodeImage | null, after: NodeIma
   const [limit, ...others] = kind === 'quota' ? changedLimits(textOf(before), textOf(after)) : [];
   if (limit !== undefined) return { ...limit, ...(others.length > 0 && { more: others.length }) };
   if (before === null || after === null)
-    return ((before ?? after)?.dataLength ?? 0) === 0 ? null : valuePreview(bytesOf(before), bytesOf(after));
-  return before.data === after.data ? { omitted: 'same' } : valuePreview(bytesOf(before), bytesOf(after));
+    return ((before ?? after)?.dataLength ?? 0) === 0 ? null : values(before);
+  return before.data === after.data ? { omitted: 'same' } : values(before);
 }
 
 async function gatedPreview(
@@ -130,6 +136,7 @@ async function gatedPreview(
   gate: ValueGate,
   found: Found,
   later: ReadonlyMap<string, readonly KnownAcl[]>,
+  deletion: ReadChange | undefined,
 ): Promise<Preview | null> {
   const row = found.row && visibleChange(cluster.id, found.row);
   if (row === null || row.kind === 'gap' || (row.outcome !== 'done' && row.recorded?.uncertain !== true))
@@ -140,7 +147,12 @@ async function gatedPreview(
   if (entry === null) return null;
   const origin = { isRecorded: isRecorded(entry), acls: later.get(row.path) };
   const before = await gate.image(row.path, entry.before, origin);
-  return previewOf(row, before, await gate.image(row.path, entry.after, origin));
+  const after = await gate.image(row.path, entry.after, origin);
+  const preview = await previewOf(cluster, row, before, after);
+  if (preview === null || preview.omitted !== undefined || deletion === undefined) return preview;
+  const deleted = await gate.image(row.path, keptChangeOf(cluster, deletion)?.before ?? null, origin);
+  const recreated = deleted && (await previewOf(cluster, { ...row, kind: 'set' }, deleted, after));
+  return recreated?.field === undefined ? preview : { ...preview, recreated };
 }
 
 /** `known` has the recorded changes that the caller has already found. */
@@ -162,10 +174,12 @@ export function readPreviews(
       found?.row?.recorded && found.row.kind !== 'gap' ? found.row.path : [],
     );
     const later = await laterAclsOf(cluster, paths);
+    const rows = [...all.values()].flatMap((found) => found?.row ?? []);
+    const deletions = await deletionsBefore(cluster, rows, valueBytesMax);
     const previews: ChangePreview[] = [];
     for (const [id, found] of all) {
       await slice.yieldIfDue();
-      const preview = found && (await gatedPreview(cluster, gate, found, later));
+      const preview = found && (await gatedPreview(cluster, gate, found, later, deletions.get(id)));
       if (preview !== null) previews.push({ id, ...preview });
     }
     return { previews };

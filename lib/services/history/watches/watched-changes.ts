@@ -17,17 +17,18 @@ import { scanWatched, type IdRange, type ScannedWatch } from './watch-scan';
 const workMs = 1_000;
 
 /** Returns up to `limit` changes, newest first, and the `before` of the next page. */
-async function watchedPage(
+export async function watchedPage(
   cluster: ClusterSettings,
   watches: readonly ScannedWatch[],
   range: IdRange,
   limit: number,
+  isWanted?: (change: ReadChange) => Promise<boolean>,
 ): Promise<{ readonly changes: readonly ReadChange[]; readonly next: number | null }> {
   const merged = new MergedWrites(recordedWrites, writeRowsMax);
   const endMs = performance.now() + workMs;
   for await (const { changes, from } of scanWatched(cluster, watches, range)) {
     for (const change of changes) {
-      if (merged.merge(change)) continue;
+      if ((await isWanted?.(change)) === false || merged.merge(change)) continue;
       if (merged.kept.length === limit) return { changes: merged.kept, next: change.id + 1 };
       merged.keep(change);
     }

@@ -159,6 +159,8 @@ function queriesFor({ id, handler }: Route, path: string): string[] {
   const given = Object.entries({ path, role: 'worker', name: 'a.proto', by: 'all', below: '1', node: '/' });
   const base = new URLSearchParams(given.filter(([name]) => name in shape)).toString();
   if (id.endsWith('/export')) return exportFormats.map((format) => `${base}&format=${format}`);
+  if (id.endsWith('saved-watches/differences'))
+    return ['watch=/', 'watch=/&q=a', 'watch=/&group=same&path=/'];
   if (id.endsWith('/client')) return ['address=127.0.0.1', `session=${known['sessions']![0]}`];
   const times = 'at' in shape && 'path' in shape ? [base, `${base}&at=${scene.times.before}`] : [base];
   if ('rows' in shape) return times.flatMap((query) => [query, `${query}&rows=100`]);
@@ -332,6 +334,7 @@ async function checkWatches(): Promise<void> {
     await until('the last change', () => (script.text().includes('"text":"watched"') ? true : undefined));
     script.close();
     user.search(Buffer.from(script.text()), 'the stream of changes');
+    await user.json('GET ./changes', null, {}, 'watch=all&q=a');
   }
   await callAll(withMethod('GET').filter(isOfWatches), [own]);
   expect(leaks()).toEqual([]);

@@ -162,6 +162,7 @@ GET    clusters/[cluster]/saved-watches                 login      yes        ye
 PUT    clusters/[cluster]/saved-watches                 login      yes        yes        yes        yes
 DELETE clusters/[cluster]/saved-watches                 login      yes        yes        yes        yes
 GET    clusters/[cluster]/saved-watches/changes         login      yes        yes        yes        yes
+GET    clusters/[cluster]/saved-watches/differences     login      yes        yes        yes        yes
 PUT    clusters/[cluster]/saved-watches/seen            login      yes        yes        yes        yes
 GET    clusters/[cluster]/saved-comparisons             login      yes        yes        yes        yes
 POST   clusters/[cluster]/saved-comparisons             login      no         no         yes        yes
@@ -271,6 +272,7 @@ const queries: Readonly<Record<string, string>> = {
   'GET clusters/[cluster]/living/source': 'role=worker',
   'GET clusters/[cluster]/comparisons/[id]/difference': 'node=/a',
   'DELETE clusters/[cluster]/protobuf': 'name=a.proto',
+  'GET clusters/[cluster]/saved-watches/differences': 'watch=/a',
 };
 
 function ask(route: Route, headers: Headers, of = 'main'): Promise<Answered> {

@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import { changePreview, changeRow } from './changes';
+import { epochMs, znodePath } from './common';
+import { watchLimits } from './watch-modes';
+
+/** GET /saved-watches/differences: how the znodes of a watch differ from what they were when it was last read. */
+
+/** `same`: changed, and now as before. `passing`: created, and deleted again. */
+const groupKind = z.enum(['created', 'deleted', 'same', 'passing']);
+
+export const differencesQuery = z.object({
+  watch: znodePath,
+  after: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .optional()
+    .describe('An earlier `seen` of the watch, instead of its present one'),
+  q: z.string().max(1_000).optional().describe('A part of a path, or of a value then or now'),
+  group: groupKind.optional().describe('Lists the znodes of the group with this kind and `path`'),
+  path: znodePath.optional(),
+  limit: z.coerce.number().int().min(1).max(watchLimits.differences).default(100),
+});
+export type DifferencesQuery = z.output<typeof differencesQuery>;
+
+/** The id, time and author are those of the znode's last change. The kind and the preview lead from then to now. */
+export const znodeDifference = changeRow.extend({
+  preview: changePreview.nullable(),
+  /** The id of its first change. */
+  first: z.int(),
+  /** The writes of a znode that existed all the time. */
+  writes: z.int(),
+  isRecreated: z.boolean(),
+  /** Its ACL differs as well as its value. */
+  hasOtherAcl: z.boolean(),
+});
+export type ZnodeDifference = z.infer<typeof znodeDifference>;
+
+/** The instances of a service. `again` have left and joined. `more` counts those that are not named. */
+export const registryDifference = z.object({
+  path: z.string(),
+  id: z.int(),
+  at: epochMs,
+  joined: z.array(z.string()),
+  left: z.array(z.string()),
+  again: z.array(z.string()),
+  more: z.int(),
+});
+export type RegistryDifference = z.infer<typeof registryDifference>;
+
+export const differenceGroup = z.object({ kind: groupKind, path: z.string(), count: z.int() });
+export type DifferenceGroup = z.infer<typeof differenceGroup>;
+
+export const differencesResponse = z.object({
+  /** Changed values and ACLs come first. */
+  znodes: z.array(znodeDifference),
+  registries: z.array(registryDifference),
+  groups: z.array(differenceGroup),
+  /** The znodes, registries and groups beyond the limit. */
+  more: z.int(),
+  /** The newest times whose changes are unknown, and whether there are earlier ones. */
+  gaps: z.array(changeRow),
+  hasMoreGaps: z.boolean(),
+  /** Pass it to PUT /saved-watches/seen to mark all this as read. */
+  position: z.int(),
+  /** False if the answer would have taken too long. The lists are then empty, and the same request continues the work. */
+  isComplete: z.boolean(),
+  /** Set if earlier changes were not compared: they have left the history, or too many znodes differ. */
+  comparedFrom: epochMs.nullable(),
+});
+export type DifferencesResponse = z.infer<typeof differencesResponse>;

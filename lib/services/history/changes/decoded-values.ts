@@ -1,0 +1,81 @@
+import 'server-only';
+import { hash } from 'node:crypto';
+import { LRUCache } from 'lru-cache';
+import type { NodeImage } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
+import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
+import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
+import { parseOne } from '@/lib/services/core/parser-pool/parse';
+import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+
+/** Reads the values of changes as the editor does. All of them have passed the gate. */
+
+/** Null is a znode without data, and undefined is no znode. */
+type Value = Buffer | null | undefined;
+
+/** Larger values are compared in the parser process. */
+const inlineBytesMax = 48_000;
+const unpackedBytesMax = 4 * 2 ** 20;
+
+export const bytesOf = (image: NodeImage | null): Value =>
+  image === null ? undefined : image.data === null ? null : Buffer.from(image.data, 'base64');
+
+/** A page asks for the same rows again after each change. */
+const parsedPreviews = singleton('parsedPreviews', () => new LRUCache<string, ValuePreview>({ max: 2_000 }));
+
+/** Whether the editor would show the bytes themselves, as text or in hex. */
+function isPlain(value: Value): boolean {
+  if (!value) return true;
+  const text = value.length > inlineBytesMax ? undefined : simpleTextOf(value);
+  return text === null || text === value.toString();
+}
+
+/** Returns null if the values are too large to compare. */
+export async function decodedPreview(
+  cluster: ClusterSettings,
+  path: string,
+  before: Value,
+  after: Value,
+): Promise<ValuePreview | null> {
+  const { set, messageAt } = await schemasByPath(cluster);
+  const message = messageAt(path);
+  if (message === null && isPlain(before) && isPlain(after)) return valuePreview(before, after);
+  const parts = [before, after, message === null ? null : set].map((one) =>
+    one ? hash('sha256', one) : String(one),
+  );
+  const key = hash('sha256', JSON.stringify([path, message, ...parts]));
+  const known = parsedPreviews().get(key);
+  if (known !== undefined) return known;
+  const outcome = await parseOne('preview', set, {
+    path,
+    before,
+    after,
+    message,
+    bytesMax: unpackedBytesMax,
+  });
+  if ('exceeded' in outcome) return null;
+  parsedPreviews().set(key, outcome.value);
+  return outcome.value;
+}
+
+/** Whether the text of one of the values contains `wanted`, which is in lower case. */
+export async function valueHas(
+  cluster: ClusterSettings,
+  path: string,
+  images: readonly (NodeImage | null)[],
+  wanted: string,
+): Promise<boolean> {
+  const { set, messageAt } = await schemasByPath(cluster);
+  const message = messageAt(path);
+  for (const data of images.map(bytesOf)) {
+    if (!data) continue;
+    let text = message === null ? simpleTextOf(data) : undefined;
+    if (text === undefined) {
+      const outcome = await parseOne('decode', set, { path, data, message, bytesMax: unpackedBytesMax });
+      text = 'value' in outcome ? outcome.value.text : null;
+    }
+    if (text?.toLowerCase().includes(wanted) === true) return true;
+  }
+  return false;
+}

@@ -1,0 +1,111 @@
+import type { DifferenceGroup, RegistryDifference } from '@/lib/api/watch-differences';
+import { groupBy } from '@/lib/base/group-by';
+import { registeredName } from '@/lib/base/registered-name';
+import { ancestorPaths, isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
+import { lifted, type NetZnode, type Passing } from './net-changes';
+
+/** Decides which znodes get a row of their own, so that no bulk of changes buries a single one. Pure. */
+
+/** From this many creations or deletions in one place, they share a line. */
+const groupMin = 10;
+const passingGroupsMax = 5;
+const namesMax = 20;
+
+export interface Group extends DifferenceGroup {
+  readonly znodes: readonly NetZnode[];
+  /** Of passing znodes, which have no entries. */
+  readonly ids: readonly number[];
+}
+
+export interface Arranged {
+  readonly znodes: readonly NetZnode[];
+  readonly registries: readonly RegistryDifference[];
+  readonly groups: readonly Group[];
+}
+
+/** A busy znode keeps its place, and sinks below those that changed for the first time since. */
+const newestFirst = (one: NetZnode, other: NetZnode): number => other.firstId - one.firstId;
+
+function instanceOf({ path, isEphemeral, existed, exists }: NetZnode) {
+  return existed === exists ? null : registeredName(path, isEphemeral);
+}
+
+function registryOf(path: string, instances: readonly NetZnode[]): RegistryDifference {
+  const byName = groupBy(instances, (one) => JSON.stringify(instanceOf(one)));
+  const names = { joined: new Set<string>(), left: new Set<string>(), again: new Set<string>() };
+  for (const same of byName.values()) {
+    const [joined, left] = [same.some(({ exists }) => exists), same.some(({ existed }) => existed)];
+    names[joined && left ? 'again' : joined ? 'joined' : 'left'].add(instanceOf(same[0]!)!.name);
+  }
+  const last = instances.reduce((one, other) => (other.lastId > one.lastId ? other : one));
+  const named = (all: ReadonlySet<string>): string[] => [...all].sort().slice(0, namesMax);
+  return {
+    path,
+    id: last.lastId,
+    at: last.atMs,
+    joined: named(names.joined),
+    left: named(names.left),
+    again: named(names.again),
+    more: Object.values(names).reduce((sum, { size }) => sum + Math.max(0, size - namesMax), 0),
+  };
+}
+
+function commonPath(znodes: readonly NetZnode[]): string {
+  let common = znodes[0]!.path;
+  for (const { path } of znodes) while (!isWithin(path, common)) common = parentPath(common);
+  return common;
+}
+
+/** The znodes of a new or deleted subtree count for the place of its root. */
+function byPlace(znodes: readonly NetZnode[]): (readonly NetZnode[])[] {
+  const paths = new Set(znodes.map(({ path }) => path));
+  const placeOf = ({ path }: NetZnode): string =>
+    parentPath(ancestorPaths(path).find((one) => paths.has(one)) ?? path);
+  return [...groupBy(znodes, placeOf).values()];
+}
+
+/** A lock's own directory comes and goes too. Both count for the directory above. */
+function passingGroups(root: string, passing: ReadonlyMap<string, Passing>): Group[] {
+  const few = [...lifted(passing, passingGroupsMax)];
+  const topOf = ([path]: readonly [string, Passing]): string =>
+    ancestorPaths(path).find((above) => isDescendant(above, root) && few.some(([one]) => one === above)) ??
+    path;
+  return [...groupBy(few, topOf)].map(([path, parts]) => ({
+    kind: 'passing' as const,
+    path,
+    znodes: [],
+    count: parts.reduce((sum, [, { count }]) => sum + count, 0),
+    ids: parts.flatMap(([, { ids }]) => ids).sort((one, other) => other - one),
+  }));
+}
+
+export function arrange(
+  root: string,
+  { different, same }: Readonly<Record<'different' | 'same', readonly NetZnode[]>>,
+  passing: ReadonlyMap<string, Passing>,
+): Arranged {
+  const sorted = different.toSorted(newestFirst);
+  const byKind = groupBy(sorted, (one) => {
+    if (instanceOf(one) !== null) return 'instance';
+    return one.existed === one.exists ? 'changed' : one.exists ? 'created' : 'deleted';
+  });
+  const groupOf = (kind: Group['kind'], path: string, znodes: readonly NetZnode[]): Group => ({
+    kind,
+    path,
+    znodes,
+    count: znodes.length,
+    ids: [],
+  });
+  const [singles, groups]: [NetZnode[], Group[]] = [[], []];
+  for (const kind of ['deleted', 'created'] as const)
+    for (const znodes of byPlace(byKind.get(kind) ?? []))
+      if (znodes.length < groupMin) singles.push(...znodes);
+      else groups.push(groupOf(kind, commonPath(znodes), znodes));
+  if (same.length > 0) groups.push(groupOf('same', root, same.toSorted(newestFirst)));
+  const registries = [...groupBy(byKind.get('instance') ?? [], ({ path }) => parentPath(path))];
+  return {
+    znodes: [...(byKind.get('changed') ?? []), ...singles.sort(newestFirst)],
+    registries: registries.map(([path, instances]) => registryOf(path, instances)),
+    groups: [...groups, ...passingGroups(root, passing)],
+  };
+}

@@ -1,0 +1,119 @@
+import 'server-only';
+import type { ChangeRow } from '@/lib/api/changes';
+import type { DifferencesQuery, DifferencesResponse, ZnodeDifference } from '@/lib/api/watch-differences';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { authoredRow } from '../../changes/own-rows';
+import { previewOf } from '../../changes/previews';
+import { withUndoAndJob } from '../../changes/undone';
+import { rowOf } from '../../recorder/recorded-rows';
+import { chosenWatches } from '../own-watches';
+import { watchedRows } from '../watched-changes';
+import { arrange, type Group } from './arrange';
+import { compared, type Comparison } from './comparison';
+import { gapsMax, type NetZnode } from './net-changes';
+import { hasSameAcl, hasSameValue, statesOf, type States } from './states';
+
+/** Answers what is different in a watch since it was last read. */
+
+function kindOf(states: States): ChangeRow['kind'] {
+  const { znode, last, before, after } = states;
+  if (znode.existed !== znode.exists) return znode.exists ? 'create' : 'delete';
+  const isUnwritten = hasSameValue(states) || (before !== null && before.mzxid === after?.mzxid);
+  const isOfAcl = last?.kind === 'acl' && (after === null || znode.firstId === znode.lastId);
+  return isOfAcl || (isUnwritten && !hasSameAcl(states)) ? 'acl' : 'set';
+}
+
+async function differenceOf(cluster: ClusterSettings, states: States): Promise<ZnodeDifference | null> {
+  const { znode, last, before, after } = states;
+  const own = last && authoredRow(cluster, last);
+  if (own === null) return null;
+  const kind = kindOf(states);
+  const isSingle = znode.firstId === znode.lastId;
+  const recorded = { ...own.recorded!, thinned: 0, ...(!isSingle && { since: null }) };
+  const row = { ...(isSingle ? withUndoAndJob(cluster.id, own) : own), kind, recorded };
+  const preview = recorded.unreadable
+    ? { omitted: 'noAuth' as const }
+    : await previewOf(cluster, row, before, after);
+  const { existed, exists, wasDeleted, version = NaN, oldVersion = NaN } = znode;
+  return {
+    ...row,
+    // The undo of its last change is one of its changes.
+    ...(!isSingle && { undoneBy: null, undoes: null }),
+    preview: preview && { id: row.id, ...preview },
+    first: znode.firstId,
+    writes: wasDeleted || !znode.isOldKnown ? 0 : Math.max(0, version - oldVersion || 0),
+    isRecreated: existed && exists && wasDeleted,
+    hasOtherAcl: kind === 'set' && !hasSameAcl(states),
+  };
+}
+
+async function rowsOf(cluster: ClusterSettings, znodes: readonly NetZnode[]): Promise<ZnodeDifference[]> {
+  const rows: ZnodeDifference[] = [];
+  for await (const states of statesOf(cluster, znodes)) {
+    const row = await differenceOf(cluster, states);
+    if (row !== null) rows.push(row);
+  }
+  return rows;
+}
+
+async function rowsOfGroup(
+  cluster: ClusterSettings,
+  group: Group,
+  limit: number,
+): Promise<ZnodeDifference[]> {
+  if (group.kind !== 'passing') return rowsOf(cluster, group.znodes.slice(0, limit));
+  const deletions = group.ids.slice(0, limit).flatMap((id) => recordedHistoryOf(cluster).get(id) ?? []);
+  const facts = { writes: 0, isRecreated: false, hasOtherAcl: false };
+  return (await watchedRows(cluster, deletions)).map((row) => ({ ...row, ...facts, first: row.id }));
+}
+
+type Lists = Pick<DifferencesResponse, 'znodes' | 'registries' | 'groups' | 'more'>;
+
+const empty: Lists = { znodes: [], registries: [], groups: [], more: 0 };
+
+async function listsOf(
+  cluster: ClusterSettings,
+  comparison: Comparison,
+  query: DifferencesQuery,
+): Promise<Lists> {
+  const { watch, limit } = query;
+  const judged = { different: comparison.judgedAs('different'), same: comparison.judgedAs('same') };
+  const { znodes, registries, groups } = arrange(watch, judged, comparison.net.passing);
+  if (query.group !== undefined) {
+    const group = groups.find(({ kind, path }) => kind === query.group && path === query.path);
+    const rows = group === undefined ? [] : await rowsOfGroup(cluster, group, limit);
+    return { ...empty, znodes: rows, more: (group?.count ?? 0) - rows.length };
+  }
+  return {
+    znodes: await rowsOf(cluster, znodes.slice(0, limit)),
+    registries: registries.slice(0, limit),
+    groups: groups.slice(0, limit).map(({ kind, path, count }) => ({ kind, path, count })),
+    more: [znodes, registries, groups].reduce((sum, { length }) => sum + Math.max(0, length - limit), 0),
+  };
+}
+
+export function listDifferences(
+  cluster: ClusterSettings,
+  query: DifferencesQuery,
+): Promise<DifferencesResponse> {
+  const watch = chosenWatches(cluster, query.watch)[0]!;
+  const after = Math.max(query.after ?? watch.seen, watch.added);
+  const wanted = query.q?.trim().toLowerCase() ?? '';
+  return withApiErrors(clusterSession(cluster), watch.path, () =>
+    compared(cluster, watch, { after, wanted }, async (comparison, isComplete) => {
+      const { position, net } = comparison;
+      const images = () => ({ before: undefined, after: null });
+      return {
+        ...(isComplete ? await listsOf(cluster, comparison, query) : empty),
+        gaps: net.gaps.slice(0, gapsMax).flatMap((gap) => rowOf(cluster, { ...gap, images }) ?? []),
+        hasMoreGaps: net.gaps.length > gapsMax,
+        position,
+        isComplete,
+        comparedFrom: isComplete ? comparison.comparedFrom : null,
+      };
+    }),
+  );
+}
