@@ -53,6 +53,7 @@ export function useChangeWords(
     const { kind, itemKind, items, copy, code, restoredTo } = change;
     if (code === 'RECREATED_DURING_WRITE' && (items ?? 1) === 1) return { sentence: journal('recreated') };
     if (copy !== null) return {};
+    if (change.recorded?.unreadable === true) return { sentence: t('unreadable'), isActionImplied: true };
     if (items !== null && restoredTo !== undefined)
       return {
         sentence: t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) }),
@@ -98,6 +99,7 @@ export function useGapText(): (gap: ChangeRow) => string {
     const values = { from: clock(since ?? at), to: clock(at), path: readable(path) };
     if (replaced) return t('replaced', values);
     if (compared && path !== '/' && at - (since ?? at) <= 2 * momentMs) return t('moment', values);
+    if (!compared && values.from === values.to) return t('instant', values);
     const text = t(path === '/' ? 'recorder' : 'subtree', values);
     return compared ? `${text} · ${t('compared')}` : text;
   };

@@ -30,7 +30,8 @@ export function usePreviewWords(): (kind: string, preview: ChangePreview | null)
   const aclSentence = useAclSentence();
   return (kind, preview) => {
     if (preview === null) return {};
-    const { field, before, after, unchanged, more, moreInText, omitted, unknown, acl } = preview;
+    const { field, before, after, unchanged, more, moreInText, omitted, unknown, acl, recreated } = preview;
+    if (recreated !== undefined) return { values: recreated, isActionImplied: true, notes: [t('recreated')] };
     const notes = omitted === undefined ? [] : [t(`omitted.${omitted}`)];
     if (unknown !== undefined)
       return {

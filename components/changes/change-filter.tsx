@@ -12,14 +12,19 @@ import { TimeFilter } from './time-filter';
 import { parseTypedFilter } from './typed-filter';
 import { shownKinds, type FilterProps } from './use-change-items';
 
+interface ChangeFilterProps extends FilterProps {
+  /** Free text also searches values, and the changes that are not loaded. */
+  readonly searchesAll: boolean;
+}
+
 /** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
-export function ChangeFilter({ params, onParams }: FilterProps) {
+export function ChangeFilter({ params, onParams, searchesAll }: ChangeFilterProps) {
   const t = useTranslations('changes');
   const actionOf = useChangeAction();
   const { by } = params;
   return (
     <>
-      <TypedFilter params={params} onParams={onParams} />
+      <TypedFilter params={params} onParams={onParams} searchesAll={searchesAll} />
       <Segmented
         label={t('by')}
         value={by}
@@ -41,7 +46,7 @@ export function ChangeFilter({ params, onParams }: FilterProps) {
   );
 }
 
-function TypedFilter({ params, onParams }: FilterProps) {
+function TypedFilter({ params, onParams, searchesAll }: ChangeFilterProps) {
   const t = useTranslations('changes');
   const [typed, setTyped] = useState(params.q);
   const [applied, setApplied] = useState(params.q);
@@ -62,7 +67,7 @@ function TypedFilter({ params, onParams }: FilterProps) {
     <form onSubmit={submit} className="w-68 max-phone:w-full">
       <SearchInput
         label={t('filter')}
-        title={t('filterHint')}
+        title={t(searchesAll ? 'watchFilterHint' : 'filterHint')}
         value={typed}
         enterKeyHint="search"
         onChange={({ target }) => {

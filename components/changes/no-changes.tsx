@@ -8,18 +8,20 @@ import type { LiveChanges } from './use-live-changes';
 
 export interface NoChangesProps {
   readonly isFiltered: boolean;
+  /** The search has not reached the end of the history. */
+  readonly hasOlder: boolean;
   /** Null if the recorder records other clients' changes. */
   readonly live: LiveChanges | null;
   readonly onShowAll: () => void;
 }
 
-export function NoChanges({ isFiltered, live, onShowAll }: NoChangesProps) {
+export function NoChanges({ isFiltered, hasOlder, live, onShowAll }: NoChangesProps) {
   const t = useTranslations('changes');
   if (isFiltered) {
     return (
       <EmptyState
         icon={History}
-        title={t('noMatch')}
+        title={t(hasOlder ? 'noRecentMatch' : 'noMatch')}
         actions={
           <Button icon={X} onClick={onShowAll}>
             {t('showAll')}

@@ -9,7 +9,7 @@ import {
   useQueryStates,
   type inferParserType,
 } from 'nuqs';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ChangeItem } from '@/components/change-row/change-item';
 import type { ChangesQuery } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
@@ -52,7 +52,8 @@ export interface FilterProps {
   readonly onParams: (next: ParamsUpdate) => void;
 }
 
-export const useChangesParams = () => useQueryStates(parsers);
+/** `pathKey` is the name of `path` in the address. */
+export const useChangesParams = (pathKey = 'path') => useQueryStates(parsers, { urlKeys: { path: pathKey } });
 
 export const unfiltered: ParamsUpdate = {
   path: null,
@@ -113,16 +114,32 @@ export interface ChangeSource {
   readonly feed: readonly FeedRow[];
   /** Keeps the list as it is, so that rows do not move under the reader. */
   readonly isHeld: boolean;
+  readonly watch?: string | undefined;
 }
 
 /** Returns the changes that match the URL's filters. */
 export function useChangeItems(cluster: string, params: ChangesParams, source: ChangeSource): ChangeItems {
   const { path, below, q, by, job, kinds, hide, ephemerals } = params;
   // A recorder has every change at once. Hidden changes make a response expensive, because they are all scanned.
+  const { watch } = source;
+  const searched = watch !== undefined && q !== '' && { q };
   const everyMs = source.isRecorded && !isHiding(params) ? 2_000 : 5_000;
-  const query = useChanges(cluster, filterOf(params), !source.isHeld && everyMs);
+  const wanted = { ...filterOf(params), ...(watch !== undefined && { watch }), ...searched };
+  const query = useChanges(cluster, wanted, !source.isHeld && !searched && everyMs);
+  const text = job === null && !searched ? q : '';
   const { hasNextPage, dataUpdatedAt } = query;
   const pages = query.data?.pages;
+  // A page of a slow search can be empty.
+  const isSearching =
+    searched &&
+    hasNextPage &&
+    !query.isFetching &&
+    !query.isError &&
+    pages!.every(({ changes }) => changes.length === 0);
+  const { fetchNextPage } = query;
+  useEffect(() => {
+    if (isSearching) void fetchNextPage();
+  }, [isSearching, dataUpdatedAt, fetchNextPage]);
   const isFrozen = usePaused() || source.isHeld;
   const [shown, setShown] = useState({ feed: source.feed, at: dataUpdatedAt });
   // Frozen events are released together with the next response.
@@ -131,8 +148,8 @@ export function useChangeItems(cluster: string, params: ChangesParams, source: C
   const feed = source.isRecorded || hasJournalOnlyFilter(params) || job !== null ? null : shown.feed;
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
-    const filter = { path, below, text: job === null ? q : '', by, kinds, hide, ephemerals };
+    const filter = { path, below, text, by, kinds, hide, ephemerals };
     return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, filter);
-  }, [pages, hasNextPage, feed, path, below, q, by, job, kinds, hide, ephemerals]);
+  }, [pages, hasNextPage, feed, path, below, text, by, kinds, hide, ephemerals]);
   return { items, query };
 }

@@ -7,39 +7,29 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { Skeleton } from '@/components/ui/panel';
-import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
-import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
-import { pagePaths } from '@/lib/queries/paths';
+import type { SavedWatch, SavedWatchesResponse } from '@/lib/api/saved-watches';
+import { pagePaths, type WatchView } from '@/lib/queries/paths';
+import { Differences } from './differences';
 import { unreadText } from './unread-count';
 import { useLimitNotices } from './use-limit-notices';
-import { useMarkSeen, useVisitStart } from './use-mark-seen';
 import { useNotices } from './use-notices';
 import { isInactive } from './use-watch-texts';
-import { useWatchedRows, type WatchedScope } from './use-watched-rows';
-import { WatchRows } from './watch-rows';
-
-const rowsMax = 6;
+import { useVisit } from './visit';
 
 export interface ActiveWatchesProps {
   readonly cluster: string;
   readonly list: SavedWatchesResponse;
 }
 
-/** Announces changes, and shows the count of unread ones with a popover that lists them. */
+/** Announces changes, and shows the count of unread ones with a popover of what is different. */
 export function ActiveWatches({ cluster, list }: ActiveWatchesProps) {
   const t = useTranslations('watches');
-  const router = useRouter();
   const [isOpen, setOpen] = useState(false);
   const isOnPage = usePathname() === pagePaths.watches(cluster);
   const { watches, unread } = list;
   const failed = watches.filter(isInactive).length;
   useNotices(cluster, list, isOpen || isOnPage);
   useLimitNotices(cluster, watches);
-  const openChange = (change: number): void => {
-    setOpen(false);
-    router.push(pagePaths.watches(cluster, { change }));
-  };
   const label = t('indicator', { count: unread, text: unreadText(unread) });
   const Icon = failed > 0 ? EyeOff : Eye;
   return (
@@ -54,19 +44,8 @@ export function ActiveWatches({ cluster, list }: ActiveWatchesProps) {
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner align="end" sideOffset={6} collisionPadding={12} className="z-50">
-          <Popover.Popup
-            onClick={({ target }) => (target as Element).closest('a') !== null && setOpen(false)}
-            className="pop max-h-(--available-height) w-[calc(100vw-24px)] max-w-130 overflow-y-auto rounded-base bg-surface shadow-lift outline-none"
-          >
-            <div className="flex items-center gap-2 border-b border-line px-3 py-2">
-              <Popover.Title className="text-sm">{t('mine')}</Popover.Title>
-              <span className="text-xs text-ink-3">{t('count', { count: watches.length })}</span>
-              {failed > 0 && <span className="text-xs text-warn-text">{t('failed', { count: failed })}</span>}
-              <Link href={pagePaths.watches(cluster)} className="link ml-auto text-xs">
-                {t('showAll')}
-              </Link>
-            </div>
-            <Newest scope={{ cluster, watches }} showsAllUnread={unread <= rowsMax} onOpen={openChange} />
+          <Popover.Popup className="pop max-h-(--available-height) w-[calc(100vw-24px)] max-w-130 overflow-y-auto rounded-base bg-surface shadow-lift outline-none">
+            <News cluster={cluster} watches={watches} onLeave={() => setOpen(false)} />
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
@@ -74,34 +53,37 @@ export function ActiveWatches({ cluster, list }: ActiveWatchesProps) {
   );
 }
 
-interface NewestProps {
-  readonly scope: WatchedScope;
-  readonly showsAllUnread: boolean;
-  readonly onOpen: (id: number) => void;
+interface NewsProps extends Pick<ActiveWatchesProps, 'cluster'> {
+  readonly watches: readonly SavedWatch[];
+  readonly onLeave: () => void;
 }
 
-function Newest({ scope, showsAllUnread, onOpen }: NewestProps) {
+function News({ cluster, watches, onLeave }: NewsProps) {
   const t = useTranslations('watches');
-  const [rows, feed] = useWatchedRows(scope, false);
-  const atStart = useVisitStart(scope.watches);
-  useMarkSeen(scope, rows, showsAllUnread);
-  if (rows.error !== null) return <ErrorNote error={rows.error} onRetry={feed.reload} className="m-3" />;
-  if (rows.changes === null) return <Skeleton className="m-3 h-10" />;
-  if (rows.changes.length === 0) {
-    return (
-      <CompactEmptyState icon={Eye} title={t(rows.next === null ? 'noChanges' : 'noRecentChanges')}>
-        {t('noChangesNext')}
-      </CompactEmptyState>
-    );
-  }
+  const router = useRouter();
+  const visit = useVisit(cluster, watches, false);
+  const failed = watches.filter(isInactive).length;
+  const leave = (): void => {
+    visit.handOver();
+    onLeave();
+  };
+  const onView = (view: WatchView): void => {
+    leave();
+    router.push(pagePaths.watches(cluster, view));
+  };
   return (
-    <WatchRows
-      cluster={scope.cluster}
-      changes={rows.changes}
-      watches={atStart}
-      hasOlder={rows.next !== null}
-      rowsMax={rowsMax}
-      onOpen={onOpen}
-    />
+    <div onClick={({ target }) => (target as Element).closest('a') !== null && leave()}>
+      <div className="flex items-center gap-2 border-b border-line px-3 py-2">
+        <Popover.Title className="text-sm">{t('mine')}</Popover.Title>
+        <span className="text-xs text-ink-3">{t('count', { count: watches.length })}</span>
+        {failed > 0 && <span className="text-xs text-warn-text">{t('failed', { count: failed })}</span>}
+        <Link href={pagePaths.watches(cluster)} className="link ml-auto text-xs">
+          {t('showAll')}
+        </Link>
+      </div>
+      <div className="max-h-96 overflow-x-hidden overflow-y-auto">
+        <Differences {...{ cluster, watches, visit, onView }} />
+      </div>
+    </div>
   );
 }

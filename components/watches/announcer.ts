@@ -5,14 +5,16 @@ import type {
   WatchedChangesQuery,
   WatchedChangesResponse,
 } from '@/lib/api/saved-watches';
-import { watchLimits } from '@/lib/api/watch-modes';
+import { watchCovers, watchLimits } from '@/lib/api/watch-modes';
 import { NoticePace } from './notice-pace';
-import { isUnread } from './sections';
 
 type Read = (query: WatchedChangesQuery) => Promise<WatchedChangesResponse>;
 type Show = (change: WatchedChange) => void;
 
 const limit = 20;
+
+const isUnread = (watches: readonly SavedWatch[], change: WatchedChange): boolean =>
+  watches.some((watch) => change.id > watch.seen && watchCovers(watch, change));
 
 /** Finds the change to announce from the unread counts of successive lists, with at most one request for each list. */
 export class Announcer {

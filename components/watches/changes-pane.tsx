@@ -1,154 +1,118 @@
 'use client';
 
-import { ArrowUp, Eye, Pause, Play, SearchX } from 'lucide-react';
 import { parseAsString, useQueryState } from 'nuqs';
-import { useMemo, useRef, useState } from 'react';
+import { useEffect, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { useClock } from '@/components/change-row/use-clock';
 import { Button } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
-import { Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorNote } from '@/components/ui/states';
-import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
-import { clockOf } from '@/lib/base/format';
-import { pathHas, type Clock } from '@/lib/base/readable-names';
-import type { WatchedRows } from '@/lib/queries/watched-feed';
+import { Segmented } from '@/components/ui/segmented';
+import { useToast } from '@/components/ui/toast';
+import { pathHas } from '@/lib/base/readable-names';
+import { useWatchRequests } from '@/lib/queries/saved-watches';
+import { Differences } from './differences';
 import { StoredRows, useStoredEntries } from './stored-rows';
-import { unreadText } from './unread-count';
-import { useMarkSeen } from './use-mark-seen';
-import { useWatchedRows, type WatchedScope } from './use-watched-rows';
-import { WatchNotes } from './watch-notes';
-import { WatchRows } from './watch-rows';
+import { useWatchView } from './use-watch-view';
+import type { Visit } from './visit';
+import { WatchNotes, type WatchedScope } from './watch-notes';
 
-export interface ChangesPaneProps {
-  readonly scope: WatchedScope;
-  readonly unread: number;
-  /** The watches of the scope, with their read positions at the start of the visit. */
-  readonly atStart: readonly SavedWatch[];
-  readonly onOpen: (id: number) => void;
+export interface EveryChangeProps {
+  readonly cluster: string;
+  /** The path of a watch, or `all`. */
+  readonly watch: string;
 }
 
-type Searched = Pick<WatchedChange, 'path'> & {
-  readonly kind: string;
-  readonly preview?: Pick<NonNullable<WatchedChange['preview']>, 'field' | 'before' | 'after'> | null;
-};
+export interface ChangesPaneProps {
+  /** The list of Changes. */
+  readonly everyChange: ComponentType<EveryChangeProps>;
+  readonly scope: WatchedScope;
+  readonly visit: Visit;
+  /** The newest change that the page knows of. */
+  readonly position: number;
+}
 
-/** A gap passes every filter, because the missing changes may have matched. */
-const matches = ({ kind, path, preview }: Searched, needle: string, clock: Clock): boolean =>
-  kind === 'gap' ||
-  pathHas(path, needle, clock) ||
-  [preview?.field, preview?.before, preview?.after].some((text) => text?.toLowerCase().includes(needle));
+/** Each search reads the history again. */
+const typingMs = 300;
 
-/** Lists the changes of the selected watch, or of all. New rows wait while the list is paused or scrolled. */
-export function ChangesPane({ scope, unread, atStart, onOpen }: ChangesPaneProps) {
+function useSettled(text: string): string {
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), typingMs);
+    return () => clearTimeout(timer);
+  }, [text]);
+  return text === '' ? text : settled;
+}
+
+/** Shows what is different in the selected watch or in all, or else every change. */
+export function ChangesPane({ scope, visit, position, everyChange: EveryChange }: ChangesPaneProps) {
   const t = useTranslations('watches');
-  const { cluster } = scope;
-  const scroller = useRef<HTMLDivElement>(null);
-  const [filter, setFilter] = useQueryState('q', parseAsString.withDefault(''));
-  const [isPaused, setPaused] = useState(false);
-  const [isScrolled, setScrolled] = useState(false);
-  const [rows, feed] = useWatchedRows(scope, isPaused || isScrolled);
-  const isLive = !isPaused && !isScrolled && !rows.lacksNewest;
-  const needle = filter.trim().toLowerCase();
-  const clock = clockOf(useDisplay().zone);
-  const shown = useMemo(
-    () => rows.changes?.filter((change) => matches(change, needle, clock)) ?? [],
-    [rows.changes, needle, clock],
-  );
-  const stored = useStoredEntries(scope).filter((entry) => matches(entry, needle, clock));
-  useMarkSeen(scope, rows, isLive && needle === '');
-  const showNewest = (): void => {
-    setPaused(false);
-    scroller.current!.scrollTop = 0;
-    if (rows.lacksNewest) feed.reload();
-  };
+  const clock = useClock();
+  const { cluster, watches, selected } = scope;
+  const [{ view }, setView] = useWatchView();
+  const [typed, setTyped] = useQueryState('q', parseAsString.withDefault(''));
+  const search = useSettled(typed.trim());
+  const stored = useStoredEntries(scope).filter(({ path }) => pathHas(path, search.toLowerCase()));
+  const since =
+    watches.length === 1
+      ? t('differences.since', { time: clock(visit.startOf(watches[0]!).at) })
+      : t('differences.sinceRead');
   return (
     <>
-      <div className="flex min-h-11.25 shrink-0 items-center gap-2 border-b border-line px-3">
-        <div className="max-w-64 min-w-0 grow basis-0">
-          <SearchInput
-            label={t('filter')}
-            value={filter}
-            onChange={(event) => void setFilter(event.target.value)}
-          />
-        </div>
-        <span className="ml-auto" />
-        {(rows.lacksNewest || (!isLive && rows.isBehind && unread > 0)) && (
-          <Button icon={ArrowUp} tone="quiet" onClick={showNewest}>
-            {unread > 0 ? t('unreadCount', { count: unreadText(unread) }) : t('showNewest')}
-          </Button>
+      <div className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line px-3 py-2">
+        <Segmented
+          label={t('view')}
+          value={view ?? 'since'}
+          onChange={(next) => setView({ view: next === 'every' ? next : null })}
+          options={[
+            { value: 'since', label: since },
+            { value: 'every', label: t('every') },
+          ]}
+          className="mr-auto"
+        />
+        {view === null && (
+          <div className="flex min-w-0 items-center gap-2 max-phone:w-full">
+            <div className="w-60 min-w-0 grow">
+              <SearchInput
+                label={t('search')}
+                maxLength={1_000}
+                value={typed}
+                onChange={({ target }) => void setTyped(target.value)}
+              />
+            </div>
+            <MarkAsRead {...{ scope, visit, position }} isSearching={typed !== ''} />
+          </div>
         )}
-        <Button icon={isPaused ? Play : Pause} onClick={isPaused ? showNewest : () => setPaused(true)}>
-          {t(isPaused ? 'resume' : 'pause')}
-        </Button>
       </div>
       <WatchNotes {...scope} />
-      {rows.error !== null && <ErrorNote error={rows.error} onRetry={feed.reload} className="m-3" />}
-      <div
-        ref={scroller}
-        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > 0)}
-        className="relative min-h-0 grow overflow-x-hidden overflow-y-auto"
-      >
-        {rows.changes === null ? (
-          rows.error === null && <Skeleton className="m-3 h-40" />
-        ) : (
-          <>
-            <WatchRows
-              cluster={cluster}
-              changes={shown}
-              watches={atStart}
-              hasOlder={rows.next !== null}
-              onOpen={onOpen}
-            />
-            {shown.length + stored.length === 0 && (
-              <NoRows isFiltered={needle !== ''} hasOlder={rows.next !== null} />
-            )}
-            <Footer rows={rows} isFiltered={needle !== ''} onOlder={feed.loadOlder} />
-            <StoredRows cluster={cluster} entries={stored} />
-          </>
-        )}
-      </div>
+      {view === null ? (
+        <div className="relative min-h-0 grow overflow-x-hidden overflow-y-auto">
+          <Differences {...{ cluster, watches, visit, search }} onView={setView} />
+          <StoredRows cluster={cluster} entries={stored} />
+        </div>
+      ) : (
+        <EveryChange cluster={cluster} watch={selected ?? 'all'} />
+      )}
     </>
   );
 }
 
-function NoRows({ isFiltered, hasOlder }: { readonly isFiltered: boolean; readonly hasOlder: boolean }) {
-  const t = useTranslations('watches');
-  return (
-    <EmptyState
-      icon={isFiltered ? SearchX : Eye}
-      title={t(isFiltered ? 'noMatch' : hasOlder ? 'noRecentChanges' : 'noChanges')}
-    >
-      {t(isFiltered ? 'noMatchNext' : 'noChangesNext')}
-    </EmptyState>
-  );
+interface MarkAsReadProps extends Omit<ChangesPaneProps, 'everyChange'> {
+  /** It would also mark the rows that the search hides. */
+  readonly isSearching: boolean;
 }
 
-interface FooterProps {
-  readonly rows: WatchedRows;
-  readonly isFiltered: boolean;
-  readonly onOlder: () => void;
-}
-
-function Footer({
-  rows: { changes, next, expiredBefore, isLoadingOlder },
-  isFiltered,
-  onOlder,
-}: FooterProps) {
+function MarkAsRead({ scope: { cluster, selected }, visit, position, isSearching }: MarkAsReadProps) {
   const t = useTranslations('watches');
-  const clock = clockOf(useDisplay().zone);
-  if (next === null && expiredBefore === null) return null;
+  const toast = useToast();
+  const { markSeen } = useWatchRequests(cluster);
+  const mark = (): void =>
+    void markSeen({ upTo: position, watch: selected }).then(
+      (list) => visit.restart(list.watches.filter(({ path }) => (selected ?? path) === path)),
+      (error: Error) => toast({ tone: 'danger', title: t('notMarked'), error }),
+    );
   return (
-    <div className="flex flex-wrap items-center gap-2 px-3 py-2 text-xs text-ink-2">
-      {next === null ? (
-        t('expired', { time: clock(expiredBefore!) })
-      ) : (
-        // It stays enabled while it loads, so that it keeps the focus.
-        <Button aria-busy={isLoadingOlder} onClick={() => !isLoadingOlder && onOlder()}>
-          {t(isLoadingOlder ? 'loadingOlder' : 'older')}
-        </Button>
-      )}
-      {next !== null && isFiltered && t('searched', { count: changes!.length })}
-    </div>
+    <Button disabled={isSearching} title={isSearching ? t('clearToMark') : undefined} onClick={mark}>
+      {t('markRead')}
+    </Button>
   );
 }

@@ -14,7 +14,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useVisibility } from '@/lib/queries/permissions';
 import { noEntries, storedLog, visibleEntries, type StoredEntry } from './stored-log';
 import { useStoredWatches } from './stored-watches';
-import type { WatchedScope } from './use-watched-rows';
+import type { WatchedScope } from './watch-notes';
 
 export function useStoredEntries({ cluster, watches, selected }: WatchedScope): readonly StoredEntry[] {
   const owner = useStorageOwner(cluster);

@@ -16,6 +16,8 @@ export interface WatchList {
   readonly put: (watch: WatchUpdate) => Promise<boolean>;
   /** Removes a watch, and offers to undo that. It never rejects. */
   readonly remove: (watch: SavedWatch) => Promise<void>;
+  /** Makes a watch ignore a subtree, and offers to undo that. It never rejects. */
+  readonly ignore: (watch: SavedWatch, subtree: string) => Promise<void>;
 }
 
 /** Returns the user's watches on a cluster, with actions that report their failures in toasts. */
@@ -44,15 +46,23 @@ export function useWatchList(cluster: string): WatchList {
       if (isSaved && watch.mode !== undefined) newWatches.add(cluster, watch.path);
       return isSaved;
     };
-    const remove = async ({ path, mode, isMuted, target }: SavedWatch): Promise<void> => {
+    const remove = async ({ path, mode, isMuted, ignored, target }: SavedWatch): Promise<void> => {
       if (!(await attempt(requests.remove(path), 'notRemoved', path))) return;
-      const onClick = (): void => void put({ path, mode, isMuted, target: target ?? undefined });
+      const onClick = (): void => void put({ path, mode, isMuted, ignored, target: target ?? undefined });
       toast({
         id: `watch ${path}`,
         title: t('removed', { path: readable(path) }),
         action: { label: t('undo'), onClick },
       });
     };
-    return { watches, put, remove };
+    const ignore = async ({ path, ignored }: SavedWatch, subtree: string): Promise<void> => {
+      if (!(await put({ path, ignored: [...ignored, subtree] }))) return;
+      toast({
+        id: `watch ${path}`,
+        title: t('ignored.done', { path: readable(subtree) }),
+        action: { label: t('undo'), onClick: () => void put({ path, ignored }) },
+      });
+    };
+    return { watches, put, remove, ignore };
   }, [cluster, watches, requests, t, readable, toast]);
 }

@@ -25,7 +25,7 @@ export function WatchButton({ cluster, path }: WatchButtonProps) {
   const [saving, setSaving] = useState<WatchFilter | null>(null);
   const save = async (next: WatchFilter): Promise<void> => {
     setSaving(next);
-    await put(next);
+    await put({ path: next.path, mode: next.mode });
     setSaving((latest) => (latest === next ? null : latest));
   };
   const current = saving?.path === path ? saving.mode : watch?.mode;

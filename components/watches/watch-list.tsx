@@ -1,33 +1,31 @@
 'use client';
 
 import { Info } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { ChangePath } from '@/components/ui/change-path';
 import { cx } from '@/components/ui/cx';
-import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
-import { unreadText } from './unread-count';
+import type { SavedWatch, SavedWatchesResponse } from '@/lib/api/saved-watches';
+import { useDifferences } from '@/lib/queries/watch-differences';
 import { useWatchTexts } from './use-watch-texts';
-import { visitCounts } from './visit-counts';
+import type { Visit } from './visit';
 import { WatchMenu } from './watch-menu';
 
 export interface WatchListProps {
   readonly cluster: string;
   readonly list: SavedWatchesResponse;
+  readonly visit: Visit;
   readonly selected: string | undefined;
   readonly onSelect: (path: string | null) => void;
 }
 
-export function WatchList({ cluster, list, selected, onSelect }: WatchListProps) {
+export function WatchList({ cluster, list, visit, selected, onSelect }: WatchListProps) {
   const t = useTranslations('watches');
   const texts = useWatchTexts();
-  const [counts, setCounts] = useState(() => visitCounts(list));
-  if (counts.list !== list) setCounts(visitCounts(list, counts));
   return (
     <ul data-watch-list aria-label={t('paths')}>
       <Entry
-        unread={counts.all}
         isSelected={selected === undefined}
         onSelect={() => onSelect(null)}
         aside={<IconButton icon={Info} label={t('about')} hint={t(`sources.${list.source}`)} />}
@@ -39,7 +37,11 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
         return (
           <Entry
             key={watch.path}
-            unread={counts.byPath.get(watch.path) ?? 0}
+            count={
+              visit.hasNews(watch) && (
+                <Count cluster={cluster} watch={watch} after={visit.startOf(watch).after} />
+              )
+            }
             isSelected={selected === watch.path}
             onSelect={() => onSelect(watch.path)}
             aside={<WatchMenu cluster={cluster} watch={watch} />}
@@ -47,7 +49,7 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
             <ChangePath path={watch.path} />
             <span
               title={text}
-              className={cx('truncate text-xs', isWarning ? 'text-warn-text' : 'text-ink-2')}
+              className={cx('line-clamp-2 text-xs', isWarning ? 'text-warn-text' : 'text-ink-2')}
             >
               {text}
             </span>
@@ -58,16 +60,47 @@ export function WatchList({ cluster, list, selected, onSelect }: WatchListProps)
   );
 }
 
+/** Counts the differences. Znodes that came and went, or are as before, are none. */
+function Count({
+  cluster,
+  watch,
+  after,
+}: {
+  readonly cluster: string;
+  readonly watch: SavedWatch;
+  readonly after: number;
+}) {
+  const t = useTranslations('watches.differences');
+  const {
+    znodes = [],
+    registries = [],
+    groups = [],
+    more = 0,
+  } = useDifferences(cluster, watch, { after }).data ?? {};
+  const bulks = groups.filter(({ kind }) => kind === 'created' || kind === 'deleted');
+  const count = znodes.length + registries.length + bulks.length + more;
+  return (
+    count > 0 && (
+      <span
+        role="img"
+        aria-label={t('count', { count })}
+        className={cx('tnum', watch.unread > 0 ? 'font-semibold text-accent-text' : 'text-ink-2')}
+      >
+        {t('number', { count })}
+      </span>
+    )
+  );
+}
+
 interface EntryProps {
-  readonly unread: number;
+  readonly count?: ReactNode;
   readonly isSelected: boolean;
   readonly onSelect: () => void;
   readonly aside: ReactNode;
   readonly children: ReactNode;
 }
 
-function Entry({ unread, isSelected, onSelect, aside, children }: EntryProps) {
-  const t = useTranslations('watches');
+function Entry({ count, isSelected, onSelect, aside, children }: EntryProps) {
   return (
     <li
       className={cx(
@@ -82,15 +115,7 @@ function Entry({ unread, isSelected, onSelect, aside, children }: EntryProps) {
         className="flex min-h-11 min-w-0 grow items-center gap-2 py-2 pr-1 pl-3 text-left text-sm focus-visible:-outline-offset-2"
       >
         <span className="flex min-w-0 grow flex-col gap-0.5">{children}</span>
-        {unread > 0 && (
-          <span
-            role="img"
-            aria-label={t('unreadCount', { count: unreadText(unread) })}
-            className="tnum font-semibold text-accent-text"
-          >
-            {unreadText(unread)}
-          </span>
-        )}
+        {count}
       </button>
       {aside}
     </li>

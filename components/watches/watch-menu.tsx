@@ -1,8 +1,9 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { Bell, BellOff, Copy, Ellipsis, FolderTree, History, Trash2 } from 'lucide-react';
+import { Bell, BellOff, Copy, Ellipsis, EyeOff, FolderTree, History, Trash2 } from 'lucide-react';
 import { useRouter } from 'next/navigation';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { IconButton } from '@/components/ui/button';
@@ -16,6 +17,7 @@ import { watchScopes } from '@/lib/api/watch-modes';
 import { shellWord } from '@/lib/base/shell-line';
 import { apiQuery, apiUrl } from '@/lib/queries/api';
 import { pagePaths } from '@/lib/queries/paths';
+import { IgnoredPathsDialog } from './ignored-paths';
 import { useWatchList } from './use-watch-list';
 
 export interface WatchMenuProps {
@@ -32,17 +34,23 @@ function focusWatchList(): void {
 export function WatchMenu({ cluster, watch }: WatchMenuProps) {
   const t = useTranslations('watches');
   const readable = useReadablePath();
+  const [isIgnoring, setIgnoring] = useState(false);
   return (
-    <Menu
-      align="end"
-      trigger={<IconButton icon={Ellipsis} label={t('menu.open', { path: readable(watch.path) })} />}
-    >
-      <Items cluster={cluster} watch={watch} />
-    </Menu>
+    <>
+      <Menu
+        align="end"
+        trigger={<IconButton icon={Ellipsis} label={t('menu.open', { path: readable(watch.path) })} />}
+      >
+        <Items cluster={cluster} watch={watch} onIgnore={() => setIgnoring(true)} />
+      </Menu>
+      {isIgnoring && (
+        <IgnoredPathsDialog cluster={cluster} watch={watch} onClose={() => setIgnoring(false)} />
+      )}
+    </>
   );
 }
 
-function Items({ cluster, watch }: WatchMenuProps) {
+function Items({ cluster, watch, onIgnore }: WatchMenuProps & { readonly onIgnore: () => void }) {
   const t = useTranslations('watches');
   const router = useRouter();
   const toast = useToast();
@@ -65,6 +73,11 @@ function Items({ cluster, watch }: WatchMenuProps) {
         options={watchScopes.map((value) => ({ value, label: t(`modes.${value}`) }))}
       />
       <MenuSeparator />
+      {(mode !== 'value' || watch.ignored.length > 0) && (
+        <MenuItem icon={EyeOff} onSelect={onIgnore}>
+          {t('menu.ignore')}
+        </MenuItem>
+      )}
       <MenuItem icon={isMuted ? Bell : BellOff} onSelect={() => void put({ path, isMuted: !isMuted })}>
         {t(isMuted ? 'menu.unmute' : 'menu.mute')}
       </MenuItem>

@@ -7,11 +7,19 @@ import { useStorageOwner } from '@/components/account/visitor';
 import { Button } from '@/components/ui/button';
 import { ReadablePath } from '@/components/ui/readable-path';
 import { useErrorLine } from '@/components/ui/server-text';
+import type { SavedWatch } from '@/lib/api/saved-watches';
 import { useStoredWatchActions } from './carry-over';
 import { useStoredWatches, type StoredWatch } from './stored-watches';
 import { useWatchList } from './use-watch-list';
 import { useWatchTexts } from './use-watch-texts';
-import type { WatchedScope } from './use-watched-rows';
+
+export interface WatchedScope {
+  readonly cluster: string;
+  /** The selected watch, or all of them. */
+  readonly watches: readonly SavedWatch[];
+  /** The path of the selected watch. */
+  readonly selected?: string | undefined;
+}
 
 interface NoteProps {
   /** The watch that the note is about, if the page shows several. */

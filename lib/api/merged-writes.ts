@@ -1,5 +1,4 @@
 import { minuteMs } from '@/lib/base/duration';
-import type { WatchedChange } from './saved-watches';
 
 /**
  * Counts the writes that have no row of their own. The history can thin a busy znode between two reads, which moves
@@ -66,26 +65,4 @@ export class MergedWrites<Change> {
     const index = this.kept.push(change) - 1;
     if (kind === 'set') this.runs.set(path, { index, count: (this.runs.get(path)?.count ?? 0) + 1 });
   }
-}
-
-const rowAccessors: WriteAccessors<WatchedChange> = {
-  factsOf: ({ kind, path, at, recorded, version }) => ({
-    kind,
-    path,
-    atMs: at,
-    merged: recorded?.thinned ?? 0,
-    version,
-  }),
-  withMerged: (row, thinned) => ({ ...row, recorded: row.recorded && { ...row.recorded, thinned } }),
-};
-
-/** Joins two adjacent pages, each newest first. */
-export function joinPages(
-  newer: readonly WatchedChange[],
-  older: readonly WatchedChange[],
-  writesMax = Infinity,
-): WatchedChange[] {
-  const merged = new MergedWrites(rowAccessors, writesMax);
-  for (const row of [...newer, ...older]) if (!merged.merge(row)) merged.keep(row);
-  return merged.kept;
 }

@@ -30,6 +30,8 @@ export interface ChangesFilter {
   /** Subtrees to omit. */
   readonly hide?: readonly string[];
   readonly ephemerals?: '0';
+  readonly watch?: string;
+  readonly q?: string;
 }
 
 function readChanges(

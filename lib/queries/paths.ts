@@ -33,6 +33,15 @@ export function withQuery(path: string, query: Query): string {
 
 const page = (cluster: string, name: string) => `/c/${encode(cluster)}/${name}`;
 
+/** `view: 'every'` lists every change, of `znode` if it is given. With `first`, the changes from it to `change` are opened. */
+export type WatchView = Partial<{
+  selected: string;
+  view: 'every';
+  znode: string;
+  change: number;
+  first: number;
+}>;
+
 export const pagePaths = {
   /** Leads to the page that was open last. */
   home: () => '/',
@@ -129,8 +138,7 @@ export const pagePaths = {
   cleanup: (cluster: string, path: string, days = 30) =>
     withQuery(page(cluster, 'jobs'), { cleanup: path, days }),
   /** `selected` is the path of one watch, and `change` the id of the change to open. */
-  watches: (cluster: string, view: { selected?: string; change?: number } = {}) =>
-    withQuery(page(cluster, 'watches'), view),
+  watches: (cluster: string, view: WatchView = {}) => withQuery(page(cluster, 'watches'), view),
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),
   api: () => '/api-docs',

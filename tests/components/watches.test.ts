@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { Announcer } from '@/components/watches/announcer';
 import { NoticePace, promptMax, quietMs } from '@/components/watches/notice-pace';
-import { sectionsOf } from '@/components/watches/sections';
 import { parseStoredLog, visibleEntries } from '@/components/watches/stored-log';
 import { parseStoredWatches } from '@/components/watches/stored-watches';
 import { updatesFor, uploadWatches } from '@/components/watches/upload-watches';
-import { visitCounts } from '@/components/watches/visit-counts';
 import { fullList, parseLinkedWatches, parseStoredList } from '@/components/watches/watch-address';
 import { ApiError } from '@/lib/api/errors';
 import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
@@ -103,36 +101,6 @@ test('truncates a list in a URL to a length that proxies accept', () => {
   expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
   expect(texts.slice(0, first.length)).toEqual(first);
   expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
-});
-
-describe('the markers among the rows', () => {
-  const changes = [5, 4, 3, 2].map((id) => watchedChange(id));
-  const layout = (watch: Partial<SavedWatch>, hasOlder = false) =>
-    sectionsOf(changes, [savedWatch('/a', watch)], hasOlder).flatMap(({ marker, changes: part }) => [
-      ...(marker === null ? [] : [marker.kind]),
-      ...part.map(({ id }) => id),
-    ]);
-
-  test('divide unread from read rows, if there are both', () => {
-    expect(layout({ seen: 3, seenAt: 1 })).toEqual([5, 4, 'seen', 3, 2]);
-    for (const watch of [{ seen: 5 }, { seen: 1 }, { seen: 3, isMuted: true }])
-      expect(layout({ ...watch, seenAt: 1 })).toEqual([5, 4, 3, 2]);
-  });
-
-  test('show a past pause where it ended, once that page is loaded', () => {
-    expect(layout({ pause: { from: 4_100, to: 4_900 } })).toEqual([5, 'pause', 4, 3, 2]);
-    expect(layout({ pause: { from: 1, to: 2 } })).toEqual([5, 4, 3, 2, 'pause']);
-    expect(layout({ pause: { from: 1, to: 2 } }, true)).toEqual([5, 4, 3, 2]);
-  });
-});
-
-test('the counts of a visit keep the changes that it has read, until their watch is removed', () => {
-  const listOf = (...counts: number[]) =>
-    watchList(counts.map((unread, at) => savedWatch(`/${at}`, { unread })));
-  let counts = visitCounts(listOf(2, 1));
-  for (const list of [listOf(0, 0), listOf(1, 0), listOf(0, 0)]) counts = visitCounts(list, counts);
-  expect([counts.all, ...counts.byPath.values()]).toEqual([4, 3, 1]);
-  expect(visitCounts(listOf(0), counts).all).toBe(3);
 });
 
 describe('announcements', () => {

@@ -72,17 +72,20 @@ test('a provider has the same short name on every page', async () => {
   await main.getByText(/^(Children|\d+ child(ren)?)$/).waitFor();
   await stage.dev.delete(path, -1);
   await create({ [restarted]: '10.20.4.1' });
-  // A row shows only the address of a provider. Its accessible name has the short name.
-  const row = (action: string, of: string) =>
-    main.getByRole('button', { name: `${action}: ${readablePath(of)}` });
-  await row('Deleted', path).waitFor();
-  await row('Created', restarted).waitFor();
+  // A row shows only the address of a provider.
+  await main
+    .getByRole('listitem')
+    .filter({ hasText: /10\.20\.4\.1:20880.*left and joined again/ })
+    .waitFor();
   expect(await encodedLines(page)).toEqual([]);
   await main
-    .getByPlaceholder('Filter')
+    .getByPlaceholder('Search paths and values')
     .fill(readablePath(nodeName(restarted)) + checksumOf(nodeName(restarted)));
-  await row('Deleted', path).waitFor({ state: 'hidden' });
-  await row('Created', restarted).waitFor();
+  await main.getByText(/left and joined again/).waitFor({ state: 'hidden' });
+  await main
+    .getByRole('listitem')
+    .filter({ hasText: /10\.20\.4\.1:20880.*joined/ })
+    .waitFor();
 
   await go(pagePaths.changes('dev'));
   await main

@@ -27,7 +27,7 @@ beforeAll(async () => {
   const port = String((receiver.address() as AddressInfo).port);
   [running, browser] = await Promise.all([
     startWithLogin({
-      users: { ann: [], bob: [], eve: [], joe: [], kim: [], sam: [] },
+      users: { ann: [], bob: [], eve: [], joe: [], kim: [], max: [], sam: [] },
       config: config.replace('PORT', port),
     }),
     sharedBrowser(),
@@ -80,10 +80,8 @@ test('a watch notifies on another page, and keeps old values while no tab is ope
   await page.goto('about:blank');
   await writer.set('/pool', '{"host":"db","size":50}');
   await page.goto(pageUrl(running.url, 'local', 'watches'));
-  await expect
-    .poll(() => changes(page).allTextContents())
-    .toEqual([/20→50/, /^Seen at/, /5→20/].map((text) => expect.stringMatching(text)));
-  await changes(page).first().getByRole('img', { name: 'Unread' }).waitFor();
+  await expect.poll(() => changes(page).allTextContents()).toEqual([expect.stringMatching(/20→50/)]);
+  await indicator(page, 'no new changes').waitFor();
   expect(await axeFaults(page)).toEqual([]);
 
   await changes(page).first().getByRole('button', { name: 'Updated: /pool' }).press('Enter');
@@ -92,6 +90,43 @@ test('a watch notifies on another page, and keeps old values while no tab is ope
   await page.getByRole('dialog', { name: 'Updated' }).getByRole('button', { name: 'Close' }).first().click();
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => overflowOf(page)).toBe(0);
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('differences are read only when each has been in view, and the Back button returns to them', async () => {
+  const paths = Array.from({ length: 30 }, (_, index) => `/long/${index}`);
+  for (const path of ['/long', ...paths]) await writer.create(path, 'old');
+  const { page, faults, close } = await openPageAs(browser, running, 'max');
+  const address = `${running.url}/api/clusters/local/saved-watches`;
+  const get = async (url: string) => (await page.context().request.get(url)).json();
+  await expect
+    .poll(
+      async () => (await get(`${running.url}/api/clusters/local/changes?by=others&path=/long/29`)).changes,
+    )
+    .toHaveLength(1);
+  await page.context().request.put(address, { data: { watches: [{ path: '/long' }] } });
+  await expect.poll(() => savedWatches(page)).toEqual(['/long subtree active']);
+  for (const path of paths) await writer.set(path, 'new');
+  await page.goto(pageUrl(running.url, 'local', 'watches'));
+  await expect.poll(() => changes(page).count()).toBe(30);
+  expect(await axeFaults(page)).toEqual([]);
+  expect((await get(address)).unread).toBeGreaterThan(0);
+  for (const row of await changes(page).all()) {
+    await row.scrollIntoViewIfNeeded();
+    // The browser reports what is in view after a frame.
+    await page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+    );
+  }
+  await indicator(page, 'no new changes').waitFor();
+
+  await goTo(page, 'Backups');
+  await page.goBack();
+  await expect.poll(() => changes(page).count()).toBe(30);
+  await goTo(page, 'Backups');
+  await goTo(page, 'Watches');
+  await page.getByText('Nothing is different').waitFor();
   expect(faults).toEqual([]);
   await close();
 });
@@ -115,8 +150,10 @@ test('an edit in this tab is listed, but neither announced nor left unread', asy
   await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
   expect(await (await marked).json()).toMatchObject({ unread: 0 });
   expect(await page.getByRole('dialog', { name: '/own', exact: true }).count()).toBe(0);
-  await indicator(page, 'no new changes').click();
-  await changes(page).getByText('second').waitFor();
+  await goTo(page, 'Watches');
+  await page.getByRole('button', { name: 'Every change' }).click();
+  await page.getByRole('row').getByText('second').waitFor();
+  expect(await axeFaults(page)).toEqual([]);
   expect(faults).toEqual([]);
   await close();
 });

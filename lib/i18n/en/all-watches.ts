@@ -1,5 +1,5 @@
 export const allWatches = {
-  title: 'All watches',
+  title: 'Watches of all users',
   about: 'Watches of the same znodes share their cost, and each row shows all of it.',
   path: 'Path',
   owner: 'Owner',

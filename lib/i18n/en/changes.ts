@@ -20,6 +20,8 @@ export const changes = {
     toTime: '{count, plural, one {# change} other {# changes}} to the state at {time}',
     sessionEnded: 'Its session ended',
     between: 'between {from} and {to}',
+    recreated: 'created again',
+    unreadable: 'The console can no longer read it. Its values are hidden.',
     added: 'Added',
     removed: 'Removed',
     merged: '{count, plural, one {# more write} other {# more writes}} merged',
@@ -51,6 +53,7 @@ export const changes = {
     recorder: 'Not recorded from {from} to {to}',
     subtree: 'Not recorded from {from} to {to} in {path}',
     moment: 'Znodes that came and went in {path} around {to} may be missing',
+    instant: 'Changes around {to} may be missing',
     compared: 'Net changes are listed',
     brief:
       '{count, plural, one {# change of the children of {path} was} other {# changes of the children of {path} were}} too brief to be seen',
@@ -67,6 +70,7 @@ export const changes = {
   filter: 'Path, session, address or text',
   filterHint:
     'Press Enter to filter. A path, session id, zxid or client address searches the whole history. Other text searches the loaded changes.',
+  watchFilterHint: 'Press Enter to search the whole watch. Text is found in paths, authors and values.',
   filters: 'Filters',
   dropFilter: 'Remove filter: {name}',
   clearFilters: 'Clear filters',
@@ -114,6 +118,7 @@ export const changes = {
   },
   csv: 'Export CSV',
   noMatch: 'No changes match the filters',
+  noRecentMatch: 'No recent changes match the filters',
   showAll: 'Show all changes',
   empty: 'No changes yet',
   emptyRecorded: 'Changes by any client appear here as they happen.',

@@ -2,7 +2,7 @@ import type { allWatches as source } from '../en/all-watches';
 import type { Translation } from '../shape';
 
 export const allWatches: Translation<typeof source> = {
-  title: '全部监听',
+  title: '所有用户的监听',
   about: '监听相同节点时开销只产生一次，但每行都显示完整开销。',
   path: '路径',
   owner: '所有者',
@@ -11,7 +11,7 @@ export const allWatches: Translation<typeof source> = {
   target: '发送到 {target}',
   znodes: '节点数',
   bytes: '数据大小',
-  readsPerMinute: '每分钟读取',
+  readsPerMinute: '每分钟读取次数',
   notCounted: '未统计：监听未运行、超出上限，或由记录器提供变更。',
   actions: '操作',
   none: '此集群没有监听',

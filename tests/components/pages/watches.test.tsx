@@ -80,48 +80,80 @@ test('another client’s change is listed with its old and new value, and opens 
   await waitFor(() => expect(location.search).toMatch(/^\?change=\d+$/));
 });
 
-test('unread changes keep their dots and counts for the visit in which they are read', async () => {
+async function recorded(path: string, ...values: string[]): Promise<void> {
+  for (const value of values) {
+    const { unread } = await saved();
+    await set(path, value);
+    await unreadIs(unread + 1);
+  }
+}
+
+test('a watch opens on its net difference, which stays for the visit in which it is read', async () => {
   await watch('/read', 'first');
-  await set('/read', 'second');
-  await unreadIs(1);
+  await recorded('/read', 'second');
   await send('PUT clusters/[cluster]/saved-watches/seen', { body: { upTo: (await saved()).position } });
-  await set('/read', 'third');
-  await unreadIs(1);
-  open(url, page);
+  await recorded('/read', 'third', 'fourth');
+  const user = open(url, page);
   await screen.findByRole('button', { name: 'My watches: no new changes' });
   const rows = (await changes()).getAllByRole('listitem');
-  expect(rows.map((row) => within(row).queryByRole('img', { name: 'Unread' }) !== null)).toEqual([
-    true,
-    false,
-    false,
-  ]);
-  expect((await watches()).getAllByRole('img', { name: '1 unread' })).toHaveLength(2);
-  expect(rows[1]!.textContent).toMatch(/^Seen at \d\d:/);
+  expect(rows.map((row) => row.textContent)).toEqual([expect.stringMatching(/second→fourth.*2 writes/)]);
+  expect((await watches()).getByRole('img', { name: '1 difference' })).toBeDefined();
+  await user.click(screen.getByRole('button', { name: 'Updated: /read' }));
+  const dialog = await screen.findByRole('dialog', { name: 'Then and now' });
+  await waitFor(() => expect(dialog.textContent).toMatch(/Before.*second.*After.*fourth/));
+  await user.click(within(dialog).getByRole('button', { name: 'Show every change' }));
+  await screen.findByText('3 changes');
+  await user.click(await screen.findByRole('button', { name: /^Since/ }));
+  await user.click(await screen.findByRole('button', { name: 'Mark as read' }));
+  await screen.findByText('Nothing is different');
 });
 
-test('the top bar’s list marks nothing as read if it cannot show all unread changes', async () => {
+test('a row that has not been in view stays unread', async () => {
   await watch('/many', 'first');
-  for (const name of 'abcdefg') await create(`/many/${name}`);
-  await unreadIs(7);
+  await recorded('/many', 'second');
+  await create('/many/below');
+  await unreadIs(2);
+  const scrolls: (() => void)[] = [];
+  const { observe } = IntersectionObserver.prototype;
+  const spy = vi.spyOn(IntersectionObserver.prototype, 'observe');
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: IntersectionObserver, line) {
+    if (line.textContent.includes('below')) scrolls.push(() => observe.call(this, line));
+    else observe.call(this, line);
+  });
   const user = open(pagePaths.tree('watches'), <p />);
-  await user.click(await screen.findByRole('button', { name: 'My watches: 7 new changes' }));
-  expect((await changes()).getAllByRole('listitem')).toHaveLength(6);
-  await set('/many', 'second');
+  await user.click(await screen.findByRole('button', { name: 'My watches: 2 new changes' }));
   await screen.findByText('second');
-  expect((await saved()).unread).toBe(8);
+  await set('/many', 'third');
+  await screen.findByText('third');
+  await screen.findByRole('button', { name: 'My watches: 3 new changes' });
+  expect((await saved()).unread).toBe(3);
+  spy.mockRestore();
+  for (const scroll of scrolls) scroll();
+  await unreadIs(0);
 });
 
-test('a paused list neither moves nor marks changes as read', async () => {
-  await watch('/held', 'first');
+test('znodes that came and went share a line, whose path can be ignored and restored', async () => {
+  await create('/busy');
+  await create('/busy/locks');
+  await send('PUT clusters/[cluster]/saved-watches', { body: { watches: [{ path: '/busy' }] } });
+  await isActive();
+  for (const name of 'abc') {
+    await create(`/busy/locks/${name}`);
+    await scene.client.delete(`/busy/locks/${name}`, -1);
+  }
   const user = open(url, page);
-  await screen.findByText('No changes yet');
-  await user.click(screen.getByRole('button', { name: 'Pause' }));
-  await set('/held', 'second');
-  await screen.findByRole('button', { name: '1 unread' });
-  expect([screen.queryByText('second'), (await saved()).unread]).toEqual([null, 1]);
-  await user.click(screen.getByRole('button', { name: 'Resume' }));
-  await screen.findByText('second');
-  await unreadIs(0);
+  await user.click(await screen.findByRole('button', { name: /^3 znodes came and went below/ }));
+  await screen.findByRole('button', { name: 'Deleted: /busy/locks/c' });
+  await user.click(screen.getByRole('button', { name: 'Ignore this path' }));
+  await screen.findByText('Nothing is different');
+  await (await watches()).findByText(/1 path ignored/);
+  await user.click(screen.getByRole('button', { name: 'Actions for /busy' }));
+  await user.click(await screen.findByRole('menuitem', { name: 'Ignore paths…' }));
+  await user.type(await screen.findByLabelText('Path to ignore'), '/other{Enter}');
+  await screen.findByText('Enter a valid path below /busy.');
+  await user.click(screen.getByRole('button', { name: 'Stop ignoring /busy/locks' }));
+  await expect.poll(async () => (await saved()).watches[0]!.ignored).toEqual([]);
 });
 
 test('a hidden tab marks changes as read only when it is shown', async () => {
@@ -148,7 +180,7 @@ test('the address selects a watch and filters its changes, and the others stay u
   const user = open(`${url}?selected=%2Fone&q=kept`, page);
   expect((await changes()).getAllByRole('listitem')).toHaveLength(1);
   expect((await saved()).unread).toBe(3);
-  await user.clear(screen.getByLabelText('Filter'));
+  await user.clear(screen.getByLabelText('Search paths and values'));
   await unreadIs(1);
   expect((await changes()).getAllByRole('listitem')).toHaveLength(2);
   await user.click((await watches()).getByRole('button', { name: /^All watches/ }));
@@ -185,9 +217,10 @@ test.each<[Partial<SavedWatch>, RegExp, RegExp]>([
   [{ state: 'denied' }, /^Denied by an ACL/, /denies the console READ/],
   [{ state: 'hidden' }, /^No permission/, /roles no longer show/],
   [{ state: 'failed', reason: 'Too many watches.' }, /^Failed/, /failed. Too many watches/],
+  [{ behindSince: 1 }, /^Catching up/, /more changes than it can read/],
   [{ unreadable: 2 }, /^Partly unreadable/, /ACLs hide 2 znodes/],
   [{ target: 'ops', targetFault: 'failing' }, /^Not sent to ops/, /last message to ops failed/],
-  [{ target: 'ops', pause: { from: 1, to: 2 } }, /also to ops$/, /was not running from/],
+  [{ target: 'ops', pause: { from: 1, to: 2 ** 42 } }, /also to ops$/, /was not running from/],
   [
     { leavesOut: { what: 'changes', limit: 5_000, unit: 'znodes', isShared: true } },
     /^Above the limit/,

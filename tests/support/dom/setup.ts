@@ -26,6 +26,17 @@ window.ResizeObserver = class {
   unobserve = nothing;
   disconnect = nothing;
 };
+// Everything is in view.
+window.IntersectionObserver = class {
+  constructor(private report: (entries: object[]) => void) {}
+  observe(target: Element): void {
+    queueMicrotask(() => this.report([{ target, isIntersecting: true }]));
+  }
+  disconnect(): void {
+    this.report = nothing;
+  }
+  unobserve = nothing;
+} as unknown as typeof IntersectionObserver;
 Object.assign(Element.prototype, { scrollIntoView: nothing, scrollTo: nothing });
 Object.assign(Range.prototype, { getClientRects: () => [] });
 HTMLCanvasElement.prototype.getContext = () => null;

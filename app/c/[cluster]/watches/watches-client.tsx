@@ -2,9 +2,9 @@
 
 import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import { parseAsInteger, useQueryState } from 'nuqs';
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { useWatchView } from '@/components/watches/use-watch-view';
 import { WatchesPage } from '@/components/watches/watches-page';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
@@ -15,6 +15,13 @@ const ChangeDialog = dynamic(
   () => import('@/components/changes/change-dialog').then((module) => module.ChangeDialog),
   { ssr: false },
 );
+const DifferenceDialog = dynamic(
+  () => import('@/components/watches/difference-dialog').then((module) => module.DifferenceDialog),
+  { ssr: false },
+);
+const EveryChange = dynamic(() => import('./every-change').then((module) => module.EveryChange), {
+  ssr: false,
+});
 const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
   ssr: false,
 });
@@ -23,21 +30,33 @@ const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((mod
 export function WatchesWithDialogs({ cluster }: { readonly cluster: string }) {
   const info = useCluster(cluster);
   const router = useRouter();
-  const [change, setChange] = useQueryState('change', parseAsInteger);
+  const [{ change, first }, setView] = useWatchView();
   const [planned, setPlanned] = useState<JobRequest | null>(null);
-  const open = useCallback((id: number | null): void => void setChange(id), [setChange]);
+  const open = (id: number | null): void => setView({ change: id, first: null });
+  const go = (path: string): void => router.push(pagePaths.tree(cluster, path));
   const close = (): void => setPlanned(null);
   return (
     <PlanContext value={setPlanned}>
-      <WatchesPage cluster={cluster} onOpen={open} />
-      {change !== null && (
+      <WatchesPage cluster={cluster} everyChange={EveryChange} />
+      {change !== null && first !== null && (
+        <DifferenceDialog
+          cluster={cluster}
+          first={first}
+          last={change}
+          valueChange={ValueChange}
+          onClose={() => open(null)}
+          onGo={go}
+          onEvery={(znode) => setView({ view: 'every', znode, change: null, first: null })}
+        />
+      )}
+      {change !== null && first === null && (
         <ChangeDialog
           key={change}
           cluster={cluster}
           id={change}
           valueChange={ValueChange}
           onClose={() => open(null)}
-          onGo={(path) => router.push(pagePaths.tree(cluster, path))}
+          onGo={go}
           onOpen={open}
         />
       )}
