@@ -26,6 +26,8 @@ const entry = {
   metricsProvider: 'http://{host}:7001/metrics',
   latencyProbe: false,
   writeProbe: true,
+  memberCriticalAfterSeconds: 0,
+  history: { recorder: false, days: 7, bytes: 100_000_000, restore: { hours: 2, bytes: 2 ** 30 } },
 } satisfies Partial<ManagedCluster>;
 const storedSecrets = ['auth.0.secret', 'auth.1.secret', 'sasl.secret', 'tls.key', 'ssh.key'];
 const draft = draftOf({ ...entry, source: 'form', storedSecrets, inactive: null, yaml: '' });
@@ -34,6 +36,12 @@ test('saving an unchanged form keeps every key that the API accepts', () => {
   expect(Object.keys(entry).sort()).toEqual(Object.keys(clusterRequest.shape).sort());
   expect(draftErrors(draft, storedSecrets)).toEqual({});
   expect(clusterRequest.parse(requestOf(draft))).toEqual(entry);
+});
+
+test.each(['15', '1 GiB', '-5'])('the history limit %j is refused with its range', (text) => {
+  expect(draftErrors({ ...draft, 'history.bytes': text }, storedSecrets)).toEqual({
+    'history.bytes': { kind: 'range', value: '16–1073741824' },
+  });
 });
 
 test('the fields of a switch that is off are not sent', () => {

@@ -52,7 +52,7 @@ export class ChildList {
     const differing =
       names.length + this.names.length - 2 * this.names.filter((one) => listed.has(one)).length;
     this.unexplained += this.isKeeper
-      ? differing || 2 * Number(pzxid !== this.pzxid)
+      ? differing || (pzxid === this.pzxid ? 0 : 2)
       : cversion - this.cversion;
     [this.cversion, this.pzxid, this.names] = [cversion, pzxid, names];
     return {
