@@ -54,14 +54,19 @@ test('follows a group of 6,000 members', async () => {
   const group = new Group(watcher.client, '/g');
   await new Group(one.client, '/g').join('last', text(''));
   let seen: readonly string[] = [];
-  const subscription = group.follow((members) => (seen = members.map(({ id }) => id)));
+  const faults: unknown[] = [];
+  const subscription = group.follow(
+    (members) => (seen = members.map(({ id }) => id)),
+    (error) => faults.push(error),
+  );
   for (let from = 0; from < 6_000; from += 1_000) {
     const ids = Array.from({ length: 1_000 }, (_, index) => `m${from + index}`);
     await many.client.multi(
       ids.map((id) => ({ op: 'create', path: `/g/${id}`, data: null, acl: [...openAcl], flags: 1 }) as const),
     );
   }
-  await until('all are seen', () => (seen.length === 6_001 ? true : undefined));
+  const state = () => ({ seen: seen.length, faults, connection: watcher.client.status.state });
+  await expect.poll(state, { timeout: 90_000 }).toEqual({ seen: 6_001, faults: [], connection: 'connected' });
   subscription.end();
 });
 
