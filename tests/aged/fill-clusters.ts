@@ -138,6 +138,12 @@ function fillOperations(db: Db, age: Age): void {
     ...{ owner: "'user:u' || (n % 50)", path: "'/apps/a' || n", mode: "'subtree'", muted: 0, since: age.now },
     ...{ added: 0, seen: 0, sent: 0, openedAt: age.now - 60 * dayMs, pausedAt: age.now - 30 * dayMs },
   }));
+  insertPerCluster(db, age, 'sentWrites', 200, () => ({
+    path: "'/apps/a' || n",
+    id: 'n',
+    zxid: "'1'",
+    version: 1,
+  }));
   for (const [table, columns] of Object.entries(oneEach)) insertPerCluster(db, age, table, 1, () => columns);
   insertPerCluster(db, age, 'recorderFolders', 1, (cluster) => ({ folder: `'${cluster}'` }));
 }
