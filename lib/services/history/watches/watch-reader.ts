@@ -54,7 +54,9 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
     return null;
   if (name.startsWith('user:') && !(login!.proxy ?? login!.oidc ?? login!.ldap)) {
     const user = users.list().find((one) => `user:${one.name}`.toLowerCase() === name);
-    if (user === undefined || user.added > watch.since) return null;
+    // It may belong to a user of a provider that is switched off for now.
+    if (user === undefined) return noAccess;
+    if (user.added > watch.since) return null;
     const claims = { user: user.name, groups: user.groups, token: null };
     return permissionsFor({ claims, limits: null, way: 'password', facts: {} }, cluster);
   }

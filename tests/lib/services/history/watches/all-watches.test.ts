@@ -2,6 +2,9 @@ import { beforeEach, expect, test } from 'vitest';
 import * as user from '@/app/api/settings/users/[name]/route';
 import * as all from '@/app/api/settings/watches/[id]/route';
 import * as audit from '@/app/api/audit/route';
+import { consoleHost } from '@/lib/config/host';
+import { setConfiguredSettings } from '@/lib/config/live-settings';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
@@ -80,4 +83,19 @@ test('a new user gets no watches of one whom another process removed', async () 
   expect((await (await addLee()).list()).watches).toEqual([]);
   clusterWatches.made('main')!.reload();
   expect(await list()).toEqual([]);
+});
+
+test('a watch of 0.7.0 is kept, and reads nothing, while its owner’s way to log in is switched off', async () => {
+  const ann = watchesOf('main', asUser('ann'));
+  await ann.add({ path: '/a' });
+  journalDatabase().exec('UPDATE watches SET reader = NULL');
+  const { settings } = consoleHost();
+  const watches = clusterWatches(settings.clusters[0]!);
+  watches.reload();
+  const login = { ...settings.access.login!, proxy: null };
+  await setConfiguredSettings({ ...settings, access: { ...settings.access, login } });
+  watches.reload();
+  expect([watches.all.length, clusterRecorder.made('main')!.users.roots]).toEqual([1, []]);
+  await setConfiguredSettings(settings);
+  expect(await ann.untilState('/a', 'active')).toMatchObject({ path: '/a' });
 });
