@@ -8,8 +8,8 @@ import { transform } from 'esbuild';
  * Node prints the whole line of an uncaught error, so lines stay short.
  * @type {import('esbuild').TransformOptions}
  */
-const withoutWhitespace = {
-  minifyWhitespace: true,
+const minified = {
+  minify: true,
   lineLimit: 500,
   charset: 'utf8',
   legalComments: 'inline',
@@ -42,7 +42,7 @@ export async function compactChunks(build) {
     if (!code.startsWith(chunkStart)) return writeFileSync(file, linked);
     // Routes and background work keep their function names, for the stack traces in the log.
     const keepNames = path.basename(path.dirname(file)) !== 'ssr';
-    writeFileSync(file, (await transform(linked, { ...withoutWhitespace, minify: true, keepNames })).code);
+    writeFileSync(file, (await transform(linked, { ...minified, keepNames })).code);
   });
   await Promise.all(work);
 }
@@ -87,7 +87,7 @@ function joinChunks(build, folder, renamed) {
 }
 
 /**
- * Removes the comments and indentation of other packages' scripts. Licence comments and all names stay.
+ * Minifies other packages' scripts. Licence comments and the names of functions and classes stay.
  * @param {string} folder
  */
 export async function compactPackages(folder) {
@@ -95,7 +95,7 @@ export async function compactPackages(folder) {
     const code = readFileSync(file, 'utf8');
     // A smaller file takes one block of the disk either way.
     if (code.length <= 4096) return;
-    const compact = (await transform(code, withoutWhitespace)).code;
+    const compact = (await transform(code, { ...minified, keepNames: true })).code;
     if (compact.length < code.length * 0.9) writeFileSync(file, compact);
   });
   await Promise.all(work);
