@@ -138,6 +138,8 @@ export default defineConfig({
         testTimeout: hangMs,
         hookTimeout: hangMs,
         expect: { poll: { timeout: 60_000, interval: 100 } },
+        // The summary of a run has only the message of each failure, so that must show the values.
+        chaiConfig: { truncateThreshold: 280 },
         setupFiles: setup(),
         ...own,
       },

@@ -155,6 +155,8 @@ test('a reader who logs in next on this browser gets neither the last user’s p
   await choose(page, 'Changes');
   const tree = rail(page).getByRole('link', { name: 'Tree' });
   expect(await tree.getAttribute('href')).toBe(pagePaths.tree('dev', '/config/payment'));
+  // A page that stayed open would go on asking with the session that the login ends.
+  await page.goto('about:blank');
   await page.request.post(`${stage.running.url}/api/login`, {
     data: { name: 'rita', password: passwordOf('rita') },
   });

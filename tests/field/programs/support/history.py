@@ -209,6 +209,7 @@ class Console:
         data = body if body is None or isinstance(body, bytes) else json.dumps(body, separators=(',', ':')).encode()
         link = http.client.HTTPConnection('127.0.0.1', self.port, timeout=seconds)
         try:
+            link.connect()
             try:
                 link.request(method, url, data, {'content-type': kind, 'accept': 'application/json, text/event-stream', **who})
             except (BrokenPipeError, ConnectionResetError):
