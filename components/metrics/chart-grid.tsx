@@ -42,7 +42,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
     held: state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null,
     events:
       timeline?.entries.filter((entry) => ['problem', 'note'].includes(entry.kind) || isMarked(entry)) ?? [],
-    stalls: withOutages(stallBands(metrics), timeline?.entries ?? [], all),
+    stalls: withOutages(stallBands(metrics), timeline?.gaps),
   };
   const offered = latencySpecs(members, state.chart);
   const main =

@@ -99,7 +99,7 @@ export function ChartBackdrop(props: BackdropProps) {
         );
       })}
       {stalls.map(boxOf).map((box, index, all) => (
-        <g key={index} fill="var(--danger-text)">
+        <g key={index} fill={stalls[index]!.outage === 'noneAnswers' ? 'var(--ink-3)' : 'var(--danger-text)'}>
           <rect {...box} fillOpacity={0.1} />
           <rect {...box} height={2} />
           {isLarge && box.width > 0 && (all[index + 1]?.x ?? Infinity) - box.x > labelPx(index) && (

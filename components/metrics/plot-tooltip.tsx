@@ -56,7 +56,7 @@ export function PlotTooltip({
           );
         })}
         {stall && (
-          <p className="pt-0.5 text-danger-text">
+          <p className={stall.outage === 'noneAnswers' ? 'pt-0.5 text-ink-2' : 'pt-0.5 text-danger-text'}>
             {t(stall.outage ?? 'of', { members: formatList(stall.members.map(nameOf), locale) })}
           </p>
         )}

@@ -5,8 +5,8 @@ import { reachOf, type TimeRange, type Values } from './chart-data';
 
 export interface StallBand extends TimeRange {
   readonly members: readonly string[];
-  /** Set if the whole ensemble did not serve. */
-  readonly outage?: 'noLeader' | 'noneAnswers';
+  /** Set if no member was seen to serve. With `noneAnswers`, they may have served all the same. */
+  readonly outage?: 'noLeader' | 'noService' | 'noneAnswers';
 }
 
 /** Returns the times in which any of the members stalled, in order. They are accurate to about one point. */

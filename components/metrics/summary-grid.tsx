@@ -75,7 +75,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
     marks: events,
     // Only the first tile names the events. The others keep the same room above their charts.
     events: [],
-    stalls: withOutages(stallBands({ ...metrics, members }), timeline.data?.entries ?? [], metrics),
+    stalls: withOutages(stallBands({ ...metrics, members }), timeline.data?.gaps),
     empty: t(isYoung ? 'summary.waiting' : 'summary.noValues'),
   };
   return (

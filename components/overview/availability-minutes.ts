@@ -20,16 +20,30 @@ const sharedMs = (one: Span, other: Span): number =>
 
 const touches = (episode: Span, { from, to }: Span): boolean => episode.from < to && episode.to >= from;
 
+const isSilence = ({ kind, member }: EpisodeView): boolean => kind === 'unanswered' && member === null;
+
 function stateOf(minute: Span, { observed, episodes }: AvailabilityView['lastHour']): MinuteState {
   const own = episodes.filter((one) => touches(one, minute));
   const observedMs = observed.reduce((sum, one) => sum + sharedMs(one, minute), 0);
   // A brief stall is downtime too, but does not make the whole minute an outage.
   if (own.some((one) => one.isOutage && (one.kind !== 'stall' || one.to - one.from >= gapMs)))
     return 'danger';
-  const isObserved = observedMs > 0 && minute.to - minute.from - observedMs <= gapMs;
-  // Probes also go unanswered while the console is cut off.
-  if (own.some(({ kind }) => isObserved || kind !== 'unanswered')) return 'warn';
-  return isObserved ? 'good' : 'unknown';
+  if (own.some(({ isOutage }) => isOutage)) return 'warn';
+  if (observedMs === 0 || minute.to - minute.from - observedMs > gapMs) return 'unknown';
+  // The cluster has worked in a silence that counts as observed.
+  return own.every(isSilence) ? 'good' : 'warn';
+}
+
+/** Returns how long it is unknown whether clients could work, while the console got no answer or saw them gone. */
+export function unknownMsOf({ observed, episodes, ...hour }: AvailabilityView['lastHour']): number {
+  const knownMs = (span: Span) => observed.reduce((sum, one) => sum + sharedMs(one, span), 0);
+  let [sum, from] = [0, hour.from];
+  for (const one of episodes.filter((other) => isSilence(other) || other.kind === 'vanished')) {
+    const span = { from: Math.max(from, one.from), to: Math.max(from, one.to) };
+    sum += span.to - span.from - knownMs(span);
+    from = span.to;
+  }
+  return sum;
 }
 
 export function minuteRuns(hour: AvailabilityView['lastHour']): MinuteRun[] {

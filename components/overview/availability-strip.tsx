@@ -12,7 +12,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { formatClock, formatDuration, formatList } from '@/lib/base/format';
 import { groupBy } from '@/lib/base/group-by';
 import { pagePaths } from '@/lib/queries/paths';
-import { type MinuteRun, minuteRuns, type MinuteState } from './availability-minutes';
+import { type MinuteRun, minuteRuns, type MinuteState, unknownMsOf } from './availability-minutes';
 
 /** The heights differ, so that colour is not needed to read them. */
 const minuteClass: Readonly<Record<MinuteState, string>> = {
@@ -34,7 +34,9 @@ interface StripProps {
 export function AvailabilityStrip({ cluster, availability }: StripProps) {
   const t = useTranslations('overview.availability');
   const values = useAvailabilityValues(availability);
+  const { locale } = useDisplay();
   const { lastHour } = availability;
+  const unknownMs = Math.round(unknownMsOf(lastHour) / 1_000) * 1_000;
   return (
     <section aria-label={t('label')} className="px-3 pt-1 pb-2">
       <ol className={cx('grid grid-cols-60', gapClass)}>
@@ -47,15 +49,18 @@ export function AvailabilityStrip({ cluster, availability }: StripProps) {
       </ol>
       <div className="mt-1 flex items-baseline justify-between gap-3 text-xs text-ink-2">
         <span className="whitespace-nowrap">{t('start')}</span>
-        {values === null ? (
-          <span>{t('none')}</span>
-        ) : (
-          <Tooltip content={t('method', values)} side="bottom">
-            <span tabIndex={0} role="note" className="tnum rounded-base text-center">
-              {t('figure', values)}
-            </span>
-          </Tooltip>
-        )}
+        <span className="tnum flex flex-wrap justify-center gap-x-3 text-center">
+          {values === null ? (
+            <span>{t('none')}</span>
+          ) : (
+            <Tooltip content={t('method', values)} side="bottom">
+              <span tabIndex={0} role="note" className="rounded-base">
+                {t('figure', values)}
+              </span>
+            </Tooltip>
+          )}
+          {unknownMs > 0 && <span>{t('unknownFor', { length: formatDuration(unknownMs, locale) })}</span>}
+        </span>
         <span>{t('end')}</span>
       </div>
     </section>
@@ -67,15 +72,18 @@ function useEpisodeTexts(): (episodes: readonly EpisodeView[]) => string[] {
   const t = useTranslations('overview.availability');
   const { locale } = useDisplay();
   return (episodes) => {
-    const shared = episodes.filter(({ isOutage }) => isOutage);
-    // An outage stands for what each member showed of it.
+    const shared = episodes.filter(
+      ({ isOutage, kind, member }) => isOutage || (kind === 'unanswered' && member === null),
+    );
+    // An outage or a silence stands for what each member showed of it.
     const isPart = (one: EpisodeView) =>
+      one.member !== null &&
       (one.kind === 'stall' || one.kind === 'unanswered') &&
       [...shared, ...episodes.filter(({ kind, member }) => kind === 'stall' && member === one.member)].some(
         (other) => other !== one && other.from <= one.to && one.from <= other.to,
       );
     const distinct = episodes.filter((one) => one.isOutage || !isPart(one));
-    return [...groupBy(distinct, ({ kind, isOutage }) => `${kind} ${isOutage}`).values()].map((all) => {
+    return [...groupBy(distinct, ({ kind, member }) => `${kind} ${member === null}`).values()].map((all) => {
       const members = [...new Set(all.flatMap(({ member }) => member ?? []))];
       return t(`episodes.${all[0]!.kind}`, {
         count: all.length,
@@ -109,7 +117,8 @@ function Run({
     <span key={index} data-minute={state} className={cx('min-w-0 flex-1 rounded-xs', minuteClass[state])} />
   ));
   if (run.kind !== 'trouble') {
-    const text = t(run.kind, { time: timeOf(run, 'minutes') });
+    const reasons = textsOf(run.episodes.filter(({ member }) => member === null));
+    const text = [t(run.kind, { time: timeOf(run, 'minutes') }), ...reasons].join(' · ');
     return (
       <Tooltip content={text}>
         <span role="img" aria-label={text} className={rowClass}>

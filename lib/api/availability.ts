@@ -6,12 +6,12 @@ import { epochMs } from './common';
 export const episodeKinds = [
   /** Requests waited for 3 seconds or more. */
   'stall',
-  /** The console's probes got no answer. */
+  /** The console's probes got no answer. Without a member: from none of them. */
   'unanswered',
   'noLeader',
-  /** No member served, and some refused connections. */
+  /** The members were off or starting. */
   'noAnswer',
-  /** Nearly all clients were gone, and their attempts to connect failed. */
+  /** Only recorded up to 0.7.0. */
   'lockedOut',
   'vanished',
   'reconnects',
@@ -35,7 +35,7 @@ export const availabilityFigure = z.object({
 });
 export type AvailabilityFigure = z.infer<typeof availabilityFigure>;
 
-const episodeView = span.extend({
+export const episodeView = span.extend({
   kind: z.enum(episodeKinds),
   member: z.string().nullable().describe('Null if it concerns the whole cluster.'),
   isOutage: z.boolean().describe('Its observed part counts as downtime.'),
@@ -44,7 +44,9 @@ export type EpisodeView = z.infer<typeof episodeView>;
 
 export const availabilityView = availabilityFigure.extend({
   lastHour: span.extend({
-    observed: z.array(span).describe('Oldest first. The state at other times is unknown.'),
+    observed: z
+      .array(span)
+      .describe('The periods that worked or failed, oldest first. The others are unknown.'),
     episodes: z.array(episodeView).describe('Oldest first. They may overlap, and may begin before the hour.'),
   }),
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { episodeView } from './availability';
 import { copyEndpoints, changeRow } from './changes';
 import { epochMs, hexId } from './common';
 import { faultCode } from './fault-code';
@@ -126,5 +127,9 @@ export const timelineResponse = z.object({
   entries: z.array(timelineEntry),
   /** The kinds whose older entries were truncated. */
   cut: z.array(z.string()),
+  gaps: z
+    .array(episodeView)
+    .optional()
+    .describe('The times of the last seven days in which no member was seen to serve, oldest first.'),
 });
 export type TimelineResponse = z.infer<typeof timelineResponse>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { minuteRuns } from '@/components/overview/availability-minutes';
+import { minuteRuns, unknownMsOf } from '@/components/overview/availability-minutes';
 import { percentOf } from '@/components/ui/availability';
 import type { EpisodeView } from '@/lib/api/availability';
 import { Random } from '../sim/random';
@@ -55,6 +55,22 @@ test('an outage is red, and probes that fail while the console is cut off are un
     'unknown',
     'unknown',
   ]);
+});
+
+test('a silence is unknown for its length, unless the members showed afterwards that they had worked', () => {
+  const hour = { from: 0, to: 60 * minute, episodes: [episode('unanswered', 57 * minute, 59 * minute)] };
+  const unknown = [
+    { from: 0, to: 57 * minute },
+    { from: 59 * minute, to: 60 * minute },
+  ];
+  const shown = (observed: typeof unknown) => [
+    ...minuteRuns({ ...hour, observed })
+      .flatMap(({ minutes }) => minutes)
+      .slice(-4),
+    unknownMsOf({ ...hour, observed }),
+  ];
+  expect(shown(unknown)).toEqual(['good', 'unknown', 'unknown', 'good', 2 * minute]);
+  expect(shown([{ from: 0, to: 60 * minute }])).toEqual(['good', 'good', 'good', 'good', 0]);
 });
 
 test('only a cluster without downtime has 100%', () => {

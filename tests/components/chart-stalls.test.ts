@@ -4,7 +4,6 @@ import { latencySpecs, mainValues } from '@/components/metrics/chart-specs';
 import { withOutages } from '@/components/metrics/outages';
 import { stallBands } from '@/components/metrics/stalls';
 import { slowestWrites } from '@/components/metrics/summary-data';
-import type { TimelineEntry } from '@/lib/api/timeline';
 import { EpisodeLog, stallMinMs, type Episode } from '@/lib/services/core/probes/harm/episodes';
 import { mergeEvery, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { gapIntervals, gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
@@ -90,28 +89,20 @@ test('stalls before the console’s start, and failures of its own network, are 
   const stall: Episode = { kind: 'stall', member: 'zk1', from: 0, to: 5_000 };
   expect(new StallCursor('zk1', 6_000).next([stall], answered)).toBeUndefined();
   expect(new StallCursor('zk1', 0).next([{ ...stall, sign: 'unreached' }], answered)).toBeUndefined();
+  const silence: Episode = { kind: 'unanswered', member: null, from: 1_000, to: 5_000 };
+  expect(new StallCursor('zk1', 0).next([stall, silence], answered)).toBeUndefined();
 });
 
-test('a point is in an outage’s band exactly if the timeline has the outage and no member served', () => {
-  const times = Array.from({ length: 12 }, (_, index) => index * 5);
-  const znodes = fc.array(fc.constantFrom(7, null), { minLength: 12, maxLength: 12 });
-  const kinds = fc.constantFrom('noLeader', 'noneAnswers', 'memberDown');
-  fc.assert(
-    fc.property(znodes, znodes, kinds, fc.nat(60), fc.option(fc.nat(60)), (one, other, kind, at, ms) => {
-      const members = [one, other].map((values) => ({ name: '', series: { znodes: values } }));
-      const entry = {
-        kind: 'problem',
-        problem: { kind },
-        at,
-        until: ms === null ? null : at + ms,
-      } as TimelineEntry;
-      const bands = withOutages([], [entry], { times, members, stepMs: 5 });
-      const isOut = (time: number, index: number) =>
-        kind !== 'memberDown' && time >= at && time - at <= (ms ?? 60) && !one[index] && !other[index];
-      expect(times.filter((time) => bands.some(({ from, to }) => from <= time && time <= to))).toEqual(
-        times.filter(isOut),
-      );
-      expect(bands.filter(({ from }, index) => from === bands[index - 1]?.to)).toEqual([]);
-    }),
-  );
+test('the bands are the timeline’s gaps, and a wait within a silence is no stall', () => {
+  const gaps = (['noLeader', 'unanswered', 'noAnswer'] as const).map((kind, index) => ({
+    ...{ kind, member: null, isOutage: kind !== 'unanswered' },
+    ...{ from: 100 * index, to: 100 * index + 50 },
+  }));
+  const stalls = [95, 160].map((from) => ({ from, to: from + 30, members: ['zk1'] }));
+  expect(withOutages(stalls, gaps).map(({ from, outage }) => [from, outage])).toEqual([
+    [0, 'noLeader'],
+    [100, 'noneAnswers'],
+    [160, undefined],
+    [200, 'noService'],
+  ]);
 });

@@ -54,6 +54,7 @@ export const metrics = {
   own: 'Not included: {value} from the console',
   stall: {
     noLeader: 'No leader',
+    noService: 'No service',
     noneAnswers: 'No answer',
     label: 'Stall',
     of: 'Stall on {members}',
@@ -61,6 +62,7 @@ export const metrics = {
   },
   finding: {
     noLeader: 'The members that answered had no leader.',
+    noService: 'The members were off or starting.',
     noneAnswers: 'No member answered the console.',
     stall: '<b>{members}</b> stalled. The longest wait was at least <b>{span}</b>.',
     peak: '{chart} on <b>{member}</b> reached <b>{value}</b>.',

@@ -70,19 +70,21 @@ export const overview = {
     end: 'Now',
     figure: 'Available {percent}% of the {whole, select, yes {last 7 days} other {{observed} observed}}',
     method:
-      'Clients could not write for {down}. The console observed {observed} of the last 7 days, and leaves out the rest.',
+      'Clients could not write for {down}. For {observed} of the last 7 days, the console knows whether they could. It leaves out the rest.',
     none: 'Not observed yet',
     good: '{time}: no trouble',
-    unknown: '{time}: unknown, not observed',
+    unknown: '{time}: unknown',
+    unknownFor: 'Unknown for {length} of the last hour',
     open: 'Show in Metrics',
     episodes: {
       stall:
         '{where, select, all {Writes} other {Requests on {members}}} stalled {count, plural, one {for} other {# times, for up to}} {length}',
-      unanswered: '{members} did not answer the console',
+      unanswered:
+        '{where, select, all {No member answered the console {count, plural, one {for} other {# times, for up to}} {length}} other {{members} did not answer the console}}',
       noLeader: 'No leader {count, plural, one {for} other {# times, for up to}} {length}',
       noAnswer: 'No member served {count, plural, one {for} other {# times, for up to}} {length}',
       lockedOut: 'Clients were locked out for {length}',
-      vanished: 'Nearly all clients were gone for {length}',
+      vanished: 'Few or no clients were connected for {length}',
       reconnects: 'Many clients reconnected',
       expired: 'Many sessions expired',
       slowWrites: 'Writes were slow on {members}',

@@ -55,6 +55,7 @@ export const metrics: Translation<typeof source> = {
   own: '不含控制台自身（{value}）',
   stall: {
     noLeader: '无 Leader',
+    noService: '服务中断',
     noneAnswers: '无响应',
     label: '卡顿',
     of: '{members} 卡顿',
@@ -62,6 +63,7 @@ export const metrics: Translation<typeof source> = {
   },
   finding: {
     noLeader: '当时有响应的服务器都没有 Leader。',
+    noService: '当时服务器已停止或正在启动。',
     noneAnswers: '当时所有服务器都没有响应控制台。',
     stall: '<b>{members}</b> 出现卡顿，最长的一次等待至少 <b>{span}</b>。',
     peak: '<b>{member}</b> 的“{chart}”达到 <b>{value}</b>。',

@@ -70,15 +70,17 @@ export const overview: Translation<typeof source> = {
     start: '1 小时前',
     end: '现在',
     figure: '{whole, select, yes {最近 7 天} other {已观测 {observed}，}}可用率 {percent}%',
-    method: '客户端累计 {down}无法写入。最近 7 天中，控制台观测了 {observed}，其余时间不计入。',
+    method: '客户端累计 {down}无法写入。最近 7 天中有 {observed}能确定是否可用，其余时间不计入。',
     none: '暂无观测数据',
     good: '{time}：无异常',
-    unknown: '{time}：未观测，状态未知',
+    unknown: '{time}：状态未知',
+    unknownFor: '最近 1 小时有 {length}状态未知',
     open: '在“指标”页查看',
     episodes: {
       stall:
         '{where, select, all {写入} other {{members} 上的请求}}卡顿 {count, plural, =1 {{length}} other {# 次，最长 {length}}}',
-      unanswered: '{members} 未响应控制台',
+      unanswered:
+        '{where, select, all {所有服务器都未响应控制台，{count, plural, =1 {持续} other {共 # 次，最长}} {length}} other {{members} 未响应控制台}}',
       noLeader: '{count, plural, =1 {无 Leader，持续} other {出现 # 次无 Leader，最长}} {length}',
       noAnswer: '所有服务器停止服务 {count, plural, =1 {{length}} other {# 次，最长 {length}}}',
       lockedOut: '客户端连接被拒绝，持续 {length}',

@@ -71,16 +71,16 @@ const faults: Record<string, (scene: Scene) => Promise<() => Promise<unknown>>> 
     await disk.setDelay(Infinity);
     return () => disk.setDelay(0);
   },
-  'paused members': async ({ ensemble }) => {
-    for (const member of ensemble.members) member.suspend();
-    return async () => ensemble.members.forEach((member) => member.resume());
+  'a power cut': async ({ ensemble }) => {
+    await Promise.all(ensemble.members.map((member) => member.kill()));
+    return () => Promise.all(ensemble.members.map((member) => member.start()));
   },
 };
 
 test.each<[string, ServerKind]>([
   ['a lost quorum', 'apache 3.4'],
   ['hanging disks', 'apache 3.9'],
-  ['paused members', 'zoodeck'],
+  ['a power cut', 'zoodeck'],
 ])(
   'the downtime of %s on %s is that of a client, and is the same everywhere',
   async (fault, kind) => {

@@ -77,11 +77,20 @@ export function isSameProcess(before: ProbeReading, after: ProbeReading): boolea
   return before.elections !== null && (after.elections ?? 0) > before.elections;
 }
 
+export const isSameEpoch = (one: ProbeReading, other: ProbeReading): boolean =>
+  one.zxid !== null && other.zxid !== null && epochOf(BigInt(one.zxid)) === epochOf(BigInt(other.zxid));
+
+/** Without an uptime, only its counters and its epoch tell. An election changes them too. */
+export const isNewProcess = (before: ProbeReading, after: ProbeReading): boolean =>
+  before.uptimeMs !== null && after.uptimeMs !== null
+    ? !isSameProcess(before, after) || (after.connects ?? Infinity) < (before.connects ?? 0)
+    : !isSameEpoch(before, after) || (after.packetsReceived ?? 0) <= (before.packetsReceived ?? 0);
+
 /** Whether a new process answers for the first time. */
 function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, reading: ProbeReading): boolean {
   if (before === null || reading.silence !== undefined) return false;
-  // No process was listening before.
-  if (before.silence === 'refused') return true;
+  // A port-forward or a firewall refuses connections too, while the process goes on counting.
+  if (before.silence === 'refused') return lastUp === null || isNewProcess(lastUp.reading, reading);
   if (lastTimed !== null) return (starts.at(-1) ?? 0) < lastTimed.at && restarted(lastTimed, reading);
   const last = before.up ? null : (lastUp?.reading ?? null);
   const isTimed = last !== null && last.uptimeMs !== null && reading.uptimeMs !== null;
@@ -138,7 +147,9 @@ export function advanceMemberRow(
     });
   const { sharedAt = null } = reading;
   const isSingleMember = sharedAt === null && row.sharedAt === null;
-  const named = reading.role === 'unknown' || reading.role === 'down' ? null : reading.role;
+  // A standalone server that is starting replies as a member without a leader does.
+  const isStarting = reading.role === 'looking' && row.lastRole === 'standalone';
+  const named = reading.role === 'unknown' || reading.role === 'down' || isStarting ? null : reading.role;
   const known = before?.silence === 'hop' ? (row.beforeHop ?? null) : before;
   const isHopDown = reading.silence === 'hop';
   if (!isHopDown && known?.up === true && !reading.up) event('memberDown', known.role, null);

@@ -128,11 +128,13 @@ function withoutLeader(voters: Voters): Conclusion {
 /** A single address that is not known to belong to an ensemble. No other member can report on it. */
 function alone(one: ObservedMember): Availability {
   const isUp = servingRole(one) === 'standalone' || one.session !== null;
-  const isStandalone = isUp && one.row.lastRole === 'standalone';
-  const figures = { mode: 'standalone', voters: 1, votersUp: 1, canLose: 0, holds: true } as const;
+  const isStandalone = one.row.lastRole === 'standalone';
+  const writes = isUp ? 'yes' : isStandalone && hasNoLeader(one) ? 'no' : 'unknown';
+  const holds = writes === 'unknown' ? null : isUp;
+  const figures = { mode: 'standalone', voters: 1, votersUp: Number(isUp), canLose: 0, holds } as const;
   const presence = isUp ? 'serving' : isRefused(one) ? 'down' : hasNoLeader(one) ? 'notServing' : 'unknown';
   return {
-    quorum: { ...nothingKnown, ...(isStandalone && figures), writes: isUp ? 'yes' : 'unknown' },
+    quorum: { ...nothingKnown, ...(isStandalone && figures), writes },
     members: [{ ...one, presence, because: one.session === null ? [] : [one.session], isRemoved: false }],
     hasConfig: false,
     leaders: [],

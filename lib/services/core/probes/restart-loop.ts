@@ -6,6 +6,8 @@ interface RestartLoop {
   /** The first of these starts. */
   readonly since: number;
   readonly starts: number;
+  /** All members restart, one at a time, as under a wrong liveness probe. */
+  readonly isInTurn: boolean;
 }
 
 const startsMin = 3;
@@ -14,11 +16,11 @@ const gapMaxMs = 360_000;
 /** The loop has ended when the time since the last start exceeds its longest gap by this much. */
 const overAfterMs = 12_000;
 
-/** Members that start closer together than this failed together, so it is not a rolling restart. */
+/** Members that start closer together than this failed together. */
 const oneByOneMs = 3_000;
 
-/** In repeated rolling restarts, every other member starts before this one starts again. */
-function isRollingRestart(starts: readonly number[], others: readonly MemberRow[]): boolean {
+/** Whether every other member starts before this one starts again. */
+function areInTurn(starts: readonly number[], others: readonly MemberRow[]): boolean {
   return (
     others.length > 0 &&
     starts.slice(1).every((at, index) => {
@@ -31,7 +33,7 @@ function isRollingRestart(starts: readonly number[], others: readonly MemberRow[
   );
 }
 
-export function restartLoop(row: MemberRow, all: readonly MemberRow[], now: number): RestartLoop | null {
+export function anyRestartLoop(row: MemberRow, all: readonly MemberRow[], now: number): RestartLoop | null {
   const first = row.starts.findLastIndex(
     (at, index, starts) => index === 0 || at - starts[index - 1]! > gapMaxMs,
   );
@@ -40,5 +42,11 @@ export function restartLoop(row: MemberRow, all: readonly MemberRow[], now: numb
   const longest = Math.max(...starts.slice(1).map((at, index) => at - starts[index]!));
   if (now - starts.at(-1)! > longest + overAfterMs) return null;
   const others = all.filter(({ name }) => name !== row.name);
-  return isRollingRestart(starts, others) ? null : { since: starts[0]!, starts: starts.length };
+  return { since: starts[0]!, starts: starts.length, isInTurn: areInTurn(starts, others) };
+}
+
+/** Returns the loop of a member that fails by itself. */
+export function restartLoop(row: MemberRow, all: readonly MemberRow[], now: number): RestartLoop | null {
+  const loop = anyRestartLoop(row, all, now);
+  return loop?.isInTurn === false ? loop : null;
 }

@@ -1,4 +1,4 @@
-import { lengthOf, type Episode } from '@/lib/services/core/probes/harm/episodes';
+import { lengthOf, overlap, type Episode } from '@/lib/services/core/probes/harm/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /**
@@ -14,10 +14,13 @@ export class StallCursor {
 
   /** Returns the length so far of the longest stall that is new or has grown since the last call. */
   next(episodes: readonly Episode[], reading: Pick<ProbeReading, 'silence' | 'probeMs'>): number | undefined {
-    const stalls = episodes.filter(
-      ({ kind, member, sign }) =>
-        kind === 'stall' && sign !== 'unreached' && (member ?? this.member) === this.member,
-    );
+    const silences = episodes.filter(({ kind, member }) => kind === 'unanswered' && member === null);
+    // While no member answers, the console may be waiting for its own connection.
+    const isOwn = (one: Episode) =>
+      one.member === this.member &&
+      one.sign !== 'unreached' &&
+      !silences.some((other) => overlap(one, other));
+    const stalls = episodes.filter((one) => one.kind === 'stall' && (one.member === null || isOwn(one)));
     const lengths = stalls.filter(({ to }) => to > this.takenTo).map(lengthOf);
     // It follows the record, which starts again when the clock is set back.
     this.takenTo = Math.max(0, ...stalls.map(({ to }) => to));

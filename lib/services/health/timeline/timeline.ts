@@ -18,6 +18,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { journalKey } from '@/lib/services/core/databases/journal-keys';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { TermStore } from '@/lib/services/core/databases/terms';
+import { bandsOf } from '@/lib/services/core/probes/harm/harm-watch';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';
@@ -189,5 +190,6 @@ export async function timeline(
     journal: journalDatabase(),
     restarts: clusterRestarts(cluster).plans,
   };
-  return readTimeline(sources, cluster.id, query, now, currentViewer(cluster.id));
+  const read = readTimeline(sources, cluster.id, query, now, currentViewer(cluster.id));
+  return { ...read, gaps: bandsOf(cluster, read) };
 }

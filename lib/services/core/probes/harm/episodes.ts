@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { episodeKinds, type Span } from '@/lib/api/availability';
-import { hourMs } from '@/lib/base/duration';
+import { dayMs, hourMs } from '@/lib/base/duration';
 
 /** The periods in which a cluster's clients suffered, and the operations on them. Pure. */
 
-/** Browsers get neither these nor `value` and `count`. They only explain problems. */
+/** Browsers get neither these nor `value` and `count`. They only explain problems. `hostLimit` is only in older records. */
 const innerKinds = ['slowDisk', 'late', 'hostLimit'] as const;
 
 export const episode = z.object({
@@ -21,10 +21,12 @@ export const episode = z.object({
    * - `paused`: the member accepted a connection and did not answer.
    * - `unreached`: the console could not reach the member meanwhile, so its clients may have worked.
    * - `severe`: the last intervals were all very slow.
-   * - `refused`, `retrying`, `expired`: what shows that vanished clients did not leave on purpose.
+   * - `expired`: most sessions of the vanished clients expired. `refused` and `retrying` are only in older records.
    */
   sign: z.enum(['paused', 'unreached', 'severe', 'refused', 'retrying', 'expired']).optional(),
-  /** Set while slowness, late answers, vanished clients or a host at its limit last. */
+  /** The vanished clients had stayed for longer than a batch job does. */
+  wereResident: z.boolean().optional(),
+  /** Set while slowness, late answers or vanished clients last. */
   isOpen: z.boolean().optional(),
 });
 export type Episode = Readonly<z.infer<typeof episode>>;
@@ -35,6 +37,8 @@ export const stallMinMs = 3_000;
 
 const keptMs = hourMs + hourMs / 10;
 const keptMax = 1_000;
+/** The charts show these for a week. Their samples have the stalls. */
+const bands = { keptMs: 7 * dayMs, keptMax: 300 };
 const outageKinds: ReadonlySet<EpisodeKind> = new Set(['stall', 'noLeader', 'noAnswer', 'lockedOut']);
 
 export const isShownKind = (kind: EpisodeKind): kind is (typeof episodeKinds)[number] =>
@@ -42,6 +46,10 @@ export const isShownKind = (kind: EpisodeKind): kind is (typeof episodeKinds)[nu
 
 /** Whether no client could write. */
 export const isOutage = ({ kind, member }: Episode): boolean => member === null && outageKinds.has(kind);
+
+/** Whether no member was seen to serve. */
+export const isBand = ({ kind, member }: Episode): boolean =>
+  member === null && (kind === 'noLeader' || kind === 'noAnswer' || kind === 'unanswered');
 
 export const lengthOf = ({ from, to }: Span): number => to - from;
 
@@ -91,7 +99,7 @@ export function outageAt(all: readonly Episode[], at: number): Episode[] {
 export const lastStallAt = (all: readonly Episode[]): number =>
   all.reduce((at, { kind, to }) => (kind === 'stall' ? Math.max(at, to) : at), -Infinity);
 
-/** The episodes of the last hour. `all` is replaced with each change, so that callers can compare it by identity. */
+/** The episodes of the last hour, and the bands of the last week. `all` is replaced with each change, so that callers can compare it by identity. */
 export class EpisodeLog {
   constructor(public all: readonly Episode[] = []) {}
 
@@ -121,7 +129,9 @@ export class EpisodeLog {
 
   /** Above the limit, the oldest episodes of single members go first. */
   prune(now: number): void {
-    const isKept = ({ from, to }: Episode) => now - to <= keptMs && from <= now;
+    const kept = this.all.filter(isBand).slice(-bands.keptMax);
+    const isKept = (one: Episode) =>
+      one.from <= now && (now - one.to <= keptMs || (now - one.to <= bands.keptMs && kept.includes(one)));
     if (!this.all.every(isKept)) this.all = this.all.filter(isKept);
     if (this.all.length <= keptMax) return;
     const closed = this.all.filter(({ isOpen }) => isOpen !== true);

@@ -1,11 +1,12 @@
 import 'server-only';
-import type { AvailabilityFigure, AvailabilityView } from '@/lib/api/availability';
+import type { AvailabilityFigure, AvailabilityView, EpisodeView, Span } from '@/lib/api/availability';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
+import { clusterSession } from '../../clusters/sessions';
 import { clusterProbe } from '../../latency/cluster-probe';
 import { isLargeFleet } from '../../meter/large-fleet';
 import { overload } from '../../meter/overload';
@@ -15,7 +16,7 @@ import { clusterProber } from '../prober';
 import type { Availability } from '../quorum';
 import { availabilityNow } from '../quorum-now';
 import { readingListeners } from '../reading-listeners';
-import { isOutage, isShownKind } from './episodes';
+import { type Episode, isBand, isOutage, isShownKind, overlap } from './episodes';
 import type { HarmRecord } from './record';
 import { serves } from './stall-signs';
 import { harmRecordOf, storedRecordOf } from './stored-record';
@@ -41,9 +42,11 @@ class HarmWatch {
     const { cluster, record } = this;
     if (this.isStopped) return;
     const gapMaxMs = Math.max(gapMax.leastMs, gapMax.samples * consoleHost().settings.sampleEveryMs);
-    record.conclude(at, this.availabilityAt(at), gapMaxMs);
+    const hasProbe = openProbeSessions(cluster) > 0;
+    const hasSession = hasProbe || clusterSession(cluster).view().state === 'connected';
+    record.conclude(at, this.availabilityAt(at), gapMaxMs, hasSession);
     storedRecordOf(cluster).storeIfDue(at);
-    if (record.needsReadings(openProbeSessions(cluster) > 0)) clusterProber(cluster).probeEarly();
+    if (record.needsReadings(hasProbe)) clusterProber(cluster).probeEarly();
     if (record.isSuspicious(at)) this.lookClosely();
   }
 
@@ -105,6 +108,20 @@ export const harmWatch = perCluster(
 export const availabilityFigureOf = (cluster: ClusterSettings): AvailabilityFigure | undefined =>
   isFrozen(cluster) ? undefined : storedRecordOf.made(cluster.id)?.record.figure(clock.now());
 
+function viewsOf(episodes: readonly Episode[], range: Span): EpisodeView[] {
+  const views = episodes.flatMap((one) => {
+    const { kind, member, from, to } = one;
+    return isShownKind(kind) && overlap(one, range)
+      ? { kind, member, from, to, isOutage: isOutage(one) }
+      : [];
+  });
+  return views.sort((left, right) => left.from - right.from);
+}
+
+/** Returns the times in which no member was seen to serve. */
+export const bandsOf = (cluster: ClusterSettings, range: Span): EpisodeView[] =>
+  viewsOf(storedRecordOf.made(cluster.id)?.record.episodes.filter(isBand) ?? [], range);
+
 /** Adds the last hour to the figure. */
 export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView | undefined {
   const figure = availabilityFigureOf(cluster);
@@ -112,24 +129,11 @@ export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView |
   const { episodes, observed } = harmRecordOf(cluster);
   const to = clock.now();
   const from = to - hourMs;
-  const shown = episodes.flatMap((one) =>
-    isShownKind(one.kind) && one.to >= from
-      ? {
-          kind: one.kind,
-          member: one.member,
-          from: one.from,
-          to: one.to,
-          isOutage: isOutage(one),
-        }
-      : [],
-  );
-  return {
-    ...figure,
-    lastHour: {
-      from,
-      to,
-      observed: observed.filter((span) => span.to >= from),
-      episodes: shown.sort((left, right) => left.from - right.from),
-    },
+  const lastHour = {
+    from,
+    to,
+    observed: observed.filter((span) => span.to >= from),
+    episodes: viewsOf(episodes, { from, to: Infinity }),
   };
+  return { ...figure, lastHour };
 }

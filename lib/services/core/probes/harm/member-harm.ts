@@ -35,6 +35,8 @@ export class MemberHarm {
   private unreached: Span | null = null;
   private readonly taken = new WeakSet<Measurement>();
   private isProbeWaiting = false;
+  /** When its own figures last showed that requests waited. */
+  private statedAt = -Infinity;
 
   constructor(
     private readonly member: string,
@@ -54,6 +56,11 @@ export class MemberHarm {
     return stall.of === 'requests' || this.hasMoved;
   }
 
+  /** Whether the member itself has shown that requests waited since this stall began. */
+  hasStated({ from }: Span): boolean {
+    return this.statedAt >= from;
+  }
+
   add(after: ProbeReading): void {
     // Readings of different members must not be compared, and the clock may have been set back.
     if (this.last !== null && (isShared(after) || isShared(this.last) || after.at < this.last.at))
@@ -64,6 +71,7 @@ export class MemberHarm {
     else if (!timesOut(after)) this.warmAt = after.at + warmUpMs;
     this.hasMoved = before !== null && before.zxid !== after.zxid;
     if (this.hasMoved && after.zxid !== null && before!.zxid !== null) this.movedAt = before!.at;
+    if (after.outstanding && !this.hasMoved && wordsMs(after) < verySlowMs) this.statedAt = after.at;
     const piled = this.signs.add(after, this.results);
     if (piled !== null) this.addStall(piled);
     this.slow.add(after);
@@ -76,7 +84,7 @@ export class MemberHarm {
     this.last = this.served = null;
     this.signs = new StallSigns();
     this.slow = new SlowSigns(this.member, this.log);
-    this.warmAt = this.movedAt = -Infinity;
+    this.warmAt = this.movedAt = this.statedAt = -Infinity;
     for (const { kind, member, isOpen } of this.log.all)
       if (isOpen === true && member === this.member) this.log.close(kind, member);
   }
@@ -104,6 +112,7 @@ export class MemberHarm {
     const ms = Math.max(highest, meanBetween(before, after, 'update')?.ms ?? 0);
     // The readings show a longer stall themselves, unless the whole machine was asleep.
     if (ms < verySlowMs || ms > abandonedMs) return;
+    this.statedAt = after.at;
     addOthers();
     const interval = { from: before.at, to: after.at };
     const seen = this.log.all.findLast((one) => one.kind === 'stall' && overlap(one, interval, sameStallMs));

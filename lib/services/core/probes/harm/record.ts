@@ -7,13 +7,14 @@ import type { ProbeReading } from '../reading';
 import { ClientSigns } from './client-signs';
 import { episode, type Episode, EpisodeLog } from './episodes';
 import { MemberHarm } from './member-harm';
-import { type ServiceState, serviceStateOf, sharedStall } from './service-state';
+import { isWorking, serviceStateOf, sharedStall } from './service-state';
 import { type Stall, syncedAt } from './stall-signs';
+import { type Finding, Timeline } from './timeline';
 import { storedUptime, Uptime } from './uptime';
 
 /**
- * One cluster's record of harm: the episodes in which its clients suffered, and the time that the console observed. The
- * problems of stalls, slowness and vanished clients, and the availability, all follow from it. Pure.
+ * One cluster's record of harm: the episodes in which its clients suffered, and its timeline. The problems of stalls,
+ * slowness and vanished clients, the availability and the charts' bands all follow from it. Pure.
  */
 
 export const storedHarm = storedUptime.extend({
@@ -32,6 +33,8 @@ export interface Harm {
 export const recurrenceMaxMs = 2.5 * minuteMs;
 /** Clients that had vanished when the console stopped count as gone, unless it was away for longer. */
 const resumedWithinMs = 15 * minuteMs;
+/** After a time without answers, the console's own sessions are back within this. */
+const ownReturnMs = minuteMs;
 /** A smaller step back is a correction of the clock. */
 const clockSlackMs = 5_000;
 
@@ -41,7 +44,7 @@ export class HarmRecord implements Harm {
   private clients: ClientSigns;
   private readonly members = new Map<string, MemberHarm>();
   private readonly readings = new Map<string, ProbeReading>();
-  private last: { readonly at: number; readonly state: ServiceState } | null = null;
+  private timeline: Timeline;
   private waveAt = -Infinity;
 
   constructor(
@@ -54,6 +57,7 @@ export class HarmRecord implements Harm {
       stored?.episodes.map((one) => (resumes(one) ? one : { ...one, isOpen: false })),
     );
     this.uptime = new Uptime(stored);
+    this.timeline = new Timeline(this.log, this.uptime);
     this.clients = new ClientSigns(this.log, stored?.lows);
     this.waveAt = Math.max(...this.log.all.map(({ kind, to }) => (kind === 'stall' ? to : -Infinity)));
   }
@@ -68,7 +72,7 @@ export class HarmRecord implements Harm {
 
   /** False until this process has added something to the stored record. */
   get isConcluded(): boolean {
-    return this.last !== null;
+    return this.timeline.last !== null;
   }
 
   addReading(name: string, reading: ProbeReading): void {
@@ -88,39 +92,37 @@ export class HarmRecord implements Harm {
   }
 
   /** Concludes what the readings so far mean for the whole cluster. After more than `gapMaxMs`, the time between is unknown. */
-  conclude(at: number, found: Availability, gapMaxMs: number): void {
+  conclude(at: number, found: Availability, gapMaxMs: number, hasOwnSession: boolean): void {
     const { log, uptime } = this;
     if (at < uptime.end - clockSlackMs) {
       uptime.sumUp(log.all, at, true);
       log.all = [];
       this.clients = new ClientSigns(log);
+      this.timeline = new Timeline(log, uptime);
     }
+    const { timeline, clients } = this;
     const state = serviceStateOf(found);
-    const last = this.last !== null && at >= this.last.at && at - this.last.at <= gapMaxMs ? this.last : null;
-    this.last = { at, state };
-    if (last !== null && last.state !== null && state !== null) {
-      uptime.add({ from: last.at, to: at });
-      // A change happened at some time between the two readings.
-      const middle = Math.round((last.at + at) / 2);
-      if (last.state !== 'up') log.add({ kind: last.state, member: null, from: last.at, to: middle });
-      if (state !== 'up') log.add({ kind: state, member: null, from: middle, to: at });
-    }
+    if (state === 'silent' || at - (timeline.last?.at ?? at) > gapMaxMs)
+      clients.ownReturnUntil = at + ownReturnMs;
+    if (state === 'up' && clients.add(at, found, this.readings)) this.waveAt = at;
+    const hasWorked = state === 'up' && !clients.areInDoubt && isWorking(found, hasOwnSession);
+    const finding: Finding = state !== 'up' ? state : hasWorked ? 'worked' : 'serves';
+    timeline.add(at, finding, found, gapMaxMs);
+    const isStated = (stall: Episode) => this.members.get(stall.member!)?.hasStated(stall) === true;
     for (const { fresh } of this.members.values())
       for (const stall of fresh.splice(0)) {
-        const shared = sharedStall(stall, log.all, found);
-        if (shared !== null) log.add(shared);
+        const shared = sharedStall(stall, log.all, found, isStated);
+        if (shared !== null) timeline.addStall(shared);
       }
-    if (state === 'stall') log.add({ kind: state, member: null, from: this.stalledSince(), to: at });
-    if (state === 'up' && this.clients.add(at, found, this.readings)) this.waveAt = at;
+    if (state === 'stall') timeline.addStall({ from: Math.min(at, ...this.stalledSince()), to: at });
     uptime.sumUp(log.all, at);
     log.prune(at);
   }
 
-  private stalledSince(): number {
-    const confirmed = [...this.stalls.values()].filter(
-      ({ of, isConfirmed }) => of === 'requests' && isConfirmed,
+  private stalledSince(): number[] {
+    return [...this.stalls.values()].flatMap(({ of, isConfirmed, since }) =>
+      of === 'requests' && isConfirmed ? [since] : [],
     );
-    return Math.min(this.last!.at, ...confirmed.map(({ since }) => since));
   }
 
   /** The stalls that last, or are suspected, by member. */
@@ -147,7 +149,7 @@ export class HarmRecord implements Harm {
 
   /** The figure changes only with a reading, so that all callers get the same one. */
   figure(now: number): AvailabilityFigure {
-    return this.uptime.figure(this.log.all, this.last?.at ?? now);
+    return this.uptime.figure(this.log.all, this.timeline.last?.at ?? now);
   }
 
   toJSON(): StoredHarm {

@@ -1,16 +1,17 @@
+import type { CriterionReason } from '@/lib/api/health-criteria';
 import { hasJustLooked, hasNoLeader, isRefused, servingRole } from '../observations';
 import type { Availability, JudgedMember } from '../quorum';
 import { type Episode, lengthOf, overlap, stallMinMs } from './episodes';
 
 /** Concludes from the members whether the cluster as a whole serves its clients. Pure. */
 
-/** The kind of the outage, or null if the console cannot know. */
-export type ServiceState = 'up' | 'stall' | 'noLeader' | 'noAnswer' | null;
+/** The kind of the outage that the members state. `silent`: none of them is seen to serve, and they do not say why. */
+export type ServiceState = 'up' | 'stall' | 'noLeader' | 'noAnswer' | 'silent' | null;
 
 export const listedMembers = ({ members }: Availability): JudgedMember[] =>
   members.filter(({ isRemoved }) => !isRemoved);
 
-const listedVoters = (found: Availability): JudgedMember[] =>
+export const listedVoters = (found: Availability): JudgedMember[] =>
   listedMembers(found).filter(({ row }) => row.lastRole !== 'observer');
 
 /** An address that has been part of an ensemble has at least two peers, unless the members say otherwise. */
@@ -23,15 +24,15 @@ function voterCount(found: Availability): number {
     : (found.quorum.voters ?? 2 * listed.length);
 }
 
+/** Without this many voters, no write commits. */
+export const blockingCount = (found: Availability): number => Math.ceil(voterCount(found) / 2);
+
 /** Whether clients can only be on the members of the connection string. */
 export const listsAllMembers = (found: Availability): boolean =>
   listedVoters(found).length >= voterCount(found) && found.quorum.unlisted.length === 0;
 
 const isLooking = (one: JudgedMember): boolean =>
   hasNoLeader(one) || (one.contact.kind === 'closes' && hasJustLooked(one));
-
-const hangs = ({ contact }: JudgedMember): boolean =>
-  contact.kind === 'silent' && contact.values.how === 'hangs';
 
 /** A timeout says nothing, because the console's own network may fail. */
 export const isAbsent = (one: JudgedMember): boolean =>
@@ -47,20 +48,63 @@ export function serviceStateOf(found: Availability): ServiceState {
   const { quorum, progress, members } = found;
   if (members.some(({ row }) => row.reading === null)) return null;
   if (progress?.isStalled === true) return seesAllWrites(found) ? 'stall' : null;
-  if (quorum.writes === 'no') return 'noLeader';
+  if (quorum.writes === 'no') return quorum.mode === 'standalone' ? 'noAnswer' : 'noLeader';
   if (quorum.writes === 'yes' || members.some((one) => servingRole(one) !== null)) return 'up';
-  const out = listedVoters(found).filter(
-    (one) => isAbsent(one) || (one.presence !== 'serving' && hangs(one)),
-  );
-  if (out.length * 2 < voterCount(found)) return null;
-  // Ports that refuse the console may be a firewall, as long as another member might serve.
-  if (out.some(isLooking)) return 'noLeader';
-  if (out.length < listedVoters(found).length) return null;
-  return out.every(hangs) ? 'stall' : 'noAnswer';
+  // Ports that refuse the console may be a firewall, unless a member that answers has no leader.
+  const out = listedVoters(found).filter(isAbsent);
+  return out.length >= blockingCount(found) && out.some(isLooking) ? 'noLeader' : 'silent';
 }
 
-/** Returns the part of a member's stall in which too few voters were left to commit a write. */
-export function sharedStall(stall: Episode, all: readonly Episode[], found: Availability): Episode | null {
+/** Evidence is current for this long, or until the next reading if that is later. */
+const currentMs = 20_000;
+
+const recentReadings = ({ readings, contact }: JudgedMember) =>
+  readings.filter(({ at }, index) => contact.at - at <= currentMs || index >= readings.length - 2);
+
+function hasCommitted(one: JudgedMember): boolean {
+  const [before, last] = one.readings.slice(-2);
+  return last !== undefined && before!.role === last.role && (before!.zxid ?? last.zxid) !== last.zxid;
+}
+
+/** A queue that was empty or has halved is being served. */
+function drains(one: JudgedMember): boolean {
+  const counts = recentReadings(one).flatMap(({ outstanding }) => outstanding ?? []);
+  return counts.some((count, index) => count === 0 || count * 2 <= (counts[index - 1] ?? 0));
+}
+
+/** Returns the evidence that requests complete, or why there is none. The verdict and the timeline share it. */
+export function progressEvidence({ members, progress }: Availability): CriterionReason {
+  const serving = members.filter((one) => servingRole(one) !== null && !one.isRemoved);
+  const suspected = [...(progress?.stalls.values() ?? [])];
+  if (suspected.some(({ of }) => of === 'requests')) return 'requestsWait';
+  if (serving.some(hasCommitted)) return 'writesCommit';
+  const readFrom = Math.min(...serving.map((one) => recentReadings(one)[0]?.at ?? Infinity));
+  if ((progress?.syncedAt ?? 0) >= readFrom) return 'probeCompletes';
+  const counted = serving.filter(({ row }) => row.reading!.outstanding !== null);
+  if (counted.length === 0) return 'queueUnread';
+  return counted.every(drains) ? 'nothingWaits' : 'requestsWait';
+}
+
+/** Whether the zxid advances, or a serving quorum completes requests. Each session sends some, if only pings. */
+export function isWorking(found: Availability, hasOwnSession: boolean): boolean {
+  if (found.members.some((one) => servingRole(one) !== null && hasCommitted(one))) return true;
+  const hasSessions = hasOwnSession || found.members.some(({ row }) => row.reading?.connections);
+  const evidence = progressEvidence(found);
+  return (
+    found.quorum.writes === 'yes' && hasSessions && ['probeCompletes', 'nothingWaits'].includes(evidence)
+  );
+}
+
+/**
+ * Returns the part of a member's stall in which too few voters were left to commit a write. The console's own requests
+ * also wait while it is cut off, so one of these voters must have stated that requests waited.
+ */
+export function sharedStall(
+  stall: Episode,
+  all: readonly Episode[],
+  found: Availability,
+  isStated: (stall: Episode) => boolean,
+): Episode | null {
   const voters = listedVoters(found);
   const own = voters.map(({ name }) =>
     all.findLast(
@@ -68,9 +112,9 @@ export function sharedStall(stall: Episode, all: readonly Episode[], found: Avai
     ),
   );
   const absent = voters.filter((one, index) => own[index] === undefined && isAbsent(one)).length;
-  const needed = Math.max(1, Math.ceil(voterCount(found) / 2) - absent);
+  const needed = Math.max(1, blockingCount(found) - absent);
   const stalls = own.filter((one) => one !== undefined);
-  if (stalls.length < needed) return null;
+  if (stalls.length < needed || !stalls.some(isStated)) return null;
   const from = stalls.map((one) => one.from).sort((left, right) => left - right)[needed - 1]!;
   const to = stalls.map((one) => one.to).sort((left, right) => right - left)[needed - 1]!;
   return lengthOf({ from, to }) < stallMinMs ? null : { kind: 'stall', member: null, from, to };

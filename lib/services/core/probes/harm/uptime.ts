@@ -3,7 +3,7 @@ import type { AvailabilityFigure, Span } from '@/lib/api/availability';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { coveredMs, type Episode, isOutage, unionOf } from './episodes';
 
-/** Adds up the time that the console observed, and the outages within it. Pure. */
+/** Adds up the time that is known to have worked or failed, and the outages within it. Pure. */
 
 const span = z.object({ from: z.number(), to: z.number() });
 
@@ -56,20 +56,28 @@ export class Uptime {
     this.observed = unionOf([...this.observed, added]).slice(-spansKept);
   }
 
+  /** Adds time that was unknown so far. Its hours may have been summed already. */
+  addLate({ from, to }: Span, episodes: readonly Episode[]): void {
+    this.sum({ from, to: Math.min(to, this.summedTo) }, episodes);
+    this.add({ from, to });
+  }
+
+  private sum(span: Span, episodes: readonly Episode[]): void {
+    for (let { from } = span; from < span.to;) {
+      const hour = Math.floor(from / hourMs) * hourMs;
+      const to = Math.min(span.to, hour + hourMs);
+      const [observedMs, downMs] = this.hours.get(hour) ?? [0, 0];
+      this.hours.set(hour, [observedMs + to - from, downMs + downMsIn(episodes, [span], { from, to })]);
+      from = to;
+    }
+  }
+
   /** Moves the settled time into the sums of its hours. With `all`, before the clock is set back, nothing is left. */
   sumUp(episodes: readonly Episode[], now: number, all = false): void {
     const until = all ? Infinity : now - settledMs;
     if (until - this.summedTo < minuteMs) return;
-    for (const span of this.observed) {
-      const end = Math.min(span.to, until);
-      for (let from = Math.max(span.from, this.summedTo); from < end;) {
-        const hour = Math.floor(from / hourMs) * hourMs;
-        const to = Math.min(end, hour + hourMs);
-        const [observedMs, downMs] = this.hours.get(hour) ?? [0, 0];
-        this.hours.set(hour, [observedMs + to - from, downMs + downMsIn(episodes, [span], { from, to })]);
-        from = to;
-      }
-    }
+    for (const { from, to } of this.observed)
+      this.sum({ from: Math.max(from, this.summedTo), to: Math.min(to, until) }, episodes);
     this.summedTo = all ? now : until;
     this.observed = all ? [] : this.observed.filter(({ to }) => now - to <= hourMs);
     for (const hour of [...this.hours.keys()].slice(0, -hoursKept)) this.hours.delete(hour);

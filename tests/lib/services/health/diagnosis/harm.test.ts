@@ -54,7 +54,7 @@ function watch(minutes: number, { read, waits = () => [], restartAt, facts }: Sc
       readings: readings.slice(Math.max(0, index - 12), index + 1),
     }));
     const known = factsWith({ now, trails, ...facts });
-    record.conclude(at, known.availability, 30_000);
+    record.conclude(at, known.availability, 30_000, true);
     return diagnose({ ...known, harm: record });
   });
   return { at: (seconds: number) => found[seconds / 10]!, ever: found.flat(), record };
@@ -67,37 +67,27 @@ describe('clients that vanish', () => {
     connects: 12 + Math.max(0, at - goneAt + 10_000) / 2_000,
   });
 
-  test('are locked out if they keep trying, also after a restart of the console, and that is downtime', () => {
-    const { at, record } = watch(20, { read: lockout, restartAt: 17 * minuteMs });
+  test('are a note, then a warning, and unknown time, also after a restart of the console', () => {
+    const { at, record } = watch(20, { read: lockout, restartAt: 18 * minuteMs });
     expect(at(890)).toEqual([]);
-    for (const seconds of [930, 1_020, 1_200])
-      expect(at(seconds)).toMatchObject([{ kind: 'clientsGone', tone: 'danger', value: 0, against: 36 }]);
-    expect(sentenceOf(at(930)[0]!)).toMatch(/^Clients are locked out.* fell from 36 to 0$/);
-    expect(record.figure(0).downMs).toBeGreaterThan(4.5 * minuteMs);
+    expect(at(930)).toMatchObject([{ kind: 'clientsGone', tone: 'note', value: 0, against: 36 }]);
+    for (const seconds of [1_020, 1_200])
+      expect(at(seconds)).toMatchObject([{ kind: 'clientsGone', tone: 'warn' }]);
+    expect(record.figure(0)).toMatchObject({ downMs: 0, observedMs: goneAt - 10_000 });
   });
 
-  test.each([
-    ['get a session and lose it', 1, 2, 'clientsGone'],
-    ['get no reply', 0, 0, 'clientsAhead'],
-  ])(
-    'are downtime with only srvr if they %s, but another monitor is no such client',
-    (_, replies, transactions, kind) => {
-      const read = (replied: number, committed: number) => (at: number) => {
-        const attempts = Math.max(0, at - goneAt + 10_000) / 1_000;
-        const zxid = `0x${(0x1_0000_0000 + attempts * committed).toString(16)}`;
-        return {
-          connections: at < goneAt ? 12 : 0,
-          packetsReceived: attempts,
-          packetsSent: attempts * replied,
-          zxid,
-        };
+  test('are refused only if the members’ counters show requests without a reply', () => {
+    const read = (replies: number) => (at: number) => {
+      const attempts = Math.max(0, at - goneAt + 10_000) / 1_000;
+      return {
+        connections: at < goneAt ? 12 : 0,
+        packetsReceived: attempts,
+        packetsSent: attempts * replies,
       };
-      const { at, record } = watch(20, { read: read(replies, transactions) });
-      expect(at(930)).toMatchObject([{ kind, tone: 'warn', isCertain: false }]);
-      expect(record.figure(0).downMs).toBeGreaterThan(4.5 * minuteMs);
-      expect(watch(20, { read: read(1, 0) }).record.figure(0).downMs).toBe(0);
-    },
-  );
+    };
+    expect(watch(16, { read: read(0) }).at(930)).toMatchObject([{ kind: 'clientsAhead', tone: 'warn' }]);
+    expect(watch(16, { read: read(1) }).at(930)).toMatchObject([{ kind: 'clientsGone', tone: 'note' }]);
+  });
 
   test('are not locked out if a batch job has ended, and the others reconnect during a restart', () => {
     const connections = (at: number) => (at === 60_000 ? 0 : at >= 120_000 && at < 300_000 ? 52 : 2);
@@ -110,23 +100,16 @@ describe('clients that vanish', () => {
     expect(watch(10, { read }).record.episodes.filter(({ kind }) => kind !== 'reconnects')).toEqual([]);
   });
 
-  test('are usual after an earlier batch job, also if the console has restarted since', () => {
-    const { at } = watch(12, {
-      read: (time) => ({ connections: time % 240_000 < 120_000 ? 9 : 0 }),
-      restartAt: 490_000,
-    });
-    expect(at(200)[0]!.candidates![0]!.cause).toBe('clientsStopped');
-    expect([at(440), at(680)]).toEqual([[], []]);
-  });
-
-  test('are a warning if their sessions expire, and a note for 15 minutes if they have left', () => {
-    const connections = (at: number) => (at < goneAt ? 12 : 0);
+  test('are a warning at once if their sessions expire, and a note for 15 minutes if some have stayed', () => {
     const cutOff = watch(40, {
-      read: (at) => ({ connections: connections(at), expiredSessions: at < goneAt ? 0 : 12 }),
+      read: (at) => ({ connections: at < goneAt ? 12 : 0, expiredSessions: at < goneAt ? 0 : 12 }),
     });
-    expect(cutOff.at(2_400)).toMatchObject([{ kind: 'clientsGone', tone: 'warn' }]);
-    const left = watch(32, { read: (at) => ({ connections: connections(at), expiredSessions: 0 }) });
-    expect(left.at(920)).toMatchObject([{ kind: 'clientsGone', tone: 'note' }]);
+    for (const seconds of [920, 2_400])
+      expect(cutOff.at(seconds)).toMatchObject([
+        { kind: 'clientsGone', tone: 'warn', words: { why: 'expired' } },
+      ]);
+    const left = watch(32, { read: (at) => ({ connections: at < goneAt ? 12 : 1, expiredSessions: 0 }) });
+    expect(left.at(1_700)).toMatchObject([{ kind: 'clientsGone', tone: 'note' }]);
     expect(left.at(1_900)).toEqual([]);
     expect([cutOff, left].map(({ record }) => record.figure(0).downMs)).toEqual([0, 0]);
   });
@@ -147,10 +130,8 @@ describe('clients that vanish', () => {
         ever.filter(({ tone }) => tone !== 'note'),
         seed,
       ).toEqual([]);
-      expect(
-        at(1_200).map(({ kind }) => kind),
-        seed,
-      ).not.toContain('clientsGone');
+      const kinds = at(1_200).map(({ kind }) => kind);
+      expect(usual > 0 && kinds.includes('clientsGone'), seed).toBe(false);
     });
     const laptop = watch(20, {
       read: (at, member) => ({ ...lockout(at), connections: at < goneAt && member > 0 ? 1 : 0 }),
@@ -159,22 +140,52 @@ describe('clients that vanish', () => {
   });
 });
 
+describe('a silence', () => {
+  const [from, to] = [2 * minuteMs, 12 * minuteMs];
+  const silent = { up: false, role: 'down', silence: 'unreachable', zxid: null } as const;
+  const zxid = (epoch: number, counter: number) =>
+    `0x${((BigInt(epoch) << 32n) + BigInt(counter)).toString(16)}`;
+  const running = (at: number, epoch = 1) => ({ zxid: zxid(epoch, at / 100), packetsReceived: at / 100 });
+  const recordAfter = (read: (at: number) => Partial<ProbeReading>) =>
+    watch(14, { read: (at) => (at < from ? running(at) : at < to ? silent : read(at)) }).record;
+  const [allMs, knownMs] = [14 * minuteMs, 4 * minuteMs - 10_000];
+
+  test.each([
+    ['has worked if writes went on', running, allMs, 0],
+    ['has failed if all members have just restarted', (at: number) => running(at - to, 2), allMs, to - from],
+    [
+      'is unknown if they restarted long before its end',
+      (at: number) => running(at - 2 * from, 2),
+      knownMs,
+      0,
+    ],
+    [
+      'is unknown if few writes were committed in it',
+      (at: number) => running(at - to + from + 5_000),
+      knownMs,
+      0,
+    ],
+  ])('%s', (_, read, observedMs, downMs) => {
+    expect(recordAfter(read).figure(0)).toMatchObject({ observedMs, downMs });
+  });
+
+  test('in which the cluster worked leaves no trouble, not even the console’s own reconnects', () => {
+    const { episodes } = recordAfter((at) => ({ ...running(at), reconnects: at > to ? 1 : 0 }));
+    expect(episodes).toMatchObject([{ kind: 'unanswered', member: null }]);
+  });
+
+  test('is unknown while it lasts', () => {
+    const { at, record } = watch(5, { read: (time) => (time < from ? running(time) : silent) });
+    expect(at(200)[0]).toMatchObject({ kind: 'noneAnswers', tone: 'danger' });
+    expect(record.figure(0)).toMatchObject({ observedMs: from - 10_000, downMs: 0 });
+  });
+});
+
 describe('a host at maxClientCnxns', () => {
   const leak = (at: number) => ({ connections: at < minuteMs || at > 25 * minuteMs ? 1 : 61 });
 
-  test('shows as a step of the limit on every member, for as long as it stays', () => {
-    const { at, ever } = watch(27, { read: leak });
-    for (const seconds of [90, 1_500])
-      expect(at(seconds)).toMatchObject([{ kind: 'hostAtLimit', tone: 'warn', isCertain: false }]);
-    expect(sentenceOf(at(90)[0]!)).toMatch(/^One host seems to have 60 connections to zk0, zk1, zk2/);
-    expect(at(1_510)).toEqual([]);
-    expect(new Set(ever.map(({ kind }) => kind))).toEqual(new Set(['hostAtLimit']));
-  });
-
-  test('is not suspected if the clients spread unevenly', () => {
-    expect(
-      watch(5, { read: (at, member) => ({ connections: at < minuteMs ? 1 : 55 + 6 * member }) }).ever,
-    ).toEqual([]);
+  test('is not guessed from the number of connections', () => {
+    expect(watch(5, { read: leak }).ever).toEqual([]);
   });
 
   test('is named or refuted by a list of the connections', () => {
@@ -191,9 +202,12 @@ describe('a host at maxClientCnxns', () => {
 describe('stalls', () => {
   const stalls = [0, 1, 2, 3].map((turn) => [61_000 + turn * 40_000, 6_000] as const);
   const everywhere = (member: string) => (member === 'zk0' ? [] : stalls);
+  const waitedMs = (at: number) => 6_000 * stalls.filter(([from, ms]) => from + ms <= at).length;
   const disk = (at: number, member: number) => ({
+    updateCount: 1 + waitedMs(at) / 6_000,
+    updateSumMs: member === 0 ? 0 : waitedMs(at),
     fsyncCount: 1 + at / 100,
-    fsyncSumMs: at / 100 + (member === 0 ? 0 : 6_000 * stalls.filter(([from, ms]) => from + ms <= at).length),
+    fsyncSumMs: at / 100 + (member === 0 ? 0 : waitedMs(at)),
   });
 
   test('are one problem from the second on, name their disks, survive a restart, and end after three periods', () => {
@@ -207,6 +221,10 @@ describe('stalls', () => {
     expect(at(310)).toMatchObject([{ kind: 'recentOutage', tone: 'note', value: 24_000 }]);
     expect(ever.filter(({ kind, tone }) => tone !== 'note' && kind !== 'recurringStalls')).toEqual([]);
     expect(record.figure(0).downMs).toBe(24_000);
+  });
+
+  test('of the console’s own requests are no downtime, unless a member states that requests waited', () => {
+    expect(watch(3, { read: () => ({}), waits: everywhere }).record.figure(0).downMs).toBe(0);
   });
 
   test('of one follower name it, and are no downtime', () => {
@@ -233,7 +251,8 @@ describe('stalls', () => {
   });
 
   test('that end in a lost leader date that outage, and point to the disks', () => {
-    const read = (time: number) => (time >= 80_000 ? ({ role: 'looking', zxid: null } as const) : {});
+    const read = (time: number) =>
+      time >= 80_000 ? ({ role: 'looking', zxid: null } as const) : { outstanding: time >= 60_000 ? 1 : 0 };
     const [problem] = watch(2, { read, waits: (member) => (member === 'zk0' ? [] : [[55_000, 19_000]]) }).at(
       80,
     );

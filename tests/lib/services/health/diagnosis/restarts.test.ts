@@ -68,10 +68,14 @@ test('a crash loop ends once the member stays up longer than before, or stays do
   expect(kinds(190, (second) => (second >= 130 ? down : crashes(130)(second)))).toEqual(['memberDown']);
 });
 
-test('repeated rolling restarts are not a crash loop, but simultaneous ones are', () => {
+test('members that keep restarting in turn are one crash loop, and two rolling restarts are none', () => {
   const inTurn = (offset: number) => (second: number) => ((second + offset) % 60 < 10 ? down : serves);
-  const trails = [0, 20, 40].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
-  expect(diagnose(factsWith({ now: 275_000, trails })).map(({ kind }) => kind)).toEqual([]);
+  const rolling = (seconds: number) => {
+    const trails = [0, 20, 40].map((offset, index) => trail(`zk${index}`, seconds, inTurn(offset)));
+    return diagnose(factsWith({ now: seconds * 1_000, trails }));
+  };
+  expect(rolling(115)).toEqual([]);
+  expect(rolling(175)).toMatchObject([{ kind: 'crashLoop', member: null, tone: 'warn', value: 9 }]);
   const together = [0, 0, 0].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
   const found = diagnose(factsWith({ now: 275_000, trails: together }));
   expect(found.map(({ kind }) => kind)).toEqual(['crashLoop', 'crashLoop', 'crashLoop']);
@@ -103,4 +107,35 @@ test('reports notServing only for a member that stopped serving without a restar
     'notServing',
   ]);
   expect(reported(80, () => looks)).toMatchObject([{ kind: 'notJoined', words: { after: 'unknown' } }]);
+});
+
+test('a port-forward that keeps ending is no restart, because the member goes on counting', () => {
+  const counting = (packets: (second: number) => number) => (second: number) =>
+    crashes(Infinity)(second) === down ? down : { zxid: '0x100000001', packetsReceived: packets(second) };
+  expect(
+    kinds(
+      140,
+      counting((second) => 100 + second),
+    ),
+  ).toEqual([]);
+  expect(
+    kinds(
+      140,
+      counting((second) => second % 30),
+    ),
+  ).toEqual(['crashLoop']);
+});
+
+test('a standalone server stays standalone while it is off and while it starts', () => {
+  const phases = (second: number) =>
+    second < 20 ? { role: 'standalone' as const } : second < 40 ? down : looks;
+  for (const [seconds, kind, writes] of [
+    [30, 'memberDown', 'unknown'],
+    [40, 'notServing', 'no'],
+    [120, 'notServing', 'no'],
+  ] as const) {
+    const facts = factsWith({ now: seconds * 1_000, trails: [trail('zk1', seconds, phases)] });
+    expect(facts.availability.quorum).toMatchObject({ mode: 'standalone', votersUp: 0, writes });
+    expect(diagnose(facts)).toMatchObject([{ kind, member: 'zk1', tone: 'danger' }]);
+  }
 });

@@ -2,10 +2,14 @@ import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { isOutage, openEpisode } from '@/lib/services/core/probes/harm/episodes';
-import { seesAllWrites, serviceStateOf } from '@/lib/services/core/probes/harm/service-state';
+import {
+  progressEvidence,
+  seesAllWrites,
+  serviceStateOf,
+} from '@/lib/services/core/probes/harm/service-state';
 import type { Stall } from '@/lib/services/core/probes/harm/stall-signs';
 import { downMsIn } from '@/lib/services/core/probes/harm/uptime';
-import { observed, servingRole, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
+import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
@@ -94,31 +98,4 @@ export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, avail
   return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
 };
 
-/** Evidence is current for this long, or until the next reading if that is later. */
-const currentMs = 20_000;
-
-const recentReadings = ({ readings, contact }: JudgedMember) =>
-  readings.filter(({ at }, index) => contact.at - at <= currentMs || index >= readings.length - 2);
-
-function hasCommitted(one: JudgedMember): boolean {
-  const [before, last] = one.readings.slice(-2);
-  return last !== undefined && before!.role === last.role && (before!.zxid ?? last.zxid) !== last.zxid;
-}
-
-/** A queue that was empty or has halved is being served. */
-function drains(one: JudgedMember): boolean {
-  const counts = recentReadings(one).flatMap(({ outstanding }) => outstanding ?? []);
-  return counts.some((count, index) => count === 0 || count * 2 <= (counts[index - 1] ?? 0));
-}
-
-export function progressOf({ availability: { members, progress } }: Facts): CriterionReason {
-  const serving = members.filter((one) => servingRole(one) !== null && !one.isRemoved);
-  const suspected = [...(progress?.stalls.values() ?? [])];
-  if (suspected.some(({ of }) => of === 'requests')) return 'requestsWait';
-  if (serving.some(hasCommitted)) return 'writesCommit';
-  const readFrom = Math.min(...serving.map((one) => recentReadings(one)[0]?.at ?? Infinity));
-  if ((progress?.syncedAt ?? 0) >= readFrom) return 'probeCompletes';
-  const counted = serving.filter(({ row }) => row.reading!.outstanding !== null);
-  if (counted.length === 0) return 'queueUnread';
-  return counted.every(drains) ? 'nothingWaits' : 'requestsWait';
-}
+export const progressOf = ({ availability }: Facts): CriterionReason => progressEvidence(availability);

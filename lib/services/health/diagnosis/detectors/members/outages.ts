@@ -105,6 +105,15 @@ function idleMembers(facts: Facts): ProblemOf<Kind>[] {
   });
 }
 
+/** A standalone server has no leader to find. It does not serve while it loads its data. */
+function starting(one: JudgedMember, facts: Facts): ProblemOf<Kind>[] {
+  const { name: member, contact, row } = one;
+  if (!hasNoLeader(one) && !hasJustLooked(one)) return [];
+  const words = { after: 'start', readOnly: 'no', standalone: 'yes' };
+  const problem = outageProblem(facts.now, { kind: 'notServing', member, since: row.since, words });
+  return [withReasoning(asAbsence(problem, facts), [contact], [], facts.logs)];
+}
+
 /** A failing jump host or proxy is a single problem. The members behind it may be fine. */
 function failedHop({ rows, trails, now }: Facts): ProblemOf<Kind>[] {
   const row = rows.find(({ reading }) => reading?.hop !== undefined);
@@ -172,6 +181,8 @@ export function outages(facts: Facts): ProblemOf<Kind>[] {
   ].filter(({ member }) => !members.some(({ name, isRemoved }) => isRemoved && name === member));
   if (hop.length > 0 || members.some(({ presence }) => presence === 'serving')) return [...hop, ...own];
   if (members.length > 1 && members.every(isQuiet)) return [noneAnswers(facts), ...own];
+  if (facts.availability.quorum.mode === 'standalone')
+    return own.length > 0 ? own : starting(members[0]!, facts);
   const isLooking = (one: JudgedMember) =>
     hasNoLeader(one) || (one.contact.kind === 'closes' && hasJustLooked(one));
   return members.some(isLooking) ? [noLeader(facts, own), ...own] : own;

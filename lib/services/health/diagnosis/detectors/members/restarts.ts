@@ -1,8 +1,9 @@
 import type { ProblemOf } from '@/lib/api/problems';
+import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { observed } from '@/lib/services/core/probes/observations';
-import { restartLoop } from '@/lib/services/core/probes/restart-loop';
+import { anyRestartLoop, restartLoop } from '@/lib/services/core/probes/restart-loop';
 import { withReasoning } from '../../evidence/candidates';
-import type { ProblemDetector } from '../../facts/facts';
+import type { Facts, ProblemDetector } from '../../facts/facts';
 import { whyExits } from './hypotheses';
 import { asAbsence } from './missing-members';
 import { withoutPlannedStarts } from './planned-restart';
@@ -11,8 +12,27 @@ import { withoutPlannedStarts } from './planned-restart';
 
 const startsShown = 5;
 
-export const crashLoops: ProblemDetector<'crashLoop'> = (facts) =>
-  withoutPlannedStarts(facts).flatMap((row, _, rows): ProblemOf<'crashLoop'>[] => {
+/** Members that restart in turn are one problem. */
+function inTurn(rows: readonly MemberRow[], facts: Facts): ProblemOf<'crashLoop'> | null {
+  const { now, logs, availability } = facts;
+  const loops = rows.flatMap((row) => anyRestartLoop(row, rows, now) ?? []);
+  if (!loops.some(({ isInTurn }) => isInTurn)) return null;
+  const since = Math.min(...loops.map((loop) => loop.since));
+  const seen = rows
+    .flatMap(({ name, starts }) => starts.map((at) => observed('started', name, 'console', at, {})))
+    .filter(({ at }) => at >= since)
+    .sort((left, right) => left.at - right.at);
+  const words = { members: rows.map(({ name }) => name).join(', ') };
+  const figures = { member: null, since, value: seen.length, against: now - since, words };
+  const problem = { kind: 'crashLoop', tone: 'warn', ...figures, isCertain: true } as const;
+  return withReasoning(problem, seen.slice(-startsShown), whyExits(availability.members[0]!, since), logs);
+}
+
+export const crashLoops: ProblemDetector<'crashLoop'> = (facts) => {
+  const rows = withoutPlannedStarts(facts);
+  const all = inTurn(rows, facts);
+  if (all !== null) return [all];
+  return rows.flatMap((row): ProblemOf<'crashLoop'>[] => {
     const { now, logs, availability } = facts;
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];
@@ -28,3 +48,4 @@ export const crashLoops: ProblemDetector<'crashLoop'> = (facts) =>
     const problem = asAbsence({ kind: 'crashLoop', tone: 'warn', ...figures, isCertain: true }, facts);
     return [withReasoning(problem, seen, hypotheses, logs)];
   });
+};

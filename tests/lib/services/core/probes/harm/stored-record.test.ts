@@ -33,7 +33,7 @@ async function run(
 
 function addOutage(shop: ReturnType<typeof cluster>): void {
   for (const agoMs of [20_000, 0])
-    harmRecordOf(shop).conclude(Date.now() - agoMs, leaderless.availability, 30_000);
+    harmRecordOf(shop).conclude(Date.now() - agoMs, leaderless.availability, 30_000, true);
 }
 
 test('the downtime survives a restart of the console', async () => {

@@ -7,7 +7,7 @@ import { forSeeds, trailsAt } from '../../../health/diagnosis/readings-model';
 
 const silent = { up: false, role: 'down', source: 'none' } as const;
 const states = {
-  up: {},
+  up: { outstanding: 0 },
   noLeader: { role: 'looking' },
   stopped: { ...silent, silence: 'refused' },
   unreachable: { ...silent, silence: 'unreachable' },
@@ -25,7 +25,7 @@ const restarted = (record: HarmRecord, now: number) =>
 
 function watch(record: HarmRecord, state: State, from: number, forMs: number, everyMs = 10_000): void {
   for (let at = from; at < from + forMs; at += everyMs)
-    record.conclude(at, conclusions.get(state)!, 3 * everyMs);
+    record.conclude(at, conclusions.get(state)!, 3 * everyMs, true);
 }
 
 test('each outage is recorded within one sample, and time without an answer or a console is left out', () => {
@@ -40,8 +40,8 @@ test('each outage is recorded within one sample, and time without an answer or a
       else watch(record, state, now, forMs);
       now += forMs;
       truth.changes += 1;
-      if (state !== 'away' && state !== 'unreachable') truth.observedMs += forMs;
-      if (state === 'noLeader' || state === 'stopped') truth.downMs += forMs;
+      if (state === 'up' || state === 'noLeader') truth.observedMs += forMs;
+      if (state === 'noLeader') truth.downMs += forMs;
       const { ratio, observedMs, downMs } = record.figure(now);
       expect(observedMs, seed).toBeLessThanOrEqual(truth.observedMs);
       expect(truth.observedMs - observedMs, seed).toBeLessThanOrEqual(truth.changes * 10_000);

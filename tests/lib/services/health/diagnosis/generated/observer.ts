@@ -167,6 +167,10 @@ export class Observer {
     }
   }
 
+  get hasSession(): boolean {
+    return this.session !== null;
+  }
+
   /** The second of the oldest information that the console still uses. */
   get informedSince(): number {
     const read = Math.max(

@@ -19,6 +19,12 @@ export interface Event {
   readonly recurs?: true;
   /** It must change the verdict, but no problem needs to remain. */
   readonly isQuiet?: true;
+  /** The only kinds that may send an alert although it is harmless, because they state what the console saw. */
+  readonly alerts?: readonly string[];
+  /** The verdict at the end, although it is harmless. */
+  readonly endsAs?: string;
+  /** The members show afterwards that it was an outage. */
+  readonly isDowntime?: true;
 }
 
 const followersOf = ({ members, leader }: ServiceWorld): Member[] => members.filter((one) => one !== leader);
@@ -44,6 +50,7 @@ function restart(
   const start = () => {
     Object.assign(member, { process: 'running', since: world.now, elections: 0 });
     world.resetCounters(member);
+    Object.assign(world.serverOf(member).counters, { received: 0, sent: 0 });
     change?.();
   };
   return [
@@ -76,7 +83,56 @@ function lockout(world: ServiceWorld, random: Random, refusal: ServiceWorld['ref
   return [[50, () => (world.refusal = refusal)]];
 }
 
+const linking = (world: ServiceWorld, link: Member['link'], second: number): Steps =>
+  world.members.map((member) => [second, () => (member.link = link)]);
+
+/** The console's network, VPN or port-forwards fail. */
+const cutOff = (world: ServiceWorld, random: Random, seconds: number): Steps => [
+  ...linking(world, random.pick(['drop', 'relay', 'reject'] as const), 0),
+  ...linking(world, 'open', seconds),
+];
+
+const silences = ['noneAnswers', 'memberDown', 'outOfReach'];
+
+const allAway = (world: ServiceWorld, process: Member['process'], seconds: number): Steps =>
+  world.members.flatMap((member): Steps => [
+    ...restart(world, member, 0, undefined, seconds),
+    [0, () => (member.process = process)],
+  ]);
+
 export const serviceFaults = {
+  powerCut: {
+    steps: (world, random) =>
+      allAway(world, random.pick(['hostOff', 'stopped'] as const), random.int(45, 100)),
+    isQuiet: true,
+    isDowntime: true,
+  },
+  /** To the console, this looks like a port-forward that is stuck. */
+  allFrozen: {
+    steps: (world, random) => {
+      const seconds = random.int(35, 90);
+      return world.members.flatMap((member): Steps => [
+        [0, () => (member.process = 'paused')],
+        [seconds, () => (member.process = 'running')],
+        [seconds, () => (world.wroteAt = world.now)],
+      ]);
+    },
+    isQuiet: true,
+  },
+  /** A wrong liveness probe kills the members in turn. */
+  crashesInTurn: {
+    steps: (world) =>
+      Array.from({ length: 12 }).flatMap((_, turn) =>
+        restart(
+          world,
+          world.members[turn % world.members.length]!,
+          (world.members.length > 3 ? 11 : 16) * turn,
+          undefined,
+          10,
+        ),
+      ),
+    isVisible: ({ members }) => members.length < 5,
+  },
   leaderDiskHangs: {
     steps: (world) => hanging(world, [world.leader!], 'disk'),
     isVisible: (world) => world.members.length === 1 || hasCounters(world),
@@ -127,7 +183,7 @@ export const serviceFaults = {
     steps: ofEnsemble((world, random) => pausing(random, random.pick(followersOf(world)))),
     recurs: true,
   },
-  loginRequired: { steps: (world, random) => lockout(world, random, 'loginRequired') },
+  loginRequired: { steps: (world, random) => lockout(world, random, 'loginRequired'), isQuiet: true },
   firewall: { steps: (world, random) => lockout(world, random, 'firewall'), isQuiet: true },
   /** It is over after less than a minute. */
   quorumLost: {
@@ -136,6 +192,7 @@ export const serviceFaults = {
       return followersOf(world).flatMap((member) => restart(world, member, 0, undefined, seconds));
     }),
     isQuiet: true,
+    isDowntime: true,
   },
   /** The followers already have the server lines of two members that do not run yet. */
   halfResized: {
@@ -151,6 +208,26 @@ export const serviceFaults = {
 
 export const harmlessEvents = {
   nothing: { steps: () => [] },
+  cutOff: { steps: (world, random) => cutOff(world, random, random.int(4, 90)), alerts: silences },
+  /** Each port-forward ends with its pod, and they are started again much later. */
+  cutOffByRollingRestart: {
+    steps: ofEnsemble((world) => [
+      ...world.members.flatMap((member, index): Steps => [
+        ...restart(world, member, 15 * index, undefined, 4),
+        [15 * index, () => (member.link = 'reject')],
+      ]),
+      ...linking(world, 'open', 115),
+    ]),
+    alerts: silences,
+  },
+  /** The instances close their sessions, and the steps of a migration follow. */
+  deployment: {
+    steps: (world, random) => {
+      world.clients = random.int(5, 40);
+      return [[50, () => Object.assign(world, { clients: 0, hasShortSessions: true })]];
+    },
+    endsAs: 'deserted',
+  },
   twoRollingRestarts: {
     steps: ofEnsemble((world) =>
       [...world.members, ...world.members].flatMap((member, index) => restart(world, member, 11 * index)),

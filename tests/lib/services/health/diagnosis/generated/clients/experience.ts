@@ -8,6 +8,7 @@ import { memberOf } from '../world';
 import { type Event, harmlessEvents, recursSeconds, serviceFaults } from './events';
 import { ServiceObserver } from './service-observer';
 import { ServiceWorld } from './service-world';
+import { type Shares, wrongPeriod } from './timeline-judge';
 
 /** Runs one fault or one harmless event on one installation, and judges the verdict by what the clients experience. */
 
@@ -33,6 +34,9 @@ const needsPast: ReadonlySet<string> = new Set([
   'loginRequired',
   'firewall',
   'quorumLost',
+  'powerCut',
+  'deployment',
+  'crashesInTurn',
 ]);
 
 function installationOf(random: Random): ServiceWorld {
@@ -85,9 +89,17 @@ const listedOf = ({ members, leader }: ServiceWorld): string =>
   members.map((one) => (one.isListed ? (one === leader ? 'L' : 'f') : '-')).join('');
 
 /** Returns the first thing that the console got wrong, with the story, or null. */
-async function judgeByClients(seed: number): Promise<string | null> {
+async function judgeByClients(seed: number, shares: Shares): Promise<string | null> {
   const { random, name, world, steps } = stage(seed);
-  const { isVisible = () => true, pauseSeconds = 0, recurs, isQuiet } = events[name]!;
+  const {
+    isVisible = () => true,
+    pauseSeconds = 0,
+    recurs,
+    isQuiet,
+    isDowntime,
+    endsAs,
+    alerts = [],
+  } = events[name]!;
   const [isFault, hasProbe, beginsAt] = [
     name in serviceFaults,
     random.chance(0.5) || recurs === true,
@@ -112,7 +124,9 @@ async function judgeByClients(seed: number): Promise<string | null> {
   let observer: ServiceObserver | undefined;
   let said = { tone: 'neutral', text: '', problems: [] as Problem[] };
   const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
-  const [downSeconds, alerted] = [[] as number[], new Set<string>()];
+  const [downSeconds, waitSeconds, alerted] = [[] as number[], [] as number[], new Set<string>()];
+  // Members that are all paused look like a stuck port-forward, so that time is unknown.
+  const knownDown: number[] = [];
   let syncSecond = 5;
   const missedUntil = missedPauses(world);
   for (; world.now <= lastSeconds[recurs ? 'recurring' : 'lasting']; world.step()) {
@@ -137,15 +151,18 @@ async function judgeByClients(seed: number): Promise<string | null> {
       const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
       said = { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
       for (const key of alerting(firstSeen, problems, now)) alerted.add(key);
-      if (!isFault && alerted.size > 0) return wrong('a false alert');
+      if (!isFault && [...alerted].some((key) => !alerts.includes(key.split(' ')[0]!)))
+        return wrong('a false alert');
       if (problems.some(({ kind }) => blamesClients.has(kind))) return wrong('a client is blamed');
     }
     if (isSample) syncSecond = random.int(3, 8);
     const isProbed = isSample || now % sampleSeconds === syncSecond;
     observer.timeSyncs(isProbed);
     if (!world.servesClients) downSeconds.push(now);
+    if (!world.servesClients && world.members.some((one) => one.process !== 'paused')) knownDown.push(now);
+    if (now - world.wroteAt >= world.load.writeEverySeconds) waitSeconds.push(now);
     const hasSuffered =
-      downSeconds.filter((second) => now - second < windowSeconds).length >= windowSeconds / 10;
+      knownDown.filter((second) => now - second < windowSeconds).length >= windowSeconds / 10;
     if (hasSuffered && said.tone === 'good' && isWhole && isVisible(world))
       return wrong('healthy although clients have suffered');
     const visibleAt = Math.max(beginsAt, startsAt, missedUntil(isProbed));
@@ -156,12 +173,18 @@ async function judgeByClients(seed: number): Promise<string | null> {
     if (isOutage && said.tone === 'good' && isVisible(world))
       return wrong('healthy while clients cannot work');
   }
+  const period = wrongPeriod(
+    observer!.record,
+    { downSeconds, waitSeconds, from: startsAt, to: world.now },
+    shares,
+  );
+  if (period !== null && (world.refusal === null || isVisible(world))) return wrong(period);
   // The members that the connection string omits cannot be verified.
   if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
   const { downMs } = observer!.record.figure(0);
   const outages = downSeconds.filter((second, index) => downSeconds[index - 1] !== second - 1).length;
   const errorSeconds = Math.abs(downMs / 1_000 - downSeconds.length);
-  if (name === 'quorumLost' && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
+  if (isDowntime && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
     return wrong(`${downMs} ms of downtime instead of ${downSeconds.length} s`);
   if (
     downMs / 1_000 > downSeconds.length * 1.2 + Math.max(1, outages) * sampleSeconds &&
@@ -173,12 +196,16 @@ async function judgeByClients(seed: number): Promise<string | null> {
   if (isFault) return isVisible(world) && !isQuiet && said.problems.length === 0 ? wrong('no problem') : null;
   // Without writes, only the probe of a follower or a standalone server shows that a full queue is being served.
   const isProvable = name !== 'heavyReads' || hasProbe;
+  if (endsAs !== undefined) return said.text.startsWith(endsAs) ? null : wrong(`not ${endsAs}`);
   return said.tone !== 'good' && isProvable ? wrong('not healthy') : null;
 }
 
-export async function failuresOf(first: number, count: number): Promise<string[]> {
-  const failures: string[] = [];
+export async function resultOf(
+  first: number,
+  count: number,
+): Promise<{ failures: string[]; shares: Shares }> {
+  const [failures, shares] = [[] as string[], { worked: 0, failed: 0, unknown: 0 }];
   for (let seed = first; seed < first + count; seed += 1)
-    failures.push(...[(await judgeByClients(seed)) ?? []].flat());
-  return failures;
+    failures.push(...[(await judgeByClients(seed, shares)) ?? []].flat());
+  return { failures, shares };
 }

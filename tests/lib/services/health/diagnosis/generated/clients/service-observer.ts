@@ -57,10 +57,15 @@ export class ServiceObserver extends Observer {
       const all = this.syncs.get(member) ?? [];
       this.syncs.set(member, all);
       const waiting = all.at(-1)?.atLeast === true ? all.pop() : undefined;
-      if (!service.joined.has(member) || (waiting === undefined && !isDue && !record.isSuspicious(now)))
+      if (
+        !service.joined.has(member) ||
+        member.link === 'reject' ||
+        (waiting === undefined && !isDue && !record.isSuspicious(now))
+      )
         continue;
-      const [from, atLeast] = [waiting?.from ?? now, service.holdsSync(member)];
-      if (atLeast && waiting === undefined) service.serverOf(member).waiting += 1;
+      const isLost = member.link !== 'open' || member.process === 'hostOff';
+      const [from, atLeast] = [waiting?.from ?? now, isLost || service.holdsSync(member)];
+      if (atLeast && !isLost && waiting === undefined) service.serverOf(member).waiting += 1;
       if (isDue || atLeast || now > from) all.push({ sample: from, from, to: now, ms: now - from, atLeast });
     }
     record.addProbes();
@@ -78,8 +83,10 @@ export class ServiceObserver extends Observer {
   get needsCloserLook(): boolean {
     const { record, hasProbe } = this;
     const elects = this.watched.some(({ row }) => row.reading?.role === 'looking');
+    // Without a session of the probe, the console looks closely with four-letter words.
+    const isProbing = hasProbe && this.hasSession;
     return (
-      elects || record.needsReadings(hasProbe) || (!hasProbe && record.isSuspicious(timeOf(this.service)))
+      elects || record.needsReadings(hasProbe) || (!isProbing && record.isSuspicious(timeOf(this.service)))
     );
   }
 
@@ -101,7 +108,8 @@ export class ServiceObserver extends Observer {
     const rows = this.watched.map(({ row }) => row);
     for (const { name, reading } of rows) this.record.addReading(name, reading!);
     // Members count the two words of a probe as packets.
-    for (const { counters } of this.watched.map(({ member }) => this.service.serverOf(member))) {
+    for (const { member } of this.watched.filter((one) => one.member.link === 'open')) {
+      const { counters } = this.service.serverOf(member);
       counters.received += 2;
       counters.sent += 2;
     }
@@ -123,7 +131,7 @@ export class ServiceObserver extends Observer {
   protected override complete(facts: Facts): Facts {
     const { record } = this;
     const availability = withProgress(facts.availability, record);
-    record.conclude(facts.now, availability, 30_000);
+    record.conclude(facts.now, availability, 30_000, this.hasSession);
     return (this.facts = {
       ...facts,
       availability,

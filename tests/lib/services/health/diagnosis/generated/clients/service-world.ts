@@ -43,6 +43,8 @@ export class ServiceWorld extends World {
   refusal: 'clientsAhead' | 'connectionLimit' | 'loginRequired' | 'firewall' | null = null;
   /** On each member. */
   clients = 2;
+  /** Each write is by a session of its own, which it opens and closes. */
+  hasShortSessions = false;
 
   /** The second of the writer's last completed write. */
   wroteAt = 0;
@@ -108,6 +110,8 @@ export class ServiceWorld extends World {
     this.write();
     if (this.pending > 0 && this.commits) this.commit();
     for (const [member, server] of this.servers) {
+      // A member counts anew for each leader that it joins.
+      if (!this.joined.has(member)) [server.counters.received, server.counters.sent] = [0, 0];
       if (!this.joined.has(member)) [server.waiting, server.owesSince] = [0, null];
       else if (server.hang !== 'pipeline' && this.pending === 0 && this.commits) {
         server.counters.sent += server.waiting;
@@ -168,6 +172,8 @@ export class ServiceWorld extends World {
     this.propose();
     if (!this.commits) return;
     server.counters.updates += 1;
+    if (this.hasShortSessions)
+      [server.counters.connects, this.counter] = [server.counters.connects + 1, this.counter + 2];
     this.wroteAt = this.heardAt = this.now;
   }
 

@@ -1,0 +1,95 @@
+import type { Span } from '@/lib/api/availability';
+import { minuteMs } from '@/lib/base/duration';
+import { isNewProcess, isSameEpoch } from '../member-row';
+import type { Availability, JudgedMember } from '../quorum';
+import { closes, type ProbeReading } from '../reading';
+import { stallMinMs } from './episodes';
+import { blockingCount, listedVoters } from './service-state';
+import { serves } from './stall-signs';
+
+/** Judges a time in which no member was seen to serve, by what the members report when they serve again. Pure. */
+
+/** A member's usual pace is that of this time before the silence. */
+const paceMs = 2 * minuteMs;
+/** Members that were paused commit a few writes as soon as they resume, so an advance of the zxid alone proves nothing. */
+const paceShareMin = 0.75;
+/** A member that had already served for longer than this when it answered again was only out of the console's reach. */
+const justStartedMs = 20_000;
+/** The cluster has served without a member that fell silent earlier, as when only its port-forward ended. */
+const togetherMs = 5_000;
+/** The requests with which a client comes back. */
+const packetsPerClient = 10;
+
+/** Two readings of one run of a member. */
+interface Run {
+  readonly first: ProbeReading;
+  readonly last: ProbeReading;
+}
+
+function lastRunOf({ readings }: JudgedMember): Run | null {
+  const last = readings.findLast(serves);
+  if (last === undefined) return null;
+  const isEarlier = (one: ProbeReading) =>
+    one.at < last.at &&
+    (last.at - one.at > paceMs || !isSameEpoch(one, last) || one.packetsReceived! > last.packetsReceived!);
+  return { first: readings[readings.findLastIndex(isEarlier) + 1]!, last };
+}
+
+/** Returns how many a count would have gained in this time, at the pace of a run. */
+const atPace = ({ first, last }: Run, count: number, ms: number): number =>
+  last.at > first.at ? (count * ms) / (last.at - first.at) : 0;
+
+const committedIn = ({ first, last }: Run): number =>
+  isSameEpoch(first, last) ? Number(BigInt.asIntN(33, BigInt(last.zxid!) - BigInt(first.zxid!))) : 0;
+
+/** `own` is the number of transactions that the console's own sessions may have caused. */
+function keptWriting(run: Run, after: ProbeReading, own: number): boolean {
+  const { last } = run;
+  const expected = atPace(run, committedIn(run), after.at - last.at);
+  const hasWaited = after.latencyMax! >= stallMinMs && after.latencyMax! > last.latencyMax!;
+  const committed = committedIn({ first: last, last: after }) - own;
+  return !isNewProcess(last, after) && !hasWaited && expected > 0 && committed >= expected * paceShareMin;
+}
+
+/** `answers` are the readings since the member's silence, of which the last is the first in which it serves. */
+function hasJustRestarted(run: Run, answers: readonly ProbeReading[], silentAt: number): boolean {
+  const [after, { first, last }] = [answers.at(-1)!, run];
+  const wasStarting = answers.length > 1;
+  // A standalone server is without service only while it starts.
+  if (wasStarting && last.role === 'standalone') return true;
+  if (!isNewProcess(last, after)) return false;
+  const withinMs = after.at - silentAt + justStartedMs;
+  if (wasStarting || after.uptimeMs !== null) return wasStarting || after.uptimeMs! <= withinMs;
+  const usual = atPace(run, last.packetsReceived! - first.packetsReceived!, withinMs);
+  return after.packetsReceived! <= usual + packetsPerClient * (1 + (after.connections ?? 0));
+}
+
+export class SilentPeriod {
+  /** The time between the readings around it, without the time in which the console did not run. */
+  watched: Span[] = [];
+  /** The part of that in which the members were silent. */
+  silent: Span[] = [];
+  private readonly runs: ReadonlyMap<string, Run | null>;
+
+  constructor(found: Availability) {
+    this.runs = new Map(listedVoters(found).map((one) => [one.name, lastRunOf(one)]));
+  }
+
+  /** Returns null while the members that have answered show neither. */
+  judge(found: Availability): 'worked' | 'failed' | null {
+    const voters = listedVoters(found);
+    const servedAt = Math.max(...[...this.runs.values()].map((run) => run?.last.at ?? 0));
+    let restarted = 0;
+    for (const { name, readings } of voters) {
+      const run = this.runs.get(name) ?? null;
+      const index = readings.findLastIndex((one) => !one.up || one.silence !== undefined || closes(one));
+      const since = readings.slice(index + 1);
+      const answers = since.slice(0, since.findIndex(serves) + 1);
+      const silentAt = readings[index]?.at ?? -Infinity;
+      if (run === null || answers.length === 0 || silentAt < run.last.at) continue;
+      if (keptWriting(run, answers.at(-1)!, 2 * (voters.length + 1))) return 'worked';
+      if (servedAt - run.last.at <= togetherMs && hasJustRestarted(run, answers, silentAt)) restarted += 1;
+    }
+    return restarted >= blockingCount(found) ? 'failed' : null;
+  }
+}
