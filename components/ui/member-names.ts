@@ -6,6 +6,7 @@ import { useMemo } from 'react';
 import { useLocale } from 'use-intl';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import { formatList } from '@/lib/base/format';
+import { withMemberNames } from '@/lib/base/member-names';
 import { clusterQuery } from '@/lib/queries/clusters';
 
 export interface MemberStyle {
@@ -26,8 +27,6 @@ export interface MemberNames {
 /** Violet and teal are left out, because they mean leader and observer. */
 const colors = ['series-1', 'series-2', 'series-5', 'series-6', 'ink-2'];
 const dashes = [undefined, '6 3', '3 3'];
-/** A whole `host:port` that is not part of a URL, a path, a setting or a connection string. */
-const addressPattern = /(?<![\w./=;@:-]|\d,)(?:\[[\w:.%]+\]|[\w.-]+):\d+(?![\w/]|[:,;][\w[])/g;
 
 /** Takes a cluster's `shortNames`. */
 export function memberNamesOf(shortNames: Readonly<Record<string, string>> = {}): MemberNames {
@@ -43,7 +42,7 @@ export function memberNamesOf(shortNames: Readonly<Record<string, string>> = {})
         dash: dashes[Math.floor(index / colors.length) % dashes.length],
       };
     },
-    inText: (text) => text.replace(addressPattern, nameOf),
+    inText: (text) => withMemberNames(text, nameOf),
   };
 }
 

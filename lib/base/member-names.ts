@@ -47,3 +47,10 @@ export function shortMemberNames(listed: readonly IdentifiedMember[]): Record<st
       .map((address, index) => [address, isUnique(names, names[index]) ? names[index]! : address]),
   );
 }
+
+/** A whole `host:port` that is not part of a URL, a path, a setting or a connection string. */
+const addressPattern = /(?<![\w./=;@:-]|\d,)(?:\[[\w:.%]+\]|[\w.-]+):\d+(?![\w/]|[:,;][\w[])/g;
+
+/** Replaces the members' addresses in a sentence. */
+export const withMemberNames = (text: string, nameOf: (address: string) => string): string =>
+  text.replace(addressPattern, nameOf);
