@@ -19,6 +19,8 @@ export interface Webhook {
   status: number;
   /** Returns the alerts that it accepted since the last call. */
   take(): ReceivedAlert[];
+  /** The texts that it accepted as a Slack target. */
+  readonly chat: string[];
   stop(): Promise<void>;
 }
 
@@ -30,7 +32,11 @@ export async function startWebhook(status = 200): Promise<Webhook> {
     let text = '';
     request.on('data', (chunk) => (text += chunk));
     request.on('end', () => {
-      if (hook.status === 200) accepted.push(...(JSON.parse(text).alerts ?? []));
+      if (hook.status === 200) {
+        const body = JSON.parse(text) as { alerts?: ReceivedAlert[]; text?: string };
+        accepted.push(...(body.alerts ?? []));
+        if (body.text !== undefined) hook.chat.push(body.text);
+      }
       // Some servers quote the request in an error.
       response.writeHead(hook.status).end(request.url);
     });
@@ -39,6 +45,7 @@ export async function startWebhook(status = 200): Promise<Webhook> {
   const hook: Webhook = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/${webhookSecret}`,
     status,
+    chat: [],
     take: () => accepted.splice(0),
     async stop() {
       server.closeAllConnections();

@@ -6,18 +6,21 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { ruleOf } from '../diagnosis/problem-rules';
+import { shortNamesOf } from '../overview/short-names';
 import { approvalConditions } from './approval-alerts';
 import { linkTo } from './links';
 import type { Condition } from './rounds';
-import { nextStepOf, sentenceOf } from './sentences';
+import { nextStepOf, sentenceOf, shortTextOf } from './sentences';
 
 /** `page` is the page with the evidence. */
 export function conditionOf(
   cluster: string,
   problem: Problem,
   page = problemPage(cluster, problem),
+  shortNames: Readonly<Record<string, string>> = {},
 ): Condition {
   const { kind, tone, member, check, target, since } = problem;
+  const nameOf = (address: string): string => shortNames[address] ?? address;
   return {
     cluster,
     kind,
@@ -28,6 +31,8 @@ export function conditionOf(
     ...(kind === 'check' && problem.words?.['unread'] === 'yes' && { cannotRun: true }),
     since,
     text: `${sentenceOf(problem)}. ${nextStepOf(problem)}`,
+    shortText: shortTextOf(problem, nameOf),
+    ...(member !== null && { shortName: nameOf(member) }),
     ...linkTo(page),
   };
 }
@@ -43,5 +48,9 @@ export function allConditions(cluster: ClusterSettings, isOverloaded = false): C
   const problems = backgroundProblemsOf(cluster).filter(
     ({ kind }) => !isOverloaded || !ruleOf(kind)?.isTimed,
   );
-  return [...problems.map((problem) => conditionOf(cluster.id, problem)), ...approvalConditions(cluster)];
+  const names = problems.length === 0 ? {} : shortNamesOf(cluster);
+  return [
+    ...problems.map((one) => conditionOf(cluster.id, one, undefined, names)),
+    ...approvalConditions(cluster),
+  ];
 }

@@ -11,6 +11,7 @@ import { Alertmanager } from './alertmanager';
 import { postableAlert, silencedLabels, type ClusterNames } from './alertmanager-labels';
 import { withApprovalOutcome } from './approval-alerts';
 import { Attempts } from './attempts';
+import { digestForPeople, type AlertsOfReceiver } from './incident-messages';
 import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
 import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
@@ -47,6 +48,9 @@ type NamedCluster = Pick<ClusterSettings, 'id'> & ClusterNames;
 const consoleName = (): string =>
   consoleHost().settings.name ?? `${os.hostname()}:${consoleHost().settings.port}`;
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
+
+const forPeople = ({ shortText, ...one }: Condition): Condition => ({ ...one, text: shortText ?? one.text });
+const forPrograms = ({ shortText: _text, shortName: _name, ...one }: Condition): Condition => one;
 
 export class Delivery {
   readonly results = new DeliveryResults();
@@ -111,7 +115,10 @@ export class Delivery {
   ): Promise<void> {
     const { target, channels } = this;
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
-    const wanted = conditions.filter(({ cluster }) => this.covers(cluster));
+    const isForPeople = target.type === 'slack' || target.type === 'email';
+    const wanted = conditions
+      .filter(({ cluster }) => this.covers(cluster))
+      .map(isForPeople ? forPeople : forPrograms);
     const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
     const absenceOf = (condition: Condition): Absence => {
       if (!this.covers(condition.cluster)) return 'removed';
@@ -123,9 +130,12 @@ export class Delivery {
     this.silences = silences;
     if (target.type === 'alertmanager') return this.updateAlertmanagers(channels[0]!, now);
     if (this.isSending) return;
+    const round = isForPeople ? { current: wanted.filter((one) => !isHeldBack(one)), isSilenced } : null;
+    const waitingAt = (channel: Channel): Notice[] =>
+      round ? this.digest(channel, round) : channel.rounds.waiting();
     this.isSending = true;
     try {
-      for (const message of this.messages(now)) await this.send(target, message, now);
+      for (const message of this.messages(now, waitingAt)) await this.send(target, message, now);
     } finally {
       this.isSending = false;
     }
@@ -213,11 +223,23 @@ export class Delivery {
     return Promise.all(posts);
   }
 
+  private digest(channel: Channel, round: Pick<AlertsOfReceiver, 'current' | 'isSilenced'>): Notice[] {
+    const { rounds } = channel;
+    const { messages, skipped } = digestForPeople({
+      ...round,
+      waiting: rounds.waiting(),
+      sent: rounds.sentAlerts(),
+    });
+    rounds.markSent(skipped);
+    if (skipped.length > 0) this.save(channel);
+    return messages;
+  }
+
   /** Recipients with the same pending notices share a message. */
-  private messages(now: number): Message[] {
+  private messages(now: number, waitingAt: (channel: Channel) => Notice[]): Message[] {
     const messages = new Map<string, Message>();
     for (const channel of this.channels) {
-      const notices = firstOfEachCluster(channel.rounds.waiting());
+      const notices = firstOfEachCluster(waitingAt(channel));
       if (notices.length === 0 || !channel.attempts.isDue(notices, now)) continue;
       const text = JSON.stringify(notices);
       const message = messages.get(text) ?? { notices, channels: [] };

@@ -16,6 +16,9 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly cluster: string;
   readonly kind: string;
   readonly text: string;
+  /** What people get in place of `text` and `member`. */
+  readonly shortText?: string | undefined;
+  readonly shortName?: string | undefined;
   /** The page with the evidence. */
   readonly link?: string;
   /** A check that found no failure, but could not read everything. */
@@ -29,6 +32,9 @@ export interface Notice {
   readonly incident: string;
   /** What it means for the incident. */
   readonly event: 'opened' | 'changed' | 'escalated' | 'ended';
+  /** The notices that this message to people stands for. */
+  readonly covers?: readonly Notice[];
+  readonly headline?: Sent['headline'];
 }
 
 /**
@@ -44,6 +50,8 @@ interface Sent {
   readonly incident: string;
   /** It knows of no current failure of this check, so the next one is sent. */
   readonly cannotRun?: boolean | undefined;
+  /** The last message to people about the incident, which its end repeats. */
+  readonly headline?: string | undefined;
 }
 
 /** Earlier releases stored no `sent`. */
@@ -90,9 +98,10 @@ function dueOf(before: Condition | null, condition: Condition, mayFire: boolean)
   return mayFire && !isCritical(before) ? condition : before;
 }
 
-const sentOf = ({ tone, cannotRun }: Condition, incident: string): Sent => ({
+const sentOf = ({ tone, cannotRun }: Condition, incident: string, headline?: string): Sent => ({
   tone,
   incident,
+  ...(headline !== undefined && { headline }),
   ...(cannotRun && { cannotRun }),
 });
 
@@ -100,7 +109,7 @@ const isUnsent = (due: Condition, sent: Sent | null): boolean =>
   sent === null || (isCritical(due) && !isCritical(sent)) || (sent.cannotRun === true && !due.cannotRun);
 
 /** These take turns in one outage, and the first needs some time to be confirmed. So the wait counts from its start. */
-const totalOutages: readonly string[] = ['writesStalled', 'noLeader', 'noneAnswers'];
+export const totalOutages: readonly string[] = ['writesStalled', 'noLeader', 'noneAnswers'];
 
 /** Returns the state after a round that reported the condition. */
 function observed(
@@ -234,11 +243,11 @@ export class AlertRounds {
   }
 
   markSent(notices: readonly Notice[]): void {
-    for (const { status, condition, incident } of notices) {
+    for (const { status, condition, incident, headline } of notices.flatMap((one) => one.covers ?? one)) {
       const key = keyOf(condition);
       const one = this.known.get(key);
       if (one === undefined) continue;
-      if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident) });
+      if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident, headline) });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
       else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null });

@@ -32,12 +32,13 @@ export const firstOfEachCluster = (notices: readonly Notice[]): Notice[] =>
     .slice(0, noticesMax)
     .map(({ notice }) => notice);
 
-function lineOf({ status, event, label, condition }: Addressed): string {
+const prefixes = { opened: '', escalated: 'Now critical: ', changed: 'Worse: ', ended: 'Resolved: ' };
+
+function lineOf({ event, label, condition }: Addressed): string {
   // The cut may split a surrogate pair, which is not valid Unicode.
   const text = shortened(condition.text, textCharsMax).replace(/\p{Surrogate}/gu, '');
-  if (status === 'resolved') return `${label}: Resolved: ${text}`;
-  const since = new Date(condition.since).toISOString();
-  return `${label}: ${event === 'escalated' ? 'Now critical: ' : ''}${text} (since ${since})`;
+  const since = new Date(condition.since).toISOString().replace(/T(.{8}).*/, ' $1 UTC');
+  return `${label}: ${prefixes[event]}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
 }
 
 const withLink = (text: string, { link }: Condition, gap = ' '): string =>

@@ -53,6 +53,7 @@ const storedCondition = problem
     cannotRun: z.boolean().optional(),
     sent: z
       .object({ tone: problem.shape.tone, incident: z.string(), cannotRun: z.boolean().optional() })
+      .extend({ headline: z.string().optional() })
       .optional(),
   })
   .loose();

@@ -1,6 +1,9 @@
 import { remainingCauses } from '@/lib/api/causes';
 import type { Problem } from '@/lib/api/problems';
 import { originSentences, problemFigures } from '@/lib/api/problem-figures';
+import { problemKinds } from '@/lib/api/problem-kinds';
+import { withMemberNames } from '@/lib/base/member-names';
+import { visibleName } from '@/lib/base/visible-name';
 import { problems } from '@/lib/i18n/en/problems';
 import { formatMessage } from '@/lib/i18n/localize';
 import type { Translation } from '@/lib/i18n/shape';
@@ -11,6 +14,18 @@ type Texts = Pick<Translation<typeof problems>, 'is' | 'next' | 'origin'>;
 
 export function sentenceOf(problem: Problem, texts: Texts = problems): string {
   return formatMessage(texts.is[problem.kind], 'en', problemFigures(problem, 'en'));
+}
+
+/** Returns the problem's sentence with the members' short names, and its cause if that is confirmed. */
+export function shortTextOf(problem: Problem, nameOf: (address: string) => string): string {
+  const { kind, origin, candidates = [] } = problem;
+  // That problem is about an entry of the connection string.
+  const sentence =
+    kind === 'notInEnsemble' ? sentenceOf(problem) : withMemberNames(sentenceOf(problem), nameOf);
+  const path = problemKinds[kind].place === 'at' && origin?.place ? visibleName(origin.place.path) : '';
+  const causes = candidates.filter(({ status }) => status === 'confirmed').map(({ text }) => text.en);
+  const place = sentence.includes(path) ? '' : ` (${path})`;
+  return `${sentence}${place}${causes.length === 0 ? '' : `. Cause: ${causes.join('. ')}`}`;
 }
 
 const causesMax = 4;

@@ -1,12 +1,16 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Candidate } from '@/lib/api/evidence';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
 import { conditionOf } from '@/lib/services/health/alerts/conditions';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sent-alerts';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 
@@ -193,11 +197,11 @@ test('the stored outage alerts of an earlier release become one incident', async
   ]);
 });
 
-test('Slack gets every alert within its limit, and every cluster is named in the first message', async () => {
+test('Slack gets every incident within its limit, and every cluster is named in the first message', async () => {
   const sites = Array.from({ length: 25 }, (_, index) => cluster(`site-${index}`, [1]));
   const text = 'A & B. '.repeat(80);
   const conditions = sites.flatMap(({ id }) => [
-    ...['zk1', 'zk2', 'zk3'].map((member) => ({ ...problem('memberDown', id), member, text })),
+    ...['a', 'b', 'c'].map((check) => ({ ...problem('check', id), check, text })),
     { ...problem('noneAnswers', id), text },
   ]);
   const huge = {
@@ -212,6 +216,77 @@ test('Slack gets every alert within its limit, and every cluster is named in the
   expect(sites.filter(({ id }) => !texts[0]!.includes(`${id}: `))).toEqual([]);
   expect(texts.join('\n').split('\n')).toHaveLength(conditions.length);
   expect(texts.join()).not.toMatch(/\p{Surrogate}/u);
+});
+
+const slack = (): AlertTarget => ({ ...target, type: 'slack' }) as AlertTarget;
+const shortNames = { '10.0.0.1:2181': 'zk1', '10.0.0.2:2181': 'zk2', '10.0.0.3:2181': 'zk3' };
+const found = (kind: ProblemKind, member: string | null, more: Partial<Problem> = {}): Problem => ({
+  ...{ kind, member, tone: 'danger', since: 0, value: 1, against: 3, isCertain: true },
+  ...{ words: { how: 'refused' }, ...more },
+});
+const named = (one: Problem, of = 'a'): Condition => conditionOf(of, one, undefined, shortNames);
+
+test('people get the sentence with short names and a confirmed cause, and webhooks keep the whole text', async () => {
+  const cause = (name: string, status: Candidate['status']): Candidate => ({
+    ...{ cause: name, status, supporting: [], excluding: [] },
+    ...{ text: { en: name, zh: name }, next: { en: 'Advice.', zh: 'Advice.' } },
+  });
+  const guessed = found('memberDown', '10.0.0.2:2181', { candidates: [cause('Guess', 'possible')] });
+  const proven = { ...guessed, candidates: [cause('A full disk', 'confirmed'), ...guessed.candidates!] };
+  const conditions = [named(guessed), named(proven, 'b')];
+  await started(0, conditions, slack());
+  await started(0, conditions);
+  const sentence = sentenceOf({ ...guessed, member: 'zk2' });
+  expect(bodies[0]!.text.split('\n')).toEqual([
+    `a: ${sentence} (since 1970-01-01 00:00:00 UTC) ${conditions[0]!.link}`,
+    `b: ${sentence}. Cause: A full disk (since 1970-01-01 00:00:00 UTC) ${conditions[1]!.link}`,
+  ]);
+  expect(bodies[1]!.alerts[0]).toEqual({
+    ...{ status: 'firing', cluster: 'a', label: 'a', kind: 'memberDown', member: '10.0.0.2:2181' },
+    ...{ tone: 'danger', since: '1970-01-01T00:00:00.000Z', incident: expect.any(String), event: 'opened' },
+    text: `${sentenceOf(guessed)}. ${nextStepOf(guessed)} ${conditions[0]!.link}`,
+    link: conditions[0]!.link,
+  });
+});
+
+test('a quota’s message names its znode, and a stale address stays an address', () => {
+  const origin = { place: { path: '/orders', count: 1, watches: null }, client: null };
+  expect(named(found('quotaZnodesNearLimit', null, { origin })).shortText).toContain('/orders');
+  expect(
+    named(found('notInEnsemble', '10.0.0.1:2181', { words: { serves: 'no', connect: '' } })).shortText,
+  ).toContain('10.0.0.1:2181');
+});
+
+test('30 unreachable clusters are one message and one end, despite restarts and a failing target', async () => {
+  const sites = Array.from({ length: 30 }, (_, index) => cluster(`site-${index}`, [1]));
+  const silent = found('noneAnswers', null);
+  const problems = [silent, ...Object.keys(shortNames).map((member) => found('memberDown', member))];
+  const run = async (from: number, current: readonly Problem[]): Promise<void> => {
+    const conditions = sites.flatMap(({ id }) => current.map((one) => named(one, id)));
+    const delivery = new Delivery(slack(), sites, from);
+    for (let at = 0; at < 100_000; at += 10_000) await delivery.deliver(conditions, from + at, never);
+  };
+  await run(0, problems);
+  await run(100_000, problems);
+  await run(200_000, problems.slice(-1));
+  refuses = true;
+  await run(300_000, []);
+  refuses = false;
+  for (const from of [400_000, 500_000]) await run(from, []);
+  const headline = `${sentenceOf(silent)}. Affected: zk1, zk2, zk3`;
+  expect(bodies.map(({ text }) => text.split('\n').map((line) => line.replace(/ http\S+$/, '')))).toEqual([
+    sites.map(({ id }) => `${id}: ${headline} (since 1970-01-01 00:00:00 UTC)`),
+    sites.map(({ id }) => `${id}: Resolved: ${headline}`),
+  ]);
+});
+
+test('the end of an incident says so if its cluster was only removed', async () => {
+  const delivery = await started(0, [problem('noLeader'), problem('hangs')], slack());
+  delivery.follow(slack(), clusters.slice(1), 40_000);
+  await delivery.deliver([], 40_000, never);
+  expect(bodies.slice(1)).toEqual([
+    { text: expect.stringMatching(/^a: Resolved: The cluster was removed .*: A problem\.$/) },
+  ]);
 });
 
 test('a check that could not run alerts when it fails, also after an upgrade or a restart', async () => {

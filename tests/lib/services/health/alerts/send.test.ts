@@ -65,9 +65,7 @@ test('a webhook gets structured alerts, and Slack gets text with markup escaped'
       ...{ incident: '0123456789abcdef', event: 'opened' },
     },
   ]);
-  expect(slack.text).toBe(
-    'Orders &lt;prod&gt;: Writes are slow: zk1 takes 1,501 ms to write to its disk (other members: 4 ms) (since 1970-01-01T00:00:00.000Z)',
-  );
+  expect(slack.text).toBe(`Orders &lt;prod&gt;: ${notice.condition.text} (since 1970-01-01 00:00:00 UTC)`);
 });
 
 test('throws if the target responds with an error, so that the alert is retried', async () => {
@@ -98,5 +96,7 @@ test('an e-mail names the problem in its subject', async () => {
   };
   await send(target, [{ ...notice, event: 'escalated' }]);
   expect(sent).toContain('To: ops@example.org');
-  expect(sent.replace(/=?\r\n */g, ' ')).toMatch(/Subject: .*Now critical: Writes are slow/);
+  expect(sent.replace(/=?\r\n */g, ' ')).toMatch(
+    `Subject: Orders <prod>: Now critical: ${notice.condition.text.slice(0, 20)}`,
+  );
 });

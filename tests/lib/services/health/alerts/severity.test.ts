@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { GET as getMetrics } from '@/app/api/metrics/route';
+import { memberName } from '@/lib/base/connection-string';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterProber } from '@/lib/services/core/probes/prober';
+import { reportedConfigs } from '@/lib/services/core/probes/read-config';
 import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
@@ -12,7 +14,7 @@ import { type FakeMember, startFakeMember } from '../../../../support/fake-membe
 import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
 import { startWebhook, type Webhook } from '../../../../support/webhook';
 
-/** The alerts about a missing member, from the members' replies to the webhook. */
+/** The alerts about a missing member, from the members' replies to the webhook and to Slack. */
 
 /** The proxy of a `stopped` member closes each connection. */
 type State = 'leader' | 'follower' | 'looking' | 'stopped';
@@ -37,8 +39,10 @@ async function startConsole(dataDir?: string): Promise<void> {
   const ports = members.map(({ member }) => member.port);
   shop = cluster('shop', ports, { memberCriticalAfterSeconds: 240 });
   host = startServices([shop], dataDir);
-  const target = alertTargetOf(alertEntry.parse({ type: 'webhook', url: hook.url }), () => hook.url)!;
-  await setConfiguredSettings({ ...consoleHost().settings, alerts: [target] });
+  const alerts = ['webhook', 'slack'].map((type) =>
+    alertTargetOf(alertEntry.parse({ type, url: hook.url }), () => hook.url)!,
+  );
+  await setConfiguredSettings({ ...consoleHost().settings, alerts });
   startRecordingProblems();
 }
 
@@ -100,6 +104,20 @@ test('elections do not escalate the warning, but a lost quorum is critical', asy
   expect(await pass(50, 'looking', 'stopped', 'stopped')).toEqual(
     expect.arrayContaining(['escalated danger memberDown', 'changed danger noLeader']),
   );
+});
+
+test('a lost quorum is three notices, and one short message with the members’ names', async () => {
+  const conf = { at: clock.now(), membership: null, dropsAfterMs: null, maxClientCnxns: null };
+  shop.members.map(memberName).forEach((name, index) => {
+    reportedConfigs(shop).set(name, { ...conf, serverId: String(index + 1), fingerprint: name });
+  });
+  await Promise.all(members.splice(1).map((one) => one.stop()));
+  await pass(10, 'leader');
+  expect(await pass(100, 'looking')).toHaveLength(3);
+  expect(hook.chat.map((text) => text.replace(/ http\S+$/, ''))).toEqual([
+    expect.stringMatching(/^shop: .*zk2.*zk3.* \(since .* UTC\)$/),
+  ]);
+  expect(hook.chat[0]!.length).toBeLessThan(300);
 });
 
 test('two elections within a minute send no critical alert', async () => {

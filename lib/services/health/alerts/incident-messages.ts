@@ -1,0 +1,98 @@
+import { isOutageKind, problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
+import { groupBy } from '@/lib/base/group-by';
+import { keyOf, totalOutages, type Condition, type Notice, type SentAlert } from './rounds';
+
+/**
+ * Reduces notices to the messages that people read. An incident of a cluster's members has one start and one end, and
+ * between them a message only if an alert is more severe than all that are open. Other alerts keep their notices. Pure.
+ */
+
+/** They accompany outages. Wrong settings or lost data do not pass with an outage, so they are reported separately. */
+const symptoms: readonly string[] = [
+  ...([
+    'slowDisk',
+    'slowNetwork',
+    'slowWrites',
+    'slowReads',
+    'slowConsole',
+    'hangs',
+    'memberBehind',
+  ] as const),
+  ...(['repeatedElections', 'unlistedDown', 'noSessions', 'clientsGone'] as const),
+] satisfies ProblemKind[];
+const ofWholeCluster: readonly string[] = [...totalOutages, 'tunnel', 'clientsGone'];
+
+const isOfMembers = ({ kind }: Condition): boolean => isOutageKind(kind) || symptoms.includes(kind);
+
+/** A member that has been down for long is critical, but must not hide the loss of the quorum. */
+const levelOf = ({ tone, kind }: Condition): number =>
+  tone !== 'danger' ? 1 : ofWholeCluster.includes(kind) ? 3 : 2;
+const highest = (conditions: readonly Condition[]): number => Math.max(0, ...conditions.map(levelOf));
+const rankOf = ({ kind }: Condition): number => problemKindNames.indexOf(kind as ProblemKind);
+const byUrgency = ({ condition: one }: Notice, { condition: other }: Notice): number =>
+  levelOf(other) - levelOf(one) || rankOf(one) - rankOf(other) || one.since - other.since;
+
+export interface AlertsOfReceiver {
+  readonly waiting: readonly Notice[];
+  readonly sent: readonly SentAlert[];
+  /** The conditions of this round that are not held back, whether or not they have lasted long enough to fire. */
+  readonly current: readonly Condition[];
+  readonly isSilenced: (condition: Condition) => boolean;
+}
+
+export interface Digest {
+  readonly messages: Notice[];
+  /** These count as sent without a message. */
+  readonly skipped: Notice[];
+}
+
+function headlineOf({ text, shortName }: Condition, all: readonly Condition[]): string {
+  const names = [...new Set(all.flatMap((one) => one.shortName ?? []))].sort();
+  const words = new Set(text.split(/[.,:;]?(?:\s|$)/));
+  const isComplete = names.every((name) => name === shortName || words.has(name));
+  return isComplete ? text : `${text}. Affected: ${names.join(', ')}`;
+}
+
+function digestOf({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Digest {
+  const firing = waiting.filter(({ status }) => status === 'firing').sort(byUrgency);
+  const resolved = waiting.filter(({ status }) => status === 'resolved').sort(byUrgency);
+  const open = sent.map((one): Condition => ({ ...one, tone: one.sent?.tone ?? one.tone }));
+  const fired = [...open, ...firing.map(({ condition }) => condition)];
+  const keys = new Set(fired.map(keyOf));
+  // Each of them fires or passes within 30 s, so waiting for them is bounded.
+  const young = current.filter((one) => !keys.has(keyOf(one)));
+  // A silence says that a problem is known, so it hides no other.
+  const known = highest(open.filter((one) => !isSilenced(one)));
+  const [top] = firing;
+  const rises = top !== undefined && levelOf(top.condition) > known;
+  const isResolved = resolved.length === keys.size;
+  const isOver = isResolved && young.length === 0;
+  if (rises ? highest(young) > levelOf(top.condition) : isResolved && !isOver)
+    return { messages: [], skipped: [] };
+  const headline = rises
+    ? headlineOf(top.condition, [...current, ...firing.map(({ condition }) => condition)])
+    : sent.find((one) => one.sent?.headline !== undefined)?.sent?.headline;
+  const message = (notice: Notice, event: Notice['event'], covers: readonly Notice[]): Notice => {
+    const condition = { ...notice.condition, text: headline ?? notice.condition.text };
+    return { ...notice, event, condition, covers: covers.map((one) => ({ ...one, headline })) };
+  };
+  if (!rises && isOver) return { messages: [message(resolved[0]!, 'ended', waiting)], skipped: [] };
+  if (!rises) return { messages: [], skipped: waiting.map((one) => ({ ...one, headline })) };
+  const event = open.length === 0 ? 'opened' : known === 1 ? 'escalated' : 'changed';
+  // Any alert may be the last to end, so each stores the new headline.
+  const rise = message(top, event, [...open.map((condition) => ({ ...top, condition })), ...firing]);
+  return { messages: isOver ? [rise, message(resolved[0]!, 'ended', resolved)] : [rise], skipped: [] };
+}
+
+export function digestForPeople({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Digest {
+  const ofMembers = waiting.filter(({ condition }) => isOfMembers(condition));
+  const digests = [...groupBy(ofMembers, ({ condition }) => condition.cluster)].map(([cluster, own]) => {
+    const isPart = (one: Condition): boolean => one.cluster === cluster && isOfMembers(one);
+    return digestOf({ waiting: own, sent: sent.filter(isPart), current: current.filter(isPart), isSilenced });
+  });
+  const others = waiting.filter(({ condition }) => !isOfMembers(condition));
+  return {
+    messages: [...digests.flatMap(({ messages }) => messages), ...others],
+    skipped: digests.flatMap(({ skipped }) => skipped),
+  };
+}
