@@ -3,6 +3,7 @@
 import { Bell, EyeOff } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
+import { useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
 import { EmptyState } from '@/components/ui/states';
@@ -77,6 +78,7 @@ function SilencedProblem({
 }) {
   const t = useTranslations('alerts.silences');
   const { is } = useProblemText();
+  const { nameOf } = useMemberNames();
   const current = alerts.problems.find((problem) => covers(silence, problem));
   if (current !== undefined) return is(current);
   const past = alerts.past.find(({ problem }) => covers(silence, problem));
@@ -84,7 +86,7 @@ function SilencedProblem({
     <>
       {past === undefined ? (
         <span className="font-mono text-xs">
-          <VisibleText text={`${silence.kind} ${silence.member ?? ''}`.trim()} />
+          <VisibleText text={`${silence.kind} ${nameOf(silence.member ?? '')}`.trim()} />
         </span>
       ) : (
         is(past.problem)
