@@ -21,7 +21,7 @@ test('a silence without a problem names its member as the other pages do', async
     ...{ at: Date.now(), serverId: '7', fingerprint: member },
     ...{ membership: null, dropsAfterMs: null, maxClientCnxns: null },
   });
-  const body = { kind: 'slowDisk', member, until: Date.now() + 3_600_000 };
+  const body = { kind: 'slowDisk' as const, member, until: Date.now() + 3_600_000 };
   expect((await callRoute(postSilence, 'POST', 'alerts', { body })).status).toBe(200);
   open('/c/alerts/alerts?tab=silences', <AlertsPage cluster="alerts" />);
   await screen.findByText('slowDisk zk7');

@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { ruleOf } from '../diagnosis/problem-rules';
-import { shortNamesOf } from '../overview/short-names';
+import { shortNamesOf } from '../recovery/short-names';
 import { approvalConditions } from './approval-alerts';
 import { linkTo } from './links';
 import type { Condition } from './rounds';
