@@ -26,8 +26,6 @@ interface ObservationValues {
   session: None;
   syncedFollowers: { count: number };
   syncedObservers: { count: number };
-  /** The learners that are connected to the leader, but not in sync. */
-  syncing: { count: number };
   serverId: { id: string };
   voters: { count: number };
   /** The ids of the voters in a member's own server list. */
@@ -46,8 +44,6 @@ interface ObservationValues {
   elected: { epoch: number; count: number };
   /** The oldest znodes are not the ones that the console saw before. */
   otherZnodes: None;
-  servedAs: { role: string };
-  neverAnswered: None;
   started: None;
   /** It stopped serving, and no restart was seen. */
   stoppedServing: None;
@@ -80,7 +76,6 @@ interface ObservationValues {
   /** How many of a series of stalls had this effect. */
   duringStalls: { what: 'paused' | 'fsync' | 'reconnects' | 'expired'; count: number };
   clientsFell: { from: number; to: number };
-  clientsTry: None;
   hostConnections: { host: string; count: number };
   logLine: { line: string };
 }

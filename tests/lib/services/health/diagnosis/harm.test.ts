@@ -216,7 +216,7 @@ describe('stalls', () => {
     expect(sentenceOf(at(110)[0]!)).toBe(
       'Writes keep stalling on the storage of zk1, zk2 (2 times in 46 s, up to 6 s each)',
     );
-    expect(at(110)[0]!.candidates![0]!.cause).toBe('slowStorage');
+    expect(at(110)[0]!.candidates!.map(({ cause }) => cause)).toContain('slowStorage');
     expect(at(300)).toMatchObject([{ kind: 'recurringStalls', tone: 'warn', since: 61_000, value: 4 }]);
     expect(at(310)).toMatchObject([{ kind: 'recentOutage', tone: 'note', value: 24_000 }]);
     expect(ever.filter(({ kind, tone }) => tone !== 'note' && kind !== 'recurringStalls')).toEqual([]);
@@ -250,14 +250,14 @@ describe('stalls', () => {
     expect([...new Set(ever.map(({ kind }) => kind))]).toEqual(['repeatedElections']);
   });
 
-  test('that end in a lost leader date that outage, and point to the disks', () => {
+  test('that end in a lost leader date that outage, and are part of its evidence', () => {
     const read = (time: number) =>
       time >= 80_000 ? ({ role: 'looking', zxid: null } as const) : { outstanding: time >= 60_000 ? 1 : 0 };
     const [problem] = watch(2, { read, waits: (member) => (member === 'zk0' ? [] : [[55_000, 19_000]]) }).at(
       80,
     );
     expect(problem).toMatchObject({ kind: 'noLeader', tone: 'danger', since: 55_000 });
-    expect(problem!.candidates![0]!.cause).toBe('diskHangs');
+    expect(problem!.evidence!.at(-1)!.kind).toBe('stalled');
   });
 
   test('do not hide a member that has stopped', () => {

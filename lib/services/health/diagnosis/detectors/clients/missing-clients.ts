@@ -19,7 +19,7 @@ type Kind = 'clientsGone' | 'hostAtLimit';
 /** Long-lived clients that stay away for longer than a deployment takes are worth a warning. */
 const deploymentMs = 2 * minuteMs;
 
-const hypotheses: readonly Hypothesis[] = [
+const hypothesesOf = (): Hypothesis[] => [
   { cause: 'clientsStopped' },
   { cause: 'clientNetwork' },
   { cause: 'loginRequired' },
@@ -46,7 +46,7 @@ function clientsGone(facts: Facts): ProblemOf<Kind>[] {
   };
   const source = sourceOf(facts.rows.find(({ reading }) => reading?.up)!.reading!);
   const seen = observed('clientsFell', null, source, to, { from: before, to: left });
-  return [withReasoning(problem, [seen], hypotheses, facts.logs)];
+  return [withReasoning(problem, [seen], hypothesesOf(), facts.logs)];
 }
 
 /** Without `conf`, a host with more connections than the default shows that the limit is another one. */

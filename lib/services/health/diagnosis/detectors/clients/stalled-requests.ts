@@ -43,7 +43,7 @@ function ofMember(stall: StalledMember, { now, logs }: Facts): ProblemOf<Kind> {
   const problem = outageProblem(now, { kind: 'memberStalled', member: member.name, since, words: { of } });
   const hypotheses: Hypothesis[] =
     of === 'disk'
-      ? [{ cause: 'diskHangs', supporting: seen }, { cause: 'stuckThread' }]
+      ? [{ cause: 'diskHangs' }, { cause: 'stuckThread' }]
       : [{ cause: 'stuckThread' }, { cause: 'peerLink' }, { cause: 'diskHangs' }];
   const logged: Hypothesis[] = [
     { cause: 'diskFull', needsLog: true },
@@ -54,14 +54,13 @@ function ofMember(stall: StalledMember, { now, logs }: Facts): ProblemOf<Kind> {
 
 function ofCluster(stalls: readonly StalledMember[], { availability, now, logs }: Facts): ProblemOf<Kind> {
   const waiting = stalls.filter(({ of }) => of === 'requests');
-  const disks = stalls.filter(({ of }) => of === 'disk').flatMap(evidenceFor);
   const problem = outageProblem(now, {
     kind: 'writesStalled',
     since: Math.min(...waiting.map(({ since }) => since)),
     words: { members: waiting.map(({ member }) => member.name).join(', ') },
   });
   const hypotheses: Hypothesis[] = [
-    { cause: 'diskHangs', supporting: disks },
+    { cause: 'diskHangs' },
     { cause: 'diskFull' },
     { cause: 'stuckThread' },
     ...(availability.quorum.mode === 'standalone' ? [] : [{ cause: 'peerLink' } as const]),

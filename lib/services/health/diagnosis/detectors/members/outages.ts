@@ -84,7 +84,7 @@ function idleProblem(one: JudgedMember, idle: NonServingMember, facts: Facts): P
   const words = { after, readOnly: one.contact.kind === 'readOnly' ? 'yes' : 'no' };
   const kind = after === 'serving' ? 'notServing' : 'notJoined';
   const problem = asAbsence(outageProblem(facts.now, { kind, member, since, words }), facts);
-  const hypotheses = whyNotServing(one, idle, facts.availability);
+  const hypotheses = whyNotServing(facts.availability);
   return withReasoning(problem, [one.contact, onsetOf(idle), ...one.because], hypotheses, facts.logs);
 }
 
@@ -165,8 +165,8 @@ function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<
   const figures = { value: (quorum.votersUp ?? 0) + unknown, against: quorum.voters ?? members.length };
   const tone = mayBeElecting(availability) && now - (stall?.from ?? now) < electionMs ? 'warn' : 'danger';
   const problem = outageProblem(now, { kind: 'noLeader', tone, since, ...figures, words });
-  const seen = [...members.map(({ contact }) => contact), ...evidence];
-  return withReasoning(problem, seen, whyNoLeader(availability, now - since, stalled), logs);
+  const seen = [...members.map(({ contact }) => contact), ...evidence, stalled];
+  return withReasoning(problem, seen, whyNoLeader(availability, now - since), logs);
 }
 
 /** Reports nothing until each member has been read once. */

@@ -14,7 +14,7 @@ const startsShown = 5;
 
 /** Members that restart in turn are one problem. */
 function inTurn(rows: readonly MemberRow[], facts: Facts): ProblemOf<'crashLoop'> | null {
-  const { now, logs, availability } = facts;
+  const { now, logs } = facts;
   const loops = rows.flatMap((row) => anyRestartLoop(row, rows, now) ?? []);
   if (!loops.some(({ isInTurn }) => isInTurn)) return null;
   const since = Math.min(...loops.map((loop) => loop.since));
@@ -25,7 +25,7 @@ function inTurn(rows: readonly MemberRow[], facts: Facts): ProblemOf<'crashLoop'
   const words = { members: rows.map(({ name }) => name).join(', ') };
   const figures = { member: null, since, value: seen.length, against: now - since, words };
   const problem = { kind: 'crashLoop', tone: 'warn', ...figures, isCertain: true } as const;
-  return withReasoning(problem, seen.slice(-startsShown), whyExits(availability.members[0]!, since), logs);
+  return withReasoning(problem, seen.slice(-startsShown), whyExits(), logs);
 }
 
 export const crashLoops: ProblemDetector<'crashLoop'> = (facts) => {
@@ -33,7 +33,7 @@ export const crashLoops: ProblemDetector<'crashLoop'> = (facts) => {
   const all = inTurn(rows, facts);
   if (all !== null) return [all];
   return rows.flatMap((row): ProblemOf<'crashLoop'>[] => {
-    const { now, logs, availability } = facts;
+    const { now, logs } = facts;
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];
     const { since, starts } = loop;
@@ -41,11 +41,7 @@ export const crashLoops: ProblemDetector<'crashLoop'> = (facts) => {
     const seen = row.starts
       .slice(-Math.min(starts, startsShown))
       .map((at) => observed('started', row.name, 'console', at, {}));
-    const hypotheses = whyExits(
-      availability.members.find(({ name }) => name === row.name)!,
-      since,
-    );
     const problem = asAbsence({ kind: 'crashLoop', tone: 'warn', ...figures, isCertain: true }, facts);
-    return [withReasoning(problem, seen, hypotheses, logs)];
+    return [withReasoning(problem, seen, whyExits(), logs)];
   });
 };
