@@ -1,8 +1,10 @@
 'use client';
 
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { hasOwnProblem, stateTextClass } from '@/components/ui/cluster-state';
+import { stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
+import { useFirstLine } from '@/components/ui/first-line';
 import { Link } from '@/components/ui/link';
 import { memberNamesOf } from '@/components/ui/member-names';
 import { useProblemText } from '@/components/ui/problem-text';
@@ -10,13 +12,13 @@ import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
 import { Since } from '@/components/ui/values';
 import type { ClusterHealth } from '@/lib/api/clusters';
-import { problemKinds } from '@/lib/api/problem-kinds';
+import { problemKinds, subjectOf } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import type { FleetRow } from './fleet-rows';
 
-/** Shows each problem of a cluster with its age, or why its state is unknown. */
+/** Shows the first line of a cluster's Overview and its other problems, or why its state is unknown. */
 export function FleetStatus({ row }: { readonly row: FleetRow }) {
   const t = useTranslations('fleet');
   const { health, state } = row;
@@ -28,18 +30,25 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
     );
   if (health === null) return <span className="text-ink-2">{t('unread')}</span>;
   if (state === 'healthy' && health.problemCount === 0 && health.down.length === 0)
-    return <span className="sr-only text-ink-3 sm:not-sr-only">{t('states.healthy')}</span>;
+    return (
+      <span className="sr-only text-ink-3 sm:not-sr-only">
+        <Sentence row={row} health={health} />
+      </span>
+    );
+  const leading = health.verdict.line.problem;
+  const leads = (one: Problem) => one.kind === leading?.kind && subjectOf(one) === subjectOf(leading);
   const isSilent = health.problem?.kind === 'noneAnswers';
   // If no member answers, a line for each member would only repeat that.
   const shown = health.problems.filter(
     ({ kind, member }) => !(isSilent && member !== null && problemKinds[kind].namesAbsent),
   );
-  const more = health.problemCount - shown.length;
+  const others = shown.filter((one) => !leads(one));
+  const more = health.problemCount - others.length - (leading !== null && leading.tone !== 'note' ? 1 : 0);
   // The width gives the list a line of its own on a phone.
   return (
     <ul className="flex flex-col gap-1 py-0.5 wrap-anywhere max-sm:mb-0.5 max-sm:w-screen max-sm:max-w-full max-sm:text-sm">
       <Verdict row={row} health={health} />
-      {shown.map((problem, index) => (
+      {others.map((problem, index) => (
         <ProblemLine key={index} row={row} problem={problem} />
       ))}
       {more > 0 && (
@@ -61,7 +70,23 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
   );
 }
 
-function ProblemLine({ row, problem }: { readonly row: FleetRow; readonly problem: Problem }) {
+interface HealthProps {
+  readonly row: FleetRow;
+  readonly health: ClusterHealth;
+}
+
+function Sentence({ row, health }: HealthProps) {
+  return useFirstLine(health.verdict.line, memberNamesOf(row.shortNames));
+}
+
+interface ProblemLineProps {
+  readonly row: FleetRow;
+  readonly problem: Problem;
+  /** Replaces the problem's description. */
+  readonly children?: ReactNode;
+}
+
+function ProblemLine({ row, problem, children }: ProblemLineProps) {
   const t = useTranslations('fleet');
   const { is } = useProblemText(memberNamesOf(row.shortNames));
   return (
@@ -70,7 +95,7 @@ function ProblemLine({ row, problem }: { readonly row: FleetRow; readonly proble
         href={problemPage(row.id, problem)}
         className={cx('link mr-1', stateTextClass[problem.tone === 'danger' ? 'danger' : 'warn'])}
       >
-        {is(problem)}
+        {children ?? is(problem)}
       </Link>{' '}
       <span className="text-xs whitespace-nowrap text-ink-2">
         {t.rich('problemAge', { age: () => <Since at={problem.since} /> })}
@@ -79,17 +104,23 @@ function ProblemLine({ row, problem }: { readonly row: FleetRow; readonly proble
   );
 }
 
-/** The Overview's verdict, unless a problem of ZooKeeper or a note already says more. */
-function Verdict({ row: { id, state }, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
-  const t = useTranslations();
-  const { title, votersDown, growth, unchecked = [] } = health.verdict;
-  if (state === 'healthy') return <li className="text-ink-3">{t('fleet.states.healthy')}</li>;
-  if (hasOwnProblem(health) || state === 'unknown' || state === 'restarting') return null;
+/** The Overview's first line, unless it is out of date or a note says more. */
+function Verdict({ row, health }: HealthProps) {
+  const { id, state } = row;
+  const { line, unchecked = [] } = health.verdict;
+  const sentence = <Sentence row={row} health={health} />;
+  if (line.problem !== null)
+    return (
+      <ProblemLine row={row} problem={line.problem}>
+        {sentence}
+      </ProblemLine>
+    );
+  if (state === 'unknown' || state === 'restarting') return null;
   return (
-    <li className={stateTextClass[state]}>
-      {t(`overview.verdict.${title}`, { down: votersDown, what: growth ?? '' })}{' '}
+    <li className={state === 'healthy' ? 'text-ink-3' : stateTextClass[state]}>
+      {sentence}
       {state === 'partly' && unchecked.length > 0 && (
-        <Link href={pagePaths.overview(id)} className="link text-xs text-ink-2">
+        <Link href={pagePaths.overview(id)} className="link block text-xs text-ink-2">
           <UncheckedCriteria names={unchecked} />
         </Link>
       )}
@@ -97,20 +128,25 @@ function Verdict({ row: { id, state }, health }: { readonly row: FleetRow; reado
   );
 }
 
-function Notes({ row, health }: { readonly row: FleetRow; readonly health: ClusterHealth }) {
+function Notes({ row, health }: HealthProps) {
   const t = useTranslations('fleet');
   const { down, problems, isStale, serving, looking } = health;
   const isUnknown = row.state === 'unknown';
+  const said = isUnknown || row.state === 'restarting' ? null : health.verdict.line.observed;
   const isOld = isStale || (isUnknown && serving > 0);
   return (
     <>
       {row.restart !== null && <li className={stateTextClass.restarting}>{t('restarting')}</li>}
-      {down.length > 0 && !problems.some(({ kind }) => problemKinds[kind].namesAbsent) && (
-        <li className={stateTextClass.warn}>
-          {t('down', { members: down.map(memberNamesOf(row.shortNames).nameOf).join(', ') })}
-        </li>
+      {down.length > 0 &&
+        said !== 'silent' &&
+        !problems.some(({ kind }) => problemKinds[kind].namesAbsent) && (
+          <li className={stateTextClass.warn}>
+            {t('down', { members: down.map(memberNamesOf(row.shortNames).nameOf).join(', ') })}
+          </li>
+        )}
+      {looking && problems.length === 0 && said !== 'idle' && said !== 'noLeader' && (
+        <li className={stateTextClass.warn}>{t('looking')}</li>
       )}
-      {looking && problems.length === 0 && <li className={stateTextClass.warn}>{t('looking')}</li>}
       {isOld && <li className="text-ink-2">{t.rich('stale', { age: () => <Since at={health.at} /> })}</li>}
       {isUnknown && !isOld && <li className="text-ink-2">{t('noRole')}</li>}
     </>

@@ -3,13 +3,17 @@
 import dynamic from 'next/dynamic';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { useDisplay } from '@/components/ui/display';
+import { useMemberNames } from '@/components/ui/member-names';
 import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { useProblemText } from '@/components/ui/problem-text';
 import { lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { useCauseLine, useOriginLine } from './cause-line';
+import { verdictOf } from '@/lib/api/verdict';
+import { inLanguage } from '@/lib/base/localized-text';
+import { useCauseLine } from './cause-line';
 import type { ProblemDetailsProps } from './problem-details';
 import { ElectionRow, recentElection } from './election-row';
 
@@ -24,13 +28,15 @@ export interface ProblemListProps {
   readonly whatChanged: ProblemDetailsProps['whatChanged'];
 }
 
-/** Lists everything that needs attention, worst first. Hidden if there is nothing. */
+/** Lists everything that needs attention, worst first. The problem of the first line does not repeat its sentence. */
 export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatChanged }: ProblemListProps) {
   const t = useTranslations('overview');
-  const { is } = useProblemText();
+  const { is, brief } = useProblemText();
+  const { inText } = useMemberNames();
+  const { locale } = useDisplay();
   const causeLine = useCauseLine();
-  const originLine = useOriginLine();
   const { problems, notes } = overview;
+  const leading = verdictOf(overview).line.problem;
   const election = recentElection(overview);
   const groups = lastingBlindGroups(overview);
   const shared = groups.find(({ what }) => what === 'sharedAddress');
@@ -41,29 +47,37 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
     isOpen: opened.includes(id),
     onToggle: () => setOpened(opened.includes(id) ? opened.filter((one) => one !== id) : [...opened, id]),
   });
+  // The first line leaves out how a member fails to answer.
+  const contactOf = ({ evidence: [first] = [], words }: Problem) =>
+    first?.source === 'connection' && words?.['how'] !== 'other'
+      ? inText(inLanguage(first.text, locale))
+      : undefined;
   const rowOf = (problem: Problem) => {
     const { kind, tone, since } = problem;
     const id = `${kind} ${subjectOf(problem)}`;
+    const leads = problem === leading;
     return (
       <ProblemRow
         key={id}
         {...disclosure(id)}
         kind={kind}
         tone={tone}
-        title={is(problem)}
-        summary={causeLine(problem) ?? originLine(problem)}
+        title={leads ? t('problems.leading') : is(problem)}
+        summary={leads ? contactOf(problem) : causeLine(problem)}
         since={since}
       >
+        {leads && is(problem) !== brief(problem) && <p>{is(problem)}</p>}
         <ProblemDetails cluster={cluster} problem={problem} overview={overview} whatChanged={whatChanged} />
       </ProblemRow>
     );
   };
   const rows = [
-    ...problems.map(rowOf),
+    leading !== null && rowOf(leading),
+    ...problems.filter((one) => one !== leading).map(rowOf),
     election !== null && (
       <ElectionRow key="election" {...disclosure('election')} cluster={cluster} {...election} />
     ),
-    ...notes.map(rowOf),
+    ...notes.filter((one) => one !== leading).map(rowOf),
     shared !== undefined && (
       <ProblemRow
         key="shared"

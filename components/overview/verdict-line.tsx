@@ -7,12 +7,17 @@ import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { useFirstLine } from '@/components/ui/first-line';
+import { useNow } from '@/components/ui/now';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
+import type { FirstLine } from '@/lib/api/first-line';
 import { criteriaIn } from '@/lib/api/health-criteria';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
+import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
+import { formatTime } from '@/lib/base/format';
 import { sentenceGap } from '@/lib/base/punctuation';
+import { useCauseLine } from './cause-line';
 
 const VerdictEvidence = dynamic(() => import('./verdict-evidence').then((module) => module.VerdictEvidence), {
   ssr: false,
@@ -33,12 +38,23 @@ export interface VerdictLineProps {
   readonly children?: (isCalm: boolean) => ReactNode;
 }
 
-/** ZooKeeper's own verdict: whether it works, and how many voters may fail. */
+function Headline({ line }: { readonly line: FirstLine }) {
+  const { zone } = useDisplay();
+  const now = useNow();
+  const time =
+    line.problem === null ? undefined : formatTime(line.problem.since, now, zone).replace(/:\d\d$/, '');
+  const sentence = useFirstLine(line, undefined, time);
+  return <span className="block text-xl font-semibold wrap-anywhere text-ink">{sentence}</span>;
+}
+
+/** ZooKeeper's own verdict in one sentence, with the cause if it was observed, and how many voters may fail. */
 export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
   const t = useTranslations('overview.verdict');
   const { locale } = useDisplay();
   const facts = useTranslations('overview.facts');
-  const { title, detail, tone } = verdictOf(overview);
+  const { title, detail, tone, line } = verdictOf(overview);
+  const causeLine = useCauseLine();
+  const cause = line.problem === null ? undefined : causeLine(line.problem);
   const { voters, votersUp, canLose } = ensembleStatusOf(overview);
   const {
     mode,
@@ -49,24 +65,19 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
     assumes = [],
   } = overview.quorum;
   const evidence = overview.verdict?.evidence ?? [];
-  // During an outage, the criteria that it hides are of no interest.
-  const unchecked =
-    tone === 'danger' || title === 'reading' || title === 'intermittent'
-      ? []
-      : criteriaIn('unchecked', overview.criteria);
+  // These explain why a cluster without a fault is not green.
+  const unchecked = title === 'unchecked' ? criteriaIn('unchecked', overview.criteria) : [];
   const [isOpen, setOpen] = useState(false);
   const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];
   const counts = {
-    down: voters - votersUp,
     // A lower bound has no room for the assumption that it rests on.
     canLose: canLose ?? (assumes.length === 0 ? canLoseAtLeast : 0),
-    unknown: votersUnknown,
-    what: growthOf(overview) ?? '',
     assumes: new Intl.ListFormat(locale).format(assumes.map((name) => t(`assumes.${name}`))),
   };
   const hasCounts =
     mode === 'ensemble' && votersUp > 0 && !['unreached', 'strangers', 'reading'].includes(title);
+  const lacksObservers = (observersUp ?? 0) < observers;
   return (
     <section
       aria-label={t('label')}
@@ -79,8 +90,9 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
         </span>
         <div className="min-w-0 text-ink-2">
           <p role="status" className="inline">
-            <span className="block text-xl font-semibold text-ink">{t(title, counts)}</span>{' '}
-            <span>{t(`detail.${detail}`, counts)}</span>
+            <Headline line={line} />{' '}
+            {cause !== undefined && <span className="wrap-anywhere">{cause + sentenceGap(locale)}</span>}
+            {detail !== null && <span>{t(`detail.${detail}`, counts)}</span>}
             {sentenceGap(locale)}
             {unchecked.length > 0 && (
               <span>
@@ -100,15 +112,17 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
           )}
         </div>
       </div>
-      {hasCounts && (
+      {hasCounts && (line.voters === null || lacksObservers) && (
         <p className="tnum flex flex-wrap gap-x-4 text-ink-2 max-sm:grow max-sm:pl-11">
-          <Term id="quorum" className="min-h-6">
-            {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'voters', {
-              up: votersUp,
-              all: voters,
-            })}
-          </Term>{' '}
-          {(observersUp ?? 0) < observers && (
+          {line.voters === null && (
+            <Term id="quorum" className="min-h-6">
+              {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'voters', {
+                up: votersUp,
+                all: voters,
+              })}
+            </Term>
+          )}{' '}
+          {lacksObservers && (
             <Term id="observer" className="min-h-6">
               {facts('observers', { up: observersUp ?? 0, all: observers })}
             </Term>

@@ -6,7 +6,7 @@ import { cx } from './cx';
 export const clusterStates = ['danger', 'warn', 'unknown', 'partly', 'restarting', 'healthy'] as const;
 export type ClusterState = (typeof clusterStates)[number];
 
-export const hasOwnProblem = ({ problemCount, otherProblemCount }: ClusterHealth): boolean =>
+const hasOwnProblem = ({ problemCount, otherProblemCount }: ClusterHealth): boolean =>
   problemCount > otherProblemCount;
 
 /**

@@ -56,7 +56,7 @@ function Causes({ causes }: { readonly causes: readonly Candidate[] }) {
   const { inText } = useMemberNames();
   const { locale } = useDisplay();
   return (
-    <ol className={cx('flex flex-col gap-1.5', causes.length > 1 && 'list-decimal pl-5 marker:text-ink-2')}>
+    <ul className={cx('flex flex-col gap-1.5', causes.length > 1 && 'list-disc pl-5 marker:text-ink-2')}>
       {causes.map(({ cause, status, text, next, supporting, excluding }) => (
         <li key={cause} data-cause={cause} className="space-y-0.5">
           <p className="font-medium">{inText(inLanguage(text, locale))}</p>
@@ -64,7 +64,7 @@ function Causes({ causes }: { readonly causes: readonly Candidate[] }) {
           <EvidenceList evidence={status === 'excluded' ? excluding : supporting} />
         </li>
       ))}
-    </ol>
+    </ul>
   );
 }
 
@@ -102,9 +102,7 @@ export function ReasoningView({ reasoning, className }: ReasoningViewProps) {
         <div className="flex min-w-0 flex-col gap-1">
           {remaining.length > 0 && (
             <p className={headingClass}>
-              {remaining[0]!.status === 'confirmed'
-                ? t('confirmed')
-                : t('possible', { count: remaining.length })}
+              {remaining[0]!.status === 'confirmed' ? t('confirmed') : t('possible')}
             </p>
           )}
           <Causes causes={remaining.map((one) => ({ ...one, supporting: one.supporting.filter(isNew) }))} />

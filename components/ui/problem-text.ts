@@ -21,21 +21,31 @@ function withLocalLists(problem: Problem, locale: string): Problem {
   return { ...problem, words };
 }
 
+interface ProblemTexts {
+  readonly is: (problem: Problem) => string;
+  /** The description for a first line. `time` is when the problem began. */
+  readonly brief: (problem: Problem, time?: string) => string;
+  readonly next: (problem: Problem) => string;
+}
+
 /**
- * Returns translators for a problem's description (`is`) and its advice (`next`). The description has the members' short
- * names, by default those of the page's cluster. The advice keeps their addresses, which its steps need.
+ * Returns translators for a problem's description and its advice. The description has the members' short names, by
+ * default those of the page's cluster. The advice keeps their addresses, which its steps need.
  */
-export function useProblemText(
-  names?: MemberNames,
-): Readonly<Record<'is' | 'next', (problem: Problem) => string>> {
+export function useProblemText(names?: MemberNames): ProblemTexts {
   const t = useTranslations('problems') as unknown as Translate;
   const readableText = useReadableText();
   const { locale } = useDisplay();
-  const text = (part: 'is' | 'next') => (problem: Problem) =>
-    readableText(t(`${part}.${problem.kind}`, problemFigures(withLocalLists(problem, locale), locale)));
   const own = useMemberNames();
-  // This problem is about an entry of the connection string.
-  const is = (problem: Problem) =>
-    problem.kind === 'notInEnsemble' ? text('is')(problem) : (names ?? own).inText(text('is')(problem));
-  return { is, next: text('next') };
+  const text = (part: 'is' | 'next', problem: Problem, as?: 'brief', time = 'no') => {
+    const figures = problemFigures(withLocalLists(problem, locale), locale, as);
+    return readableText(t(`${part}.${problem.kind}`, { ...figures, time }));
+  };
+  return {
+    // This problem is about an entry of the connection string.
+    is: (problem) =>
+      problem.kind === 'notInEnsemble' ? text('is', problem) : (names ?? own).inText(text('is', problem)),
+    brief: (problem, time) => (names ?? own).inText(text('is', problem, 'brief', time)),
+    next: (problem) => text('next', problem),
+  };
 }

@@ -4,6 +4,7 @@ import { availabilityFigure } from './availability';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
 import { faultCode } from './fault-code';
+import { observedStates, requestStates } from './first-line';
 import { criterionNames } from './health-criteria';
 import { currentLatency, probeMode } from './latency';
 import { problem } from './problems';
@@ -68,6 +69,14 @@ export const clusterHealth = z.object({
     growth: z.enum(['znodes', 'watches']).nullable(),
     /** The criteria of health for which the console has no evidence. The Overview's `criteria` say why. */
     unchecked: z.array(z.enum(criterionNames)).optional(),
+    /** The parts of the sentence that pages show: the leading problem or note, or else what was observed. */
+    line: z.object({
+      problem: problem.nullable(),
+      observed: z.enum(observedStates).nullable(),
+      members: z.array(z.string()),
+      requests: z.enum(requestStates),
+      voters: z.object({ up: z.int(), all: z.int() }).nullable(),
+    }),
   }),
   /** Several probes in a row are overdue, so the other fields may be outdated. */
   isStale: z.boolean(),

@@ -51,6 +51,7 @@ export const candidate = z.object({
   text,
   /** The one check that would settle it. For a confirmed cause, how to fix it. */
   next: text,
+  /** The observations that confirm it, and the log lines that point to it. */
   supporting: z.array(evidence),
   excluding: z.array(evidence),
 });
@@ -59,7 +60,7 @@ export type Candidate = z.infer<typeof candidate>;
 export const reasoning = z.object({
   /** The observations that the statement follows from. */
   evidence: z.array(evidence).optional(),
-  /** Confirmed causes first, then the possible ones by their support, then the excluded ones. */
+  /** Confirmed causes first, then the possible ones, then the excluded ones. The order says nothing about likelihood. */
   candidates: z.array(candidate).optional(),
 });
 export type Reasoning = z.infer<typeof reasoning>;

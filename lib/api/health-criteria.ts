@@ -47,6 +47,7 @@ const admission = {
   /** There are signs of refusals that are not, or not yet, a problem. */
   someRefused: 'unchecked',
   loginsRefused: 'unchecked',
+  connectionsFell: 'unchecked',
   consoleRefused: 'unchecked',
   memberUnreached: 'unchecked',
   limitUnseen: 'unchecked',

@@ -35,8 +35,8 @@ export function problemCommand({ words }: Problem, locale: string): SuggestedCom
   return { command: words?.['command'] ?? null, dataLoss: dataLoss ?? null };
 }
 
-/** As `plain` text, the advice includes the command. */
-export function problemFigures(problem: Problem, locale: string, as: 'page' | 'plain' = 'page') {
+/** As `plain` text, the advice includes the command. A `brief` sentence leaves out what varies during an incident. */
+export function problemFigures(problem: Problem, locale: string, as: 'page' | 'plain' | 'brief' = 'page') {
   const { kind, member, value, against, words, origin } = problem;
   const isChinese = locale.startsWith('zh');
   const step = as === 'page' ? words?.[isChinese ? 'stepZh' : 'stepEn'] : undefined;
@@ -59,7 +59,10 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     start: 'start',
     intended: 'no',
     stalls: 'no',
+    standalone: 'no',
+    time: 'no',
     ...words,
+    brief: as === 'brief' ? 'yes' : 'no',
     ...(isChinese &&
       words?.['members'] !== undefined && { members: words['members'].replaceAll(', ', '、') }),
     ...(isChinese && words?.['reasonZh'] !== undefined && { reason: words['reasonZh'] }),

@@ -131,6 +131,7 @@ const kinds = {
   dataDiffers: { figure: 'count', page: 'members', verdict: 'members', fails: 'agreement' },
   /** Several members report the same id, so they have one vote. */
   duplicateId: { figure: 'count', page: 'members', verdict: 'members' },
+  /** A member keeps restarting, or those in `words.members` do in turn. `against` is the time since the first restart. */
   crashLoop: {
     figure: 'count',
     against: 'duration',
@@ -176,8 +177,8 @@ const kinds = {
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', isOutage: true, namesAbsent: true },
   /** Members refuse clients that have seen a newer zxid. The value is the number of attempts. */
   clientsAhead: { figure: 'count', page: 'members', verdict: 'members', fails: 'admission' },
-  /** Nearly all clients have suddenly gone. The value is their number now, and `against` their number before. */
-  clientsGone: { figure: 'count', page: 'metrics', verdict: 'members', fails: 'admission' },
+  /** Nearly all connections have suddenly gone. The value is their number now, and `against` their number before. */
+  clientsGone: { figure: 'count', page: 'metrics', verdict: 'members' },
   /** The member serves according to its four-letter words, but the console gets no session there. */
   noSessions: { figure: 'duration', page: 'members', verdict: 'members', fails: 'admission' },
   /** The leader lacks voters that the connection string omits. `against` is the number of all voters. */

@@ -1,10 +1,11 @@
+import type { FirstLine } from './first-line';
 import { criteriaIn, type Criteria, type CriterionName } from './health-criteria';
 import type { MemberView, OverviewResponse } from './overview';
 import { problemKinds, type ProblemKind } from './problem-kinds';
 import type { Problem } from './problems';
 import { redundancies, redundancyOf } from './redundancy';
 
-/** Chooses the verdict from the server's conclusions, for the Overview, the list of clusters and the browser tab alike. */
+/** Chooses the verdict and its sentence from the server's conclusions, for the Overview, the list of clusters and the browser tab alike. */
 
 type EnsembleStatusKind =
   /** Some members have not been probed yet. */
@@ -37,12 +38,14 @@ interface Health extends Pick<OverviewResponse, 'quorum' | 'problems'> {
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
 
+const isIdle = ({ role }: Health['members'][number]): boolean => role === 'looking' || role === 'readOnly';
+
 function kindOf({ members, quorum }: Health, votersUp: number, voters: number): EnsembleStatusKind {
   if (members.some(({ role, up }) => role === 'unknown' && !up)) return 'reading';
   if (quorum.writes === 'no') return 'stopped';
   if (quorum.writes !== 'yes') {
-    const isLooking = members.some(({ role }) => role === 'looking' || role === 'readOnly');
-    return isLooking && !members.some(({ role }) => servingRoles.has(role)) ? 'leaderless' : 'unknown';
+    if (!members.some(isIdle) || members.some(({ role }) => servingRoles.has(role))) return 'unknown';
+    return quorum.mode === 'standalone' ? 'stopped' : 'leaderless';
   }
   if (quorum.mode === 'standalone') return 'standaloneUp';
   return redundancyOf({ ...quorum, voters, votersUp });
@@ -57,7 +60,7 @@ export function ensembleStatusOf(health: Health): EnsembleStatus {
 
 export const verdictTones = ['good', 'planned', 'neutral', 'warn', 'danger'] as const;
 
-/** The keys below `overview.verdict`. */
+/** The names of the verdicts in the API. Pages show the sentence instead. */
 export const verdictTitles = [
   ...redundancies,
   'reading',
@@ -85,23 +88,25 @@ export const verdictTitles = [
 
 interface Verdict {
   readonly title: (typeof verdictTitles)[number];
-  /** A key below `overview.verdict.detail`. */
+  readonly tone: (typeof verdictTones)[number];
+  readonly line: FirstLine;
+  /** A key below `overview.verdict.detail`. Null if the sentence says all. */
   readonly detail:
-    | EnsembleStatusKind
+    | Exclude<EnsembleStatusKind, 'reading'>
     | 'electing'
     | 'silent'
     | 'unreached'
     | 'strangers'
-    | 'dataLost'
-    | 'stalled'
-    | 'refusing'
-    | 'intermittent'
     | 'recovered'
     | 'zxidBack'
     | 'assumed'
-    | 'weighted';
-  readonly tone: (typeof verdictTones)[number];
+    | 'weighted'
+    | null;
 }
+
+/** A verdict before its sentence. Without a `problem`, the sentence is about the state of the members. */
+type Finding = Omit<Verdict, 'line'> & { readonly problem?: Problem | undefined };
+type Subject = Health & Pick<OverviewResponse, 'restart'>;
 
 /** Whether a problem is about the members, and not about the console, a client or the data of an application. */
 function isOfMembers({ kind, member }: Problem): boolean {
@@ -121,78 +126,145 @@ export function growthOf({ problems, notes = [] }: Health): 'znodes' | 'watches'
 }
 
 /** Whether the running restart explains every member that does not serve. */
-function isPlanned({ members, restart }: Health & Pick<OverviewResponse, 'restart'>): boolean {
+function isPlanned({ members, restart }: Subject): boolean {
   return restart?.isStepOpen === true && members.every(({ name, up }) => up || name === restart.member);
 }
 
 /** A figure that rests on an assumption is shown with it. */
-function detailOf(kind: EnsembleStatusKind, { quorum }: Health): Verdict['detail'] {
+function detailOf(kind: Exclude<EnsembleStatusKind, 'reading'>, { quorum }: Health): Verdict['detail'] {
   const hasFigure = kind === 'safe' || kind === 'degraded' || kind === 'noSpare';
   if (hasFigure && quorum.assumes !== undefined) return 'assumed';
   return kind === 'noSpare' && (quorum.grouped || quorum.needed !== undefined) ? 'weighted' : kind;
 }
 
-/** Returns ZooKeeper's own verdict. Problems of applications and checks never change it. */
-export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): Verdict {
+/** Each restart of a series causes other problems for a moment, so only a critical one takes its place. */
+function restartsIn(own: readonly Problem[]): Problem | undefined {
+  const isWorse = own.some(({ kind, tone }) => kind !== 'crashLoop' && tone === 'danger');
+  return isWorse ? undefined : own.find(({ kind }) => kind === 'crashLoop');
+}
+
+/** A missing member that the restart does not explain begins as a warning. */
+const isExpected = (health: Subject, own: readonly Problem[]): boolean =>
+  isPlanned(health) &&
+  !own.some(({ tone, words }) => tone === 'danger' || words?.['absentSince'] !== undefined);
+
+/** Returns the verdict if the console sees no service, or one that clients cannot rely on. */
+function failureOf(health: Subject, kind: EnsembleStatusKind, own: readonly Problem[]): Finding | null {
   const { members, quorum, restart } = health;
-  const own = health.problems.filter(isOfMembers);
-  const has = (wanted: ProblemKind) => own.some(({ kind }) => kind === wanted);
-  const { kind } = ensembleStatusOf(health);
+  const find = (wanted: ProblemKind) => own.find((one) => one.kind === wanted);
+  const danger = (title: Verdict['title'], problem: Problem | undefined, detail: Verdict['detail'] = null) =>
+    ({ title, tone: 'danger', problem, detail }) as const;
+  const silence = find('noneAnswers');
   // If the jump host fails, or the members only turn the console away, they may still be healthy.
-  const isTurnedAway = own.some((one) => one.kind === 'noneAnswers' && one.words?.['how'] === 'closes');
-  if (has('tunnel') || isTurnedAway) return { title: 'unreached', detail: 'unreached', tone: 'danger' };
-  if (has('strangers')) return { title: 'strangers', detail: 'strangers', tone: 'danger' };
-  if (kind === 'reading') return { title: kind, detail: kind, tone: 'neutral' };
+  const barrier = find('tunnel') ?? (silence?.words?.['how'] === 'closes' ? silence : undefined);
+  if (barrier) return danger('unreached', barrier, 'unreached');
+  if (find('strangers')) return danger('strangers', find('strangers'), 'strangers');
+  if (kind === 'reading') return { title: kind, tone: 'neutral', detail: null };
   const stalls = own.find((one) => one.words?.['recurs'] === 'yes');
   // During each stall the members' readings contradict each other, so only a lasting failure replaces this line.
-  if (stalls !== undefined && !own.some((one) => one !== stalls && one.tone === 'danger'))
-    return {
-      title: 'intermittent',
-      detail: 'intermittent',
-      tone: stalls.tone === 'danger' ? 'danger' : 'warn',
-    };
-  if (has('noneAnswers') || !members.some(({ up }) => up))
-    return { title: members.length === 1 ? 'standaloneSilent' : 'silent', detail: 'silent', tone: 'danger' };
-  if (has('writesStalled')) return { title: 'stalled', detail: 'stalled', tone: 'danger' };
-  // A missing member that the restart does not explain begins as a warning.
-  const isExpected =
-    isPlanned(health) &&
-    !own.some(({ tone, words }) => tone === 'danger' || words?.['absentSince'] !== undefined);
-  const isLeaderless = kind === 'stopped' || kind === 'leaderless';
-  if (
-    (isLeaderless || kind === 'unknown') &&
-    isExpected &&
-    restart?.role === 'leader' &&
-    quorum.holds !== false
-  )
-    return { title: 'electing', detail: 'electing', tone: 'planned' };
-  if (isLeaderless) return { title: kind, detail: kind, tone: 'danger' };
-  const loss = own.find((problem) => problem.kind === 'dataLost');
-  if (loss !== undefined)
-    return {
-      title: 'dataLost',
-      detail: loss.words?.['refuses'] === 'yes' ? 'zxidBack' : 'dataLost',
-      tone: 'danger',
-    };
-  const failsBadly = (name: CriterionName) =>
-    own.some((one) => one.tone === 'danger' && problemKinds[one.kind].fails === name);
-  if (failsBadly('agreement')) return { title: 'diverged', detail: 'strangers', tone: 'danger' };
-  if (failsBadly('admission')) return { title: 'refusing', detail: 'refusing', tone: 'danger' };
-  const detail = detailOf(kind, health);
+  if (stalls && !own.some((one) => one !== stalls && one.tone === 'danger'))
+    return { ...danger('intermittent', stalls), tone: stalls.tone === 'danger' ? 'danger' : 'warn' };
+  const outage = own.find((one) => problemKinds[one.kind].isOutage);
+  if (silence || !members.some(({ up }) => up))
+    return danger(members.length === 1 ? 'standaloneSilent' : 'silent', silence ?? outage, 'silent');
+  if (find('writesStalled')) return danger('stalled', find('writesStalled'));
+  const isStopped = kind === 'stopped' || kind === 'leaderless';
+  const isElecting = isExpected(health, own) && restart?.role === 'leader' && quorum.holds !== false;
+  if ((isStopped || kind === 'unknown') && isElecting)
+    return { title: 'electing', tone: 'planned', detail: 'electing' };
+  if (isStopped) {
+    const isAlone = quorum.mode === 'standalone';
+    const problem = restartsIn(own) ?? (isAlone ? outage : find('noLeader'));
+    const isSaid = isAlone || (kind === 'stopped' && problem?.kind !== 'crashLoop');
+    return danger(kind, problem, isSaid ? null : kind);
+  }
+  const loss = find('dataLost');
+  if (loss) return danger('dataLost', loss, loss.words?.['refuses'] === 'yes' ? 'zxidBack' : null);
+  const failing = (name: CriterionName) =>
+    own.find((one) => one.tone === 'danger' && problemKinds[one.kind].fails === name);
+  if (failing('agreement')) return danger('diverged', failing('agreement'), 'strangers');
+  return failing('admission') ? danger('refusing', failing('admission')) : null;
+}
+
+/** The notes that keep a cluster from being green, in the order in which they lead. */
+function leadingNote({ notes = [] }: Health): Problem | undefined {
+  const kinds: readonly ProblemKind[] = ['clientsGone', 'hostAtLimit', 'recentOutage'];
+  return (
+    kinds.flatMap((kind) => notes.filter((one) => one.kind === kind))[0] ??
+    notes.find(({ kind }) => ['znodes', 'watches'].includes(problemKinds[kind].verdict))
+  );
+}
+
+const absentOf = ({ members, quorum }: Health): Health['members'] =>
+  members.filter((one) => (!one.up || isIdle(one)) && quorum.removed?.includes(one.name) !== true);
+
+function findingOf(health: Subject): Finding {
+  const { members, restart, problems, criteria } = health;
+  const own = problems.filter(isOfMembers);
+  const { kind } = ensembleStatusOf(health);
+  const failure = failureOf(health, kind, own);
+  if (failure !== null || kind === 'reading') return failure!;
+  const tolerance = detailOf(kind, health);
   const isAway = members.some(({ name, role }) => name === restart?.member && !servingRoles.has(role));
-  if (isExpected && isAway && own.length === 0 && kind !== 'unknown')
-    return { title: 'restarting', detail, tone: 'planned' };
-  if (kind !== 'safe' && kind !== 'standaloneUp') return { title: kind, detail, tone: 'warn' };
-  const isFound = (wanted: ProblemKind) =>
-    [...own, ...(health.notes ?? [])].some((one) => one.kind === wanted);
-  if (isFound('clientsGone')) return { title: 'deserted', detail, tone: 'warn' };
-  const isHarmed = health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm');
-  if (isHarmed || isFound('hostAtLimit') || criteriaIn('failed', health.criteria).length > 0)
-    return { title: 'troubled', detail, tone: 'warn' };
-  if (own.length > 0) return { title: kind === 'safe' ? 'troubled' : kind, detail, tone: 'warn' };
-  if (isFound('recentOutage')) return { title: 'recovered', detail: 'recovered', tone: 'warn' };
-  if (growthOf(health) !== null) return { title: 'growing', detail, tone: 'warn' };
-  return criteriaIn('unchecked', health.criteria).length > 0
-    ? { title: 'unchecked', detail, tone: 'neutral' }
-    : { title: kind, detail, tone: 'good' };
+  if (isExpected(health, own) && isAway && own.length === 0 && kind !== 'unknown')
+    return { title: 'restarting', tone: 'planned', detail: tolerance };
+  const isWhole = kind === 'safe' || kind === 'standaloneUp';
+  const note = isWhole || absentOf(health).length === 0 ? leadingNote(health) : undefined;
+  const problem = restartsIn(own) ?? problems.find(affectsVerdict) ?? note;
+  // While all voters serve, their number has nothing to do with a problem.
+  const detail = problem?.kind === 'recentOutage' ? 'recovered' : problem && isWhole ? null : tolerance;
+  const warning = (title: Verdict['title']): Finding => ({ title, tone: 'warn', problem, detail });
+  if (problem?.kind === 'clientsGone') return warning('deserted');
+  if (!isWhole) return warning(kind);
+  const isHarmed = problems.some((one) => problemKinds[one.kind].verdict === 'harm');
+  const hasFailed = criteriaIn('failed', criteria).length > 0;
+  if (isHarmed || hasFailed || note?.kind === 'hostAtLimit') return warning('troubled');
+  if (own.length > 0) return warning(kind === 'safe' ? 'troubled' : kind);
+  if (problem) return warning(problem.kind === 'recentOutage' ? 'recovered' : 'growing');
+  return criteriaIn('unchecked', criteria).length > 0
+    ? { title: 'unchecked', tone: 'neutral', detail }
+    : { title: kind, tone: 'good', detail };
+}
+
+/** Says what the members do, if no problem says it. */
+function observedOf(health: Subject, { title, tone }: Finding): Pick<FirstLine, 'observed' | 'members'> {
+  const { kind, voters, votersUp } = ensembleStatusOf(health);
+  const state = (observed: FirstLine['observed'], members: Health['members'] = []) => ({
+    observed,
+    members: members.map(({ name }) => name),
+  });
+  const isAlone = health.quorum.mode === 'standalone';
+  if (title === 'reading') return state(title);
+  if (tone === 'planned') return { observed: 'restarting', members: [health.restart?.member ?? []].flat() };
+  if (kind === 'safe' || kind === 'standaloneUp') return state(isAlone ? 'standaloneUp' : 'ensembleUp');
+  if ((title === 'stopped' || title === 'leaderless') && !isAlone) return state('noLeader');
+  const absent = absentOf(health);
+  const silent = absent.filter(({ up }) => !up);
+  if (absent.length > 0) return silent.length > 0 ? state('silent', silent) : state('idle', absent);
+  if (kind === 'partly') return state('unverified');
+  if (kind !== 'noSpare' && kind !== 'degraded') return state('unknown');
+  return state(votersUp < voters ? 'missing' : 'noSpare');
+}
+
+const absences: readonly ProblemKind[] = ['memberDown', 'notJoined', 'notServing', 'outOfReach'];
+
+function lineOf(health: Subject, finding: Finding): FirstLine {
+  const { quorum, criteria } = health;
+  const { problem = null } = finding;
+  const said = problem === null ? observedOf(health, finding) : { observed: null, members: [] };
+  const { state, because } = criteria?.progress ?? {};
+  const requests = state !== 'met' ? 'unknown' : because === 'nothingWaits' ? 'idle' : 'complete';
+  const { kind, voters, votersUp } = ensembleStatusOf(health);
+  const works = quorum.mode === 'ensemble' && quorum.writes === 'yes' && kind !== 'reading';
+  const addsVoters = (problem === null || absences.includes(problem.kind)) && requests !== 'unknown';
+  const hasVoters = said.observed === 'ensembleUp' || (works && addsVoters && quorum.voters !== null);
+  return { problem, ...said, requests, voters: hasVoters ? { up: votersUp, all: voters } : null };
+}
+
+/** Returns ZooKeeper's own verdict. Problems of applications and checks never change it. */
+export function verdictOf(health: Subject): Verdict {
+  const finding = findingOf(health);
+  const { title, tone, detail } = finding;
+  const line = lineOf(health, finding);
+  return { title, tone, line, detail: line.observed === 'unknown' ? null : detail };
 }

@@ -14,12 +14,12 @@ const oneDown: MemberRole[] = ['leader', 'follower', 'down'];
 
 function healthOf(roles: MemberRole[], quorum: Quorum, problems: Problem[] = []): Partial<ClusterHealth> {
   const members = roles.map((role, index) => member(`zk${index}`, role));
-  const { title, tone } = verdictOf({ members, quorum, problems, restart: null });
+  const { title, tone, line } = verdictOf({ members, quorum, problems, restart: null });
   return {
     problem: problems[0] ?? null,
     problemCount: problems.length,
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
-    verdict: { title, tone, votersDown: 0, growth: null },
+    verdict: { title, tone, line, votersDown: 0, growth: null },
   };
 }
 const healthy = { ...healthOf(allUp, ensemble(3, 3)), isStale: false, versions: ['3.9.2'] };
@@ -54,7 +54,11 @@ test('a cluster without recent evidence is never shown as healthy', () => {
     view('mute', healthOf(['unknown'], unknown)),
   ];
   expect(worstFirst(unproven, false).map(({ state }) => state)).toEqual(['unknown', 'unknown', 'unknown']);
-  const verdict = { title: 'unchecked', tone: 'neutral', votersDown: 0, growth: null } as const;
+  const verdict = {
+    ...healthOf(allUp, ensemble(3, 3)).verdict!,
+    title: 'unchecked',
+    tone: 'neutral',
+  } as const;
   expect(worstFirst([view('unchecked', { verdict })], false)[0]!.state).toBe('partly');
   const whileOffline = worstFirst([view('well', {}), view('slow', having('slowDisk', 'warn'))], true);
   expect(whileOffline.map(({ state }) => state)).toEqual(['warn', 'unknown']);

@@ -67,7 +67,7 @@ describe('the verdict', () => {
   });
 
   test('is not healthy while a member has a problem', () => {
-    expect(verdict(allUp, ensemble(3, 3), [problem('slowDisk')])).toBe('troubled safe warn');
+    expect(verdict(allUp, ensemble(3, 3), [problem('slowDisk')])).toBe('troubled null warn');
     expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')])).toBe('noSpare noSpare warn');
   });
 
@@ -90,14 +90,14 @@ describe('the verdict', () => {
   });
 
   test('is not healthy with a harmful client or a fast-growing tree', () => {
-    expect(verdict(allUp, ensemble(3, 3), [problem('largeSession')])).toBe('troubled safe warn');
+    expect(verdict(allUp, ensemble(3, 3), [problem('largeSession')])).toBe('troubled null warn');
     const health = { members: membersOf(allUp), quorum: ensemble(3, 3), problems: [], restart: null };
     expect(verdictOf({ ...health, notes: [problem('newZnodes', 'note')] }).title).toBe('growing');
     expect(verdictOf({ ...health, notes: [problem('refusedLogins', 'note')] }).title).toBe('safe');
   });
 
   test('reports data loss first, and marks a result that rests on an assumption', () => {
-    expect(verdict(allUp, ensemble(3, 3), [problem('dataLost')])).toBe('dataLost dataLost danger');
+    expect(verdict(allUp, ensemble(3, 3), [problem('dataLost')])).toBe('dataLost null danger');
     expect(verdict(allUp, ensemble(3, 3, { assumes: ['distinctIds'] }), [])).toBe('safe assumed good');
   });
 
@@ -130,7 +130,7 @@ describe('the verdict', () => {
       'noSpare noSpare warn',
     );
     const leader = restartOf('zk0', { role: 'leader' });
-    expect(verdict(['down', 'down', 'looking'], ensemble(3, 1), [], leader)).toBe('stopped stopped danger');
+    expect(verdict(['down', 'down', 'looking'], ensemble(3, 1), [], leader)).toBe('stopped null danger');
     expect(
       verdict(
         ['down', 'looking', 'looking'],
@@ -138,6 +138,6 @@ describe('the verdict', () => {
         [problem('noLeader')],
         leader,
       ),
-    ).toBe('stopped stopped danger');
+    ).toBe('stopped null danger');
   });
 });

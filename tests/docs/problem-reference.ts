@@ -28,7 +28,7 @@ Look up the \`kind\` of an alert here. The problem on the Overview adds the actu
 
 - Warnings and critical problems send [alerts](../operate/alerts.md), with the \`tone\` \`warn\` or \`danger\`. Notes send none.
 - In Alertmanager, \`memberDown\` is named \`ZooKeeperMemberDown\`. Problems of the console itself begin with \`Zoodeck\`.
-- Each possible cause comes with a check. Confirm the cause before you restart a member or move its data.`;
+- Each possible cause comes with a check. Their order says nothing about how likely they are. Confirm the cause before you restart a member or move its data.`;
 
 /** Breaks only before a letter, so that no line begins with Markdown syntax. */
 const wrap = (text: string, indent = ''): string =>

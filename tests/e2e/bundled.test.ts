@@ -116,7 +116,7 @@ describe('each page works with the bundled ensemble, and is accessible in light 
 
   test.each(pageNames)('%s', (name) =>
     visit(pageUrl(console.url, cluster, name), async (page) => {
-      if (name === 'overview') await page.getByText('3 of 3 voters up').waitFor();
+      if (name === 'overview') await page.getByText('3 of 3 voters').first().waitFor();
       if (name === 'tree')
         await page
           .getByRole('treeitem')

@@ -166,7 +166,7 @@ describe('wrong, unreachable or restricted members', () => {
       await cluster('apache').getByText('1 of 1 up').waitFor();
       await cluster('hung').getByText('1 of 2 up').waitFor();
       await cluster('hung').getByText(strangers.get('hung')!).first().waitFor();
-      await cluster('away').getByText('127.0.0.1:1 is down: its port refuses connections').waitFor();
+      await cluster('away').getByText('127.0.0.1:1 does not answer').waitFor();
     });
   });
 
@@ -195,7 +195,8 @@ describe('wrong, unreachable or restricted members', () => {
   test('reports members of two ensembles in one connection string', async () => {
     await inPage(async (page) => {
       await go(page, pagePaths.overview('mixed'));
-      const reported = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
+      await page.getByRole('status').getByText('These members do not belong to one ensemble').waitFor();
+      const reported = problemsOn(page, 'strangers');
       await reported.getByRole('button').first().click();
       await reported.getByText(members.get('apache')!.address).first().waitFor();
       const detail = await reported.innerText();

@@ -117,15 +117,15 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
     await expect.poll(() => members.filter({ hasText: 'Leader' }).count(), patiently).toBe(1);
     await expect.poll(() => members.filter({ hasText: 'Follower' }).count(), patiently).toBe(2);
   }
-  await health.getByText('Healthy', { exact: true }).waitFor();
+  await health.and(page.locator('[data-verdict=safe]')).waitFor();
   await health.getByRole('button', { name: 'Show evidence' }).click();
   const criteria = health.getByRole('list', { name: 'Health criteria' }).getByRole('listitem');
   await expect.poll(() => criteria.filter({ hasText: /^\w+ met / }).count(), patiently).toBe(5);
   expect(await axeFaults(page)).toEqual([]);
   const lost = ensemble.members[0]!;
-  const problem = problemsOn(page).filter({ hasText: 'zk1 is down' });
+  const problem = problemsOn(page, 'memberDown');
   process.kill(lost.child.pid, 'SIGSTOP');
-  await problem.getByRole('button', { name: 'is down: it accepts connections' }).click();
+  await problem.getByRole('button', { name: 'zk1 accepts the connection but does not answer' }).click();
   await problem.getByText('did not answer within 2000 ms: it hangs').waitFor();
   await picture.getByRole('link', { name: 'zk1, Down' }).waitFor();
   // The tree is still available through the other members.
@@ -133,9 +133,9 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await page.getByRole('treeitem', { selected: true }).waitFor();
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await lost.kill();
-  await problem.getByRole('button', { name: 'is down: its port refuses connections' }).click();
+  await problem.getByRole('button', { name: 'The port of zk1 refuses connections' }).click();
   await health.getByText('Writes stop if one more voter fails.').waitFor();
-  await health.getByText('2 of 3').waitFor();
+  await health.getByText('zk1 does not answer. Writes work on 2 of 3 voters.').waitFor();
   await problem.getByRole('link', { name: 'Open member' }).click();
   await page.getByRole('heading', { level: 1, name: 'zk1' }).waitFor();
   await page
@@ -175,7 +175,7 @@ test('lists an election with its cause and write downtime, and reports a lost qu
   await other.kill();
   killed = [leader, other];
   await page.getByText('Writes fail: only 1 of 3 voters are up').waitFor({ timeout: 60_000 });
-  await page.getByRole('region', { name: 'Health' }).getByText('Not accepting writes').waitFor();
+  await page.locator('[data-verdict=stopped]').waitFor();
   await page.getByRole('region', { name: 'Ensemble', exact: true }).getByText('Electing a leader').waitFor();
   await page.locator('.skeleton').first().waitFor({ state: 'detached' });
   expect(await axeFaults(page)).toEqual([]);

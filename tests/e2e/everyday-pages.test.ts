@@ -144,7 +144,9 @@ describe('without a login', () => {
       await page.getByRole('option', { name: 'dev 1 problem' }).waitFor();
       await page.getByRole('link', { name: 'All clusters' }).click();
       await page.getByRole('heading', { name: 'Both clusters are healthy' }).waitFor();
-      expect(await fleetRow(page, 'dev').innerText()).toMatch(/Healthy[^]*InvoiceService has no provider/);
+      expect(await fleetRow(page, 'dev').innerText()).toMatch(
+        /The server is up[^]*InvoiceService has no provider/,
+      );
     }));
 
   test('charts fill the Overview of one server, and come first on its page', () =>

@@ -182,7 +182,7 @@ test('the three members of a tutorial are one offer, with a leader and two follo
   await button('Open tree').click();
   await row('zookeeper').waitFor();
   await page.getByRole('link', { name: 'Overview', exact: true }).click();
-  await page.getByRole('region', { name: 'Health' }).getByText('Healthy', { exact: true }).waitFor();
+  await page.locator('[data-verdict=safe]').waitFor();
   const { members } = await api('http://127.0.0.1:3000', 'clusters/localhost-2181/overview');
   expect(members.map(({ role }: { role: string }) => role).sort()).toEqual([
     'follower',

@@ -62,9 +62,9 @@ test('the overview names a slow disk and a hanging member, with advice', async (
   const { page, faults, close } = await openPage(browser);
   const [slow, , third] = ensemble.members;
   await page.goto(pageUrl(console.url, cluster, 'overview'));
-  const problems = problemsOn(page);
-  const disk = problems.filter({ hasText: `Writes are slow: zk${slow!.id} takes` });
+  const disk = problemsOn(page, 'slowDisk').first();
   await expand(disk);
+  await page.getByText(`Writes are slow: zk${slow!.id} takes`).first().waitFor();
   await disk.getByText('Check this disk').waitFor({ timeout: 60_000 });
   expect(await disk.getByRole('link', { name: 'Open metrics' }).getAttribute('href')).toContain('/metrics?');
   let isHeld = false;
@@ -74,8 +74,12 @@ test('the overview names a slow disk and a hanging member, with advice', async (
     isHeld = !isHeld;
   }, 900);
   try {
-    const hang = problems.filter({ hasText: `Requests may be delayed: zk${third!.id} takes` });
+    const hang = problemsOn(page, 'hangs').first();
     await expand(hang);
+    await page
+      .getByText(new RegExp(`^zk${third!.id} takes .* to respond`))
+      .first()
+      .waitFor();
     await hang.getByText('Check its garbage collection, memory and CPU.').waitFor({ timeout: 90_000 });
   } finally {
     clearInterval(pulse);
@@ -104,11 +108,11 @@ test('reports a watch storm, leaked sessions and a growing queue with their path
   }, 80);
   try {
     await page.goto(pageUrl(console.url, cluster, 'overview'));
-    const problems = problemsOn(page);
-    const leak = problems.filter({ hasText: 'Connections grew from 4 to' });
+    const leak = problemsOn(page, 'moreConnections');
     await expand(leak);
+    await page.getByText('Connections grew from 4 to').waitFor();
     await leak.getByText(/\d+ of them belong to 127\.0\.0\.1\./).waitFor({ timeout: 60_000 });
-    const storm = problems.filter({ hasText: 'notifications per second' }).first();
+    const storm = problemsOn(page).filter({ hasText: 'notifications per second' }).first();
     await expand(storm);
     await storm
       .getByText(/\/config changes .* times per second and has 210 watches/)
@@ -117,8 +121,9 @@ test('reports a watch storm, leaked sessions and a growing queue with their path
       .getByText(/127\.0\.0\.1:\d+ writes there\./)
       .getByRole('link')
       .last();
-    const growth = problems.filter({ hasText: 'Znodes grew from 12 to' });
+    const growth = problemsOn(page, 'moreZnodes');
     await expand(growth);
+    await page.getByText('Znodes grew from 12 to').waitFor();
     await growth.getByText(/new znodes are below \/queue\. .* writes there\./).waitFor({ timeout: 60_000 });
     await growth.getByRole('button', { name: 'What changed?' }).click();
     const moved = page.getByRole('dialog').getByRole('list', { name: 'Metrics that moved most' });

@@ -144,8 +144,9 @@ test('names a member with a full disk, and lists the missing voter after quorum 
   smallDisk.fill();
   // The space that the member preallocated for its log is still free.
   while ((await small.role()) !== null) await client.setData('/filler', Buffer.alloc(100_000), -1);
-  const problems = problemsOn(page);
-  const full = problems.filter({ hasText: `zk${small.id} is running but has stopped serving clients` });
+  const full = problemsOn(page, 'notServing');
+  await full.waitFor();
+  await page.getByRole('status').getByText(`zk${small.id} is running, but does not serve clients`).waitFor();
   await full.getByRole('button', { expanded: false }).click();
   await full.getByText('Run df on dataDir and dataLogDir.').waitFor();
 

@@ -61,7 +61,8 @@ export async function chooseForValue(page: Page, ...names: readonly string[]): P
 }
 
 /** The problems that the overview shows: the worst one in its first line, the others in the list below. */
-export const problemsOn = (page: Page): Locator => page.locator('[data-problem]');
+export const problemsOn = (page: Page, kind?: string): Locator =>
+  page.locator(kind === undefined ? '[data-problem]' : `[data-problem=${kind}]`);
 
 /** A cluster's row on the fleet page. */
 export const fleetRow = (page: Page, label: string): Locator =>

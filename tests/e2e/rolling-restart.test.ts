@@ -161,7 +161,7 @@ test('a restart shows its progress on other pages, and a member within its time 
   const progress = 'Rolling restart by sam, step 2 of 3';
   await visit(page, 'overview');
   const health = page.getByRole('region', { name: 'Health' });
-  await health.getByText('Working, with one member restarting').waitFor(long);
+  await health.getByText(`zk${second.id} is restarting as planned`).waitFor(long);
   await health.getByText('Writes stop if one more voter fails.').waitFor();
   await page.getByRole('main').getByText(progress).waitFor();
   await page.getByRole('link', { name: `zk${second.id}, Restarting` }).waitFor();

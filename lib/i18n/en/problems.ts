@@ -3,8 +3,8 @@ import { eachSystem } from '../each-system';
 /** Why a member does not answer, as `Silence` and `silenceOf` name it. */
 const how =
   '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections but does not answer} noAddress {: its host name does not resolve} noRoute {: there is no route to its address} moved {: {host} now resolves to {to} instead of {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: another program answers on its port} closes {: it closes connections without an answer} other {}}';
-/** None of these says that the member is down. */
-const unreached = 'The console cannot reach {member}';
+/** Marks the part of a description that a first line leaves out. */
+const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 /** Why an alert target fails, as `deliveryFailure` names it. */
 export const targetFailure =
   '{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {the TLS connection fails ({code})} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} proxyFailed {the proxy {proxy} cannot be used ({code})} proxyRefused {the proxy {proxy} refuses the request with HTTP status {code}} proxyOrTarget {it or the proxy {proxy} responds with HTTP status {code}} other {the connection fails ({code})}}';
@@ -20,11 +20,11 @@ const task = {
 
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
-  uncertain: 'This is the likely cause, but the metrics allow others.',
+  uncertain: 'The metrics allow more than one explanation.',
   causes: {
     confirmed: 'Cause',
-    possible: '{count, plural, one {Possible cause} other {Possible causes}}',
-    line: '{label}: {causes}{more, plural, =0 {} other { · # more}}',
+    possible: 'Possible causes, in no particular order',
+    line: 'Cause: {causes}.',
     excluded: 'Ruled out',
     others: 'Not ruled out',
     evidence: 'Evidence',
@@ -69,51 +69,42 @@ export const problems = {
     repeatedElections:
       '{stalls, select, no {The ensemble elected a leader {value} times in {against}} other {Writes keep stalling until a new leader is elected ({stalls} stalls in {against}, up to {seconds} s each)}}',
     duplicateId: '{members} report the same id {own}, so they have only one vote',
-    noneAnswers: `{how, select, closes {All members close the console’s connections} other {No member answers}}{how, select, refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}`,
+    noneAnswers: `No member answers the console${more('{how, select, closes {: they close its connections} refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}')}`,
     noLeader:
       '{writes, select, no {Writes fail: {lost, select, yes {{bound, select, yes {at most} other {only}} {value} of {against} voters are up} other {the members have no leader}}} other {The members that answer have no leader}}{some, select, yes {. Missing: {members}} other {}}',
     writesStalled: 'Requests have been waiting on {members} for {value}, and no write has completed',
-    recurringStalls:
-      '{where, select, all {Writes} other {Requests on {members}}} keep stalling{why, select, paused { while {self, select, yes {it} other {{suspects}}} does not respond} disk { on the storage of {suspects}} other {}}{harm, select, expired {, and sessions expire} reconnects {, and clients lose their connections} other {}} ({value} times in {against}, up to {seconds} s each)',
+    recurringStalls: `{where, select, all {Writes} other {Requests on {members}}} keep stalling${more('{why, select, paused { while {self, select, yes {it} other {{suspects}}} does not respond} disk { on the storage of {suspects}} other {}}{harm, select, expired {, and sessions expire} reconnects {, and clients lose their connections} other {}}')} ({value} times in {against}, up to {seconds} s each)`,
     recentOutage: 'Clients could not write for {value} of the last five minutes',
-    clientsGone:
-      '{why, select, refused {Clients are locked out: they keep trying to connect, and} retrying {Clients seem to be locked out:} expired {The sessions of nearly all clients expired:} other {Nearly all clients have gone:}} their number fell from {against} to {value}',
+    clientsGone: `Connections fell from {against} to {value}{time, select, no {} other { at {time}}}${more('{why, select, expired {, and most of their sessions expired} other {}}')}`,
     hostAtLimit:
-      '{hasClient, select, yes {{client} has} other {One host {sure, select, yes {has} other {seems to have}}}} {value} connections to {members}, which is all that maxClientCnxns allows',
+      '{sure, select, yes {{hasClient, select, yes {{client}} other {One host}} has {value} connections to {members}, which is all that maxClientCnxns allows} other {Connections to {members} rose by {value}, which is all that maxClientCnxns allows one host}}',
     memberStalled:
       '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {Requests have been waiting on {member} for {value}}}',
-    crashLoop: '{member} crashed or restarted {value} times in {against}',
-    memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} is down}}}}${how}`,
-    outOfReach: `The console cannot reach {member}{known, select, no {} session {, although it is working} other {, although it is part of the quorum}}${how}`,
+    crashLoop: `{value} restarts{whose, select, member { of {member}} other {}} in {against}${more('{whose, select, member {} other {: {members}}}')}`,
+    memberDown: `{member} does not answer${more(how)}`,
+    outOfReach: `{member} does not answer{known, select, no {} other { the console}}${more(`{known, select, no {} session {, although it is working} other {, although it is part of the quorum}}${how}`)}`,
     heavyReads:
       '{what, select, value {{path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} children {The child list of {path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} below {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s below {path}} other {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s at {member}}}',
     passingSessions:
       '{who, select, client {{client} opens and closes} other {Clients open and close}} {value} sessions a second at {member}',
-    slowDisk:
-      'Writes are slow: {member} takes {value} to write to its disk{compared, select, yes { (other members: {against})} other {}}',
+    slowDisk: `Writes are slow: {member} takes {value} to write to its disk${more('{compared, select, yes { (other members: {against})} other {}}')}`,
     slowConsole: 'All members respond slowly to the console ({value})',
-    slowNetwork:
-      'The network to {member} is slow: each response takes {value}{compared, select, yes { (other members: {against})} other {}}',
-    hangs:
-      'Requests may be delayed: {member} takes {value} to respond{leads, select, yes {, and it is the leader} other {}}',
-    slowWrites:
-      'Writes are slow: {timed, select, sync {a sync waits {value} for them} other {they take {value}}}{whose, select, member { on {member}} other {}}',
-    slowReads: 'Reads are slow: they take {value} on {member}',
+    slowNetwork: `{member} takes {value} to answer the console${more('{compared, select, yes { (other members: {against})} other {}}, although its own latency is low')}`,
+    hangs: `{member} takes {value} to respond${more('{leads, select, yes {, and it is the leader} other {}}')}`,
+    slowWrites: `Writes are slow: {value}{whose, select, member { on {member}} other {}}${more('{timed, select, sync {, measured by a sync that waits for them} other {}}')}`,
+    slowReads: 'Reads are slow: {value} on {member}',
     notJoined:
-      '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}',
+      '{member} {brief, select, yes {is running, but does not serve clients} other {{after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}}}',
     notServing:
-      '{member} {readOnly, select, yes {has left the quorum and serves only reads} other {is running but has stopped serving clients}}',
+      '{member} {readOnly, select, yes {has left the quorum and serves only reads} other {is running, but does not serve clients}}',
     clientsAhead:
-      '{sure, select, yes {Clients are refused because they have seen a newer zxid: {value} attempts on {members}} other {Clients seem to be refused: {value} requests to {members} got no answer}}',
+      '{sure, select, yes {Clients are refused because they have seen a newer zxid: {value} attempts on {members}} other {{value} requests to {members} got no answer}}',
     noSessions: '{member} answers four-letter words, but gives the console no session',
-    refusesClients:
-      '{member} refused {value} connections, because a client host reached maxClientCnxns or the member reached its own limit',
+    refusesClients: `{member} refused {value} connections${more(', because a client host reached maxClientCnxns or the member reached its own limit')}`,
     breakingConnections:
-      '{hasClient, select, yes {{client} keeps losing its connection} probably {{client} probably keeps losing its connection} other {Clients keep losing their connections}}: {value, select, 1 {once} other {{value} times}} in the last minute',
-    largeSession:
-      'The ephemeral znodes of one session{hasClient, select, no {} other { ({client})}}{hasPath, select, yes { below {path}} other {}} have {value} of paths, and jute.maxbuffer is {against}{affected, select, yes {. The end of this session can stop the ensemble} other {}}',
-    expiringSessions:
-      'Sessions keep expiring{hasClient, select, yes {, including those of {client}} probably {, probably those of {client}} other {}}{hasPath, select, yes { with ephemeral znodes below {path}} other {}}: {value} expired in {against}',
+      '{hasClient, select, yes {{client} keeps losing its connection} probably {{brief, select, yes {Clients keep losing their connections} other {{client} probably keeps losing its connection}}} other {Clients keep losing their connections}}: {value, select, 1 {once} other {{value} times}} in the last minute',
+    largeSession: `The ephemeral znodes of one session${more('{hasClient, select, no {} other { ({client})}}{hasPath, select, yes { below {path}} other {}}')} have {value} of paths, and jute.maxbuffer is {against}{affected, select, yes {. The end of this session can stop the ensemble} other {}}`,
+    expiringSessions: `Sessions keep expiring${more('{hasClient, select, yes {, including those of {client}} probably {, probably those of {client}} other {}}{hasPath, select, yes { with ephemeral znodes below {path}} other {}}')}: {value} expired in {against}`,
     growingWatches: 'Watches on {member} keep growing: from {against} to {value}',
     refusedLogins:
       '{why, select, required {{member} closed {value} sessions because their clients did not log in} other {{member} rejected {value} logins in the last minute}}',
@@ -150,10 +141,8 @@ export const problems = {
     clustersDisabled:
       'The console does not monitor {clusters}: {why, select, secretMissing {a secret that zoodeck.yaml names is missing} secretsLost {clusters.key cannot decrypt the stored secrets} hostNotAllowed {manage.hosts does not allow the address} other {another cluster has the same members}}',
     taskFailing: task.is,
-    settingsDiffer:
-      '{what, select, value {{member} has {setting} {own}, but the others have {others}} line {{member} has a different {setting} line from the others} other {Members have a different {setting}: {own}}}{more, select, yes {. Also different: {rest}} other {}}',
-    growingFolders:
-      'The data folders of {fastest} have only grown for more than a day: they hold {value} and gain {against} per day{rest, select, no {} other {. Also growing: {rest}}}',
+    settingsDiffer: `{what, select, value {{member} has {setting} {own}, but the others have {others}} line {{member} has a different {setting} line from the others} other {Members have a different {setting}: {own}}}${more('{more, select, yes {. Also different: {rest}} other {}}')}`,
+    growingFolders: `The data folders of {fastest} have only grown for more than a day: they hold {value} and gain {against} per day${more('{rest, select, no {} other {. Also growing: {rest}}}')}`,
     sequenceNearEnd: 'Sequence numbers are running out: {value} of {against}',
     certificateNearEnd:
       '{whose, select, console {The console’s TLS certificate} other {The TLS certificate of {member}}} {over, select, yes {has expired} other {expires in {value}}}',
@@ -244,13 +233,13 @@ export const problems = {
       '{why, select, paused {Look for long garbage collections, swapping or CPU throttling at these times.} disk {Check what else uses the storage of the transaction logs at these times.} other {Compare these times with the members’ garbage collections and disk activity.}}',
     recentOutage: 'The Timeline shows what happened.',
     clientsGone:
-      'The console’s own session proves nothing about theirs. Read the log of one application, and check what changed at that time.',
+      'This is normal during a deployment. Otherwise, read the log of one application, and check what changed at that time.',
     hostAtLimit:
       'Members refuse further connections from that host. Find the program there that leaks connections, or raise maxClientCnxns.',
     memberStalled:
       '{of, select, disk {Writes need the other voters, because this member acknowledges none. Check its disk.} other {Its clients cannot work until they move to another member. Take a thread dump before you restart it.}}',
-    crashLoop: `Check its log just before each crash.${beforeStart}`,
-    memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at its listed address.}}${beforeStart}`,
+    crashLoop: `{whose, select, member {Check its log just before each restart.} other {Check what restarts the members, such as a liveness probe, and read their logs.}}${beforeStart}`,
+    memberDown: `The console cannot determine whether it still serves other clients.${beforeStart}`,
     outOfReach:
       '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}} Check the member’s address, and the network path from the console to its client port.',
     heavyReads:
@@ -268,14 +257,14 @@ export const problems = {
       '{why, select, cpu {Four-letter words are slow too, so check the members’ CPU and its limits first.} member {The other members are quick. Check this one’s CPU, and the clients that are connected to it.} other {Check the disks of the transaction logs first, and then the network and the CPU of the members.}}',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
-    notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,
+    notServing: `{standalone, select, yes {A server serves no clients until it has loaded its data. If this lasts, read its log.} other {It has no vote until it joins again. Its log usually names the cause.}}${beforeStart}`,
     clientsAhead:
       '{sure, select, yes {This happens after a loss of data, or when clients come from another ensemble. } other {}}These clients keep retrying, and cannot work. New clients may get a session as usual.',
     noSessions:
       'Other clients probably get no session there either. Connect to this member with zkCli.sh from another host, and read its log for the reason.',
     refusesClients: 'The Clients page shows which host has too many connections.',
     breakingConnections:
-      '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',
+      '{why, select, answer {Check the client’s jute.maxbuffer: a member has sent a response above its default, and a client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',
     largeSession:
       '{affected, select, yes {When a session ends, one transaction lists all these paths. Members cannot read a transaction that exceeds jute.maxbuffer by more than jute.maxbuffer.extrasize, even after a restart (ZOOKEEPER-4306). Keep this client running until it has deleted most of these znodes, or until jute.maxbuffer is raised on all members.} other {These members can end such a session, but Apache ZooKeeper 3.6 and newer may not. Spread the znodes over several sessions before you switch.}}',
     expiringSessions:

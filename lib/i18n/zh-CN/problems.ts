@@ -4,7 +4,7 @@ import type { Translation } from '../shape';
 
 const how =
   '{how, select, refused {：端口拒绝连接} unreachable {：地址无响应} hangs {：能建立连接，但无响应} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
-const unreached = '控制台无法连接 {member}';
+const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 
 export const targetFailure =
   '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}';
@@ -18,11 +18,11 @@ const task = {
 };
 
 export const problems: Translation<typeof source> = {
-  uncertain: '这是最可能的原因，但仅凭指标还不能排除其他原因。',
+  uncertain: '仅凭这些指标还无法确定原因。',
   causes: {
     confirmed: '原因',
-    possible: '{count, plural, other {可能原因}}',
-    line: '{label}：{causes}{more, plural, =0 {} other { · 另有 # 项}}',
+    possible: '可能的原因（不分先后）',
+    line: '原因：{causes}。',
     excluded: '已排除',
     others: '尚未排除',
     evidence: '依据',
@@ -65,51 +65,42 @@ export const problems: Translation<typeof source> = {
     repeatedElections:
       '{stalls, select, no {集群在 {against}内选举了 {value} 次 Leader} other {写入反复卡顿，每次都要选出新 Leader 才恢复（{against}内 {stalls} 次，最长 {seconds} 秒）}}',
     duplicateId: '{members} 的 ID 都是 {own}，合起来只算一票',
-    noneAnswers:
-      '{how, select, closes {所有服务器都会关闭控制台的连接} other {所有服务器均无响应}}{how, select, refused {：端口拒绝连接} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这些地址的路由} moved {：主机名解析到的地址变了} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上运行的是其他程序} other {}}',
+    noneAnswers: `所有服务器均未响应控制台${more('{how, select, closes {：服务器直接关闭连接} refused {：端口拒绝连接} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这些地址的路由} moved {：主机名解析到的地址变了} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上运行的是其他程序} other {}}')}`,
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 台投票服务器中{bound, select, yes {最多} other {只有}} {value} 台在线} other {集群没有 Leader}}} other {有响应的服务器都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     writesStalled: '{members} 上的请求已等待 {value}，期间没有完成任何写入',
-    recurringStalls:
-      '{where, select, all {写入} other {{members} 上的请求}}反复卡顿{why, select, paused {，期间{self, select, yes {这台服务器} other { {suspects} }}无响应} disk {，卡在 {suspects} 的存储上} other {}}{harm, select, expired {，并出现会话过期} reconnects {，并出现客户端断连} other {}}（{against}内 {value} 次，最长 {seconds} 秒）',
+    recurringStalls: `{where, select, all {写入} other {{members} 上的请求}}反复卡顿${more('{why, select, paused {，期间{self, select, yes {这台服务器} other { {suspects} }}无响应} disk {，卡在 {suspects} 的存储上} other {}}{harm, select, expired {，并出现会话过期} reconnects {，并出现客户端断连} other {}}')}（{against}内 {value} 次，最长 {seconds} 秒）`,
     recentOutage: '最近 5 分钟内，客户端有 {value}无法写入',
-    clientsGone:
-      '{why, select, refused {客户端连接被拒绝：客户端不断重试，} retrying {客户端连接疑似被拒绝：} expired {几乎所有客户端的会话都已过期：} other {客户端几乎全部断开：}}数量从 {against} 降至 {value}',
+    clientsGone: `连接数{time, select, no {} other {在 {time} }}从 {against} 降至 {value}${more('{why, select, expired {，其中多数会话已过期} other {}}')}`,
     hostAtLimit:
-      '{hasClient, select, yes {{client} } other {某台主机{sure, select, yes {} other {疑似}}}}与 {members} 建立了 {value} 个连接，已达 maxClientCnxns 上限',
+      '{sure, select, yes {{hasClient, select, yes {{client} } other {某台主机}}与 {members} 建立了 {value} 个连接，已达 maxClientCnxns 上限} other {{members} 的连接数增加了 {value}，正好是 maxClientCnxns 对单台主机的上限}}',
     memberStalled:
       '{of, select, disk {{member} 已有 {value}没有完成事务日志写入} other {{member} 上的请求已等待 {value}}}',
-    crashLoop: '{member} 在 {against}内崩溃或重启了 {value} 次',
-    memberDown: `{known, select, no {${unreached}} other {{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 已离线}}}}${how}`,
-    outOfReach: `{known, select, no {${unreached}} session {{member} 仍在正常工作，但控制台无法连接} other {{member} 仍在多数派中，但控制台无法连接}}${how}`,
+    crashLoop: `{whose, select, member {{member} } other {服务器}}在 {against}内重启了 {value} 次${more('{whose, select, member {} other {：{members}}}')}`,
+    memberDown: `{member} 无响应${more(how)}`,
+    outOfReach: `{member} {known, select, no {无响应} other {未响应控制台}}${more(`{known, select, no {} session {，但仍在正常工作} other {，但仍在多数派中}}${how}`)}`,
     heavyReads:
       '{what, select, value {{path} 的数据达 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子节点列表达 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应较大：{who, select, client {{client} } console {本控制台} other {客户端}}每秒从 {path} 下读取 {value}} other {响应较大：{who, select, client {{client} } console {本控制台} other {客户端}}每秒从 {member} 读取 {value}}}',
     passingSessions:
       '{who, select, client {{client} } other {客户端}}每秒在 {member} 上建立并关闭 {value} 个会话',
-    slowDisk:
-      '写入缓慢：{member} 写盘耗时 {value}{compared, select, yes {（其他服务器为 {against}）} other {}}',
+    slowDisk: `写入缓慢：{member} 写盘耗时 {value}${more('{compared, select, yes {（其他服务器为 {against}）} other {}}')}`,
     slowConsole: '所有服务器对控制台的响应都很慢（{value}）',
-    slowNetwork:
-      '到 {member} 的网络较慢：每次响应耗时 {value}{compared, select, yes {（其他服务器为 {against}）} other {}}',
-    hangs: '请求可能延迟：{member} 响应耗时 {value}{leads, select, yes {，而且它是 Leader} other {}}',
-    slowWrites:
-      '{whose, select, member {{member} } other {}}写入缓慢：{timed, select, sync {sync 要等待 {value}} other {耗时 {value}}}',
-    slowReads: '{member} 读取缓慢：耗时 {value}',
+    slowNetwork: `{member} 响应控制台耗时 {value}${more('{compared, select, yes {（其他服务器为 {against}）} other {}}，但自身的延迟很低')}`,
+    hangs: `{member} 响应耗时 {value}${more('{leads, select, yes {，而且它是 Leader} other {}}')}`,
+    slowWrites: `{whose, select, member {{member} } other {}}写入缓慢：{value}${more('{timed, select, sync {（按 sync 的等待时间测得）} other {}}')}`,
+    slowReads: '{member} 读取缓慢：{value}',
     notJoined:
-      '{member} {after, select, start {在 {value}前重启，至今未加入集群} other {正在运行，但未加入集群}}',
+      '{member} {brief, select, yes {在运行，但没有提供服务} other {{after, select, start {在 {value}前重启，至今未加入集群} other {正在运行，但未加入集群}}}}',
     notServing:
-      '{member} {readOnly, select, yes {已脱离多数派，只提供读服务} other {仍在运行，但已停止对客户端提供服务}}',
+      '{member} {readOnly, select, yes {已脱离多数派，只提供读服务} other {在运行，但没有提供服务}}',
     clientsAhead:
-      '{sure, select, yes {客户端见过更大的 zxid，连接被拒绝：{members} 上共 {value} 次} other {客户端连接疑似被拒绝：发往 {members} 的 {value} 个请求没有得到响应}}',
+      '{sure, select, yes {客户端见过更大的 zxid，连接被拒绝：{members} 上共 {value} 次} other {发往 {members} 的 {value} 个请求没有得到响应}}',
     noSessions: '{member} 能响应四字命令，但控制台无法建立会话',
-    refusesClients:
-      '{member} 拒绝了 {value} 个连接：某台客户端主机达到 maxClientCnxns 上限，或服务器达到自身的上限',
+    refusesClients: `{member} 拒绝了 {value} 个连接${more('：某台客户端主机达到 maxClientCnxns 上限，或服务器达到自身的上限')}`,
     breakingConnections:
-      '{hasClient, select, yes {{client} 的连接反复中断} probably {连接反复中断，很可能是 {client}} other {客户端连接反复中断}}：最近 1 分钟内 {value} 次',
-    largeSession:
-      '某个会话{hasClient, select, no {} other {（{client}）}}{hasPath, select, yes {在 {path} 下} other {}}的临时节点路径总长达 {value}，而 jute.maxbuffer 为 {against}{affected, select, yes {。这个会话结束时，集群可能停止服务} other {}}',
-    expiringSessions:
-      '会话频繁过期{hasClient, select, yes {，包括 {client} 的会话} probably {，很可能是 {client} 的会话} other {}}{hasPath, select, yes {（临时节点在 {path} 下）} other {}}：{against}内过期 {value} 个',
+      '{hasClient, select, yes {{client} 的连接反复中断} probably {{brief, select, yes {客户端连接反复中断} other {连接反复中断，很可能是 {client}}}} other {客户端连接反复中断}}：最近 1 分钟内 {value} 次',
+    largeSession: `某个会话${more('{hasClient, select, no {} other {（{client}）}}{hasPath, select, yes {在 {path} 下} other {}}')}的临时节点路径总长达 {value}，而 jute.maxbuffer 为 {against}{affected, select, yes {。这个会话结束时，集群可能停止服务} other {}}`,
+    expiringSessions: `会话频繁过期${more('{hasClient, select, yes {，包括 {client} 的会话} probably {，很可能是 {client} 的会话} other {}}{hasPath, select, yes {（临时节点在 {path} 下）} other {}}')}：{against}内过期 {value} 个`,
     growingWatches: '{member} 上的监听数持续增长：从 {against} 增加到 {value}',
     refusedLogins:
       '{why, select, required {{member} 关闭了 {value} 个会话，因为客户端没有登录} other {{member} 最近 1 分钟内拒绝了 {value} 次登录}}',
@@ -146,10 +137,8 @@ export const problems: Translation<typeof source> = {
     clustersDisabled:
       '控制台没有监控 {clusters}：{why, select, secretMissing {缺少 zoodeck.yaml 引用的密码或密钥} secretsLost {clusters.key 无法解密已保存的密码或密钥} hostNotAllowed {地址不在 manage.hosts 允许的范围内} other {另一个集群使用了相同的服务器}}',
     taskFailing: task.is,
-    settingsDiffer:
-      '{what, select, value {{member} 的 {setting} 为 {own}，其他服务器为 {others}} line {{member} 的 {setting} 配置与其他服务器不一致} other {各服务器的 {setting} 不一致：{own}}}{more, select, yes {。其他不一致项：{rest}} other {}}',
-    growingFolders:
-      '{fastest} 的数据目录只增不减，已超过 1 天：当前 {value}，每天增加 {against}{rest, select, no {} other {。同样在增长的还有：{rest}}}',
+    settingsDiffer: `{what, select, value {{member} 的 {setting} 为 {own}，其他服务器为 {others}} line {{member} 的 {setting} 配置与其他服务器不一致} other {各服务器的 {setting} 不一致：{own}}}${more('{more, select, yes {。其他不一致项：{rest}} other {}}')}`,
+    growingFolders: `{fastest} 的数据目录只增不减，已超过 1 天：当前 {value}，每天增加 {against}${more('{rest, select, no {} other {。同样在增长的还有：{rest}}}')}`,
     sequenceNearEnd: '顺序节点的序号即将用尽：已用 {value}，上限 {against}',
     certificateNearEnd:
       '{whose, select, console {控制台的 TLS 证书} other {{member} 的 TLS 证书}}{over, select, yes {已过期} other {将在 {value}后过期}}',
@@ -233,12 +222,12 @@ export const problems: Translation<typeof source> = {
     recurringStalls:
       '{why, select, paused {请排查这些时间点是否有长时间 GC、swap 或 CPU 限流。} disk {请排查这些时间点还有哪些程序在使用事务日志所在的存储。} other {请对照这些时间点，排查各服务器的 GC 和磁盘 I/O。}}',
     recentOutage: '详细经过见“时间线”。',
-    clientsGone: '控制台自己的会话不能反映客户端的情况。请查看任一应用的日志，并排查当时有什么变更。',
+    clientsGone: '如果应用正在发布，这属于正常现象。否则请查看任一应用的日志，并排查当时有什么变更。',
     hostAtLimit: '服务器会拒绝这台主机的新连接。请找出主机上泄漏连接的程序，或调大 maxClientCnxns。',
     memberStalled:
       '{of, select, disk {这台服务器不再返回 ACK，写入只能依靠其他投票服务器。请检查它的磁盘。} other {连到这台服务器的客户端要切换到其他服务器才能恢复。重启前，请先导出线程栈。}}',
-    crashLoop: `请查看每次崩溃前的日志。${beforeStart}`,
-    memberDown: `{known, select, no {控制台无法判断这台服务器是否还在集群中工作。} other {这台服务器没有在配置的地址上提供服务。}}${beforeStart}`,
+    crashLoop: `{whose, select, member {请查看每次重启前的日志。} other {请排查是什么在重启这些服务器（如存活探针），并查看日志。}}${beforeStart}`,
+    memberDown: `控制台无法判断这台服务器是否还在为其他客户端提供服务。${beforeStart}`,
     outOfReach:
       '{known, select, session {控制台已有的会话仍然可用，但无法建立新连接。} no {这台服务器可能还在集群中工作。} other {其他服务器显示它处于同步状态。客户端可能也连不上它。}}请检查服务器地址，以及控制台到其客户端端口的网络。',
     heavyReads:
@@ -256,14 +245,14 @@ export const problems: Translation<typeof source> = {
       '{why, select, cpu {四字命令也很慢，请先检查服务器的 CPU 和 CPU 限额。} member {其他服务器都很快。请检查这台服务器的 CPU，以及连到它的客户端。} other {请先检查事务日志所在的磁盘，再检查服务器的网络和 CPU。}}',
     slowReads: '请检查这台服务器的 CPU，以及是否有客户端在读取很大的节点数据或子节点列表。',
     notJoined: `加入集群前，这台服务器无法参与投票。原因通常能在它的日志中找到。${beforeStart}`,
-    notServing: `重新加入集群前，这台服务器无法参与投票。原因通常能在它的日志中找到。${beforeStart}`,
+    notServing: `{standalone, select, yes {数据加载完成前，服务器不会提供服务。如果一直如此，请查看日志。} other {重新加入集群前，这台服务器无法参与投票。原因通常能在它的日志中找到。}}${beforeStart}`,
     clientsAhead:
       '{sure, select, yes {集群丢失了数据，或客户端原先连的是其他集群时，会出现这种情况。} other {}}这些客户端会不断重试，无法正常工作。新客户端可能仍能正常建立会话。',
     noSessions:
       '其他客户端很可能也无法在这台服务器上建立会话。请从另一台主机用 zkCli.sh 连接它，并在服务器日志中查找原因。',
     refusesClients: '可在“客户端”页查看哪台主机的连接过多。',
     breakingConnections:
-      '{why, select, answer {很可能是响应超过了客户端的 jute.maxbuffer，这时客户端会关闭连接。} other {常见原因是请求超过了服务器的 jute.maxbuffer，这时服务器会关闭连接，并在日志中记录请求长度。}}如果不是，请检查网络，以及客户端是否有长时间停顿。',
+      '{why, select, answer {请检查客户端的 jute.maxbuffer：有服务器发出过超过默认值的响应，客户端收到这样的响应会关闭连接。} other {常见原因是请求超过了服务器的 jute.maxbuffer，这时服务器会关闭连接，并在日志中记录请求长度。}}如果不是，请检查网络，以及客户端是否有长时间停顿。',
     largeSession:
       '{affected, select, yes {会话结束时，这些路径会全部写入同一个事务。事务大小一旦超过 jute.maxbuffer 与 jute.maxbuffer.extrasize 之和，服务器就无法读取，重启也没有用（ZOOKEEPER-4306）。请让这个客户端保持运行，直到它删掉其中大部分节点，或所有服务器都调大了 jute.maxbuffer。} other {当前的服务器能正常结束这样的会话，但 Apache ZooKeeper 3.6 及以上版本不一定能。迁移前，请把这些节点分散到多个会话。}}',
     expiringSessions:

@@ -12,7 +12,7 @@ const idleMember = {
   subject: 'outages',
   severity: byAbsence,
   values: { start: 'compare' },
-  causes: ['detectors/members/hypotheses.ts', 'whyNotServing'],
+  causes: ['detectors/members/hypotheses.ts', 'joinCauses', 'loadCauses'],
   more: recovery,
 } as const;
 
@@ -53,7 +53,7 @@ export const ensembleProblems = {
       'Enough voters are up': { writes: 'no' },
       'The console cannot see every voter': { some: 'yes' },
     },
-    causes: ['detectors/members/hypotheses.ts', 'whyNoLeader'],
+    causes: ['detectors/members/hypotheses.ts', 'whyNoLeader', 'joinCauses', 'loadCauses'],
     more: 'See [A lost quorum](../operate/recovery.md#a-lost-quorum).',
   },
   writesStalled: {
@@ -91,19 +91,19 @@ export const ensembleProblems = {
   },
   crashLoop: {
     subject: 'outages',
-    meaning: 'A member keeps crashing or restarting.',
+    meaning: 'A member keeps restarting, or the members keep restarting in turn.',
     evidence:
-      'It started three times, with at most six minutes between starts. Rolling restarts do not count.',
-    severity: byAbsence,
+      'It started three times, with at most six minutes between starts. Or the members keep restarting in turn. One restart of each member does not count.',
+    severity: `For one member: ${byAbsence} For several: ${warning}`,
     values: { start: 'compare' },
+    cases: { 'One member': { whose: 'member' }, 'Several members': { whose: 'console', start: 'start' } },
     causes: ['detectors/members/hypotheses.ts', 'exitCauses'],
     more: recovery,
   },
   memberDown: {
     subject: 'outages',
     meaning: 'A member does not answer, and nothing shows that it still works.',
-    evidence:
-      'The connection fails. The member is certainly down if the leader does not count it. If the console cannot verify that, the problem says so.',
+    evidence: 'The connection fails or gets no answer, and the leader is not known to count the member.',
     severity: byAbsence,
     values: { start: 'compare' },
     causes: quietCauses,
@@ -116,7 +116,7 @@ export const ensembleProblems = {
   },
   notServing: {
     ...idleMember,
-    meaning: 'A member has left the quorum without a restart.',
+    meaning: 'A member has left the quorum without a restart, or a standalone server does not serve yet.',
     evidence: 'It served earlier, and now keeps replying that it is not serving or is read-only.',
   },
   memberStalled: {
@@ -281,7 +281,7 @@ export const ensembleProblems = {
   },
   slowNetwork: {
     subject: 'speed',
-    meaning: 'The network between the console and a member is slow.',
+    meaning: 'A member answers the console slowly, although its own latency is low.',
     evidence:
       "Six successive probes have about the same delay of at least 100 ms, while the member's own latency is low.",
     severity: 'Warning, or a note for an observer.',
@@ -329,13 +329,13 @@ export const ensembleProblems = {
   },
   clientsGone: {
     subject: 'access',
-    meaning: 'Nearly all clients have suddenly gone, although the members serve the console.',
+    meaning: 'Nearly all connections have suddenly gone, although the members serve the console.',
     evidence:
       'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number that was usual in the last day does not count, as after a batch job.',
     severity:
-      'Critical if the members count new attempts to connect. Warning if only `srvr` suggests them, or if the sessions of clients that had stayed for ten minutes expire. Otherwise a note.',
+      'Note, or a warning if the members count that most of those sessions expired. It is never critical.',
     causes: ['detectors/clients/missing-clients.ts', 'hypothesesOf'],
-    more: 'It ends when two fifths of the clients are back, or 15 minutes after their last attempt. After expiries, it lasts for up to a day.',
+    more: 'It ends when two fifths of the clients are back, or after 15 minutes. After expiries, it lasts for up to a day.',
   },
   hostAtLimit: {
     subject: 'access',

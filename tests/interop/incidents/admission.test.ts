@@ -88,7 +88,7 @@ test('the counters show clients that have seen a newer zxid, and short sessions 
   for (const [index, { id, isCertain }] of installations.entries()) {
     const { problem, english } = lines[index]!;
     expect(problem.isCertain, id).toBe(isCertain);
-    expect(english).toContain(isCertain ? 'Clients are refused because' : 'Clients seem to be refused');
+    expect(english).toContain(isCertain ? 'Clients are refused because' : 'got no answer');
     expect(await admission(id)).toEqual({ state: 'failed', because: 'problem' });
   }
   expect(await admission('busy')).toEqual({ state: 'met', because: 'sessionOpened' });

@@ -35,9 +35,9 @@ test('reports each member that is killed, and then the lost quorum', async () =>
     return line.problem.words?.['known'] === 'no' ? undefined : line;
   });
   expect(down.english).toContain(
-    `${one!.address} is down: its port refuses connections. It serves no clients at its listed address. Possible causes: (1) The process has stopped.`,
+    `${one!.address} does not answer: its port refuses connections. The console cannot determine whether it still serves other clients.`,
   );
-  expect(down.chinese).toContain(`${one!.address} 已离线：端口拒绝连接`);
+  expect(down.chinese).toContain(`${one!.address} 无响应：端口拒绝连接`);
   await other!.kill();
   const lost = await until('both are missed', async () => {
     const line = await untilFirst('shop', 'noLeader');

@@ -54,7 +54,7 @@ test.each([
       return line.problem.words?.['known'] === known ? line : undefined;
     });
     expect(english).toContain(
-      `The console cannot reach ${name}:${moved.port}, although it is ${known === 'session' ? 'working' : 'part of the quorum'}: ${name} now resolves to 127.0.0.99 instead of ` +
+      `${name}:${moved.port} does not answer the console, although it is ${known === 'session' ? 'working' : 'part of the quorum'}: ${name} now resolves to 127.0.0.99 instead of ` +
         `127.0.0.1, and nothing answers there. ${proof} Check the member’s address, and the network path from the console to its client port. Its host name does not resolve to a working address. Check DNS.`,
     );
     expect(chinese).toContain(`${name} 的解析结果从 127.0.0.1 变成了 127.0.0.99`);

@@ -56,8 +56,6 @@ test('reports a mismatched setting and a slow network, each with its member', as
     `${odd} has tickTime 400, but the others have 500. Also different: initLimit`,
   );
   expect(settings.chinese).toContain(`${odd} 的 tickTime 为 400，其他服务器为 500`);
-  expect(network.english).toMatch(
-    new RegExp(`^The network to ${far} is slow: each response takes \\d+ ms \\(other members`),
-  );
+  expect(network.english).toMatch(new RegExp(`^${far} takes \\d+ ms to answer the console \\(other members`));
   expect(network.chinese).toContain(`到 ${far} 的网络较慢`);
 });

@@ -18,8 +18,6 @@ export const evidence = {
       'The leader {member} reports {count, plural, one {# synced follower} other {# synced followers}}',
     syncedObservers:
       'The leader {member} reports {count, plural, one {# synced observer} other {# synced observers}}',
-    syncing:
-      'The leader {member} reports {count, plural, one {# member that is} other {# members that are}} still syncing',
     serverId: '{member} reports the id {id}',
     voters: 'The ensemble has {count, plural, one {# voter} other {# voters}}',
     ownVoters: '{member} lists these voters: {voters}',
@@ -37,9 +35,6 @@ export const evidence = {
       '{member} has counted {count, number} digest mismatches, and counts more with each transaction of the leader',
     elected: '{count, plural, one {An election} other {# elections}} led to epoch {epoch}',
     otherZnodes: 'The oldest znodes have other creation times than before',
-    servedAs:
-      '{member} served as {role, select, leader {the leader} observer {an observer} other {a follower}} earlier',
-    neverAnswered: '{member} has not answered since the console started',
     started: '{member} started',
     stoppedServing: '{member} stopped serving, and the console saw no restart',
     flaps: '{member} alternates between closing connections and replying that it is not serving',
@@ -72,7 +67,6 @@ export const evidence = {
     duringStalls:
       '{what, select, paused {{member} did not answer four-letter words} fsync {{member} was slow to write to its disk} reconnects {Many clients reconnected} other {Many sessions expired}} in {count, plural, one {one stall} other {# stalls}}',
     clientsFell: 'The number of clients fell from {from, number} to {to, number}',
-    clientsTry: 'Clients keep trying to connect, but do not stay connected',
     hostConnections: '{host} has {count, number} connections to {member}',
     logLine: 'The log of {member} has this line',
   },

@@ -36,6 +36,7 @@ function reasonOf(name: CriterionName, facts: Facts, problems: readonly Problem[
   if (facts.rows.some(({ reading }) => reading === null)) return 'notRead';
   if (!facts.availability.members.some(({ presence }) => presence === 'serving')) return 'noService';
   if (name === 'admission' && problems.some(({ kind }) => kind === 'writesStalled')) return 'sessionsWait';
+  if (name === 'admission' && problems.some(({ kind }) => kind === 'clientsGone')) return 'connectionsFell';
   return checks[name](facts);
 }
 

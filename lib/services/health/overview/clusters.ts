@@ -41,10 +41,10 @@ import { isStaleReading } from './stale-reading';
 const problemsMax = 5;
 
 function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['verdict'] {
-  const { title, tone } = verdictOf(health);
+  const { title, tone, line } = verdictOf(health);
   const { voters, votersUp } = ensembleStatusOf(health);
   const unchecked = criteriaIn('unchecked', health.criteria);
-  return { title, tone, votersDown: voters - votersUp, growth: growthOf(health), unchecked };
+  return { title, tone, votersDown: voters - votersUp, growth: growthOf(health), unchecked, line };
 }
 
 function clusterHealth(
@@ -88,7 +88,7 @@ function clusterHealth(
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
     verdict: verdictView({
       members: rows.map((row, index) => ({ name: row.name, role: roleOf(row), up: readings[index]!.up })),
-      notes: findings.filter(({ tone }) => tone === 'note'),
+      notes: findings.filter(({ tone }) => tone === 'note').map(withoutReasoning),
       quorum,
       criteria,
       problems,

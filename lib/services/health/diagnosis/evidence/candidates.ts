@@ -7,7 +7,7 @@ import { type Observation, observed } from '@/lib/services/core/probes/observati
 import type { LogClue } from '@/lib/services/ensemble/logs/analyse';
 import { evidenceOf } from './evidence';
 
-/** Weighs hypotheses against observations and log findings. Pure. */
+/** Confirms or excludes causes by observations and log findings. The others keep their order. Pure. */
 
 /** Each has a name, a check and a fix in lib/i18n/en/server/evidence.ts. */
 export type Cause = keyof ServerTexts['evidence']['causes'];
@@ -34,12 +34,9 @@ type Seen = readonly (Observation | null | undefined)[];
 
 export interface Hypothesis {
   readonly cause: Cause;
-  readonly supporting?: Seen;
+  /** Observations that show it directly. */
+  readonly proof?: Seen;
   readonly excluding?: Seen;
-  /** The console saw something that speaks against it, but does not rule it out. It comes last, unless a log points to it. */
-  readonly isUnlikely?: boolean;
-  /** The supporting observations are direct evidence. */
-  readonly isProven?: boolean;
   /** A more specific form of another hypothesis. It is listed only if a log points to it. */
   readonly needsLog?: boolean;
 }
@@ -50,7 +47,7 @@ const linesMax = 3;
 const order = { confirmed: 0, possible: 1, excluded: 2 } as const;
 
 function candidateOf(hypothesis: Hypothesis, logs: readonly LogFinding[]): Candidate[] {
-  const { cause, isProven = false, needsLog = false } = hypothesis;
+  const { cause, needsLog = false } = hypothesis;
   const found = logs.filter((finding) => finding.cause === cause);
   if (needsLog && found.length === 0) return [];
   const lines = found
@@ -58,7 +55,8 @@ function candidateOf(hypothesis: Hypothesis, logs: readonly LogFinding[]): Candi
     .slice(0, linesMax)
     .map(({ member, at, line }) => (line === null ? null : observed('logLine', member, 'log', at, { line })));
   const excluding = evidenceOf(hypothesis.excluding ?? []);
-  const isConfirmed = isProven || found.some(({ proves }) => proves);
+  const proof = evidenceOf(hypothesis.proof ?? []);
+  const isConfirmed = proof.length > 0 || found.some(({ proves }) => proves);
   const status = excluding.length > 0 ? 'excluded' : isConfirmed ? 'confirmed' : 'possible';
   return [
     {
@@ -66,14 +64,11 @@ function candidateOf(hypothesis: Hypothesis, logs: readonly LogFinding[]): Candi
       status,
       text: localizeKey(`evidence.causes.${cause}.name`),
       next: localizeKey(`evidence.causes.${cause}.${status === 'confirmed' ? 'fix' : 'check'}`),
-      supporting: evidenceOf([...lines, ...(hypothesis.supporting ?? [])]),
+      supporting: [...evidenceOf(lines), ...proof],
       excluding,
     },
   ];
 }
-
-const weightOf = ({ supporting }: Candidate): number =>
-  supporting.reduce((sum, { source }) => sum + (source === 'log' ? 10 : 1), 0);
 
 /** Returns the findings that may be about a problem. Only a crash loop includes failures that the member has recovered from. */
 function findingsFor(
@@ -95,7 +90,7 @@ function withFatalCauses(hypotheses: readonly Hypothesis[], logs: readonly LogFi
   return [...[...causes].map((cause) => ({ cause })), ...hypotheses];
 }
 
-/** Adds the evidence for a problem and its candidates. List the more common hypotheses first: that order breaks ties. */
+/** Adds the evidence for a problem and its candidates. */
 export function withReasoning<Kind extends ProblemKind>(
   problem: ProblemOf<Kind>,
   evidence: Seen,
@@ -103,16 +98,8 @@ export function withReasoning<Kind extends ProblemKind>(
   logs: readonly LogFinding[],
 ): ProblemOf<Kind> {
   const own = findingsFor(problem, logs);
-  const isUnlikely = ({ cause }: Candidate): boolean =>
-    hypotheses.some((one) => one.cause === cause && one.isUnlikely) &&
-    !own.some((one) => one.cause === cause);
   const candidates = (isOutageKind(problem.kind) ? withFatalCauses(hypotheses, own) : hypotheses)
     .flatMap((hypothesis) => candidateOf(hypothesis, own))
-    .sort(
-      (left, right) =>
-        order[left.status] - order[right.status] ||
-        Number(isUnlikely(left)) - Number(isUnlikely(right)) ||
-        weightOf(right) - weightOf(left),
-    );
+    .sort((left, right) => order[left.status] - order[right.status]);
   return { ...problem, evidence: evidenceOf(evidence), candidates };
 }

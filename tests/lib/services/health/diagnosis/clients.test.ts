@@ -75,7 +75,7 @@ describe('heavy reads', () => {
     ]);
     const slow = trail('zk1', { answerBytes: 150_000_000, readCount: 100, readSumMs: 40_000 });
     expect(said([slow], known)).toEqual([
-      'warn: Reads are slow: they take 400 ms on zk1',
+      'warn: Reads are slow: 400 ms on zk1',
       expect.stringMatching(/^note: \/reports\/all is/),
     ]);
   });

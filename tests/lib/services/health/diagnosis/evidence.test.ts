@@ -40,8 +40,6 @@ test('a restart is advised only when a log line confirms the cause', () => {
     expect(idleMember(...logs).candidates!.map(({ status }) => status)).not.toContain('confirmed');
     expect(nextStepOf(idleMember(...logs))).not.toMatch(/restart|move its data/i);
   }
-  expect(idleMember().candidates![0]!.cause).toBe('peerLink');
-  expect(idleMember({ ...full, proves: false }).candidates![0]!.cause).toBe('diskFull');
   expect(nextStepOf(idleMember(full))).toContain(
     'A full disk. Free up space in dataDir and dataLogDir, then restart',
   );
@@ -53,11 +51,13 @@ test.each([
     'WARN Cannot open channel to 2 at election address zk2:3888\njava.net.UnknownHostException: zk2',
   ],
   ['slowSync', 'INFO Getting a snapshot from leader 0x10000000a'],
-])('a log clue ranks %s first, without confirming it, until the member joins', (cause, line) => {
-  const firstWith = (text: string) =>
-    idleMember(...analyseLog(text, now).clues.map((clue) => ({ ...clue, member: 'zk3' }))).candidates![0];
-  expect(firstWith(line)).toMatchObject({ cause, status: 'possible' });
-  expect(firstWith(`${line}\nINFO Peer state changed: following - broadcast`)!.cause).toBe('peerLink');
+])('a log clue is shown with %s, without confirming it, until the member joins', (cause, line) => {
+  const logged = (text: string) =>
+    idleMember(...analyseLog(text, now).clues.map((clue) => ({ ...clue, member: 'zk3' }))).candidates!.filter(
+      ({ supporting }) => supporting.length > 0,
+    );
+  expect(logged(line)).toMatchObject([{ cause, status: 'possible' }]);
+  expect(logged(`${line}\nINFO Peer state changed: following - broadcast`)).toEqual([]);
 });
 
 test('showing a log line requires the members permission', () => {

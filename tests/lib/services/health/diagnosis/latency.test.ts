@@ -68,7 +68,7 @@ test('slow writes and a slow disk are found within half a minute, with their evi
   });
 });
 
-test('slow writes point to the disks if most are slow, and confirm them only if they take seconds', () => {
+test('slow writes confirm the disks only if most of them take seconds', () => {
   forSeeds(60, (random, seed) => {
     const [slowMs, slowDisks] = [random.int(150, 3_000), random.pick([0, 2, 3])];
     const countAt = (at: number) => Math.floor(at / slowMs);
@@ -77,10 +77,13 @@ test('slow writes point to the disks if most are slow, and confirm them only if 
       ...{ fsyncCount: countAt(at), fsyncSumMs: countAt(at) * (member < slowDisks ? slowMs : 2) },
     }));
     const problems = problemsAt(trails, 31_000, { host: hostOf(random) });
-    expect(problems, seed).toMatchObject([{ kind: 'slowWrites', evidence: [{ kind: 'meanTime' }] }]);
-    const first = problems[0]!.candidates?.[0];
-    expect(first && [first.cause, first.status, first.supporting.length], seed).toEqual(
-      slowDisks === 0 ? undefined : ['slowStorage', slowMs >= 1_000 ? 'confirmed' : 'possible', slowDisks],
-    );
+    expect(problems, seed).toMatchObject([{ kind: 'slowWrites' }]);
+    const { evidence = [], candidates = [] } = problems[0]!;
+    expect(
+      evidence.map(({ values }) => values['what']),
+      seed,
+    ).toEqual(['update', ...Array<string>(slowDisks).fill('fsync')]);
+    const confirmed = candidates.filter(({ status }) => status === 'confirmed').map(({ cause }) => cause);
+    expect(confirmed, seed).toEqual(slowDisks > 0 && slowMs >= 1_000 ? ['slowStorage'] : []);
   });
 });

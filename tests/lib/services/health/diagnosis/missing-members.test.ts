@@ -56,8 +56,8 @@ const restarted =
 /** As measured on 3.6.4 with a full disk: it closes about half of the probes, sometimes several in a row. */
 const flaps: Life = (second) => ('lclcccllcc'[(second / 5) % 10] === 'l' ? looks : closes);
 
-const firstCauses = ({ candidates = [] }: Problem): string[] =>
-  candidates.slice(0, 3).map(({ cause }) => cause);
+const causesOf = ({ candidates = [] }: Problem): string[] =>
+  candidates.map(({ cause, status }) => `${cause} ${status}`);
 const problemAt = (seconds: number, zk1: Life): Problem => diagnose(factsAt(seconds, zk1, ...healthy))[0]!;
 
 /** Diagnoses every 10 s as the console does, and returns each change with its second. */
@@ -123,62 +123,19 @@ test('the time until a missing member is critical is a whole number of seconds, 
   expect([-1, 1.5, 86_401, '5m'].map(parsed)).toEqual([undefined, undefined, undefined, undefined]);
 });
 
-test('the settings and the data of a member that has just served are possible causes, but the last', () => {
-  const full = problemAt(150, restarted(5, flaps));
-  const closed = problemAt(
-    150,
-    restarted(5, () => looks),
-  );
-  expect(firstCauses(full)).toEqual(['diskFull', 'slowSync', 'largePacket']);
-  expect(firstCauses(closed)).toEqual(['peerLink', 'electionPort', 'diskFull']);
-  for (const { candidates = [] } of [full, closed])
-    expect(candidates.filter(({ status }) => status === 'possible').map(({ cause }) => cause)).toEqual(
-      expect.arrayContaining(['serverLines', 'foreignData']),
-    );
-});
-
-test('after a long absence, the settings and the data come first', () => {
-  expect(
-    firstCauses(
-      problemAt(
-        550,
-        restarted(400, () => looks),
-      ),
-    )[0],
-  ).toBe('serverLines');
-  expect(firstCauses(problemAt(550, restarted(400, flaps)))[0]).toBe('foreignData');
-});
-
-test('a line of its log puts an unlikely cause first', () => {
+test('neither a member’s history nor a hint in its log changes the order of the possible causes', () => {
   const logs = [{ member: 'zk1', at: 70_000, cause: 'foreignData', proves: false, line: 'epoch' }] as const;
-  const facts = factsAt(150, restarted(5, flaps), ...healthy);
-  expect(firstCauses(diagnose({ ...facts, logs })[0]!)[0]).toBe('foreignData');
-});
-
-test('a member that serves between its crashes has no cause that prevents a start among the first', () => {
-  const crashes: Life = (second) => (second >= 30 && second % 30 < 10 ? refuses : follows);
-  expect(firstCauses(problemAt(110, crashes))).toEqual(['outOfMemory', 'diskFull', 'killed']);
-});
-
-test('a wrong address or port is not among the first causes for a member that has answered there', () => {
-  expect(
-    firstCauses(
-      problemAt(
-        150,
-        restarted(Infinity, () => refuses),
-      ),
+  const [first, ...others] = [
+    problemAt(150, restarted(5, flaps)),
+    problemAt(
+      150,
+      restarted(5, () => looks),
     ),
-  ).not.toContain('wrongAddress');
-  expect(
-    firstCauses(
-      problemAt(
-        150,
-        restarted(0, () => closes),
-      ),
-    ),
-  ).not.toContain('tlsPort');
-  expect(firstCauses(problemAt(150, () => refuses))).toContain('wrongAddress');
-  expect(firstCauses(problemAt(150, () => closes))).toContain('tlsPort');
+    problemAt(550, restarted(400, flaps)),
+    diagnose({ ...factsAt(150, restarted(5, flaps), ...healthy), logs })[0]!,
+  ].map(causesOf);
+  expect(first).toEqual(expect.arrayContaining(['diskFull possible', 'foreignData possible']));
+  for (const other of others) expect(other).toEqual(first);
 });
 
 /** Returns the first line, the state of zk1, and the two counts of the Overview. */

@@ -37,14 +37,22 @@ function lineOf(then: Partial<ProbeReading>, isCounted: boolean) {
 const down = { up: false, role: 'down', quorumSize: null } as const;
 
 test.each<[Silence, string, string]>([
-  ['refused', 'zk3.shop:2181 is down: its port refuses connections.', '端口拒绝连接'],
-  ['unreachable', 'zk3.shop:2181 is down: nothing answers at its address.', '地址无响应'],
-  ['hangs', 'zk3.shop:2181 is down: it accepts connections but does not answer.', '能建立连接，但无响应'],
-  ['noAddress', 'cannot reach zk3.shop:2181: its host name does not resolve.', '主机名无法解析'],
-  ['noRoute', 'cannot reach zk3.shop:2181: there is no route to its address.', '没有到这个地址的路由'],
-  ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', 'TLS 证书不受信任'],
+  ['refused', 'zk3.shop:2181 does not answer: its port refuses connections.', '端口拒绝连接'],
+  ['unreachable', 'zk3.shop:2181 does not answer: nothing answers at its address.', '地址无响应'],
+  [
+    'hangs',
+    'zk3.shop:2181 does not answer: it accepts connections but does not answer.',
+    '能建立连接，但无响应',
+  ],
+  ['noAddress', 'zk3.shop:2181 does not answer: its host name does not resolve.', '主机名无法解析'],
+  ['noRoute', 'zk3.shop:2181 does not answer: there is no route to its address.', '没有到这个地址的路由'],
+  ['certificate', 'zk3.shop:2181 does not answer: its TLS certificate is not trusted.', 'TLS 证书不受信任'],
   ['ownCertificate', 'it does not accept the console’s TLS certificate.', '服务器不接受控制台的 TLS 证书'],
-  ['foreign', 'cannot reach zk3.shop:2181: another program answers on its port.', '端口上响应的是其他程序'],
+  [
+    'foreign',
+    'zk3.shop:2181 does not answer: another program answers on its port.',
+    '端口上响应的是其他程序',
+  ],
 ])('describes the failure %s in both languages', (silence, english, inChinese) => {
   const lost = lineOf({ ...down, silence }, false);
   expect(lost.problem.kind).toBe('memberDown');
@@ -52,13 +60,17 @@ test.each<[Silence, string, string]>([
   expect(lost.chinese).toContain(inChinese);
   const hidden = lineOf({ ...down, silence }, true);
   expect(hidden.problem.kind).toBe('outOfReach');
-  expect(hidden.english).toContain('zk3.shop:2181, although it is part of the quorum: ');
+  expect(hidden.english).toContain(
+    'zk3.shop:2181 does not answer the console, although it is part of the quorum: ',
+  );
 });
 
-test('a closed port of a member in the quorum points to its own client port first', () => {
-  const { problem, english } = lineOf({ ...down, silence: 'refused' }, true);
-  expect(problem.candidates![0]).toMatchObject({ cause: 'clientPort', status: 'possible' });
-  expect(english).toContain('Check clientPort, clientPortAddress');
+test('a closed port of a member in the quorum rules out that it has stopped', () => {
+  const { problem } = lineOf({ ...down, silence: 'refused' }, true);
+  expect(problem.candidates).toContainEqual(
+    expect.objectContaining({ cause: 'clientPort', status: 'possible' }),
+  );
+  expect(problem.candidates!.at(-1)).toMatchObject({ cause: 'stopped', status: 'excluded' });
 });
 
 test('reports a changed DNS address with both addresses and the time of the change', () => {

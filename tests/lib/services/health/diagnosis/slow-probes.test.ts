@@ -42,14 +42,14 @@ test('slow write probes are one problem of the ensemble, from the second sample 
     });
     expect(found.map(Boolean), seed).toEqual(found.map((_, sample) => sample >= 6 && sample < 15));
     for (const problem of found.slice(6, 15)) expect(problem).toMatchObject({ since: 50_000, member: null });
-    expect(sentenceOf(found[14]!)).toBe('Writes are slow: they take 300 ms');
+    expect(sentenceOf(found[14]!)).toBe('Writes are slow: 300 ms');
   });
 });
 
 test('one slow member is named', () => {
   const found = slowWrites({ kind: 'write', msAt: (_, member) => (member === 2 ? 120 : 10) });
   expect(found.findIndex(Boolean)).toBe(2);
-  expect(sentenceOf(found[2]!)).toBe('Writes are slow: they take 120 ms on zk2');
+  expect(sentenceOf(found[2]!)).toBe('Writes are slow: 120 ms on zk2');
 });
 
 test('a follower whose syncs alone keep waiting is named, and its disk is not blamed', () => {
@@ -75,7 +75,7 @@ test.each([
       random.int(0, isSlow(sample) && waits(member) ? 310 : 90);
     const found = slowWrites({ kind: 'sync', members, msAt });
     expect(found.slice(0, 6).some(Boolean) || found.slice(17).some(Boolean), seed).toBe(false);
-    expect(sentenceOf(found.find(Boolean)!), seed).toMatch(/a sync waits \d+ ms for them( on zk0)?$/);
+    expect(sentenceOf(found.find(Boolean)!), seed).toMatch(/slow: \d+ ms( on zk0)?, measured by a sync/);
     open += found.slice(7, 15).filter(Boolean).length;
   });
   expect(open / (15 * 8)).toBeGreaterThan(share);

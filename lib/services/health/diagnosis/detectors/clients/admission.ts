@@ -9,7 +9,7 @@ import { withReasoning, type Cause, type Hypothesis, type LogFinding } from '../
 import { clientHints, type Hint } from '../../analysis/client-hints';
 import { handshakesMin } from './clients';
 import type { Facts, ProblemDetector } from '../../facts/facts';
-import { connectionLimit } from '../members/hypotheses';
+import { connectionLimit, listed } from '../members/hypotheses';
 import { countedRefusals } from '../../analysis/refusal-counts';
 
 /** Finds members that give clients no session, from their counters, their logs and the console's own attempts. Pure. */
@@ -82,7 +82,7 @@ function clientsAhead(facts: Facts): ProblemOf<Kind>[] {
   const words = { members: found.map(({ name }) => name).join(', ') };
   const seen = found.map((one) => one.seen);
   const hypotheses: Hypothesis[] = [
-    { cause: 'clientAhead', supporting: seen, isProven: isCertain },
+    { cause: 'clientAhead', proof: isCertain ? seen : [] },
     ...(isCertain ? [] : [{ cause: 'throttled' } as const]),
   ];
   return [withReasoning({ ...problem, isCertain, words }, seen, hypotheses, logs)];
@@ -113,12 +113,12 @@ function refusesClients(one: JudgedMember, { logs }: Facts): ProblemOf<Kind>[] {
     return finding.cause === 'connectionLimit' ? { ...finding, cause: 'hostLimit', proves } : finding;
   });
   const hypotheses: Hypothesis[] = [
-    { cause: 'hostLimit', supporting: [connectionLimit(one)] },
+    { cause: 'hostLimit' },
     { cause: 'totalLimit' },
     { cause: 'throttled' },
     { cause: 'openFiles', needsLog: true },
   ];
-  return [withReasoning(problem, [], hypotheses, ofHosts)];
+  return [withReasoning(problem, [connectionLimit(one)], hypotheses, ofHosts)];
 }
 
 /** Rejecting a wrong password is the member's job. It is a fault if clients do not try to log in, or none succeeds. */
@@ -177,14 +177,7 @@ function noSessions(one: JudgedMember, facts: Facts): ProblemOf<Kind>[] {
   const problem = problemOf('noSessions', { member, since, value: facts.now - since, tone: 'warn' });
   const causes: Cause[] = failed?.isLogin ? ['loginDiffers'] : ['throttled', 'consoleLink', 'paused'];
   const seen = observed('noSession', member, 'session', failed?.latest.at(-1) ?? facts.now, {});
-  return [
-    withReasoning(
-      problem,
-      [contact, seen],
-      causes.map((cause) => ({ cause })),
-      facts.logs,
-    ),
-  ];
+  return [withReasoning(problem, [contact, seen], listed(causes), facts.logs)];
 }
 
 const loginHints = ({ trails, now }: Facts) =>

@@ -5,6 +5,7 @@ import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
 import { withReasoning } from '../../evidence/candidates';
+import { listed } from '../members/hypotheses';
 import { clientHints, steadySince, type ClientHints, type Hint } from '../../analysis/client-hints';
 import {
   ownHost,
@@ -165,15 +166,10 @@ const breakingConnections: FromHints = (
         client: client.address,
         seen: isProven ? 'yes' : 'no',
       }),
+    isLarge ? observed('largestResponse', null, 'mntr', now, { bytes: largest }) : null,
   ];
-  const response = isLarge ? observed('largestResponse', null, 'mntr', now, { bytes: largest }) : null;
-  const hypotheses = [
-    { cause: 'largeRequest' },
-    { cause: 'largeResponse', supporting: [response] },
-    { cause: 'clientNetwork' },
-    { cause: 'clientPauses' },
-  ] as const;
-  return [withReasoning(problem, evidence, hypotheses, logs)];
+  const causes = ['largeRequest', 'largeResponse', 'clientNetwork', 'clientPauses'] as const;
+  return [withReasoning(problem, evidence, listed(causes), logs)];
 };
 
 /** Per minute. Health checks that only open a connection fail less often. */

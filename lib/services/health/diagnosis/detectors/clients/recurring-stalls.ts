@@ -116,28 +116,16 @@ function effectsOf(all: readonly Span[], facts: Facts): Effect[] {
   ];
 }
 
-function hypothesesOf(
-  paused: readonly Effect[],
-  disks: readonly Effect[],
-  isCertain: boolean,
-  { rows }: Facts,
-): Hypothesis[] {
-  // A process that answers four-letter words is not paused, and one that is paused during an fsync counts that time.
-  const isPaused = paused.length > 0;
-  const process: Hypothesis[] = [
-    { cause: 'paused', supporting: paused },
-    { cause: 'cpuStarved', supporting: paused.length > 1 ? paused : [] },
-  ];
-  const others: Hypothesis[] = [
-    { cause: disks.length > 1 ? 'slowStorage' : 'diskHangs', supporting: isPaused ? [] : disks },
-    ...(rows.some(({ lastRole }) => lastRole === 'standalone') ? [] : [{ cause: 'peerLink' } as const]),
-  ];
-  return [
-    ...(isCertain ? [] : [{ cause: 'packetLoss' } as const]),
-    ...(isPaused ? [...process, ...others] : [...others, ...process]),
-    { cause: 'outOfMemory', needsLog: true },
-  ];
-}
+const hypothesesOf = (isCertain: boolean, { rows }: Facts): Hypothesis[] => [
+  { cause: 'paused' },
+  { cause: 'cpuStarved' },
+  { cause: 'diskHangs' },
+  ...(rows.some(({ lastRole }) => lastRole === 'standalone')
+    ? []
+    : ([{ cause: 'slowStorage' }, { cause: 'peerLink' }] as const)),
+  ...(isCertain ? [] : [{ cause: 'packetLoss' } as const]),
+  { cause: 'outOfMemory', needsLog: true },
+];
 
 export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
   const series = seriesOf(facts);
@@ -177,9 +165,7 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
       where: one.member === null ? 'all' : 'member',
     }),
   );
-  return [
-    withReasoning(problem, [...seen, ...effects], hypothesesOf(paused, disks, isCertain, facts), facts.logs),
-  ];
+  return [withReasoning(problem, [...seen, ...effects], hypothesesOf(isCertain, facts), facts.logs)];
 };
 
 /** Whether a problem only describes the stall that is under way. */

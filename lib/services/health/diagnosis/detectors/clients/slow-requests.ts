@@ -14,7 +14,7 @@ import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
-import { withReasoning } from '../../evidence/candidates';
+import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { isHostBusy, lateAnswers, type LateAnswerKind, unevenAnswers } from './late-answers';
@@ -161,16 +161,22 @@ function withSharedCause(problem: ProblemOf<Kind>, facts: Facts, isPrompt: boole
   const uneven = facts.trails.flatMap((trail) =>
     (problem.member ?? trail.name) === trail.name ? (unevenAnswers(trail) ?? []) : [],
   );
-  if (!isStorage && uneven.length === 0) return problem;
   // Waiting for a CPU lengthens log writes too, but not by seconds in a process that answers promptly.
   const isProven = isStorage && isPrompt && disks.every(({ value }) => value >= verySlowMs);
-  const hypotheses = [
-    { cause: 'cpuStarved', supporting: uneven },
-    { cause: 'slowStorage', supporting: isStorage ? disks.map(({ seen }) => seen) : [], isProven },
-  ] as const;
-  const reasoned = withReasoning(problem, [], hypotheses, facts.logs);
-  const why = reasoned.candidates![0]!.cause === 'cpuStarved' ? 'cpu' : 'other';
-  return { ...reasoned, words: { ...problem.words, why }, evidence: problem.evidence };
+  const fsyncs = disks.map(({ seen }) => seen);
+  const hypotheses: Hypothesis[] = [
+    { cause: 'slowStorage', proof: isProven ? fsyncs : [] },
+    ...(facts.availability.quorum.mode === 'standalone' ? [] : [{ cause: 'peerLink' } as const]),
+    { cause: 'cpuStarved' },
+  ];
+  const { candidates, evidence = [] } = withReasoning(
+    problem,
+    [...fsyncs, ...uneven],
+    hypotheses,
+    facts.logs,
+  );
+  const words = { ...problem.words, ...(uneven.length > 0 && !isProven && { why: 'cpu' }) };
+  return { ...problem, words, candidates, evidence: [...problem.evidence!, ...evidence] };
 }
 
 /** Slow writes and reads are reported only if no single member explains them. */

@@ -9,7 +9,6 @@ import {
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
-import { servedAs } from './hypotheses';
 import { outageProblem } from './outages';
 
 /** Finds members that are not what the connection string suggests: standalone, of another ensemble, or twins. Pure. */
@@ -56,7 +55,7 @@ function otherEnsembles({ availability: { members }, now, logs }: Facts): Proble
     .map(([one, { name }]) => observed('otherServers', one.name, 'conf', one.report!.at, { other: name }));
   const since = Math.max(...named.map(({ row }) => row.since));
   const words = { members: namesOf(named), alone: 'no' };
-  const hypotheses = [{ cause: 'wrongAddress', supporting: evidence }, { cause: 'serverLines' }] as const;
+  const hypotheses = [{ cause: 'wrongAddress' }, { cause: 'serverLines' }] as const;
   return [withReasoning(outageProblem(now, { kind: 'strangers', since, words }), evidence, hypotheses, logs)];
 }
 
@@ -74,7 +73,7 @@ function strangers({ availability: { members, leaders }, now, logs }: Facts): Pr
     alone: alone.length === 0 ? 'no' : alone.length === 1 ? 'yes' : 'several',
   };
   const hypotheses = [
-    { cause: alone.length > 0 ? 'noServerLines' : 'serverLines', supporting: alone.map(servedAs) },
+    { cause: alone.length > 0 ? 'noServerLines' : 'serverLines' },
     { cause: 'wrongAddress' },
   ] as const;
   const evidence = members.filter(({ contact }) => contact.kind === 'serves').map(({ contact }) => contact);
@@ -96,8 +95,8 @@ function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): Prob
     words: { members: namesOf(twins), own: first.id! },
   });
   const hypotheses = [
-    { cause: 'sameId', supporting: [...ids, differs], isProven: differs !== undefined },
-    { cause: 'listedTwice', supporting: ids, excluding: twins.length === 2 ? [differs] : [] },
+    { cause: 'sameId', proof: [differs] },
+    { cause: 'listedTwice', excluding: twins.length === 2 ? [differs] : [] },
   ] as const;
   return withReasoning(problem, ids, hypotheses, logs);
 }

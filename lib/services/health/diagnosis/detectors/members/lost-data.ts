@@ -35,9 +35,9 @@ export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, rows, now, log
   };
   const tone = now - since < firstLineMs && !isAcknowledged ? 'danger' : 'note';
   const hypotheses = [
-    { cause: 'emptyStart', supporting: [emptied] },
-    { cause: 'olderCopy', supporting: emptied ? [] : [back] },
-    { cause: 'otherEnsemble', supporting: [find('otherZnodes')] },
+    { cause: 'emptyStart' },
+    { cause: 'olderCopy' },
+    { cause: 'otherEnsemble' },
     ...(back === undefined && emptied !== undefined ? [{ cause: 'deletedByClient' } as const] : []),
   ] as const;
   return [

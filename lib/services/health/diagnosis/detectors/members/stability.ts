@@ -36,7 +36,7 @@ function currentSeries(facts: Facts): Elections[] {
 }
 
 export const repeatedElections: ProblemDetector<'repeatedElections'> = (facts) => {
-  const { now, rows, trails, logs, availability } = facts;
+  const { now, rows, logs, availability } = facts;
   const series = currentSeries(facts);
   const judged = series.filter(({ at }) => now - at >= judgedAfterMs);
   const isCertain = totalOf(judged.filter(({ cause }) => cause === 'unexplained')) >= electionsMin;
@@ -50,14 +50,8 @@ export const repeatedElections: ProblemDetector<'repeatedElections'> = (facts) =
     .map(({ at, epoch, count }) => observed('elected', null, 'srvr', at, { epoch, count }));
   const causes = ['slowStorage', 'diskHangs', 'paused', 'peerLink', 'cpuStarved', 'largePacket'] as const;
   const problem = { kind: 'repeatedElections', tone: 'warn', member: null, ...figures, isCertain } as const;
-  // A slow disk does not keep a member from answering four-letter words.
-  const hung = trails.flatMap(({ name, readings }) => {
-    const last = readings.findLast(({ at, silence }) => at >= since && silence === 'hangs');
-    return last === undefined ? [] : [observed('silent', name, 'connection', last.at, { how: 'hangs' })];
-  });
   const hypotheses = causes.map((cause) => ({
     cause,
-    supporting: cause === 'paused' || cause === 'cpuStarved' ? hung : [],
     needsLog: cause === 'diskHangs' || cause === 'largePacket',
   }));
   return [withReasoning(problem, seen, hypotheses, logs)];

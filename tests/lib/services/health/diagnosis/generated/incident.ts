@@ -1,7 +1,6 @@
-import { verdictOf } from '@/lib/api/verdict';
 import { Random } from '../../../../../sim/random';
 import { type FaultName, faults, needsRestart, randomWorld } from './faults';
-import { type Explanation, explanations, falseStatements, flips, omissions } from './judge';
+import { type Explanation, explanations, falseStatements, firstLineOf, flips, omissions } from './judge';
 import { Observer } from './observer';
 import type { State, World } from './world';
 
@@ -65,7 +64,7 @@ export async function runIncident(seed: number): Promise<Outcome> {
   const readsConfig = world.setup.product !== '3.4' && random.chance(0.85);
   const history: State[][] = [];
   const errors: string[] = [];
-  const titles: string[] = [];
+  const lines: string[] = [];
   let observer: Observer | undefined;
   let [statements, unjudgedAt] = [0, -1];
   for (; world.now <= lastSecond; world.step()) {
@@ -87,16 +86,14 @@ export async function runIncident(seed: number): Promise<Outcome> {
     if (unjudgedAt >= observer.informedSince) continue;
     const current = observer.statements(overloadedUntil > 0 && now < overloadedUntil + 10);
     const found = falseStatements(world, history, observer.informedSince, current);
-    if (now >= settledSecond) titles.push(verdictOf(current).title);
+    if (now >= settledSecond) lines.push(firstLineOf(current));
     statements += 1;
     errors.push(...found.map((statement) => `false at ${now} s: ${statement}`));
   }
   const said = observer!.statements(false);
   const explained = unjudgedAt < lastSecond - 15 ? explanations(world, said) : [];
-  errors.push(
-    ...explained.filter(({ rank }) => rank < 0).map(({ problem }) => `not a candidate: ${problem}`),
-  );
-  errors.push(...omissions(world, said), ...flips(titles));
+  errors.push(...explained.flatMap((one) => one.errors));
+  errors.push(...omissions(world, said), ...flips(lines));
   if (script.length === 0) errors.push(...said.problems.map(({ kind }) => `false alarm: ${kind}`));
   const { product, whitelist, groups } = world.setup;
   const members = world.members.map(

@@ -10,21 +10,21 @@ const rareSeeds = [
   2121, 2523, 2649, 3923, 4509, 4866, 6027, 7287,
 ];
 
-test('in generated incidents no statement is false, and the true cause is always a candidate', async () => {
+test('in generated incidents no statement is false, nor is a cause wrongly confirmed or excluded', async () => {
   const outcomes: Outcome[] = [];
   const range = Array.from({ length: seeds }, (_, index) => first + index);
   for (const seed of new Set([...range, ...rareSeeds])) outcomes.push(await runIncident(seed));
-  const ranks = outcomes.flatMap(({ explanations }) => explanations.map(({ rank }) => rank));
-  const share = (places: number) =>
-    `${Math.round((100 * ranks.filter((rank) => rank >= 0 && rank < places).length) / ranks.length)} %`;
+  const explained = outcomes.flatMap(({ explanations }) => explanations);
+  const claims = explained.reduce((sum, one) => sum + one.claims, 0);
   const checked = outcomes.reduce((sum, { statements }) => sum + statements, 0);
   const failed = outcomes.filter(({ errors }) => errors.length > 0);
   console.log(
     `${outcomes.length} incidents, ${checked} diagnoses, ${failed.length} incidents with errors. ` +
-      `Of ${ranks.length} problems, the true cause is first in ${share(1)}, and among the first three in ${share(3)}.`,
+      `${explained.length} problems confirm or exclude ${claims} causes.`,
   );
   expect(failed.slice(0, 30).map(({ story, errors }) => `${errors[0]} (${errors.length}) ${story}`)).toEqual(
     [],
   );
-  expect(ranks.length).toBeGreaterThan(seeds / 2);
+  expect(explained.length).toBeGreaterThan(seeds / 2);
+  expect(claims).toBeGreaterThan(seeds / 10);
 }, 600_000);

@@ -3,6 +3,9 @@ import { verdictOf } from '@/lib/api/verdict';
 import { remainingCauses } from '@/lib/api/causes';
 import { membersUpOf } from '@/lib/api/members-up';
 import type { Problem } from '@/lib/api/problems';
+import { problemFigures } from '@/lib/api/problem-figures';
+import { problems as texts } from '@/lib/i18n/en/problems';
+import { formatMessage } from '@/lib/i18n/localize';
 import { failureOf, flaps, keepsLoading } from './answers';
 import { nameOf, type Statements } from './observer';
 import type { Member, State, World } from './world';
@@ -128,18 +131,24 @@ function trueCauses(world: World, { kind, member: name }: Problem): readonly str
 }
 
 export interface Explanation {
-  readonly problem: string;
-  /** The index of the true cause among the remaining candidates, or -1. */
-  readonly rank: number;
+  /** How many causes it confirms or excludes. */
+  readonly claims: number;
+  readonly errors: readonly string[];
 }
 
-/** Call it when the world has settled. */
+/** A confirmed cause must be true, an excluded one must not, and a true one must remain. Call it when the world has settled. */
 export function explanations(world: World, { problems }: Statements): Explanation[] {
   return problems.flatMap((problem) => {
     const causes = trueCauses(world, problem);
     if (causes === null) return [];
-    const rank = remainingCauses(problem).findIndex(({ cause }) => causes.includes(cause));
-    return [{ problem: `${problem.kind} ${problem.member ?? ''}: ${causes.join()}`, rank }];
+    const claims = (problem.candidates ?? []).filter(({ status }) => status !== 'possible');
+    const errors = claims
+      .filter(({ cause, status }) => causes.includes(cause) !== (status === 'confirmed'))
+      .map(({ cause, status }) => `${cause} is ${status}`);
+    if (!remainingCauses(problem).some(({ cause }) => causes.includes(cause)))
+      errors.push('no true cause remains');
+    const subject = `${problem.kind} ${problem.member ?? ''} (${causes.join()})`;
+    return [{ claims: claims.length, errors: errors.map((error) => `${subject}: ${error}`) }];
   });
 }
 
@@ -156,8 +165,17 @@ export function omissions(world: World, said: Statements): string[] {
   return unnamed.map((one) => `${nameOf(one)} is not named`);
 }
 
-/** Takes the verdict's titles in a world that has settled. One late conclusion is allowed, but no way back. */
-export function flips(titles: readonly string[]): string[] {
-  const changes = titles.filter((title, index) => title !== titles[index - 1]);
+/** Returns the verdict's title and the wording of its sentence, without the figures. */
+export function firstLineOf(said: Statements): string {
+  const { title, line } = verdictOf(said);
+  const { problem, observed, members } = line;
+  if (problem === null) return `${title} ${observed} ${members.join()}`;
+  const sentence = formatMessage(texts.is[problem.kind], 'en', problemFigures(problem, 'en', 'brief'));
+  return `${title} ${sentence.replaceAll(/\d+ (s|min)( \d+ s)?/g, 'a while')}`;
+}
+
+/** Takes the first lines in a world that has settled. One late conclusion is allowed, but no way back. */
+export function flips(lines: readonly string[]): string[] {
+  const changes = lines.filter((line, index) => line !== lines[index - 1]);
   return changes.length > 2 ? [`the first line flips: ${changes.join(', ')}`] : [];
 }
