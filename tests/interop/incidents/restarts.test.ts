@@ -39,7 +39,6 @@ test('reports a member that cannot join with its data, and clears after the data
   await follower.start();
   const line = await untilFirst('shop', 'notJoined');
   expect(line.english).toMatch(`${follower.address} restarted`);
-  // It served a minute ago, so only its log could put this cause first.
   expect(line.problem.candidates).toContainEqual(
     expect.objectContaining({ cause: 'foreignData', status: 'possible' }),
   );
