@@ -1,6 +1,6 @@
 import type { FirstLine } from './first-line';
 import { criteriaIn, type Criteria, type CriterionName } from './health-criteria';
-import type { MemberView, OverviewResponse } from './overview';
+import type { BlindSpot, MemberView, OverviewResponse } from './overview';
 import { problemKinds, type ProblemKind } from './problem-kinds';
 import type { Problem } from './problems';
 import { redundancies, redundancyOf } from './redundancy';
@@ -30,7 +30,9 @@ interface EnsembleStatus {
 }
 
 interface Health extends Pick<OverviewResponse, 'quorum' | 'problems'> {
-  readonly members: readonly Pick<MemberView, 'name' | 'role' | 'up'>[];
+  readonly members: readonly (Pick<MemberView, 'name' | 'role' | 'up'> & {
+    readonly blindSpots?: readonly Pick<BlindSpot, 'what'>[];
+  })[];
   readonly notes?: OverviewResponse['notes'];
   /** Absent for a snapshot, in which nothing runs. */
   readonly criteria?: Criteria | undefined;
@@ -195,8 +197,12 @@ function leadingNote({ notes = [] }: Health): Problem | undefined {
   );
 }
 
+/** A process that is exiting, or a proxy in front of it, still accepts connections. */
+const isSilent = (one: Health['members'][number]): boolean =>
+  !one.up || (!isIdle(one) && one.blindSpots?.some(({ what }) => what === 'closes') === true);
+
 const absentOf = ({ members, quorum }: Health): Health['members'] =>
-  members.filter((one) => (!one.up || isIdle(one)) && quorum.removed?.includes(one.name) !== true);
+  members.filter((one) => (isSilent(one) || isIdle(one)) && quorum.removed?.includes(one.name) !== true);
 
 function findingOf(health: Subject): Finding {
   const { members, restart, problems, criteria } = health;
@@ -239,7 +245,7 @@ function observedOf(health: Subject, { title, tone }: Finding): Pick<FirstLine, 
   if (kind === 'safe' || kind === 'standaloneUp') return state(isAlone ? 'standaloneUp' : 'ensembleUp');
   if ((title === 'stopped' || title === 'leaderless') && !isAlone) return state('noLeader');
   const absent = absentOf(health);
-  const silent = absent.filter(({ up }) => !up);
+  const silent = absent.filter(isSilent);
   if (absent.length > 0) return silent.length > 0 ? state('silent', silent) : state('idle', absent);
   if (kind === 'partly') return state('unverified');
   if (kind !== 'noSpare' && kind !== 'degraded') return state('unknown');

@@ -100,6 +100,11 @@ test.each<[string, string, OverviewResponse]>([
 test('a silent member has one sentence, from before its problem and however its connections fail', () => {
   const stages = [[], [down({ how: 'hangs', known: 'no' })], [down({ how: 'refused', known: 'members' })]];
   const lines = stages.map((found) => listed(overviewOf(oneDown, ensemble(3, 2), found))[0]);
+  const closes = member('zk3:2181', 'unknown', {
+    blindSpots: [{ what: 'closes', message: '', enableWith: null }],
+  });
+  const exiting = overviewOf(oneDown, ensemble(3, 2, { votersUnknown: 1 }));
+  lines.push(listed({ ...exiting, members: [...exiting.members.slice(0, 2), closes] })[0]);
   expect(new Set(lines)).toEqual(new Set(['zk3 does not answer. Writes work on 2 of 3 voters.']));
 });
 

@@ -239,7 +239,7 @@ export const problems = {
     memberStalled:
       '{of, select, disk {Writes need the other voters, because this member acknowledges none. Check its disk.} other {Its clients cannot work until they move to another member. Take a thread dump before you restart it.}}',
     crashLoop: `{whose, select, member {Check its log just before each restart.} other {Check what restarts the members, such as a liveness probe, and read their logs.}}${beforeStart}`,
-    memberDown: `The console cannot determine whether it still serves other clients.${beforeStart}`,
+    memberDown: `{known, select, no {The console cannot determine whether it still serves other clients.} other {Check whether its process is running, and read its log.}}${beforeStart}`,
     outOfReach:
       '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}} Check the member’s address, and the network path from the console to its client port.',
     heavyReads:

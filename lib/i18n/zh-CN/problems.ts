@@ -227,7 +227,7 @@ export const problems: Translation<typeof source> = {
     memberStalled:
       '{of, select, disk {这台服务器不再返回 ACK，写入只能依靠其他投票服务器。请检查它的磁盘。} other {连到这台服务器的客户端要切换到其他服务器才能恢复。重启前，请先导出线程栈。}}',
     crashLoop: `{whose, select, member {请查看每次重启前的日志。} other {请排查是什么在重启这些服务器（如存活探针），并查看日志。}}${beforeStart}`,
-    memberDown: `控制台无法判断这台服务器是否还在为其他客户端提供服务。${beforeStart}`,
+    memberDown: `{known, select, no {控制台无法判断这台服务器是否还在为其他客户端提供服务。} other {请确认进程是否在运行，并查看日志。}}${beforeStart}`,
     outOfReach:
       '{known, select, session {控制台已有的会话仍然可用，但无法建立新连接。} no {这台服务器可能还在集群中工作。} other {其他服务器显示它处于同步状态。客户端可能也连不上它。}}请检查服务器地址，以及控制台到其客户端端口的网络。',
     heavyReads:

@@ -94,7 +94,7 @@ export const ensembleProblems = {
     meaning: 'A member keeps restarting, or the members keep restarting in turn.',
     evidence:
       'It started three times, with at most six minutes between starts. Or the members keep restarting in turn. One restart of each member does not count.',
-    severity: `For one member: ${byAbsence} For several: ${warning}`,
+    severity: `${byAbsence} If several members restart in turn, it stays a warning.`,
     values: { start: 'compare' },
     cases: { 'One member': { whose: 'member' }, 'Several members': { whose: 'console', start: 'start' } },
     causes: ['detectors/members/hypotheses.ts', 'exitCauses'],

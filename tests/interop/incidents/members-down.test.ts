@@ -35,7 +35,7 @@ test('reports each member that is killed, and then the lost quorum', async () =>
     return line.problem.words?.['known'] === 'no' ? undefined : line;
   });
   expect(down.english).toContain(
-    `${one!.address} does not answer: its port refuses connections. The console cannot determine whether it still serves other clients.`,
+    `${one!.address} does not answer: its port refuses connections. Check whether its process is running, and read its log.`,
   );
   expect(down.chinese).toContain(`${one!.address} 无响应：端口拒绝连接`);
   await other!.kill();

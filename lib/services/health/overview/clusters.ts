@@ -87,7 +87,10 @@ function clusterHealth(
     problemCount: problems.length,
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
     verdict: verdictView({
-      members: rows.map((row, index) => ({ name: row.name, role: roleOf(row), up: readings[index]!.up })),
+      members: rows.map((row, index) => {
+        const { up: answers, blindSpots } = readings[index]!;
+        return { name: row.name, role: roleOf(row), up: answers, blindSpots };
+      }),
       notes: findings.filter(({ tone }) => tone === 'note').map(withoutReasoning),
       quorum,
       criteria,
