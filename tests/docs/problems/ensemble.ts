@@ -93,7 +93,7 @@ export const ensembleProblems = {
     subject: 'outages',
     meaning: 'A member keeps restarting, or the members keep restarting in turn.',
     evidence:
-      'It started three times, with at most six minutes between starts. Or the members keep restarting in turn. One restart of each member does not count.',
+      "It started three times, with at most six minutes between starts. If all other members restarted in between, the problem is the cluster's, and counts the restarts of all.",
     severity: `${byAbsence} If several members restart in turn, it stays a warning.`,
     values: { start: 'compare' },
     cases: { 'One member': { whose: 'member' }, 'Several members': { whose: 'console', start: 'start' } },
@@ -331,17 +331,16 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'Nearly all connections have suddenly gone, although the members serve the console.',
     evidence:
-      'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number that was usual in the last day does not count, as after a batch job.',
+      'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number above zero that was usual in the last day does not count, as after a batch job.',
     severity:
-      'Note, or a warning if the members count that most of those sessions expired. It is never critical.',
+      'Note. A warning if the clients had stayed for ten minutes, and either most of their sessions expired, or all have been gone for two minutes. It is never critical.',
     causes: ['detectors/clients/missing-clients.ts', 'hypothesesOf'],
     more: 'It ends when two fifths of the clients are back, or after 15 minutes. After expiries, it lasts for up to a day.',
   },
   hostAtLimit: {
     subject: 'access',
     meaning: 'One host has all the connections that `maxClientCnxns` allows.',
-    evidence:
-      "`cons` lists them. Without that word, the problem is uncertain: every member's connections rose by the limit within 90 seconds, and then stayed.",
+    evidence: '`cons` or the AdminServer lists them.',
     severity:
       'Warning. A note if the members count rejected connections, because `refusesClients` then follows.',
   },

@@ -30,7 +30,7 @@ export function shortTextOf(problem: Problem, nameOf: (address: string) => strin
 
 const causesMax = 4;
 
-/** Returns the fix for a confirmed cause, or else the leading candidates with their checks. */
+/** Returns the fix for a confirmed cause, or else the first candidates with their checks. */
 function causesOf(problem: Problem): string[] {
   const causes = remainingCauses(problem).slice(0, causesMax);
   if (causes[0]?.status === 'confirmed') return causes.map(({ text, next }) => `${text.en}. ${next.en}`);

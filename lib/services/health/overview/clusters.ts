@@ -34,7 +34,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { applicationCount } from '../lenses/views';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { runningRestart } from './running-restart';
-import { shortNamesOf } from './short-names';
+import { shortNamesOf } from '../recovery/short-names';
 import { snapshotView } from './snapshot-view';
 import { isStaleReading } from './stale-reading';
 
