@@ -5,7 +5,7 @@ import { formatClock, type Zone } from '@/lib/base/format';
 /** Pure functions that turn stored metrics into chart data. A gap (null) always stays a gap. */
 
 /** `number` is for values whose unit is unknown. */
-export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes' | 'number';
+export type Unit = 'ms' | 'perSecond' | 'msPerSecond' | 'count' | 'bytes' | 'number';
 export type Values = readonly (number | null)[];
 
 export const hasValue = (values: Values | undefined): boolean =>

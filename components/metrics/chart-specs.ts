@@ -22,7 +22,7 @@ export interface ChartSpec {
   /** The console's share, which the main series leaves out at the points where it is known. */
   readonly own?: SeriesName;
   /** Names the second line. */
-  readonly second?: 'least' | 'words';
+  readonly second?: 'least' | 'words' | 'limit';
   readonly inStall?: StallShape;
   /** The members' values add up. */
   readonly isSummed?: boolean;
@@ -113,6 +113,19 @@ const dataSpecs: readonly ChartSpec[] = [
   { id: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data', source: 'mean' },
 ];
 
+export const jvmSpecs: readonly ChartSpec[] = [
+  {
+    id: 'heap',
+    unit: 'bytes',
+    lines: ['heapBytes', 'heapMaxBytes'],
+    second: 'limit',
+    note: 'heap',
+    source: 'most',
+  },
+  { id: 'gcTime', unit: 'msPerSecond', lines: ['gcMsPerSecond'], note: 'gcTime', source: 'counters' },
+  { id: 'gcRuns', unit: 'perSecond', lines: ['gcPerSecond'], note: 'gcRuns', source: 'counters' },
+];
+
 const diskSpecs = folderSeries.map((id): ChartSpec => ({
   id,
   unit: 'bytes',
@@ -140,6 +153,7 @@ export function latencySpecs(members: Members, enlarged: string | null = null): 
 export const chartGroups: readonly ChartGroup[] = [
   { id: 'load', specs: loadSpecs },
   { id: 'details', specs: [...stages, network] },
+  { id: 'jvm', specs: jvmSpecs },
   { id: 'data', specs: dataSpecs },
   { id: 'disk', specs: diskSpecs },
 ];
@@ -175,6 +189,7 @@ const gaugeUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges
 
 export function unitOf(series: SeriesName): Unit {
   if (folderSeries.some((name) => name === series)) return 'bytes';
+  if (series === 'gcMsPerSecond') return 'msPerSecond';
   return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
 }
 

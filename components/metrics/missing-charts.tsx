@@ -6,7 +6,7 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { MembersLink } from '@/components/ui/members-link';
 import type { FolderState, MetricsResponse } from '@/lib/api/metrics';
 import { formatList } from '@/lib/base/format';
-import { chartGroups, hasData } from './chart-specs';
+import { chartGroups, hasData, jvmSpecs } from './chart-specs';
 import { Fold } from './fold';
 
 const folderGaps = ['notAllowed', 'notReported', 'keeper', 'unknownVersion'] as const;
@@ -27,6 +27,7 @@ export function MissingCharts({ metrics: { members, folders = {} } }: { readonly
   const notes = [
     missing.length > 0 && t('missing', { charts: formatList(names, locale) }),
     missing.some(({ band }) => band !== undefined) && t('missingNext'),
+    missing.some((spec) => jvmSpecs.includes(spec)) && t('missingJvm'),
     ...folderGaps.map(folderNote),
   ].filter((note) => note !== false);
   return (

@@ -39,7 +39,7 @@ export function axisOf(lines: readonly PlotLine[], unit: Unit, intervalsMax = 2)
 }
 
 /** Times are always in milliseconds, as on the other pages. */
-const suffixes: Partial<Record<Unit, string>> = { ms: ' ms', perSecond: '/s' };
+const suffixes: Partial<Record<Unit, string>> = { ms: ' ms', perSecond: '/s', msPerSecond: ' ms/s' };
 
 /** Formats a value in the unit of its axis, and a gap as a dash. Without a `scale`, bytes choose their own unit. */
 export function valueText(

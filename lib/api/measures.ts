@@ -4,7 +4,7 @@
  */
 
 export interface Gauge {
-  /** Its key in mntr, without `zk_`; AdminServer's monitor has the same. */
+  /** Its key in mntr, without `zk_`; AdminServer's monitor has the same. Those of the JVM are sums (jvm-keys.ts). */
   readonly mntr: string;
   readonly unit: 'ms' | 'count' | 'bytes';
   /** How readings are aggregated. Peaks must survive downsampling. */
@@ -123,6 +123,22 @@ export const gauges = {
     place: 16,
     prometheus: 'fsynctime_sum{$} / fsynctime_count{$}',
   },
+  heapBytes: {
+    mntr: 'heap_used_bytes',
+    unit: 'bytes',
+    merge: 'most',
+    place: 47,
+    prometheus:
+      'max_over_time(jvm_memory_bytes_used{$,area="heap"}[step]) or max_over_time(jvm_memory_used_bytes{$,area="heap"}[step])',
+  },
+  heapMaxBytes: {
+    mntr: 'heap_max_bytes',
+    unit: 'bytes',
+    merge: 'most',
+    place: 48,
+    prometheus:
+      'max_over_time(jvm_memory_bytes_max{$,area="heap"}[step]) or max_over_time(jvm_memory_max_bytes{$,area="heap"}[step])',
+  },
 } as const satisfies Record<string, Gauge>;
 export type GaugeName = keyof typeof gauges;
 export const gaugeNames = Object.keys(gauges) as GaugeName[];
@@ -163,6 +179,18 @@ export const counters = {
   quorumCount: { mntr: 'cnt_quorum_ack_latency', place: 30 },
   commitSumMs: { mntr: 'sum_commit_propagation_latency', place: 31 },
   commitCount: { mntr: 'cnt_commit_propagation_latency', place: 32 },
+  gcMs: {
+    mntr: 'gc_time_ms',
+    rate: 'gcMsPerSecond',
+    place: 49,
+    prometheus: '1000 * sum by (instance) (rate(jvm_gc_collection_seconds_sum{$,gc!~".* Cycles"}[step]))',
+  },
+  gcCount: {
+    mntr: 'gc_runs',
+    rate: 'gcPerSecond',
+    place: 50,
+    prometheus: 'sum by (instance) (rate(jvm_gc_collection_seconds_count{$,gc!~".* Cycles"}[step]))',
+  },
 } as const satisfies Record<string, Counter>;
 export type CounterName = keyof typeof counters;
 export const counterNames = Object.keys(counters) as CounterName[];
@@ -213,7 +241,13 @@ export const ownCounters = { ownRequests: { place: 44 } } as const;
 export type OwnCounterName = keyof typeof ownCounters;
 
 /** `receivedPerSecond` leaves out the console's requests, which are `ownPerSecond`. */
-const rateNames = ['receivedPerSecond', 'sentPerSecond', 'ownPerSecond'] as const;
+const rateNames = [
+  'receivedPerSecond',
+  'sentPerSecond',
+  'ownPerSecond',
+  'gcMsPerSecond',
+  'gcPerSecond',
+] as const;
 export type RateName = (typeof rateNames)[number];
 
 /** For the intervals within one point: the mean over all requests, and the median interval. */

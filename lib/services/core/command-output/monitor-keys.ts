@@ -1,3 +1,5 @@
+import { jvmPartOf, jvmSeries, jvmTotal } from './jvm-keys';
+
 /**
  * Normalizes metric names to mntr's defaults (`avg_fsynctime`, `cnt_election_time`, `p99_readlatency`). With
  * metricsProvider.className=PrometheusMetricsProvider, mntr, AdminServer's monitor and the metrics endpoint call them
@@ -28,6 +30,9 @@ export class MetricNameNormalizer {
       if (name.endsWith('_total')) this.put(name.slice(0, -6), value);
       if (name.endsWith('_sum')) this.put(`sum_${name.slice(0, -4)}`, value);
       else if (name.endsWith('_count')) this.put(`cnt_${name.slice(0, -6)}`, value);
+    } else if (name.startsWith('jvm_') && !labels.startsWith('quantile=')) {
+      const [total, amount] = jvmPartOf(name, labels, Number(value)) ?? [];
+      if (total !== undefined) this.put(total, String(Number(this.values.get(total) ?? 0) + amount!));
     } else {
       const percentile = percentileOf[/^quantile="([\d.]+)",?$/.exec(labels)?.[1] ?? ''];
       if (percentile !== undefined) this.put(`${percentile}_${name}`, value);
@@ -50,7 +55,7 @@ export class MetricNameNormalizer {
 export function mntrLinesPattern(figures: readonly string[]): RegExp {
   const names = figures.flatMap((figure) => {
     const [, kind, name] = /^(sum|cnt|avg|p\d+)_(.+)$/.exec(figure) ?? [];
-    if (kind === undefined) return [figure];
+    if (kind === undefined) return [jvmTotal.test(figure) ? jvmSeries : figure];
     return [figure, ...(kind === 'avg' ? [`sum_${name}`, `cnt_${name}`] : []), `${name}(?:_sum|_count|{.*})`];
   });
   return new RegExp(`^zk_(${[...new Set(names)].join('|')})\\t(.*)$`, 'gm');
@@ -62,10 +67,11 @@ export function withDefaultNames(figures: ReadonlyMap<string, string>): Map<stri
   return names.all();
 }
 
-/** Removes the names that `withDefaultNames` adds for keys like `znode_count`, which are not the count of a summary. */
+/** Removes the names that `withDefaultNames` adds for the JVM, and for keys like `znode_count`, which count no summary. */
 export function withoutAliases(values: ReadonlyMap<string, string>): Map<string, string> {
   const isAlias = (name: string) => values.has(`${name}_count`) && !values.has(`${name}_sum`);
-  return new Map([...values].filter(([key]) => !key.startsWith('cnt_') || !isAlias(key.slice(4))));
+  const isAdded = (key: string) => jvmTotal.test(key) || (key.startsWith('cnt_') && isAlias(key.slice(4)));
+  return new Map([...values].filter(([key]) => !isAdded(key)));
 }
 
 /** Returns mntr's keys as the member reports them, without `zk_`. A truncated last line is left out. */

@@ -195,6 +195,8 @@ export function seriesOf(rows: readonly SampleRow[], grid: Points, gapMs: number
     ['receivedPerSecond', 'packetsReceived'],
     ['sentPerSecond', 'packetsSent'],
     ['ownPerSecond', 'ownRequests'],
+    ['gcMsPerSecond', 'gcMs'],
+    ['gcPerSecond', 'gcCount'],
   ] as const;
   for (const [name, field] of counters) {
     if (!rows.some((row) => row.sample[field] !== undefined)) continue;

@@ -9,6 +9,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { jvmTotal } from '@/lib/services/core/command-output/jvm-keys';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import type { Sample, SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import type { KeyReading } from '@/lib/services/ensemble/metrics/key-history';
@@ -25,7 +26,10 @@ const baselineMs = { least: 15 * minuteMs, most: dayMs };
 /** For longer periods, one row per minute is enough. */
 const sampledMaxMs = 120 * minuteMs;
 
-const storedKeys = Object.entries({ ...gauges, ...counters, probeMs: { mntr: 'probe_time' } });
+/** The JVM's totals are not keys of mntr, and a heap rises and falls all the time. */
+const storedKeys = Object.entries({ ...gauges, ...counters, probeMs: { mntr: 'probe_time' } }).filter(
+  ([, { mntr }]) => !jvmTotal.test(mntr),
+);
 const indexes = new Map(storedKeys.map(([, { mntr }], index) => [mntr, index]));
 
 const readingOf = ({ at, sample }: SampleRow): KeyReading => ({
