@@ -12,16 +12,17 @@ import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import { AllowedHosts, NameField, pasteLines } from './address-fields';
 import { DetailFields } from './detail-fields';
 import { NewCredential } from './digest-fields';
-import { emptyDraft, withMembers } from './draft';
+import { emptyDraft, withMembers, type Draft } from './draft';
 import { ExistingNote } from './existing-note';
 import { useFieldError } from './fields';
-import { MemberOffer, useMemberChoice, type MemberChoice } from './member-offer';
+import { MemberOffer, OfferBand, useMemberChoice, type MemberChoice } from './member-offer';
 import { SecurityFields } from './security-fields';
 import { ConnectButton } from './connect-button';
 import { TestFailure } from './test-failure';
 import { causeOf, needsAttention } from './test-outcome';
 import { HostKeyOffer } from './test-result';
 import { useClusterForm, type ClusterFormState } from './use-cluster-form';
+import { offersWriteProbe, WriteProbeOffer } from './write-probe-offer';
 
 interface ConnectCardProps {
   readonly hosts: readonly string[] | null;
@@ -30,9 +31,10 @@ interface ConnectCardProps {
 }
 
 const hasOthers = ({ checkedMembers }: ConnectionTestResponse): boolean => checkedMembers.length > 0;
-const stopsAt = (result: ConnectionTestResponse): boolean => needsAttention(result) || hasOthers(result);
+const stopsAt = (result: ConnectionTestResponse, draft: Draft): boolean =>
+  needsAttention(result) || hasOthers(result) || (!draft.writeProbe && offersWriteProbe(result, draft));
 
-/** Adds a cluster with one field and one button. It stops only for a failed test, or to offer further members. */
+/** Adds a cluster with one field and one button. It stops only for a failed test, or to offer members or the write probe. */
 export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
   const t = useTranslations('settings.form');
   const form = useClusterForm({ kind: 'connect', cluster: null, stopsAt });
@@ -42,7 +44,9 @@ export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
   /** The failed test in spite of which the user wants to add the cluster. */
   const [accepted, setAccepted] = useState<ConnectionTestResponse | null>(null);
   const failed = result !== null && needsAttention(result) && result !== accepted ? result : null;
-  const offered = result !== null && failed === null && hasOthers(result) ? result : null;
+  const passed = failed === null && busy !== 'testAndSave' ? result : null;
+  const offersProbe = passed !== null && offersWriteProbe(passed, fields.draft);
+  const offered = passed !== null && (hasOthers(passed) || offersProbe) ? passed : null;
   const add = (members: readonly string[]): void =>
     run('save', { connect: withMembers(fields.draft.connect, members) });
   const submit = (event: FormEvent): void => {
@@ -77,9 +81,11 @@ export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
           </TestFailure>
         )}
         {offered !== null && (
-          <MemberOffer choice={choice}>
+          <OfferBand>
+            {hasOthers(offered) && <MemberOffer choice={choice} />}
+            {offersProbe && <WriteProbeOffer form={fields} />}
             <OfferButtons choice={choice} listed={offered.members.length} onAdd={add} />
-          </MemberOffer>
+          </OfferBand>
         )}
         <MoreFields form={form} isBelowBand={failed !== null || offered !== null} />
       </Panel>
@@ -143,19 +149,20 @@ interface OfferButtonsProps {
 /** The first button takes the focus, and adds what is selected. */
 function OfferButtons({ choice: { members, chosen }, listed, onAdd }: OfferButtonsProps) {
   const t = useTranslations('settings.test.others');
+  const connect = useTranslations('connect');
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus(), []);
-  const only = t('only', { count: listed });
+  const only = members.length === 0 ? connect('add') : t('only', { count: listed });
   const adding = t(chosen.length === members.length ? 'addAll' : 'addSome', {
     count: listed + chosen.length,
   });
   return (
-    <>
+    <div className="flex flex-wrap gap-2">
       <Button ref={first} tone="primary" onClick={() => onAdd(chosen)}>
         {chosen.length === 0 ? only : adding}
       </Button>
       {chosen.length > 0 && <Button onClick={() => onAdd([])}>{only}</Button>}
-    </>
+    </div>
   );
 }
 

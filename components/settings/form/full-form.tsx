@@ -15,7 +15,7 @@ import { DetailFields } from './detail-fields';
 import { DigestOption } from './digest-fields';
 import { withMembers } from './draft';
 import { TextField, type FieldsProps } from './fields';
-import { MemberOffer, useMemberChoice } from './member-offer';
+import { MemberOffer, OfferBand, useMemberChoice } from './member-offer';
 import { SecurityFields } from './security-fields';
 import { canBeAdded, isRecommended, needsAttention } from './test-outcome';
 import { HostKeyOffer, TestResult, TestSummary } from './test-result';
@@ -142,13 +142,14 @@ function TestPanel({ form }: { readonly form: ClusterFormState }) {
           <HostKeyOffer hostKey={current.hostKey} onTrust={(changes) => form.run('test', changes)} />
         )}
         {current !== null && current.checkedMembers.length > 0 && (
-          <MemberOffer choice={choice}>
+          <OfferBand>
+            <MemberOffer choice={choice} />
             {current.checkedMembers.some(canBeAdded) && (
-              <Button disabled={choice.chosen.length === 0} onClick={addMembers}>
+              <Button className="self-start" disabled={choice.chosen.length === 0} onClick={addMembers}>
                 {t('others.use')}
               </Button>
             )}
-          </MemberOffer>
+          </OfferBand>
         )}
       </Panel>
     </div>

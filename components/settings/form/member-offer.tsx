@@ -26,22 +26,17 @@ export function useMemberChoice(result: ConnectionTestResponse | null): MemberCh
   };
 }
 
-interface MemberOfferProps {
-  readonly choice: MemberChoice;
-  /** The buttons. */
-  readonly children: ReactNode;
+/** Holds what a test has found to offer, and its buttons. */
+export function OfferBand({ children }: { readonly children: ReactNode }) {
+  return <div className="flex flex-col gap-2 border-t border-line bg-accent-soft p-3">{children}</div>;
 }
 
 /** Lists the members that the connection string lacks, with what the console found at their addresses. */
-export function MemberOffer({ choice: { members, chosen, choose }, children }: MemberOfferProps) {
+export function MemberOffer({ choice: { members, chosen, choose } }: { readonly choice: MemberChoice }) {
   const t = useTranslations('settings.test.others');
   const title = t('title', { count: members.length });
   return (
-    <div
-      role="group"
-      aria-label={title}
-      className="flex flex-col gap-2 border-t border-line bg-accent-soft p-3"
-    >
+    <div role="group" aria-label={title} className="flex flex-col gap-2">
       <p>
         <span className="font-medium">{title}</span> <span className="text-ink-2">{t('why')}</span>
       </p>
@@ -66,7 +61,6 @@ export function MemberOffer({ choice: { members, chosen, choose }, children }: M
           </li>
         ))}
       </ul>
-      <div className="flex flex-wrap gap-2 empty:hidden">{children}</div>
     </div>
   );
 }

@@ -259,7 +259,7 @@ export const settings: Translation<typeof source> = {
       title: '延迟测量',
       latencyProbe: '延迟探测',
       latencyProbeHelp: '每次采样各测一次读取和 sync 的耗时，会与每台服务器保持一个连接。',
-      writeProbe: '写入探测',
+      writeProbe: '写探测',
       writeProbeHelp: '同时测量写入耗时。每次探测会在事务日志中追加一条小事务，不修改任何节点。',
       readOnly: '不可用：控制台不会向只读集群发送写请求。',
       needsLatencyProbe: '不可用：请先开启延迟探测。',

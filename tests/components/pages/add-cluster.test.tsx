@@ -125,6 +125,38 @@ test('members that do not answer are offered but not selected, so Enter adds onl
   expect((await landed()).connect).toBe(`127.0.0.1:${port}`);
 });
 
+test('a server that allows only srvr gets an offer of the write probe, unless the cluster is read-only', async () => {
+  const dir = await tempDir('stock');
+  const server = await startInProcess(dir, { '4lw.commands.whitelist': 'srvr' });
+  onTestFinished(() => server.close().then(() => removeDir(dir)));
+  for (const choice of ['declined', 'accepted', 'readOnly']) {
+    const user = openCard();
+    await user.keyboard(`127.0.0.1:${server.port}`);
+    expect(screen.queryByRole('checkbox')).toBeNull();
+    if (choice === 'readOnly') {
+      await user.click(await button('Password, SSH, TLS and more'));
+      await user.click(screen.getByRole('switch', { name: 'Read-only' }));
+    }
+    await user.click(await button('Connect'));
+    if (choice !== 'readOnly') {
+      const add = await button('Add cluster');
+      await waitFor(() => expect(document.activeElement).toBe(add));
+      const box = screen.getByRole('checkbox', {
+        name: /write probe/,
+        description: /80 bytes/,
+        checked: false,
+      });
+      if (choice === 'accepted') await user.click(box);
+      expect(await added()).toEqual([]);
+      await user.click(add);
+    }
+    const { id, writeProbe, readOnly } = await landed();
+    expect([writeProbe, readOnly]).toEqual([choice === 'accepted', choice === 'readOnly']);
+    cleanup();
+    await form.remove(id);
+  }
+});
+
 test('trusting the key of a jump host continues the test, and adds the cluster', async () => {
   const key = ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 });
   const sshd = new ssh2.Server({ hostKeys: [key.private] }, (client) => {
