@@ -3,7 +3,7 @@
 export const slowFiles = {
   api: '*',
   components:
-    'editing/model editing/stored-style pages/add-cluster pages/job-reviews pages/registry pages/reviews',
+    'editing/model editing/stored-style pages/add-cluster pages/job-reviews pages/metrics pages/registry pages/reviews',
   fuzz: 'fuzz',
   'lib/config': 'live-settings',
   'lib/data': `

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
+import { Popover } from '@/components/ui/popover';
 import type { ClusterView } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useVisitor } from './visitor';
@@ -30,5 +31,31 @@ export function WriteProbeAdvice({ cluster }: { readonly cluster: ClusterView })
       })}{' '}
       {t('cost')}
     </>
+  );
+}
+
+/** Says that write latency is unknown, and on request why, and how to get it. `isShort` is for a column of that name. */
+export function UnknownWrites({
+  cluster,
+  isShort = false,
+}: {
+  readonly cluster: ClusterView;
+  readonly isShort?: boolean;
+}) {
+  const t = useTranslations('currentLatency');
+  return (
+    <Popover
+      title={t('unknown.title')}
+      trigger={
+        <button type="button" className="link min-h-6">
+          {t(isShort ? 'unknown.short' : 'unknown.title')}
+        </button>
+      }
+    >
+      {!cluster.readOnly && <p className="mb-2 text-ink-2">{t('unmeasured.noWrites')}</p>}
+      <p>
+        <WriteProbeAdvice cluster={cluster} />
+      </p>
+    </Popover>
   );
 }

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { lacksWriteProbe, UnknownWrites } from '@/components/account/write-probe-advice';
 import { TermIcon } from '@/components/terms/term';
 import { shownLatency, type LatencySlot } from '@/components/ui/current-latency';
 import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
@@ -28,7 +29,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
   const t = useTranslations('overview.members');
   const newest = referenceZxid(overview);
   const latencyText = useTranslations('currentLatency');
-  const probes = useCluster(cluster)?.probes;
+  const view = useCluster(cluster);
   const latency = (slot: LatencySlot): MemberColumn => ({
     // Existing links sort by `latency`.
     key: slot === 'write' ? 'latency' : slot,
@@ -37,9 +38,11 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     className: 'sm:!py-0',
     numeric: true,
     sortKey: (member) => shownLatency(member.latency, slot).figure?.ms ?? null,
-    cell: (member) => (
-      <LatencyValue {...shownLatency(member.latency, slot)} reason={unmeasuredReason(probes, [member])} />
-    ),
+    cell(member) {
+      const shown = shownLatency(member.latency, slot);
+      if (shown.lacksWrites && lacksWriteProbe(view)) return <UnknownWrites isShort cluster={view} />;
+      return <LatencyValue {...shown} reason={unmeasuredReason(view?.probes, [member])} />;
+    },
   });
   return {
     member: {

@@ -135,13 +135,19 @@ export function totalOf(known: readonly number[], isSummed: boolean): number | n
   return isSummed ? known.reduce((sum, value) => sum + value, 0) : Math.max(...known);
 }
 
-/** Returns one figure for several lines, and the number of lines that have a value. A sum is of a single point. */
+export interface Figure {
+  readonly value: number | null;
+  /** The number of lines that have a value. */
+  readonly reporting: number;
+}
+
+/** Returns one figure for several lines. A sum is of a single point. */
 export function figureOf(
   times: readonly number[],
   lines: readonly Pick<PlotLine, 'values'>[],
   at: number | null,
   isSummed = false,
-): { value: number | null; reporting: number } {
+): Figure {
   const newest = times
     .slice(-latestPointsMax)
     .findLast((time) => lines.some(({ values }) => valueAt(times, values, time) !== null));

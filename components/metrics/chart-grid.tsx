@@ -5,9 +5,17 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { Store } from '@/lib/base/store';
+import { usePresentMetrics } from '@/lib/queries/metrics';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange } from './chart-data';
-import { chartGroups, hasData, latencySpecs, sinceResetSpecs, type ChartSpec } from './chart-specs';
+import {
+  chartGroups,
+  firstLatencySpec,
+  hasData,
+  latencySpecs,
+  sinceResetSpecs,
+  type ChartSpec,
+} from './chart-specs';
 import type { ChartView } from './chart-view';
 import { chartColumns } from './charts-skeleton';
 import { Fold } from './fold';
@@ -32,14 +40,18 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
   const [cursor] = useState(() => new Store<number | null>(null));
   const { cluster, state, shown } = props;
   const { data: timeline } = useTimeline(cluster, state);
-  const members = all.members.filter(({ name }) => shown.includes(name));
+  const present = usePresentMetrics(cluster) ?? { times: [], members: [] };
+  const isShown = ({ name }: { readonly name: string }) => shown.includes(name);
+  const members = all.members.filter(isShown);
   const metrics = { ...all, members };
   const range = drawnRange(all);
+  const held = state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null;
   const view: ChartView = {
     ...props,
     cursor,
     range,
-    held: state.at !== null && state.at >= metrics.from && state.at <= range.to ? state.at : null,
+    held,
+    figures: held === null ? { times: present.times, members: present.members.filter(isShown) } : metrics,
     events:
       timeline?.entries.filter((entry) => ['problem', 'note'].includes(entry.kind) || isMarked(entry)) ?? [],
     stalls: withOutages(stallBands(metrics), timeline?.gaps),
@@ -48,7 +60,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
   const main =
     offered.find(({ id }) => id === state.chart) ??
     offered.find(({ id }) => id === state.latency) ??
-    offered[0]!;
+    firstLatencySpec(members);
   // An enlarged chart stays open when a zoom leaves it without values.
   const isDrawn = (spec: ChartSpec) =>
     spec.id !== main.id && (spec.id === state.chart || hasData(members, spec));

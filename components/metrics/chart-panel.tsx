@@ -9,7 +9,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Hint } from '@/components/ui/hint';
 import { VisibleText } from '@/components/ui/visible-text';
-import { figureOf, type PlotLine, type Unit } from './chart-data';
+import { type Figure, type PlotLine, type Unit } from './chart-data';
 import type { ChartView } from './chart-view';
 import { mainHeight } from './charts-skeleton';
 import { Plot } from './plot';
@@ -27,6 +27,7 @@ export interface ChartPanelProps {
   readonly times: readonly number[];
   readonly lines: readonly PlotLine[];
   readonly unit: Unit;
+  readonly figure: Figure;
   /** The figure in the heading is the sum of the lines, and not the highest. */
   readonly isSummed?: boolean;
   /** Makes this the wide chart, with these controls in place of its figure. */
@@ -40,7 +41,7 @@ export interface ChartPanelProps {
 
 /** One chart with its name and its figure. It can be enlarged. */
 export function ChartPanel(props: ChartPanelProps) {
-  const { id, title, view, times, lines, unit, isSummed = false, tabs, actions, controls } = props;
+  const { id, title, view, lines, unit, isSummed = false, tabs, actions, controls } = props;
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const { state } = view;
@@ -49,7 +50,7 @@ export function ChartPanel(props: ChartPanelProps) {
   const notes = props.notes.filter(Boolean);
   const axis = axisOf(lines, unit);
   const counted = lines.filter(({ isSecond }) => isSecond !== true);
-  const { value, reporting } = figureOf(times, counted, view.held, isSummed);
+  const { value, reporting } = props.figure;
   return (
     <section
       className={cx(
@@ -63,21 +64,24 @@ export function ChartPanel(props: ChartPanelProps) {
             <h3 className="text-sm wrap-anywhere">
               <VisibleText text={isMain ? t('groups.latency') : title} />
             </h3>
-            <Hint about={title} text={[...notes, t(isSummed ? 'figure.sum' : 'figure.most')].join('\n')} />
+            <Hint
+              about={title}
+              text={[...notes, t(isSummed ? 'figure.sum' : 'figure.most'), t('figure.when')].join('\n')}
+            />
           </div>
-          {tabs ?? (
-            <p className="tnum ml-auto whitespace-nowrap">
-              {isSummed && reporting > 0 && reporting < lines.length && (
-                <span className="mr-2 border-r border-line-strong pr-2 text-xs text-warn-text">
-                  {t('summary.partial', { reporting, count: lines.length })}
-                </span>
-              )}
-              {isSummed && value !== null && counted.length > 1 && (
-                <span className="text-xs text-ink-2">{t('total')} </span>
-              )}
-              {valueText(value, axis, locale)}
-            </p>
-          )}
+          {tabs ??
+            (value !== null && (
+              <p className="tnum ml-auto whitespace-nowrap">
+                {isSummed && reporting < lines.length && (
+                  <span className="mr-2 border-r border-line-strong pr-2 text-xs text-warn-text">
+                    {t('summary.partial', { reporting, count: lines.length })}
+                  </span>
+                )}
+                <PresentMark view={view} />
+                {isSummed && counted.length > 1 && <span className="text-xs text-ink-2">{t('total')} </span>}
+                {valueText(value, { unit }, locale)}
+              </p>
+            ))}
         </div>
         <IconButton
           icon={Maximize2}
@@ -110,6 +114,12 @@ export function ChartPanel(props: ChartPanelProps) {
       </Dialog>
     </section>
   );
+}
+
+/** Marks figures that are not of the past range below them. */
+export function PresentMark({ view: { state, held } }: Pick<ChartPanelProps, 'view'>) {
+  const t = useTranslations('metrics.figure');
+  return state.to !== null && held === null && <span className="text-xs text-ink-2">{t('now')} </span>;
 }
 
 function PanelPlot({

@@ -2,8 +2,10 @@ import { latencyPoints, type LatencySlot } from '@/components/ui/current-latency
 import { findings, folderSeries, gauges, type SeriesName, type SpanName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { metrics as texts } from '@/lib/i18n/en/metrics';
-import { hasValue, type PlotLine, type Unit, type Values } from './chart-data';
+import { figureOf, hasValue, type Figure, type PlotLine, type Unit, type Values } from './chart-data';
+import type { ChartView } from './chart-view';
 import { withStalls, type StallShape } from './stalls';
+import { firstLatency } from './summary-data';
 
 /** Defines the charts, their order, and where their values come from. */
 
@@ -140,13 +142,18 @@ interface ChartGroup {
 }
 
 /**
- * Returns the choices of the latency chart that have values or are `enlarged`, the best first. Without a write figure,
- * a sync is the best sign of slow writes. Without any timed request, only the replies to four-letter words are left.
+ * Returns the choices of the latency chart that have values or are `enlarged`. Without any timed request, only the
+ * replies to four-letter words are left.
  */
 export function latencySpecs(members: Members, enlarged: string | null = null): LatencySpec[] {
-  const all = hasData(members, writes) ? [writes, reads, syncs] : [syncs, reads, writes];
-  const offered = all.filter((spec) => spec.id === enlarged || hasData(members, spec));
+  const offered = [writes, reads, syncs].filter((spec) => spec.id === enlarged || hasData(members, spec));
   return offered.length > 0 ? offered : [{ ...network, lines: ['probeMs'], note: 'words', inStall: 'gap' }];
+}
+
+/** Returns the choice that the latency chart opens on. */
+export function firstLatencySpec(members: Members): LatencySpec {
+  const first = { write: writes, read: reads, sync: syncs }[firstLatency(members)];
+  return hasData(members, first) ? first : latencySpecs(members)[0]!;
 }
 
 /** The charts below the latency chart. */
@@ -198,6 +205,15 @@ export function mainValues({ series }: Members[number], { lines, probe, inStall 
   const probed = probe && latencyPoints(series, probe.kind).map((point) => point?.ms ?? null);
   const values = probed ?? series[lines[0]!] ?? [];
   return inStall === undefined ? values : withStalls(values, series.stallMs, inStall);
+}
+
+/** Returns the figure of a chart's heading. It does not depend on the range, unless a time is pinned. */
+export function headingFigure(
+  { figures, held }: Pick<ChartView, 'figures' | 'held'>,
+  spec: ChartSpec,
+): Figure {
+  const lines = figures.members.map((member) => ({ values: mainValues(member, spec) }));
+  return figureOf(figures.times, lines, held, spec.isSummed);
 }
 
 export function linesOf(

@@ -1,3 +1,4 @@
+import type { MetricsResponse } from '@/lib/api/metrics';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { Store } from '@/lib/base/store';
 import type { TimeRange } from './chart-data';
@@ -15,6 +16,8 @@ export interface ChartView {
   /** The pinned time, if it is within the range. */
   readonly held: number | null;
   readonly shown: readonly string[];
+  /** The samples that figures are read from: those of the range while a time is pinned, and otherwise the present ones. */
+  readonly figures: Pick<MetricsResponse, 'times' | 'members'>;
 }
 
 /** Holds the time under the pointer. All chart headings share it, and no chart is redrawn when it changes. */

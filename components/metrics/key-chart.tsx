@@ -9,11 +9,12 @@ import { Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { useErrorText } from '@/components/ui/states';
 import { formatTime } from '@/lib/base/format';
-import { useKeyMetrics } from '@/lib/queries/metrics';
-import { hasValue } from './chart-data';
+import { useKeyMetrics, usePresentKey } from '@/lib/queries/metrics';
+import { figureOf, hasValue } from './chart-data';
 import { ChartPanel } from './chart-panel';
 import type { ChartView } from './chart-view';
 import type { ChartedKey } from './charted-keys';
+import { keyValues, presentKeyFigure } from './key-figure';
 
 /** The chart of any mntr key. It says what type the key has, and when its history begins. */
 export function KeyChart({ view, charted }: { readonly view: ChartView; readonly charted: ChartedKey }) {
@@ -23,14 +24,15 @@ export function KeyChart({ view, charted }: { readonly view: ChartView; readonly
   const { nameOf, styleOf } = useMemberNames();
   const { name } = charted;
   const { data, error } = useKeyMetrics(cluster, state, name);
+  const present = usePresentKey(cluster, name);
   const errorText = useErrorText(error);
   const key = data?.key;
   const mode = key?.kind === 'gauge' ? 'value' : charted.mode;
-  const lines = shown.map((address) => {
-    const member = key?.members.find((one) => one.name === address);
-    const values = (mode === 'rate' ? member?.rates : member?.values) ?? [];
-    return { ...styleOf(address), label: nameOf(address), values };
-  });
+  const lines = shown.map((address) => ({
+    ...styleOf(address),
+    label: nameOf(address),
+    values: keyValues(key, address, mode),
+  }));
   const hasValues = lines.some(({ values }) => hasValue(values));
   const whyEmpty = () => {
     if (error !== null) return errorText.title;
@@ -55,6 +57,11 @@ export function KeyChart({ view, charted }: { readonly view: ChartView; readonly
       times={key?.times ?? []}
       lines={lines}
       unit={mode === 'rate' ? 'perSecond' : 'number'}
+      figure={
+        view.held === null
+          ? presentKeyFigure(present, shown, mode)
+          : figureOf(key?.times ?? [], lines, view.held)
+      }
       empty={whyEmpty()}
       actions={<IconButton icon={X} label={t('remove')} onClick={remove} />}
       controls={

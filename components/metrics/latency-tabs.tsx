@@ -8,27 +8,23 @@ import { Popover } from '@/components/ui/popover';
 import { Segmented } from '@/components/ui/segmented';
 import { formatList } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
-import { figureOf } from './chart-data';
-import { latencySpecs, mainValues, missingWrites } from './chart-specs';
+import { PresentMark } from './chart-panel';
+import { headingFigure, latencySpecs, missingWrites } from './chart-specs';
 import type { SpecChartProps } from './spec-chart';
 import { valueText } from './value-axis';
 
 /** Chooses what the latency chart shows. Each choice has the slowest member's figure. */
 export function LatencyTabs(props: SpecChartProps) {
-  const {
-    spec,
-    metrics: { members, times },
-    view,
-  } = props;
+  const { spec, metrics, view } = props;
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
-  const options = latencySpecs(members, view.state.chart).map((one) => {
-    const lines = members.map((member) => ({ values: mainValues(member, one) }));
-    const { value } = figureOf(times, lines, view.held);
-    return { value: one.id, label: `${t(`tabs.${one.id}`)} ${valueText(value, one, locale)}` };
+  const options = latencySpecs(metrics.members, view.state.chart).map((one) => {
+    const [name, { value }] = [t(`tabs.${one.id}`), headingFigure(view, one)];
+    return { value: one.id, label: value === null ? name : `${name} ${valueText(value, one, locale)}` };
   });
   return (
     <>
+      <PresentMark view={view} />
       <Segmented<string>
         label={t('groups.latency')}
         value={spec.id}

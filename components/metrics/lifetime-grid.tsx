@@ -9,10 +9,10 @@ import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { Store } from '@/lib/base/store';
-import { useMetrics } from '@/lib/queries/metrics';
+import { useMetrics, usePresentMetrics } from '@/lib/queries/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { drawnRange, latestValue } from './chart-data';
-import { hasData, linesOf, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
+import { hasData, linesOf, mainValues, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import type { CursorStore } from './chart-view';
 import { chartColumns } from './charts-skeleton';
 import { Tile } from './tile';
@@ -26,6 +26,7 @@ export function LifetimeGrid({ cluster, member }: { readonly cluster: string; re
   const [range, setRange] = useState<MetricRange>('1h');
   const [cursor] = useState(() => new Store<number | null>(null));
   const { data, error, refetch } = useMetrics(cluster, { range, to: null }, lifetimeSeries);
+  const present = usePresentMetrics(cluster, lifetimeSeries)?.members.find(({ name }) => name === member);
   const members = data?.members.filter(({ name }) => name === member) ?? [];
   const specs = sinceResetSpecs.filter((spec) => hasData(members, spec));
   const href = pagePaths.metrics(cluster, { member, range });
@@ -50,6 +51,7 @@ export function LifetimeGrid({ cluster, member }: { readonly cluster: string; re
               key={spec.id}
               spec={spec}
               metrics={{ ...data, members }}
+              figure={present === undefined ? null : latestValue(mainValues(present, spec))}
               cursor={cursor}
               href={href}
             />
@@ -64,12 +66,14 @@ interface ChartProps {
   readonly spec: ChartSpec;
   /** Contains only this member. */
   readonly metrics: MetricsResponse;
+  /** The present value. */
+  readonly figure: number | null;
   readonly cursor: CursorStore;
   /** The same range on the Metrics page, which shows what happened at a selected time. */
   readonly href: string;
 }
 
-function LifetimeChart({ spec, metrics, ...props }: ChartProps) {
+function LifetimeChart({ spec, metrics, figure, ...props }: ChartProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const { nameOf, styleOf } = useMemberNames();
@@ -84,7 +88,7 @@ function LifetimeChart({ spec, metrics, ...props }: ChartProps) {
       {...props}
       heading="h3"
       title={t(`charts.${spec.id}`)}
-      figure={valueText(latestValue(lines[0]!.values), spec, locale)}
+      figure={valueText(figure, spec, locale)}
       notes={[t(`notes.${spec.note}`), t('sinceReset.note')]}
       range={drawnRange(metrics)}
       times={metrics.times}

@@ -7,7 +7,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { formatDuration, formatList, formatTime } from '@/lib/base/format';
 import { valueAt } from './chart-data';
 import { ChartPanel, type ChartPanelProps } from './chart-panel';
-import { hasData, linesOf, ownShareOf, sourceOf, type ChartSpec } from './chart-specs';
+import { hasData, headingFigure, linesOf, ownShareOf, sourceOf, type ChartSpec } from './chart-specs';
 import { valueText } from './value-axis';
 
 export interface SpecChartProps extends Pick<ChartPanelProps, 'view' | 'tabs'> {
@@ -24,9 +24,11 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
   const { locale, zone } = useDisplay();
   const { nameOf, styleOf } = useMemberNames();
   const { members, times } = metrics;
+  const { figures, held } = view;
   const { source, probed } = sourceOf(members, spec);
   const own = spec.own && ownShareOf(members, spec.lines[0]!, spec.own);
-  const ownValue = valueAt(times, own?.values, view.held);
+  const ownValues = spec.own && ownShareOf(figures.members, spec.lines[0]!, spec.own).values;
+  const ownValue = valueAt(figures.times, ownValues, held);
   const includedUntil = own && times[own.lastIncluded];
   const sourceText = t(`sources.${source}`, {
     step: formatDuration(metrics.stepMs, locale),
@@ -58,6 +60,7 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
       times={times}
       lines={lines}
       unit={spec.unit}
+      figure={headingFigure(view, spec)}
       isSummed={spec.isSummed}
       tabs={tabs}
       controls={

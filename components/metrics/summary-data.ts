@@ -2,7 +2,7 @@ import { latencyPoints, type LatencyKind } from '@/components/ui/current-latency
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { MemberView } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
-import { totalOf, type TimeRange, type Values } from './chart-data';
+import { hasValue, totalOf, type TimeRange, type Values } from './chart-data';
 import { withStalls } from './stalls';
 
 /** Combines the members' series into the four charts of a cluster or a member. */
@@ -17,26 +17,22 @@ export function combined(all: readonly Values[], isSummed: boolean): Values {
   });
 }
 
-/** The slowest member at each point. A sync counts only where no write was measured. */
-export function slowestWrites(members: Members): { writes: Values; syncs: Values } {
-  const highest = (of: (series: Members[number]['series']) => Values) =>
-    combined(
-      members.map(({ series }) => of(series)),
-      false,
-    );
-  const slowest = (kind: LatencyKind) =>
-    highest((series) =>
-      withStalls(
-        latencyPoints(series, kind).map((point) => point?.ms ?? null),
-        series.stallMs,
-        'peak',
-      ),
-    );
-  const writes = slowest('write');
-  return {
-    writes,
-    syncs: slowest('sync').map((ms, index) => ((writes[index] ?? null) === null ? ms : null)),
-  };
+/** The slowest member at each point. */
+export function slowestLine(members: Members, kind: LatencyKind): Values {
+  const lines = members.map(({ series }) => {
+    const values = latencyPoints(series, kind).map((point) => point?.ms ?? null);
+    return kind === 'read' ? values : withStalls(values, series.stallMs, 'peak');
+  });
+  return combined(lines, false);
+}
+
+/** A sync this slow has waited for something. A quicker one stays near 0 even when writes slow down severalfold. */
+const slowSyncMs = 100;
+
+/** Returns what a latency chart opens on: writes if any were measured, and otherwise reads, unless syncs were slow. */
+export function firstLatency(members: Members): LatencyKind {
+  if (hasValue(slowestLine(members, 'write'))) return 'write';
+  return slowestLine(members, 'sync').some((ms) => ms !== null && ms >= slowSyncMs) ? 'sync' : 'read';
 }
 
 /** A member's state as the Overview knows it, which is sooner than its samples do. */

@@ -2,11 +2,11 @@
 
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { lacksWriteProbe, WriteProbeAdvice } from '@/components/account/write-probe-advice';
+import { lacksWriteProbe, UnknownWrites } from '@/components/account/write-probe-advice';
+import { shownLatency } from '@/components/ui/current-latency';
 import { useDisplay } from '@/components/ui/display';
 import { unmeasuredReason, useLatencyTexts } from '@/components/ui/latency-value';
 import { useMemberNames } from '@/components/ui/member-names';
-import { Popover } from '@/components/ui/popover';
 import { ErrorState } from '@/components/ui/states';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { CurrentLatency } from '@/lib/api/latency';
@@ -150,55 +150,50 @@ interface LatencyTileProps extends SharedProps {
   readonly trace: LatencyTrace;
 }
 
-/** The slowest member's writes. If none was measured, the sync takes their place under its own name. */
+const latencyCharts = { write: 'updates', read: 'reads', sync: 'syncs' } as const;
+
+/** The slowest member's writes. If none was measured, it says so, and shows another request under its own name. */
 function LatencyTile({ cluster, latency, trace, ...props }: LatencyTileProps) {
   const { members, states, color, stalls = [], empty } = props;
   const t = useTranslations('metrics');
   const words = useTranslations('currentLatency');
   const texts = useLatencyTexts();
   const view = useCluster(cluster);
-  const { kind, figure, times, writes, syncs } = trace;
-  const lines = [
-    { label: t('tabs.updates'), color, values: writes },
-    { label: t('tabs.syncs'), color, values: syncs, dash: hasValue(writes) ? '3 3' : undefined },
-  ].filter(({ values }) => hasValue(values));
+  const { kind, figure, times, values } = trace;
+  const lines = hasValue(values) ? [{ label: t(`tabs.${latencyCharts[kind]}`), color, values }] : [];
+  const reason = unmeasuredReason(view?.probes, states);
   const measured = states.filter(
     (state) => state.latency?.read ?? state.latency?.write ?? state.latency?.sync,
   );
   return (
     <Tile
       {...props}
-      title={t(kind === 'sync' ? 'charts.syncs' : 'charts.updates')}
+      title={t(`charts.${latencyCharts[kind]}`)}
       unit="ms"
       times={times}
       figure={figure === null ? '–' : `${texts.number(figure)} ms`}
       caveat={
         <>
           <Coverage {...props} reporting={measured.length} />
-          {(kind === 'sync' || figure === null) && lacksWriteProbe(view) && (
-            <Popover
-              title={words('advice.open')}
-              trigger={
-                <button type="button" className="link min-h-6">
-                  {words('advice.open')}
-                </button>
-              }
-            >
-              <p className="mb-2 text-ink-2 empty:hidden">{kind === 'sync' && words('syncInstead')}</p>
-              <p>
-                <WriteProbeAdvice cluster={view} />
-              </p>
-            </Popover>
+          {latency.write === null && reason !== 'notServing' && lacksWriteProbe(view) && (
+            <UnknownWrites cluster={view} />
           )}
         </>
       }
       notes={[
         figure === null
-          ? words(`unmeasured.${unmeasuredReason(view?.probes, states)}`)
-          : ('at' in figure ? texts.point(kind, figure) : texts.full(kind, figure)) + texts.syncNote(kind),
+          ? words(
+              `unmeasured.${kind === 'write' && shownLatency(latency, kind).lacksWrites ? 'noWrites' : reason}`,
+            )
+          : 'at' in figure
+            ? texts.point(kind, figure)
+            : texts.full(kind, figure),
+        kind === 'sync' && t('notes.syncs'),
         members.length > 1 && t('figure.most'),
-        latency.read !== null && t('summary.reads', { value: `${texts.number(latency.read)} ms` }),
-        stalls.length > 0 && t('stall.note'),
+        kind !== 'read' &&
+          latency.read !== null &&
+          t('summary.reads', { value: `${texts.number(latency.read)} ms` }),
+        kind !== 'read' && stalls.length > 0 && t('stall.note'),
         props.period,
       ]}
       lines={lines}

@@ -29,9 +29,10 @@ const tableSeries = seriesNames.filter(
 );
 
 /** The charts as a table, with a row per metric and a column per member. */
-export function ValueTable({ metrics, view: { held, state } }: ValueTableProps) {
+export function ValueTable({ metrics, view: { held, state, figures } }: ValueTableProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
+  const { times, members } = state.to === null ? figures : metrics;
   const rows = tableSeries.filter((series) =>
     metrics.members.some((member) => member.series[series] !== undefined),
   );
@@ -42,7 +43,7 @@ export function ValueTable({ metrics, view: { held, state } }: ValueTableProps) 
       numeric: true,
       head: <MemberName address={member.name} />,
       cell: (series: TableSeries) => {
-        const value = valueAt(metrics.times, member.series[series], held);
+        const value = valueAt(times, members.find(({ name }) => name === member.name)?.series[series], held);
         return value === null ? <Unknown /> : valueText(value, { unit: unitOf(series) }, locale);
       },
     })),

@@ -13,12 +13,16 @@ export type LatencySlot = (typeof latencySlots)[number];
 export interface ShownLatency {
   readonly kind: LatencyKind;
   readonly figure: LatencyFigure | null;
+  /** Other requests were measured, but no write. */
+  readonly lacksWrites: boolean;
 }
 
-/** If no write was measured, the sync takes its place under its own name. */
+/** A completed sync says little about writes, so only one that hangs takes their place, under its own name. */
 export function shownLatency(latency: CurrentLatency | undefined, slot: LatencySlot): ShownLatency {
-  const kind = slot === 'write' && latency?.write === null && latency.sync !== null ? 'sync' : slot;
-  return { kind, figure: latency?.[kind] ?? null };
+  const { read = null, write = null, sync = null } = latency ?? {};
+  if (slot === 'read') return { kind: 'read', figure: read, lacksWrites: false };
+  if (write === null && sync?.atLeast === true) return { kind: 'sync', figure: sync, lacksWrites: false };
+  return { kind: 'write', figure: write, lacksWrites: write === null && (read ?? sync) !== null };
 }
 
 type Series = MetricsResponse['members'][number]['series'];

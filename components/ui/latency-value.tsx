@@ -44,8 +44,6 @@ export function useLatencyTexts() {
     /** Takes the place of `full` for a figure that is a point of a chart. */
     point: (kind: LatencyKind, { at, source }: LatencyPoint & { readonly at: number }): string =>
       t(`point.${source}`, { kind, time: timeOf(at) }),
-    /** Follows `full` for a sync that takes the place of a write. */
-    syncNote: (kind: LatencyKind): string => (kind === 'sync' ? ` ${t('syncInstead')}` : ''),
   };
 }
 
@@ -56,11 +54,11 @@ interface LatencyValueProps extends ShownLatency {
 }
 
 /** A figure in a table, with its source on demand. A sync is always named, because it is not a write. */
-export function LatencyValue({ kind, figure, reason, isPlain = false }: LatencyValueProps) {
+export function LatencyValue({ kind, figure, lacksWrites, reason, isPlain = false }: LatencyValueProps) {
   const t = useTranslations('currentLatency');
   const texts = useLatencyTexts();
   const source =
-    figure === null ? t(`unmeasured.${reason}`) : texts.full(kind, figure) + texts.syncNote(kind);
+    figure === null ? t(`unmeasured.${lacksWrites ? 'noWrites' : reason}`) : texts.full(kind, figure);
   const value =
     figure === null ? (
       <Unknown reason={source} />

@@ -60,6 +60,24 @@ export function useMetrics(cluster: string, options: MetricsOptions, series?: re
   return useMetricsRoute(cluster, options, { series: series?.join(','), early: 'true' });
 }
 
+/** Its last points are single samples, whereas those of a long range merge up to two hours. The Metrics page opens on it. */
+const presentRange = { range: '15m', to: null } as const;
+
+const ifCurrent = ({ data, error }: ReturnType<typeof useMetrics>): MetricsResponse | undefined =>
+  error === null ? data : undefined;
+
+/** The source of present values, whichever range a chart shows. */
+export function usePresentMetrics(
+  cluster: string,
+  series?: readonly SeriesName[],
+): MetricsResponse | undefined {
+  return ifCurrent(useMetrics(cluster, presentRange, series));
+}
+
+export function usePresentKey(cluster: string, key: string): MetricsResponse | undefined {
+  return ifCurrent(useKeyMetrics(cluster, presentRange, key));
+}
+
 /** For charts without a time axis. */
 export function useEvenMetrics(cluster: string, options: MetricsOptions, series: readonly SeriesName[]) {
   return useMetricsRoute(cluster, options, { series: series.join(',') });

@@ -10,7 +10,7 @@ import {
   type Unit,
 } from '@/components/metrics/chart-data';
 import { matchingKeys, parseChartedKeys } from '@/components/metrics/charted-keys';
-import { combined, markGroups, reportingMembers, slowestWrites } from '@/components/metrics/summary-data';
+import { combined, markGroups, reportingMembers, slowestLine } from '@/components/metrics/summary-data';
 import { axisLabel, valueAxis, valueText } from '@/components/metrics/value-axis';
 import { parseZoom, zoomBetween, zoomText } from '@/components/metrics/zoom';
 import { windowOf, type MetricsResponse } from '@/lib/api/metrics';
@@ -143,12 +143,12 @@ describe('summary charts', () => {
     expect(figureOf([10, 20, 30], lines, 30, true)).toEqual({ value: null, reporting: 0 });
   });
 
-  test('the latency chart has the slowest member, a sync only in place of a write, and no lifetime figure', () => {
+  test('the latency chart has the slowest member, and no sync or lifetime figure in place of a write', () => {
     const members = [
       { name: 'a', series: { updateMean: [5, null, null], syncProbeMs: [1, 1, 1], latencyMax: [9, 9, 9] } },
       { name: 'b', series: { writeProbeMs: [4, 310, null], syncProbeMs: [1, 250, 2] } },
     ];
-    expect(slowestWrites(members)).toEqual({ writes: [5, 310, null], syncs: [null, null, 2] });
+    expect(slowestLine(members, 'write')).toEqual([5, 310, null]);
   });
 
   test('marks that would overlap share a link', () => {

@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { latencySpecs, linesOf, missingWrites, ownShareOf, sourceOf } from '@/components/metrics/chart-specs';
+import {
+  firstLatencySpec,
+  latencySpecs,
+  linesOf,
+  missingWrites,
+  ownShareOf,
+  sourceOf,
+} from '@/components/metrics/chart-specs';
 import { findingIn } from '@/components/metrics/load/finding';
 import { typedRange } from '@/components/metrics/zoom';
 import type { MetricsResponse } from '@/lib/api/metrics';
@@ -32,11 +39,22 @@ describe('latency', () => {
     expect(sourceOf(members, writes)).toEqual({ source, probed: names });
   });
 
-  test('writes come first, and without a write figure the sync does', () => {
+  test('only what was measured is offered', () => {
     const tabsOf = (members: Member[]) => latencySpecs(members).map(({ id }) => id);
     expect(tabsOf([probed, onlySrvr])).toEqual(['updates', 'reads', 'syncs']);
-    expect(tabsOf([idle, onlySrvr])).toEqual(['syncs', 'reads']);
+    expect(tabsOf([idle, onlySrvr])).toEqual(['reads', 'syncs']);
     expect(tabsOf([member('unprobed', {})])).toEqual(['probes']);
+  });
+
+  test('the chart opens on writes, and without them on reads, unless a sync was slow', () => {
+    const quick = member('quick', { readProbeMs: [0.3, 0.4], syncProbeMs: [0, 13] });
+    const clusters = [[probed, onlySrvr], [quick], [quick, onlySrvr], [member('unprobed', {})]];
+    expect(clusters.map((members) => firstLatencySpec(members).id)).toEqual([
+      'updates',
+      'reads',
+      'syncs',
+      'probes',
+    ]);
   });
 
   test('a missing write figure is explained, unless the member is down or only idle beside others', () => {

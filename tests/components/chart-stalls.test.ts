@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { latencySpecs, mainValues } from '@/components/metrics/chart-specs';
+import { firstLatencySpec, mainValues } from '@/components/metrics/chart-specs';
 import { withOutages } from '@/components/metrics/outages';
 import { stallBands } from '@/components/metrics/stalls';
-import { slowestWrites } from '@/components/metrics/summary-data';
+import { firstLatency, slowestLine } from '@/components/metrics/summary-data';
 import { EpisodeLog, stallMinMs, type Episode } from '@/lib/services/core/probes/harm/episodes';
 import { mergeEvery, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { gapIntervals, gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
@@ -18,7 +18,7 @@ const answered = { probeMs: 2 };
 const sources = {
   counters: (at: number): Sample => ({ updateCount: at, updateSumMs: 5 * at, syncProbeMs: 1 }),
   writeProbe: (): Sample => ({ writeProbeMs: 5, syncProbeMs: 1 }),
-  syncProbe: (): Sample => ({ syncProbeMs: 1 }),
+  syncProbe: (): Sample => ({ readProbeMs: 1, syncProbeMs: 1 }),
   words: (): Sample => ({}),
 };
 
@@ -61,8 +61,10 @@ test('every stall is in a band with a peak or a gap, at every resolution, and no
       const chart = chartOf(given);
       const { times, stepMs, members } = chart;
       const bands = stallBands(chart);
-      const { writes, syncs } = slowestWrites(members);
-      const lines = [mainValues(members[0]!, latencySpecs(members)[0]!), writes, syncs];
+      const lines = [
+        mainValues(members[0]!, firstLatencySpec(members)),
+        slowestLine(members, firstLatency(members)),
+      ];
       const own = given.stalls.filter(({ member }) => member !== 'zk2');
       for (const { from, ms } of own) {
         const last = Math.floor((Math.ceil((from + ms) / sampleEveryMs) * sampleEveryMs) / stepMs);

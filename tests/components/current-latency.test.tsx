@@ -32,12 +32,10 @@ test('a figure has its source and period in a hint, and a lower bound is marked'
   ]);
 });
 
-test('a sync in the place of a write is called a sync, and an unmeasured figure is a dash with the reason', () => {
-  expect(writeCell({ sync: probe(211) })).toEqual([
-    '(sync) 211 ms',
-    expect.stringContaining('No write was measured'),
-  ]);
-  expect(writeCell({ read: probe(1) })[0]).toMatch(/^–Not measured: the latency probe is off/);
+test('only a sync that hangs takes the place of a write, and an unmeasured figure is a dash with the reason', () => {
+  expect(writeCell({ sync: probe(211) })[0]).toMatch(/^–No write was measured recently/);
+  expect(writeCell({ sync: probe(4_000, { atLeast: true }) })[0]).toBe('(sync) ≥ 4,000 ms');
+  expect(writeCell({})[0]).toMatch(/^–Not measured: the latency probe is off/);
   const failing = member('a', 'leader', { latency: { ...none, networkMs: null, probeFault: 'refused' } });
   expect([
     unmeasuredReason('off', [member('a', 'down'), member('b', 'looking')]),

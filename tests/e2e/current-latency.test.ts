@@ -58,18 +58,17 @@ const hintOf = (tile: Locator) =>
 /** At least 270 ms. */
 const slow = String.raw`((2[7-9]\d|[3-9]\d\d|\d+,\d{3}) ms|\d s)`;
 
-test('a stock member shows its sync until the write probe is switched on, and then its slow writes on every page', async () => {
+test('a stock member has no write latency until the write probe is switched on, and then its slow writes on every page', async () => {
   const entry = { id: 'stock', connect: stock.address, adminServer: false, metricsProvider: false };
   expect((await post('settings/clusters', entry)).status).toBe(200);
   await disk.setDelay(diskDelayMs);
   const { page, faults, close } = await openPage(browser);
   await page.goto(console.url + pagePaths.overview('stock'));
-  const sync = tileOf(page, 'Sync latency');
-  await expect
-    .poll(() => hintOf(sync))
-    .toMatch(/sync probe .* No write was measured[^]*Read latency: .*\d ms/);
-  await page.getByRole('cell', { name: /^\(sync\) / }).waitFor();
-  await sync.getByRole('button', { name: 'Measure writes' }).click();
+  // A sync that waits for the slow disk takes the place of the read.
+  const probed = tileOf(page, 'Read latency').or(tileOf(page, 'Sync latency'));
+  await expect.poll(() => hintOf(probed)).toMatch(/(read|sync) probe at/);
+  await page.getByRole('cell').getByRole('button', { name: 'Unknown', exact: true }).waitFor();
+  await probed.getByRole('button', { name: 'Write latency unknown' }).click();
   const settings = page.getByRole('link', { name: 'the cluster’s settings' });
   await settings.waitFor();
   expect(await axeFaults(page)).toEqual([]);

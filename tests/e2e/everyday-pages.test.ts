@@ -151,14 +151,14 @@ describe('without a login', () => {
 
   test('charts fill the Overview of one server, and come first on its page', () =>
     visit(pagePaths.overview('dev'), async (page) => {
-      const chart = page.getByRole('heading', { name: /^(Write|Sync) latency$/ }).first();
+      const chart = page.getByRole('heading', { name: /^(Write|Read|Sync) latency$/ }).first();
       const verdict = await page.getByRole('region', { name: 'Health' }).boundingBox();
       expect((await chart.boundingBox())!.x - verdict!.x).toBeLessThan(30);
       await page.getByRole('link', { name: member.address }).click();
       await page.getByRole('button', { name: 'Analyze a log' }).waitFor();
       await chart.waitFor();
       expect(await page.getByRole('heading', { level: 2 }).first().innerText()).toMatch(
-        /^(Write|Sync) latency$/,
+        /^(Write|Read|Sync) latency$/,
       );
       expect(await page.getByRole('region', { name: 'Log', exact: true }).count()).toBe(0);
     }));

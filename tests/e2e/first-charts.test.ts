@@ -35,18 +35,20 @@ test('a cluster that was just added has wide lines on the Overview and on Metric
   });
   expect(added.status).toBe(200);
   const { page, faults, close } = await openPage(await sharedBrowser());
-  const sectionOf = (name: string) =>
+  const sectionOf = (name: string | RegExp) =>
     page.locator('section').filter({ has: page.getByRole('heading', { name, exact: true }) });
-  const expectLines = async (...names: string[]) => {
+  const expectLines = async (...names: (string | RegExp)[]) => {
     for (const name of names)
       await expect.poll(() => lineShareOf(sectionOf(name)), { timeout: 30_000 }).toBeGreaterThan(0.3);
   };
   await page.goto(running.url + pagePaths.overview('stock'));
-  await expectLines('Sync latency', 'Requests', 'Connections', 'Znodes');
-  const hint = await sectionOf('Sync latency')
+  // On a busy machine, a sync may be slow enough to take the place of the read.
+  const latency = /^(Read|Sync) latency$/;
+  await expectLines(latency, 'Requests', 'Connections', 'Znodes');
+  const hint = await sectionOf(latency)
     .getByRole('button', { name: /^About/ })
     .getAttribute('aria-description');
-  expect(hint).toMatch(/sync probe at the chart’s point of [^]*one point per second/);
+  expect(hint).toMatch(/(read|sync) probe at the chart’s point of [^]*one point per second/);
 
   await page.getByRole('navigation').getByRole('link', { name: 'Metrics', exact: true }).click();
   await expectLines('Latency', 'Requests', 'Connections');

@@ -60,13 +60,13 @@ const tabsOf = (page: Page) => page.getByRole('group', { name: 'Latency' }).getB
 const tabNames = async (page: Page) => (await tabsOf(page).allInnerTexts()).map((text) => text.split(' ')[0]);
 const zoomOf = (page: Page) => new URL(page.url()).searchParams.get('zoom');
 
-test('a member that allows only srvr has its sync first, and the page says how to measure writes', async () => {
+test('a member that allows only srvr has reads and syncs, and the page says how to measure writes', async () => {
   const { page, faults, close } = await open(pagePaths.metrics('stock'));
-  await page.getByRole('button', { name: 'Writes not measured' }).click();
-  await page.getByText(/These members do not report write latency\. .*writeProbe/).waitFor();
+  await page.getByRole('button', { name: 'Write latency unknown' }).click();
+  await page.getByText(/These members do not report write latency, .*writeProbe/).waitFor();
   await page.keyboard.press('Escape');
-  expect(await tabNames(page)).toEqual(['Sync', 'Read']);
-  await tabsOf(page).last().click();
+  expect(await tabNames(page)).toEqual(['Read', 'Sync']);
+  await tabsOf(page).first().click();
   await expect
     .poll(() => hintOf(panelOf(page, 'Latency')))
     .toMatch(/exists .*\nConsole’s probe · slowest per 2/);

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { latencySpecs, mainValues } from '@/components/metrics/chart-specs';
+import { firstLatencySpec, mainValues } from '@/components/metrics/chart-specs';
 import { stallBands } from '@/components/metrics/stalls';
 import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
@@ -73,7 +73,7 @@ test.each([
       const middle = at + stallMs / 2;
       const band = stallBands(chart).find(({ from, to }) => from <= middle && middle <= to);
       expect(band, fault).toBeDefined();
-      const line = mainValues(chart.members[0]!, latencySpecs(chart.members)[0]!);
+      const line = mainValues(chart.members[0]!, firstLatencySpec(chart.members));
       const inBand = line.filter(
         (_, index) => chart.times[index]! >= band!.from && chart.times[index]! <= band!.to,
       );

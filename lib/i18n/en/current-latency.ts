@@ -12,21 +12,22 @@ export const currentLatency = {
       'A lower bound: the console’s {kind, select, read {read} write {write} other {sync}} probe had no reply yet at {time}.',
   },
   point: {
-    member: 'The average of the writes that the member counted, at the chart’s point of {time}.',
+    member:
+      'The average of the {kind, select, read {reads} other {writes}} that the member counted, at the chart’s point of {time}.',
     probe:
-      'The console’s {kind, select, write {write} other {sync}} probe at the chart’s point of {time}, without the network round trip.',
+      'The console’s {kind, select, read {read} write {write} other {sync}} probe at the chart’s point of {time}, without the network round trip.',
   },
-  syncInstead:
-    'No write was measured. A sync is not written to disk, so it can be fast while writes are slow.',
+  unknown: { title: 'Write latency unknown', short: 'Unknown' },
   unmeasured: {
     notServing: 'Not measured: no requests are being served.',
     probeOff: 'Not measured: the latency probe is off, and no such request was reported.',
     probeFails: 'Not measured: the latency probe has no session. The member’s page shows why.',
+    noWrites:
+      'No write was measured recently. Without the write probe, that needs mntr on ZooKeeper 3.6 or newer, and clients that write.',
     notRecently: 'Not measured in the last samples.',
   },
   trend: '{kind} latency in the last 15 minutes',
   advice: {
-    open: 'Measure writes',
     form: 'To measure writes, turn on the write probe in <link>the cluster’s settings</link>.',
     file: 'To measure writes, set <code>writeProbe: true</code>{probes, select, off { and <code>latencyProbe: true</code>} other {}} for this cluster in the configuration file.',
     environment:

@@ -15,20 +15,21 @@ export const currentLatency: Translation<typeof source> = {
       '实际耗时不低于此值：截至 {time}，控制台的{kind, select, read {读} write {写} other { sync }}探测仍未收到响应。',
   },
   point: {
-    member: '图中 {time} 的数据点：服务器统计的写请求平均耗时。',
+    member: '图中 {time} 的数据点：服务器统计的{kind, select, read {读} other {写}}请求平均耗时。',
     probe:
-      '图中 {time} 的数据点：控制台的{kind, select, write {写} other { sync }}探测耗时，不含网络往返时间。',
+      '图中 {time} 的数据点：控制台的{kind, select, read {读} write {写} other { sync }}探测耗时，不含网络往返时间。',
   },
-  syncInstead: '没有测到写请求。sync 不落盘，写入很慢时 sync 仍可能很快。',
+  unknown: { title: '写延迟未知', short: '未知' },
   unmeasured: {
     notServing: '未测量：当前没有对外提供服务。',
     probeOff: '未测量：延迟探测已关闭，服务器也没有上报这类请求。',
     probeFails: '未测量：延迟探测没有可用的会话，原因见服务器详情页。',
+    noWrites:
+      '最近没有测到写请求。不开启写探测时，需要 ZooKeeper 3.6 及以上版本、开放 mntr，且有客户端在写入。',
     notRecently: '最近几次采样没有测到。',
   },
   trend: '最近 15 分钟的延迟（{kind}）',
   advice: {
-    open: '测量写延迟',
     form: '如需测量写延迟，请在<link>集群设置</link>中开启写探测。',
     file: '如需测量写延迟，请在配置文件中为此集群设置 <code>writeProbe: true</code>{probes, select, off { 和 <code>latencyProbe: true</code>} other {}}。',
     environment:
