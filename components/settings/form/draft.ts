@@ -222,6 +222,11 @@ export function connectionOf(draft: Draft): ClusterRequest {
   };
 }
 
+/** The HTTP endpoints that can replace `mntr`. */
+export function endpointsOf(draft: Draft): Pick<ClusterRequest, 'adminServer' | 'metricsProvider'> {
+  return { adminServer: urlIn(draft.adminServer), metricsProvider: urlIn(draft.metricsProvider) };
+}
+
 export function requestOf(draft: Draft, takenLabels: readonly string[] = []): ClusterRequest {
   const labels = draft.labels.map(([name, value]) => [name.trim(), value.trim()] as const);
   return {
@@ -237,8 +242,7 @@ export function requestOf(draft: Draft, takenLabels: readonly string[] = []): Cl
     writeProbe: draft.writeProbe,
     sessionTimeoutMs: numberIn(draft.sessionTimeoutMs),
     juteMaxBuffer: numberIn(draft.juteMaxBuffer),
-    adminServer: urlIn(draft.adminServer),
-    metricsProvider: urlIn(draft.metricsProvider),
+    ...endpointsOf(draft),
     memberCriticalAfterSeconds: numberIn(draft.memberCriticalAfterSeconds),
     history: historyOf(draft),
   };

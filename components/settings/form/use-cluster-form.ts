@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ConnectionTestResponse, ManagedCluster } from '@/lib/api/managed-clusters';
 import { useClusterSave, useConnectionTest, useManagedClusters } from '@/lib/queries/settings';
-import { connectionOf, defaultLabel, draftOf, emptyDraft, requestOf, type Draft } from './draft';
+import { connectionOf, defaultLabel, draftOf, emptyDraft, endpointsOf, requestOf, type Draft } from './draft';
 import { draftErrors, serverErrors, withoutFields, type FieldErrors } from './field-errors';
 import { useKeptInput } from './use-kept-input';
 import { useLanding } from './use-landing';
@@ -111,7 +111,11 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
   const perform = async (action: Action, values: Draft): Promise<boolean> => {
     if (action !== 'save') {
       const connection = connectionKey(values);
-      const result = await connectionTest.mutateAsync({ ...connectionOf(values), id: cluster?.id });
+      const result = await connectionTest.mutateAsync({
+        ...connectionOf(values),
+        ...endpointsOf(values),
+        id: cluster?.id,
+      });
       setTested({ connection, result });
       // The user may have typed during the test.
       if (action === 'test' || stopsAt(result, values) || connectionKey(latest.current) !== connection)

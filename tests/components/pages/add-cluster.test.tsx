@@ -133,10 +133,13 @@ test('a server that allows only srvr gets an offer of the write probe, unless th
     const user = openCard();
     await user.keyboard(`127.0.0.1:${server.port}`);
     expect(screen.queryByRole('checkbox')).toBeNull();
-    if (choice === 'readOnly') {
-      await user.click(await button('Password, SSH, TLS and more'));
-      await user.click(screen.getByRole('switch', { name: 'Read-only' }));
+    await user.click(await button('Password, SSH, TLS and more'));
+    // Another program may have their default ports.
+    for (const endpoint of ['AdminServer URL', 'Metrics provider URL']) {
+      await user.click(screen.getByLabelText(endpoint));
+      await user.paste('false');
     }
+    if (choice === 'readOnly') await user.click(screen.getByRole('switch', { name: 'Read-only' }));
     await user.click(await button('Connect'));
     if (choice !== 'readOnly') {
       const add = await button('Add cluster');
