@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failuresOf } from '../lib/services/health/diagnosis/generated/clients/experience';
+import { resultOf } from '../lib/services/health/diagnosis/generated/clients/experience';
 import { simulate, simulateAdvice, simulateClients } from './simulate';
 
 test('375 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
@@ -31,5 +31,5 @@ test.each([6, 55, 104, 153, 202])(
 );
 
 test('in 1,000 more incidents, the verdict matches what the clients experience', async () => {
-  expect(await failuresOf(21, 1_000)).toEqual([]);
+  expect((await resultOf(21, 1_000)).failures).toEqual([]);
 });

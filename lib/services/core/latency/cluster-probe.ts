@@ -70,6 +70,8 @@ export interface Turn {
   readonly everyMs: number;
   /** Called when a request has had no reply for a second. */
   readonly onOverdue?: () => void;
+  /** Called when a session loses its connection, as when its member restarts between two samples. */
+  readonly onLost?: () => void;
 }
 
 class ClusterProbe {
@@ -86,7 +88,7 @@ class ClusterProbe {
   /** Resolves when the results are in, or after a bounded wait. Slow requests go on, and count for the next sample. */
   async run(readings: ReadonlyMap<string, MemberState>, turn: Turn): Promise<void> {
     if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
-    const targets = this.cluster.members.flatMap((member) => this.targetOf(member, readings) ?? []);
+    const targets = this.cluster.members.flatMap((member) => this.targetOf(member, readings, turn) ?? []);
     // A session on a member that does not serve can be closed through one that does.
     const idle =
       targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
@@ -144,14 +146,15 @@ class ClusterProbe {
     }
   }
 
-  private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>): Target | null {
+  private targetOf(member: Member, readings: ReadonlyMap<string, MemberState>, turn: Turn): Target | null {
     const reading = readings.get(memberName(member));
     if (reading === undefined || !reading.up || !probedRoles.has(reading.role)) return null;
     const probe = memberProbes(this.cluster).get(memberName(member))!;
     let holding = holdings().get(probe);
     if (holding === undefined) {
       const others = this.cluster.members.filter((other) => other !== member);
-      const session = new ProbeSession(member, others, () => clusterSession(this.cluster).route(), probe);
+      const route = () => clusterSession(this.cluster).route();
+      const session = new ProbeSession(member, others, route, probe, turn.onLost);
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
     probe.roundTrip.beginSample(reading.wordMs);

@@ -57,6 +57,7 @@ export class ProbeSession {
     private readonly others: readonly Member[],
     private readonly route: () => SessionRoute,
     private readonly ledger: SessionLedger,
+    private readonly onLost?: () => void,
   ) {}
 
   /** The connection, if the session is open. */
@@ -118,6 +119,7 @@ export class ProbeSession {
       if (this.isClosed) return;
       if (end.kind === 'refused') return this.noteFailure(end);
       this.fault = `${memberName(this.member)} ${end.fault}.`;
+      this.onLost?.();
       // A member that drops each connection at once must not be dialled in a loop.
       this.strand(session, connection.silentMs, performance.now() - openedAt > resumeWithinMs);
     });

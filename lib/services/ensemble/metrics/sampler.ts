@@ -210,7 +210,11 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   },
   trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
   async timeRequests(readings, turn) {
-    await clusterProbe(cluster).run(readings, { ...turn, onOverdue: () => harmWatch(cluster).lookClosely() });
+    await clusterProbe(cluster).run(readings, {
+      ...turn,
+      onOverdue: () => harmWatch(cluster).lookClosely(),
+      onLost: () => clusterProber.made(cluster.id)?.probeEarly(),
+    });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);
     return new Map(
