@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ConsoleHost } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 
@@ -9,7 +10,10 @@ export function dropSingleton(name: string): void {
 }
 
 export function dropAllSingletons(): void {
-  (globals[Symbol.for('zoodeck.singletons')] as Map<string, unknown>).clear();
+  const instances = globals[Symbol.for('zoodeck.singletons')] as Map<string, unknown>;
+  // Node keeps each storage until it is disabled, and copies all of them into every promise.
+  for (const one of instances.values()) if (one instanceof AsyncLocalStorage) one.disable();
+  instances.clear();
 }
 
 /**
