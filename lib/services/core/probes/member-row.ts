@@ -80,7 +80,7 @@ export function isSameProcess(before: ProbeReading, after: ProbeReading): boolea
 export const isSameEpoch = (one: ProbeReading, other: ProbeReading): boolean =>
   one.zxid !== null && other.zxid !== null && epochOf(BigInt(one.zxid)) === epochOf(BigInt(other.zxid));
 
-/** Without an uptime, only its counters and its epoch tell. An election changes them too. */
+/** Without an uptime, only its counters and its epoch show a restart. An election changes them too. */
 export const isNewProcess = (before: ProbeReading, after: ProbeReading): boolean =>
   before.uptimeMs !== null && after.uptimeMs !== null
     ? !isSameProcess(before, after) || (after.connects ?? Infinity) < (before.connects ?? 0)

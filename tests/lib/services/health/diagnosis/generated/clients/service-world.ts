@@ -110,7 +110,7 @@ export class ServiceWorld extends World {
     this.write();
     if (this.pending > 0 && this.commits) this.commit();
     for (const [member, server] of this.servers) {
-      // A member counts anew for each leader that it joins.
+      // A member resets these counters for each leader that it joins.
       if (!this.joined.has(member)) [server.counters.received, server.counters.sent] = [0, 0];
       if (!this.joined.has(member)) [server.waiting, server.owesSince] = [0, null];
       else if (server.hang !== 'pipeline' && this.pending === 0 && this.commits) {
