@@ -97,9 +97,12 @@ function ProblemLine({ row, problem, children }: ProblemLineProps) {
       >
         {children ?? is(problem)}
       </Link>{' '}
-      <span className="text-xs whitespace-nowrap text-ink-2">
-        {t.rich('problemAge', { age: () => <Since at={problem.since} /> })}
-      </span>
+      {/* These sentences have a duration of their own. */}
+      {problem.kind !== 'recentOutage' && problem.kind !== 'crashLoop' && (
+        <span className="text-xs whitespace-nowrap text-ink-2">
+          {t.rich('problemAge', { age: () => <Since at={problem.since} /> })}
+        </span>
+      )}
     </li>
   );
 }

@@ -14,6 +14,8 @@ export interface MinuteRun extends Span {
 const minutesShown = 60;
 /** The next reading is due within this time, and a shorter gap does not make a minute unknown. */
 const gapMs = minuteMs / 2;
+/** A moment without evidence is usual during an election. */
+const briefMs = 5_000;
 
 const sharedMs = (one: Span, other: Span): number =>
   Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
@@ -24,30 +26,31 @@ const isSilence = ({ kind, member }: EpisodeView): boolean => kind === 'unanswer
 
 function stateOf(minute: Span, { observed, episodes }: AvailabilityView['lastHour']): MinuteState {
   const own = episodes.filter((one) => touches(one, minute));
-  const observedMs = observed.reduce((sum, one) => sum + sharedMs(one, minute), 0);
+  const knownMs = (span: Span) => observed.reduce((sum, one) => sum + sharedMs(one, span), 0);
+  const observedMs = knownMs(minute);
   // A brief stall is downtime too, but does not make the whole minute an outage.
   if (own.some((one) => one.isOutage && (one.kind !== 'stall' || one.to - one.from >= gapMs)))
     return 'danger';
   if (own.some(({ isOutage }) => isOutage)) return 'warn';
   if (observedMs === 0 || minute.to - minute.from - observedMs > gapMs) return 'unknown';
+  const isOpen = (one: EpisodeView) =>
+    isSilence(one) && sharedMs(one, minute) > 0 && one.to - one.from - knownMs(one) > briefMs;
+  if (own.some(isOpen)) return 'unknown';
   // The cluster has worked in a silence that counts as observed.
   return own.every(isSilence) ? 'good' : 'warn';
 }
 
-/** Returns how long it is unknown whether clients could work, while the console got no answer or saw them gone. */
-export function unknownMsOf({ observed, episodes, ...hour }: AvailabilityView['lastHour']): number {
-  const knownMs = (span: Span) => observed.reduce((sum, one) => sum + sharedMs(one, span), 0);
-  let [sum, from] = [0, hour.from];
-  for (const one of episodes.filter((other) => isSilence(other) || other.kind === 'vanished')) {
-    const span = { from: Math.max(from, one.from), to: Math.max(from, one.to) };
-    sum += span.to - span.from - knownMs(span);
-    from = span.to;
-  }
-  return sum;
+/** Returns the unknown time of the hour, from its first observation on. */
+export function unknownMsOf({ observed, from, to }: AvailabilityView['lastHour']): number {
+  return observed.reduce((sum, one, index) => {
+    const next = observed[index + 1];
+    const ms = (next?.from ?? to) - Math.max(from, one.to);
+    return sum + (ms > (next === undefined ? gapMs : briefMs) ? ms : 0);
+  }, 0);
 }
 
 export function minuteRuns(hour: AvailabilityView['lastHour']): MinuteRun[] {
-  const readAt = hour.observed.at(-1)?.to ?? 0;
+  const readAt = Math.max(hour.observed.at(-1)?.to ?? 0, hour.episodes.findLast(isSilence)?.to ?? 0);
   const end = Math.abs(hour.to - readAt) <= gapMs ? readAt : hour.to;
   const start = (Math.ceil(end / minuteMs) - minutesShown) * minuteMs;
   const runs: (Omit<MinuteRun, 'episodes'> & { minutes: MinuteState[]; to: number })[] = [];

@@ -40,9 +40,9 @@ export function AvailabilityStrip({ cluster, availability }: StripProps) {
   return (
     <section aria-label={t('label')} className="px-3 pt-1 pb-2">
       <ol className={cx('grid grid-cols-60', gapClass)}>
-        {minuteRuns(lastHour).map((run) => (
+        {minuteRuns(lastHour).map((run, index) => (
           // The start of the oldest run changes each minute, and its link must keep the focus.
-          <li key={run.episodes[0]?.from ?? run.from} style={{ gridColumn: `span ${run.minutes.length}` }}>
+          <li key={index === 0 ? 'oldest' : run.from} style={{ gridColumn: `span ${run.minutes.length}` }}>
             <Run cluster={cluster} run={run} now={lastHour.to} />
           </li>
         ))}

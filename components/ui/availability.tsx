@@ -21,7 +21,7 @@ const wholeWeekMs = 6.9 * dayMs;
 /** Returns the values for the messages about a figure, or null if nothing was observed. */
 export function useAvailabilityValues(figure: AvailabilityFigure | undefined) {
   const { locale } = useDisplay();
-  if (figure === undefined || figure.ratio === null) return null;
+  if (figure === undefined || figure.ratio === null || figure.observedMs < 1_000) return null;
   return {
     percent: percentOf(figure.ratio, locale),
     whole: figure.observedMs >= wholeWeekMs ? 'yes' : 'no',

@@ -23,8 +23,13 @@ beforeAll(async () => {
   console = await startConsole({ config, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
   await until('the server is observed', async () => (await availability()).observedMs > 0 || undefined);
   await member.kill();
-  await until('the outage is recorded', async () => (await availability()).downMs > 4_000 || undefined);
+  await until('the silence is recorded', async () => {
+    const { episodes } = (await availability()).lastHour;
+    return episodes.some(({ member: name, from, to }) => name === null && to - from > 4_000) || undefined;
+  });
+  expect((await availability()).downMs).toBe(0);
   await member.restart();
+  await until('the restart shows an outage', async () => (await availability()).downMs > 4_000 || undefined);
   await until('the outage has ended', async () => {
     const { observed, episodes } = (await availability()).lastHour;
     return episodes.every(({ to }) => to < observed.at(-1)!.to) || undefined;

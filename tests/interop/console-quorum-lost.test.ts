@@ -108,9 +108,7 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
       // The remaining member may or may not be in read-only mode yet.
       expect(view.error).toMatchObject({
         code: 'DISCONNECTED',
-        message: expect.stringMatching(
-          /accepts no writes; nothing was changed|no connection .* nothing was sent/,
-        ),
+        message: expect.stringMatching(/no quorum and accepts no writes|no connection/),
       });
     }
     // A job that is resumed before there is a quorum stops again at the same position.

@@ -74,7 +74,7 @@ export const metrics = {
     spike: '{chart} on <b>{member}</b> reached <b>{value}</b>, {factor} times the usual value.',
   },
   marks: {
-    down: '{member} down',
+    down: '{member}: no answer',
     elected: '{member} elected',
     events: '{event}{more, plural, =0 {} one {, and # more event} other {, and # more events}}',
     more: 'and {count, number} more',

@@ -36,7 +36,7 @@ export const overview = {
       partly:
         '{canLose, plural, =0 {The number of voters that may fail is unknown} one {At least one voter may fail} other {At least # voters may fail}}.',
       assumed:
-        '{canLose, plural, =0 {No voter} one {One voter} other {# voters}} may fail, provided that {assumes}.',
+        '{canLose, plural, =0 {No voter may fail. This assumes} one {One voter may fail, provided} other {# voters may fail, provided}} that {assumes}.',
       weighted: 'Writes can stop if one more voter fails.',
       leaderless: 'The console cannot rule out a quorum among other voters.',
       recovered: 'The cluster works again.',

@@ -2,7 +2,7 @@ import { eachSystem } from '../each-system';
 
 /** Why a member does not answer, as `Silence` and `silenceOf` name it. */
 const how =
-  '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections but does not answer} noAddress {: its host name does not resolve} noRoute {: there is no route to its address} moved {: {host} now resolves to {to} instead of {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: another program answers on its port} closes {: it closes connections without an answer} other {}}';
+  '{how, select, refused {: its port refuses connections} unreachable {: connections time out} hangs {: it accepts connections, and sends no reply} noAddress {: its host name does not resolve} noRoute {: there is no route to its address} moved {: {host} now resolves to {to} instead of {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: another program answers on its port} closes {: it closes connections without an answer} other {}}';
 /** Marks the part of a description that a first line leaves out. */
 const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 /** Why an alert target fails, as `deliveryFailure` names it. */

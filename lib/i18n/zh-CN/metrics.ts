@@ -75,7 +75,7 @@ export const metrics: Translation<typeof source> = {
     spike: '<b>{member}</b> 的“{chart}”达到 <b>{value}</b>，是平时的 {factor} 倍。',
   },
   marks: {
-    down: '{member} 离线',
+    down: '{member} 无响应',
     elected: '{member} 当选',
     events: '{event}{more, plural, =0 {} other {，另有 # 个事件}}',
     more: '另有 {count, number} 个',

@@ -37,7 +37,7 @@ export const overview: Translation<typeof source> = {
       partly:
         '{canLose, plural, =0 {无法确定能容忍几台投票服务器故障} other {至少可容忍 # 台投票服务器故障}}。',
       assumed:
-        '{canLose, plural, =0 {不能容忍任何投票服务器故障} other {可容忍 # 台投票服务器故障}}，前提是：{assumes}。',
+        '{canLose, plural, =0 {不能容忍任何投票服务器故障。此判断假定} other {可容忍 # 台投票服务器故障，前提是}}：{assumes}。',
       weighted: '再有 1 台投票服务器故障，就可能无法写入。',
       leaderless: '不排除其他投票服务器已形成多数派。',
       recovered: '服务现已恢复。',

@@ -3,7 +3,7 @@ import type { problems as source } from '../en/problems';
 import type { Translation } from '../shape';
 
 const how =
-  '{how, select, refused {：端口拒绝连接} unreachable {：地址无响应} hangs {：能建立连接，但无响应} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
+  '{how, select, refused {：端口拒绝连接} unreachable {：连接超时} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
 const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 
 export const targetFailure =

@@ -57,5 +57,5 @@ test('reports a mismatched setting and a slow network, each with its member', as
   );
   expect(settings.chinese).toContain(`${odd} 的 tickTime 为 400，其他服务器为 500`);
   expect(network.english).toMatch(new RegExp(`^${far} takes \\d+ ms to answer the console \\(other members`));
-  expect(network.chinese).toContain(`到 ${far} 的网络较慢`);
+  expect(network.chinese).toContain(`${far} 响应控制台耗时`);
 });

@@ -67,7 +67,7 @@ test('a crash-looping member is one problem, whether it is running or not', asyn
   }
   const line = await untilFirst('shop', 'crashLoop');
   expect(line.english).toMatch(new RegExp(`^[3-5] restarts of ${follower.address} in .*Check its log`));
-  expect(line.chinese).toMatch(/崩溃或重启了 [3-5] 次/);
+  expect(line.chinese).toMatch(/重启了 [3-5] 次/);
   await follower.kill();
   await until('the console reads it while it is down', async () => {
     const [first, ...rest] = await linesOf('shop');

@@ -71,7 +71,7 @@ export interface Turn {
   /** Called when a request has had no reply for a second. */
   readonly onOverdue?: () => void;
   /** Called when a session loses its connection, as when its member restarts between two samples. */
-  readonly onLost?: () => void;
+  readonly onLost?: (member: string) => void;
 }
 
 class ClusterProbe {
@@ -154,7 +154,7 @@ class ClusterProbe {
     if (holding === undefined) {
       const others = this.cluster.members.filter((other) => other !== member);
       const route = () => clusterSession(this.cluster).route();
-      const session = new ProbeSession(member, others, route, probe, turn.onLost);
+      const session = new ProbeSession(member, others, route, probe, () => turn.onLost?.(memberName(member)));
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
     probe.roundTrip.beginSample(reading.wordMs);

@@ -31,6 +31,8 @@ export interface MemberRow {
   readonly lastUp: { readonly since: number; readonly reading: ProbeReading } | null;
   /** The last reading with an uptime since the member came up. A member in an election reports no uptime. */
   readonly lastTimed: ProbeReading | null;
+  /** The last reading with the counters of its process. */
+  readonly lastCounted?: ProbeReading | null;
   /** When each restart was first seen, newest last. */
   readonly starts: readonly number[];
   /** Set while several members answer at this address, as behind a load balancer: when that was last shown. */
@@ -87,10 +89,15 @@ export const isNewProcess = (before: ProbeReading, after: ProbeReading): boolean
     : !isSameEpoch(before, after) || (after.packetsReceived ?? 0) <= (before.packetsReceived ?? 0);
 
 /** Whether a new process answers for the first time. */
-function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, reading: ProbeReading): boolean {
+function isStart(row: MemberRow, reading: ProbeReading): boolean {
+  const { reading: before, lastUp, lastTimed, lastCounted = null, starts } = row;
   if (before === null || reading.silence !== undefined) return false;
+  const isNew = lastCounted === null || isNewProcess(lastCounted, reading);
   // A port-forward or a firewall refuses connections too, while the process goes on counting.
-  if (before.silence === 'refused') return lastUp === null || isNewProcess(lastUp.reading, reading);
+  if (before.silence === 'refused') return isNew;
+  // No election resets the counters of a standalone server. A proxy in front of it refuses no connection.
+  if (reading.role === 'standalone' && lastCounted !== null && lastCounted !== before)
+    return isNew && (starts.at(-1) ?? 0) <= lastCounted.at;
   if (lastTimed !== null) return (starts.at(-1) ?? 0) < lastTimed.at && restarted(lastTimed, reading);
   const last = before.up ? null : (lastUp?.reading ?? null);
   const isTimed = last !== null && last.uptimeMs !== null && reading.uptimeMs !== null;
@@ -179,6 +186,7 @@ export function advanceMemberRow(
       lastRole: named ?? row.lastRole,
       lastZxid: sharedAt === null ? (reading.zxid ?? row.lastZxid) : null,
       lastUp: reading.up ? { since, reading } : lastUp,
+      lastCounted: reading.packetsReceived === null ? (row.lastCounted ?? null) : reading,
       lastTimed: timed(row.lastTimed, reading),
       // The starts before a rebuild say nothing about the member with its new data.
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,

@@ -52,6 +52,8 @@ const viewedForMs = 15_000;
 const firstWaitMs = 2_500;
 /** The delay of the extra probe after a change through the console. At most one runs in this time. */
 const soonMs = 1_000;
+/** The delay of the probe after a lost connection. A process that is restarted at once listens again within a second. */
+const afterLossMs = 150;
 /** Readings that arrive within this time cause a single notification. */
 const notifyDelayMs = 100;
 /** How long members are probed every `soonMs` after one has changed or lost its leader. */
@@ -129,6 +131,13 @@ export class Prober {
   /** Schedules an early probe even if no page is open, so that an election is timed accurately. */
   probeEarly(): void {
     if (!this.stopped) this.earlyTimer ??= this.scheduleEarly();
+  }
+
+  /** Probes a member that has closed a session's connection, to see whether its process has ended. */
+  probeAfterLoss(name: string): void {
+    const members = this.options.members.filter((member) => memberName(member) === name);
+    setTimeout(() => void (this.stopped || this.refresh(afterLossMs, members)), afterLossMs).unref();
+    this.probeEarly();
   }
 
   private scheduleEarly(): NodeJS.Timeout {

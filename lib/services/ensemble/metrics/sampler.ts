@@ -147,10 +147,12 @@ export class Sampler {
     if (this.entries.get(id) !== entry) return;
     // A first round that lasts into the next interval takes its place, or the charts would begin with a gap.
     const at = last === null ? Math.max(due, clock.now() - (clock.now() % this.everyMs)) : due;
+    // While no member answers, the probe's requests may be waiting for the console's own connection.
+    const isSilent = [...readings.values()].every(({ silence }) => silence !== undefined);
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
       const [trail, since] = [trailOf(member), sampledTo.get(member) ?? 0];
-      const sample = sampleOf(reading, trail, since, timed?.get(member));
+      const sample = sampleOf(reading, trail, since, isSilent ? undefined : timed?.get(member));
       // The trail may have dropped the last sample's reading, so that an interval starts before it.
       const start = trail.findLast((one) => one.at <= since)?.at ?? trail[0]?.at ?? since;
       if (sample !== null && precedesSetUp !== undefined)
@@ -213,7 +215,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
     await clusterProbe(cluster).run(readings, {
       ...turn,
       onOverdue: () => harmWatch(cluster).lookClosely(),
-      onLost: () => clusterProber.made(cluster.id)?.probeEarly(),
+      onLost: (member) => clusterProber.made(cluster.id)?.probeAfterLoss(member),
     });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);

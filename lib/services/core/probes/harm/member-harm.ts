@@ -71,13 +71,19 @@ export class MemberHarm {
     else if (!timesOut(after)) this.warmAt = after.at + warmUpMs;
     this.hasMoved = before !== null && before.zxid !== after.zxid;
     if (this.hasMoved && after.zxid !== null && before!.zxid !== null) this.movedAt = before!.at;
-    if (after.outstanding && !this.hasMoved && wordsMs(after) < verySlowMs) this.statedAt = after.at;
+    if (after.outstanding && before !== null && serves(before) && wordsMs(after) < verySlowMs)
+      this.statedAt = after.at;
     const piled = this.signs.add(after, this.results);
     if (piled !== null) this.addStall(piled);
     this.slow.add(after);
     if (before !== null && served !== null && after.at - served.at <= abandonedMs)
       this.addWords(before, after);
     this.addProbes();
+  }
+
+  /** While no member answers, the timeouts say nothing about this one. */
+  forgetLateAnswers(): void {
+    this.slow.forgetLate();
   }
 
   private forget(): void {

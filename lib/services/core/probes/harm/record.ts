@@ -104,6 +104,7 @@ export class HarmRecord implements Harm {
     const state = serviceStateOf(found);
     if (state === 'silent' || at - (timeline.last?.at ?? at) > gapMaxMs)
       clients.ownReturnUntil = at + ownReturnMs;
+    if (state === 'silent') for (const member of this.members.values()) member.forgetLateAnswers();
     if (state === 'up' && clients.add(at, found, this.readings)) this.waveAt = at;
     const hasWorked = state === 'up' && !clients.areInDoubt && isWorking(found, hasOwnSession);
     const finding: Finding = state !== 'up' ? state : hasWorked ? 'worked' : 'serves';

@@ -87,6 +87,11 @@ export class SlowSigns {
     this.addWords(before, after);
   }
 
+  forgetLate(): void {
+    this.runs.delete('late');
+    this.log.close('late', this.member);
+  }
+
   private addMean(what: Timed, before: ProbeReading, after: ProbeReading): void {
     const { member, log, runs } = this;
     const [kind, mean] = [slowKinds[what], meanBetween(before, after, what)];

@@ -174,6 +174,13 @@ describe('a silence', () => {
     expect(episodes).toMatchObject([{ kind: 'unanswered', member: null }]);
   });
 
+  test('leaves no late answers behind', () => {
+    const { at } = watch(4, {
+      read: (time) => (time >= 60_000 && time < 120_000 ? { ...silent, probeMs: 4_000 } : running(time)),
+    });
+    expect([at(120), at(130)]).toEqual([[], []]);
+  });
+
   test('is unknown while it lasts', () => {
     const { at, record } = watch(5, { read: (time) => (time < from ? running(time) : silent) });
     expect(at(200)[0]).toMatchObject({ kind: 'noneAnswers', tone: 'danger' });

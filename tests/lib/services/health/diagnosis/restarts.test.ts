@@ -139,3 +139,17 @@ test('a standalone server stays standalone while it is off and while it starts',
     expect(diagnose(facts)).toMatchObject([{ kind, member: 'zk1', tone: 'danger' }]);
   }
 });
+
+test('a standalone server’s counters show its restarts behind a proxy, and a firewall is no restart', () => {
+  const loop = (away: Part, packets: (second: number) => number) => {
+    const zk1 = (second: number): Part =>
+      crashes(Infinity)(second) === down
+        ? away
+        : { role: 'standalone', zxid: '0x7', packetsReceived: packets(second) };
+    return diagnose(factsWith({ now: 140_000, trails: [trail('zk1', 140, zk1)] }));
+  };
+  expect(loop(closes, (second) => second % 30)).toMatchObject([{ kind: 'crashLoop', value: 4 }]);
+  expect(loop(closes, (second) => second)).toEqual([]);
+  // The console's session outlives a firewall that rejects new connections.
+  expect(loop({ role: 'unknown', source: 'client', silence: 'refused' }, (second) => second)).toEqual([]);
+});

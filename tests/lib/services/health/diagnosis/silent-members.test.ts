@@ -38,11 +38,11 @@ const down = { up: false, role: 'down', quorumSize: null } as const;
 
 test.each<[Silence, string, string]>([
   ['refused', 'zk3.shop:2181 does not answer: its port refuses connections.', '端口拒绝连接'],
-  ['unreachable', 'zk3.shop:2181 does not answer: nothing answers at its address.', '地址无响应'],
+  ['unreachable', 'zk3.shop:2181 does not answer: connections time out.', '连接超时'],
   [
     'hangs',
-    'zk3.shop:2181 does not answer: it accepts connections but does not answer.',
-    '能建立连接，但无响应',
+    'zk3.shop:2181 does not answer: it accepts connections, and sends no reply.',
+    '能建立连接，但收不到回复',
   ],
   ['noAddress', 'zk3.shop:2181 does not answer: its host name does not resolve.', '主机名无法解析'],
   ['noRoute', 'zk3.shop:2181 does not answer: there is no route to its address.', '没有到这个地址的路由'],
