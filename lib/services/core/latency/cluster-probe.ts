@@ -70,8 +70,8 @@ export interface Turn {
   readonly everyMs: number;
   /** Called when a request has had no reply for a second. */
   readonly onOverdue?: () => void;
-  /** Called when a session loses its connection, as when its member restarts between two samples. */
-  readonly onLost?: (member: string) => void;
+  /** Called when a session loses its connection, and when it then finds its member's port closed. */
+  readonly onLost?: (member: Member, what: 'connection' | 'port') => void;
 }
 
 class ClusterProbe {
@@ -154,7 +154,7 @@ class ClusterProbe {
     if (holding === undefined) {
       const others = this.cluster.members.filter((other) => other !== member);
       const route = () => clusterSession(this.cluster).route();
-      const session = new ProbeSession(member, others, route, probe, () => turn.onLost?.(memberName(member)));
+      const session = new ProbeSession(member, others, route, probe, (what) => turn.onLost?.(member, what));
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
     probe.roundTrip.beginSample(reading.wordMs);

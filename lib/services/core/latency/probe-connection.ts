@@ -35,6 +35,8 @@ const replyBytesMax = 65_536;
 export class ProbeConnection {
   /** Null until the session is open. */
   session: OpenSession | null = null;
+  /** No process listened on the member's port. */
+  isPortClosed = false;
   /** Resolves with null when the session is open, or with the reason why it did not open. */
   readonly opened: Promise<ConnectionEnd | null>;
   readonly ended: Promise<ConnectionEnd>;
@@ -78,8 +80,10 @@ export class ProbeConnection {
         this.incoming.push(chunk);
       },
       drain: () => undefined,
-      error: (error: NodeJS.ErrnoException) =>
-        this.end('lost', `cannot be reached (${error.code ?? error.message})`),
+      error: (error: NodeJS.ErrnoException) => {
+        this.isPortClosed = error.code === 'ECONNREFUSED';
+        this.end('lost', `cannot be reached (${error.code ?? error.message})`);
+      },
       close: () => this.incoming.afterAll(() => this.end('lost', 'closed the connection')),
     });
   }

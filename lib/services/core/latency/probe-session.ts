@@ -57,7 +57,7 @@ export class ProbeSession {
     private readonly others: readonly Member[],
     private readonly route: () => SessionRoute,
     private readonly ledger: SessionLedger,
-    private readonly onLost?: () => void,
+    private readonly onLost?: (what: 'connection' | 'port') => void,
   ) {}
 
   /** The connection, if the session is open. */
@@ -119,7 +119,7 @@ export class ProbeSession {
       if (this.isClosed) return;
       if (end.kind === 'refused') return this.noteFailure(end);
       this.fault = `${memberName(this.member)} ${end.fault}.`;
-      this.onLost?.();
+      this.onLost?.('connection');
       // A member that drops each connection at once must not be dialled in a loop.
       this.strand(session, connection.silentMs, performance.now() - openedAt > resumeWithinMs);
     });
@@ -148,6 +148,7 @@ export class ProbeSession {
       if (this.isClosed) return;
       const connection = new ProbeConnection(member, this.route(), session, withinMs);
       const end = await connection.opened;
+      if (connection.isPortClosed && member === this.member) this.onLost?.('port');
       if (end === null && member === this.member) return this.keep(connection);
       if (end === null) await closeSession(connection);
       if (end?.kind !== 'lost') return this.settle();

@@ -52,8 +52,6 @@ const viewedForMs = 15_000;
 const firstWaitMs = 2_500;
 /** The delay of the extra probe after a change through the console. At most one runs in this time. */
 const soonMs = 1_000;
-/** The delay of the probe after a lost connection. A process that is restarted at once listens again within a second. */
-const afterLossMs = 150;
 /** Readings that arrive within this time cause a single notification. */
 const notifyDelayMs = 100;
 /** How long members are probed every `soonMs` after one has changed or lost its leader. */
@@ -133,13 +131,6 @@ export class Prober {
     if (!this.stopped) this.earlyTimer ??= this.scheduleEarly();
   }
 
-  /** Probes a member that has closed a session's connection, to see whether its process has ended. */
-  probeAfterLoss(name: string): void {
-    const members = this.options.members.filter((member) => memberName(member) === name);
-    setTimeout(() => void (this.stopped || this.refresh(afterLossMs, members)), afterLossMs).unref();
-    this.probeEarly();
-  }
-
   private scheduleEarly(): NodeJS.Timeout {
     return setTimeout(() => {
       this.earlyTimer = null;
@@ -171,9 +162,12 @@ export class Prober {
   }
 
   /** Like `refresh`, but only for the members that answered last time, so that it does not wait for a known failure. */
-  refreshAnswering(ageMaxMs: number): Promise<ReadonlyMap<string, ProbeReading>> {
+  refreshAnswering(
+    ageMaxMs: number,
+    members = this.options.members,
+  ): Promise<ReadonlyMap<string, ProbeReading>> {
     const answers = (member: Member) => this.rows.get(memberName(member))?.reading?.up === true;
-    return this.refresh(ageMaxMs, this.options.members.filter(answers));
+    return this.refresh(ageMaxMs, members.filter(answers));
   }
 
   /** Returns a reading of each member that is no older than `ageMaxMs`. */

@@ -215,7 +215,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
     await clusterProbe(cluster).run(readings, {
       ...turn,
       onOverdue: () => harmWatch(cluster).lookClosely(),
-      onLost: (member) => clusterProber.made(cluster.id)?.probeAfterLoss(member),
+      onLost: (member, what) => harmWatch.made(cluster.id)?.noteLoss(member, what),
     });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);

@@ -4,6 +4,7 @@ import { withOneLoadAlert, withReaders } from './detectors/clients/clients';
 import type { Facts } from './facts/facts';
 import { withOneRefusal } from './detectors/clients/missing-clients';
 import { expectedByRestart } from './detectors/members/planned-restart';
+import { withOneRestartProblem } from './detectors/members/restarts';
 import { problemDetectors, problemRules, ruleOf } from './problem-rules';
 import { withOneStallProblem } from './detectors/clients/recurring-stalls';
 
@@ -44,6 +45,8 @@ export function diagnose(facts: Facts): Problem[] {
   const found = problemDetectors.flatMap((detect) => detect(facts));
   const isExpected = expectedByRestart(facts);
   const unexpected = found.filter((problem) => !isExpected(problem, problemRules[problem.kind].inRestart));
-  const distinct = withOneLoadAlert(withOneRefusal(withOneStallProblem(unexpected, facts)));
+  const distinct = withOneLoadAlert(
+    withOneRefusal(withOneStallProblem(withOneRestartProblem(unexpected), facts)),
+  );
   return ranked(distinct.map((problem) => withStartAdvice(problem, facts)));
 }

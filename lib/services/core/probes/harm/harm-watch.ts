@@ -1,5 +1,6 @@
 import 'server-only';
 import type { AvailabilityFigure, AvailabilityView, EpisodeView, Span } from '@/lib/api/availability';
+import type { Member } from '@/lib/base/connection-string';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -63,6 +64,15 @@ class HarmWatch {
     const found = availabilityNow(cluster);
     this.calm = roles === null || found.quorum.writes !== 'yes' ? null : { at, roles, found };
     return found;
+  }
+
+  /** A process that is restarted at once listens again within a second, and without `mntr` nothing else shows that. */
+  noteLoss(member: Member, what: 'connection' | 'port'): void {
+    if (this.isStopped) return;
+    const prober = clusterProber(this.cluster);
+    if (what === 'port') return void prober.refreshAnswering(0, [member]);
+    this.record.noteLoss(clock.now());
+    prober.probeEarly();
   }
 
   /** Call this when a request of the latency probe is overdue. */

@@ -86,6 +86,11 @@ export class HarmRecord implements Harm {
     this.clients.addReading(before, reading);
   }
 
+  /** Notes that a member has closed a connection, which dates a failure that the next readings show. */
+  noteLoss(at: number): void {
+    this.timeline.lostAt = at;
+  }
+
   /** Takes the results of the latency probe that have arrived since the last readings. */
   addProbes(): void {
     for (const member of this.members.values()) member.addProbes();

@@ -28,6 +28,7 @@ export class Timeline {
   last: { readonly at: number; readonly finding: Finding } | null = null;
   /** Since when the console has run, and has had answers. */
   watchedSince = Infinity;
+  lostAt = -Infinity;
   private knownAt = -Infinity;
   private silence: { readonly period: SilentPeriod; endedAt: number | null } | null = null;
 
@@ -55,7 +56,8 @@ export class Timeline {
     else if (isKnown(next.finding) && next.at - this.knownAt <= bridgedMs)
       this.uptime.add({ from: this.knownAt, to: next.at });
     // A change happened at some time between the two readings.
-    const middle = Math.round((last.at + next.at) / 2);
+    const isDated = isServing(last.finding) && this.lostAt > last.at && this.lostAt <= next.at;
+    const middle = isDated ? this.lostAt : Math.round((last.at + next.at) / 2);
     for (const [finding, half] of [
       [last.finding, { from: last.at, to: middle }],
       [next.finding, { from: middle, to: next.at }],

@@ -75,6 +75,8 @@ test('members that keep restarting in turn are one crash loop, and two rolling r
     return diagnose(factsWith({ now: seconds * 1_000, trails }));
   };
   expect(rolling(115)).toEqual([]);
+  // One member is away, which is a part of the same problem.
+  expect(rolling(180).map(({ kind }) => kind)).toEqual(['crashLoop']);
   expect(rolling(175)).toMatchObject([{ kind: 'crashLoop', member: null, tone: 'warn', value: 9 }]);
   const together = [0, 0, 0].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
   const found = diagnose(factsWith({ now: 275_000, trails: together }));

@@ -1,4 +1,4 @@
-import type { ProblemOf } from '@/lib/api/problems';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { observed } from '@/lib/services/core/probes/observations';
 import { anyRestartLoop, restartLoop } from '@/lib/services/core/probes/restart-loop';
@@ -45,3 +45,11 @@ export const crashLoops: ProblemDetector<'crashLoop'> = (facts) => {
     return [withReasoning(problem, seen, whyExits(), logs)];
   });
 };
+
+/** While the members restart in turn, each brief absence and election is a part of that. */
+export function withOneRestartProblem(problems: readonly Problem[]): readonly Problem[] {
+  if (!problems.some(({ kind, member }) => kind === 'crashLoop' && member === null)) return problems;
+  return problems.filter(
+    ({ kind, tone }) => tone === 'danger' || (kind !== 'memberDown' && kind !== 'noLeader'),
+  );
+}

@@ -79,3 +79,11 @@ test('time counts again after a clock that was ahead while no member answered', 
   watch(record, 'up', start, minuteMs);
   expect(record.figure(0)).toEqual({ ratio: 1, observedMs: 50_000, downMs: 0 });
 });
+
+test('an outage begins when a connection was lost, if that is known', () => {
+  const record = new HarmRecord(noProbe);
+  watch(record, 'up', start, minuteMs);
+  record.noteLoss(start + minuteMs - 1_000);
+  watch(record, 'noLeader', start + minuteMs, 20_000);
+  expect(record.figure(0).downMs).toBe(11_000);
+});
