@@ -13,8 +13,11 @@ import { serves } from './stall-signs';
 const paceMs = 2 * minuteMs;
 /** Members that were paused commit a few writes as soon as they resume, so an advance of the zxid alone proves nothing. */
 const paceShareMin = 0.75;
-/** A member that had already served for longer than this when it answered again was only out of the console's reach. */
-const justStartedMs = 20_000;
+/**
+ * A member that had already served for longer than this when it answered again was only out of the console's reach.
+ * An election resets the counters too, so they must show a start at the very end of the silence.
+ */
+const justStartedMs = { byUptime: 20_000, byCounters: 2_000 };
 /** The cluster has served without a member that fell silent earlier, as when only its port-forward ended. */
 const togetherMs = 5_000;
 /** The requests with which a client comes back. */
@@ -58,7 +61,7 @@ function hasJustRestarted(run: Run, answers: readonly ProbeReading[], silentAt: 
   // A standalone server is without service only while it starts.
   if (wasStarting && last.role === 'standalone') return true;
   if (!isNewProcess(last, after)) return false;
-  const withinMs = after.at - silentAt + justStartedMs;
+  const withinMs = after.at - silentAt + justStartedMs[after.uptimeMs === null ? 'byCounters' : 'byUptime'];
   if (wasStarting || after.uptimeMs !== null) return wasStarting || after.uptimeMs! <= withinMs;
   const usual = atPace(run, last.packetsReceived! - first.packetsReceived!, withinMs);
   return after.packetsReceived! <= usual + packetsPerClient * (1 + (after.connections ?? 0));

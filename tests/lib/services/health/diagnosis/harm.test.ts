@@ -153,6 +153,7 @@ describe('a silence', () => {
   test.each([
     ['has worked if writes went on', running, allMs, 0],
     ['has failed if all members have just restarted', (at: number) => running(at - to, 2), allMs, to - from],
+    ['is unknown after an election near its end', (at: number) => running(at - to + 20_000, 2), knownMs, 0],
     [
       'is unknown if they restarted long before its end',
       (at: number) => running(at - 2 * from, 2),
