@@ -90,9 +90,9 @@ export function isWorking(found: Availability, hasOwnSession: boolean): boolean 
   if (found.members.some((one) => servingRole(one) !== null && hasCommitted(one))) return true;
   const hasSessions = hasOwnSession || found.members.some(({ row }) => row.reading?.connections);
   const evidence = progressEvidence(found);
-  return (
-    found.quorum.writes === 'yes' && hasSessions && ['probeCompletes', 'nothingWaits'].includes(evidence)
-  );
+  // Requests may be waiting on a member that the console does not read.
+  const completes = evidence === 'probeCompletes' || (evidence === 'nothingWaits' && listsAllMembers(found));
+  return found.quorum.writes === 'yes' && hasSessions && completes;
 }
 
 /**

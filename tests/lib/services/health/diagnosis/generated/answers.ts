@@ -27,13 +27,21 @@ function modeOf(world: World, member: Member): string | null {
 function srvr(world: World, member: Member, mode: string): string[] {
   const { product } = world.setup;
   const isCurrent = world.joined.has(member);
-  const { counter, znodes, received, sent, connections, outstanding } = world.figuresOf(member);
+  const {
+    counter,
+    znodes,
+    received,
+    sent,
+    connections,
+    outstanding,
+    latencyMaxMs = 0,
+  } = world.figuresOf(member);
   // Keeper's zxid has no epoch.
   const high = BigInt(isCurrent ? world.epoch : 1) << (product === 'keeper' ? 16n : 32n);
   return [
     `${product === 'keeper' ? 'ClickHouse Keeper' : 'Zookeeper'} version: ${versions[product]}`,
     ...(mode === 'read-only' ? ['READ-ONLY mode; serving only read-only clients'] : []),
-    ...['Latency min/avg/max: 0/0/0', `Received: ${received}`, `Sent: ${sent}`],
+    ...[`Latency min/avg/max: 0/0/${latencyMaxMs}`, `Received: ${received}`, `Sent: ${sent}`],
     ...[`Connections: ${connections}`, `Outstanding: ${outstanding}`],
     `Zxid: 0x${(high + BigInt(isCurrent ? counter : 0)).toString(16)}`,
     `Mode: ${mode}`,

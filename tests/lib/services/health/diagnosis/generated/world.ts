@@ -56,6 +56,7 @@ export interface Figures {
   readonly sent: number;
   readonly connections: number;
   readonly outstanding: number;
+  readonly latencyMaxMs?: number;
   /** The voters that only its own zoo.cfg has. */
   readonly extraVoters: number;
   /** More keys of mntr, which exist since 3.6. */

@@ -17,12 +17,15 @@ const newCounters = () => ({
   fsyncs: 9,
   reads: 0,
   updates: 0,
+  latencyMaxMs: 0,
 });
 
 class Server {
   counters = newCounters();
   /** The requests that it has accepted and not answered. */
   waiting = 0;
+  /** Since when it has had such requests. */
+  waitingSince: number | null = null;
   /** The reads that it is working on at this instant. */
   busy = 0;
   hang: 'disk' | 'pipeline' | null = null;
@@ -116,7 +119,12 @@ export class ServiceWorld extends World {
       else if (server.hang !== 'pipeline' && this.pending === 0 && this.commits) {
         server.counters.sent += server.waiting;
         server.waiting = 0;
+        const waitedMs = (this.now - (server.waitingSince ?? this.now)) * 1_000;
+        server.counters.latencyMaxMs = Math.max(server.counters.latencyMaxMs, waitedMs);
       }
+      // A paused process reads no request, so it does not time that wait.
+      const isTiming = server.waiting > 0 && member.process === 'running';
+      server.waitingSince = isTiming ? (server.waitingSince ?? this.now) : null;
       this.dropIfSilent(member, server);
     }
   }
@@ -201,6 +209,7 @@ export class ServiceWorld extends World {
       sent: counters.sent,
       connections: this.refusal === null ? this.clients : 0,
       outstanding: waiting + busy,
+      latencyMaxMs: counters.latencyMaxMs,
       extraVoters,
       recent: {
         ...{
