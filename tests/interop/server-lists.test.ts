@@ -81,7 +81,7 @@ test.each<[string, ServerKind, boolean, () => Record<string, string>]>([
   expect(seen.quorum.needed).toEqual([leader.address]);
   const line = (await linesOf('shop')).find(({ problem }) => problem.kind === 'neededVoter')!;
   expect(line.english).toContain(`writes ${isStock ? 'may' : 'can'} stop if ${leader.address} fails`);
-  expect(line.chinese).toContain(`${leader.address} 故障时`);
+  expect(line.chinese).toContain(`${leader.address} 一旦故障`);
 
   await leader.kill();
   const followers = [ensemble.member(1), ensemble.member(2)];
