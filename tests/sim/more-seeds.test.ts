@@ -30,6 +30,9 @@ test.each([6, 55, 104, 153, 202])(
   },
 );
 
-test('in 1,000 more incidents, the verdict matches what the clients experience', async () => {
-  expect((await resultOf(21, 1_000)).failures).toEqual([]);
-});
+test.each([21, 271, 521, 771])(
+  'in 250 more incidents from seed %i, the verdict matches what the clients experience',
+  async (first) => {
+    expect((await resultOf(first, 250)).failures).toEqual([]);
+  },
+);
