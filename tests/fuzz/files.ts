@@ -66,6 +66,7 @@ class LogFuzz implements FuzzTarget {
 
   async close(): Promise<void> {
     if (this.folder !== null) await removeDir(this.folder);
+    this.folder = null;
   }
 }
 
@@ -154,6 +155,7 @@ class SnapshotFuzz implements FuzzTarget {
 
   async close(): Promise<void> {
     if (this.folder !== null) await removeDir(this.folder);
+    this.folder = null;
   }
 }
 

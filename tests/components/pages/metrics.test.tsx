@@ -11,8 +11,11 @@ import { pageScene } from '../../support/dom/page-scene';
 // Stored samples of a member that was slow five minutes ago, and has reported no watches since.
 const { scene, open } = pageScene('charts');
 let now: number;
+/** A whole minute, so that it is a point at each resolution. */
+let slowAt: number;
 beforeAll(() => {
   now = Math.floor(clock.now() / 10_000) * 10_000;
+  slowAt = Math.floor(now / minuteMs - 5) * minuteMs;
   const member = `127.0.0.1:${scene.server.port}`;
   const row = (at: number, sample: Sample) => ({ at, member, sample: { znodes: 5, ...sample } });
   const slow = { readProbeMs: 900, syncProbeMs: 3_739, outstanding: 41, watches: 8, heapBytes: 2 ** 31 };
@@ -20,7 +23,7 @@ beforeAll(() => {
   // Later rows keep the present filled, however long the tests take.
   const recent = Array.from({ length: 90 }, (_, index) => row(now + (index - 6) * 10_000, calm));
   const store = new SampleStore(metricsDatabase());
-  store.add('charts', [row(now - 23 * hourMs, calm), row(now - 5 * minuteMs, slow), ...recent]);
+  store.add('charts', [row(now - 23 * hourMs, calm), row(slowAt, slow), ...recent]);
   for (let round = 0; round < 3; round += 1) store.rollUp(now);
 });
 
@@ -50,7 +53,7 @@ test('a past range marks its figures as present, and a pinned time has its own',
     'Client watches',
     'HeapNow 64 MiB',
   ]);
-  await expectHeadings(`${range}&at=${now - 5 * minuteMs}`, 'Sync 3,739 ms', [
+  await expectHeadings(`${range}&at=${slowAt}`, 'Sync 3,739 ms', [
     'Outstanding requests41',
     'Client watches8',
     'Heap2 GiB',

@@ -88,18 +88,40 @@ function missedPauses(world: ServiceWorld): (isProbed: boolean) => number {
 const listedOf = ({ members, leader }: ServiceWorld): string =>
   members.map((one) => (one.isListed ? (one === leader ? 'L' : 'f') : '-')).join('');
 
+function saidBy(observer: ServiceObserver): { tone: string; text: string; problems: Problem[] } {
+  const statements = observer.statements(false);
+  const criteria = observer.criteria(statements.problems);
+  const problems = statements.problems.filter(({ tone }) => tone !== 'note');
+  const notes = statements.problems.filter(({ tone }) => tone === 'note');
+  const { title, tone } = verdictOf({ ...statements, problems, notes, criteria });
+  const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
+  return { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
+}
+
+function wrongDowntime(
+  observer: ServiceObserver,
+  world: ServiceWorld,
+  downSeconds: readonly number[],
+  isDowntime: boolean,
+): string | null {
+  const { downMs } = observer.record.figure(0);
+  const outages = downSeconds.filter((second, index) => downSeconds[index - 1] !== second - 1).length;
+  const errorSeconds = Math.abs(downMs / 1_000 - downSeconds.length);
+  if (isDowntime && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
+    return `${downMs} ms of downtime instead of ${downSeconds.length} s`;
+  if (
+    downMs / 1_000 > downSeconds.length * 1.2 + Math.max(1, outages) * sampleSeconds &&
+    world.members.every((one) => world.serverOf(one).hang === null)
+  )
+    return `${downMs} ms of downtime, but clients worked for all but ${downSeconds.length} s`;
+  return null;
+}
+
 /** Returns the first thing that the console got wrong, with the story, or null. */
 async function judgeByClients(seed: number, shares: Shares): Promise<string | null> {
   const { random, name, world, steps } = stage(seed);
-  const {
-    isVisible = () => true,
-    pauseSeconds = 0,
-    recurs,
-    isQuiet,
-    isDowntime,
-    endsAs,
-    alerts = [],
-  } = events[name]!;
+  const { isVisible = () => true, pauseSeconds = 0, alerts = [] } = events[name]!;
+  const { recurs, isQuiet, isDowntime, endsAs } = events[name]!;
   const [isFault, hasProbe, beginsAt] = [
     name in serviceFaults,
     random.chance(0.5) || recurs === true,
@@ -143,13 +165,8 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
         () => false,
       );
       await observer.follow();
-      const statements = observer.statements(false);
-      const criteria = observer.criteria(statements.problems);
-      const problems = statements.problems.filter(({ tone }) => tone !== 'note');
-      const notes = statements.problems.filter(({ tone }) => tone === 'note');
-      const { title, tone } = verdictOf({ ...statements, problems, notes, criteria });
-      const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
-      said = { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
+      said = saidBy(observer);
+      const { problems } = said;
       for (const key of alerting(firstSeen, problems, now)) alerted.add(key);
       if (!isFault && [...alerted].some((key) => !alerts.includes(key.split(' ')[0]!)))
         return wrong('a false alert');
@@ -181,16 +198,8 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
   if (period !== null && (world.refusal === null || isVisible(world))) return wrong(period);
   // The members that the connection string omits cannot be verified.
   if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
-  const { downMs } = observer!.record.figure(0);
-  const outages = downSeconds.filter((second, index) => downSeconds[index - 1] !== second - 1).length;
-  const errorSeconds = Math.abs(downMs / 1_000 - downSeconds.length);
-  if (isDowntime && errorSeconds > Math.max(sampleSeconds, downSeconds.length / 5))
-    return wrong(`${downMs} ms of downtime instead of ${downSeconds.length} s`);
-  if (
-    downMs / 1_000 > downSeconds.length * 1.2 + Math.max(1, outages) * sampleSeconds &&
-    world.members.every((one) => world.serverOf(one).hang === null)
-  )
-    return wrong(`${downMs} ms of downtime, but clients worked for all but ${downSeconds.length} s`);
+  const downtime = wrongDowntime(observer!, world, downSeconds, isDowntime === true);
+  if (downtime !== null) return wrong(downtime);
   if (recurs && [...alerted].join() !== 'recurringStalls ') return wrong(`alerts for ${[...alerted].join()}`);
   if (recurs) return said.problems.length > 0 ? wrong('the problem does not end') : null;
   if (isFault) return isVisible(world) && !isQuiet && said.problems.length === 0 ? wrong('no problem') : null;
