@@ -318,7 +318,7 @@ if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.me
     const fault = nodeFault(process.versions.node);
     if (fault !== null) throw new BuildError(fault);
     await buildBundles();
-    await buildConsoleWithInputs({ isRequired: false });
+    await buildConsoleWithInputs({ isRequired: process.argv.includes('--with-inputs') });
   } catch (error) {
     process.stderr.write(
       `${error instanceof BuildError ? error.message : /** @type {Error} */ (error).stack}\n`,

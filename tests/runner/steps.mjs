@@ -29,6 +29,8 @@ const npmScript = (name) => ['npm', 'run', '--silent', name];
  * @type {Record<string, Command>}
  */
 const commands = {
+  // `npm start` builds without the list of inputs. Packing would then rebuild the console while other tests use it.
+  build: [process.execPath, 'lib/launch/build.mjs', '--with-inputs'],
   format: npmScript('format:check'),
   'class archives': [process.execPath, 'tests/support/class-archives.mjs'],
 };
