@@ -1,4 +1,4 @@
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page, Request } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { checksumOf } from '@/lib/base/name-checksum';
 import { readablePath } from '@/lib/base/readable-names';
@@ -264,9 +264,13 @@ test('a save in the Children table names its author only on the changed znodes',
   await expect.poll(() => valueOf('/authors/a')).toBe('new');
   await navigate(page, `${stage.running.url}${pagePaths.tree('dev', '/authors/a')}`);
   await page.getByText('Changed by ann').waitFor();
-  const history = page.waitForResponse(/changes\?.*path=%2Fauthors(&|$)/);
+  // `Response.finished` would wait forever for a request that the page cancels.
+  const histories: Request[] = [];
+  const ended = new Set<Request>();
+  page.on('request', (one) => /changes\?.*path=%2Fauthors(&|$)/.test(one.url()) && histories.push(one));
+  page.on('requestfinished', (one) => ended.add(one)).on('requestfailed', (one) => ended.add(one));
   await button(pathBar(page), 'authors').click();
-  await (await history).finished();
+  await expect.poll(() => histories.length > 0 && histories.every((one) => ended.has(one))).toBe(true);
   await page.getByRole('tab', { name: 'Stat' }).click();
   expect(await page.getByText('Changed by').count()).toBe(0);
 });
