@@ -116,6 +116,9 @@ test.each(['apache', 'apache 3.4'] as const)(
       admin: kind === 'apache',
     });
     const adminServer = `http://127.0.0.1:${member.adminPort}/commands`;
+    // A new JVM's first answer can take longer than the console waits.
+    if (kind === 'apache')
+      expect(await (await fetch(`${adminServer}/system_properties`)).text()).toContain('skipACL');
     const host = startServices([
       cluster('anonymous', [member.port]),
       cluster('owner', [member.port], { digest: logins.alice }),
