@@ -270,7 +270,8 @@ test('a save in the Children table names its author only on the changed znodes',
   page.on('request', (one) => /changes\?.*path=%2Fauthors(&|$)/.test(one.url()) && histories.push(one));
   page.on('requestfinished', (one) => ended.add(one)).on('requestfailed', (one) => ended.add(one));
   await button(pathBar(page), 'authors').click();
-  await expect.poll(() => histories.length > 0 && histories.every((one) => ended.has(one))).toBe(true);
+  const lastAnswer = () => (histories.every((one) => ended.has(one)) ? histories.at(-1)?.response() : null);
+  await expect.poll(async () => (await lastAnswer())?.status()).toBe(200);
   await page.getByRole('tab', { name: 'Stat' }).click();
   expect(await page.getByText('Changed by').count()).toBe(0);
 });
