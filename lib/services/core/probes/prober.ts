@@ -13,6 +13,7 @@ import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { harmRecordOf } from './harm/stored-record';
+import { changeListeners } from './changed';
 import { memberProbes } from '../latency/own-probes';
 import { isLargeFleet } from '../meter/large-fleet';
 import { Stopwatch } from '../meter/lateness';
@@ -326,6 +327,7 @@ function makeProber(settings: ClusterSettings): Prober {
     },
     onRead: (at) => readingListeners(settings.id).notify(at),
   });
+  changeListeners(settings).subscribe(() => prober.probeIfViewed());
   noteSession(session, prober, () => {
     const row = hasEnded(settings) ? undefined : events.openOutages(settings.id).get(null);
     if (row !== undefined) events.markEndUnknown(row);
@@ -359,7 +361,3 @@ export const ensembleHistoryOf = perCluster(
 );
 
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());
-
-export function probeSoon(clusterId: string): void {
-  clusterProber.made(clusterId)?.probeIfViewed();
-}

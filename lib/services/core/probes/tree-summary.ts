@@ -4,6 +4,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
 import { asPurpose } from '../meter/meter';
+import { changeListeners } from './changed';
 import { LastKnown } from './last-known';
 
 /** Checks whether the tree is empty, to offer a sample tree. It makes a few small reads, at most every few seconds. */
@@ -27,14 +28,11 @@ async function read(settings: ClusterSettings): Promise<Summary> {
   return { emptyTree: children.every((name) => client.isSystem(`/${name}`)), sampleLoaded };
 }
 
-const summaries = perCluster(
-  'treeSummaries',
-  (_cluster: ClusterSettings) => new LastKnown(readEveryMs, () => unknown),
-);
-
-export function forgetTreeSummary(clusterId: string): void {
-  summaries.made(clusterId)?.forget(clusterId);
-}
+const summaries = perCluster('treeSummaries', (cluster: ClusterSettings) => {
+  const summary = new LastKnown(readEveryMs, () => unknown);
+  changeListeners(cluster).subscribe(() => summary.forget(cluster.id));
+  return summary;
+});
 
 /** Returns the cached summary, waiting at most `waitMs` for a refresh. */
 export async function treeSummary(settings: ClusterSettings, waitMs: number): Promise<Summary> {
