@@ -151,15 +151,6 @@ export interface Lens {
   readonly countsLongLists?: (path: string, root: string) => boolean;
   /** The maximum number of reads per root and round. The report fails if it needs more. */
   readonly readsMax: number;
-  /** Values that are masked until a user reveals them. */
-  readonly secrets?: {
-    /** Path patterns as in roles, relative to the root. */
-    readonly places: readonly string[];
-    /** Restricts the patterns to znodes with a matching name. Required if a pattern begins with `*`. */
-    readonly name?: RegExp;
-    /** The children by which `rootAt` recognises a root that has secrets. */
-    readonly signs: readonly string[];
-  };
   /** Returns null for a false match. `wasSeen`: the root was recognised earlier, and may have lost its typical znodes. */
   readonly report: (
     reader: LensReader,

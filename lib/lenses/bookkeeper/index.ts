@@ -310,7 +310,5 @@ export const bookkeeper: Lens = {
   owns: 'all',
   countsLongLists: (path) => path.includes('/underreplication/'),
   readsMax: 5_000,
-  // A ledger's metadata contains its password. It is three or five levels deep.
-  secrets: { places: ['*/*/*', '*/*/*/*/*'], name: /^L\d+$/, signs: ['LAYOUT', 'cookies', 'available'] },
   report,
 };

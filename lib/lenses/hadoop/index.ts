@@ -15,10 +15,6 @@ export const hadoop: Lens = {
   // An orderly stop removes both the lock and the breadcrumb.
   emptyBelow: usualParents,
   readsMax: 2_000,
-  secrets: {
-    places: ['ProxyCARoot/**', 'AMRMTokenSecretManagerRoot/**', 'RMDTSecretManagerRoot/**'],
-    signs: ['RMAppRoot', 'RMVersionNode'],
-  },
   async report(reader, root, wasSeen) {
     const names = (await reader.children(root)) ?? [];
     return names.includes('RMAppRoot') ? storeReport(reader, root) : electionReport(reader, root, wasSeen);

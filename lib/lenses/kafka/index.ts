@@ -271,9 +271,5 @@ export const kafka: Lens = {
   countsLongLists: (path, root) => path === joinPath(root, 'brokers/topics'),
   readsMax: partitionsMax + 10_000,
   // From Kafka's ZkData.SensitiveRootPaths.
-  secrets: {
-    places: ['config/users/**', 'config/brokers/**', 'delegation_token/tokens/**'],
-    signs: ['brokers', 'controller_epoch', 'admin', 'cluster'],
-  },
   report,
 };

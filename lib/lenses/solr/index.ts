@@ -396,6 +396,5 @@ export const solr: Lens = {
     'security.json',
   ],
   readsMax: 20_000,
-  secrets: { places: ['security.json'], signs: ['live_nodes', 'collections', 'overseer_elect'] },
   report,
 };

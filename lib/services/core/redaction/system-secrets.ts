@@ -3,7 +3,7 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { LensRoot } from '@/lib/lenses/find-roots';
-import { isSystemAt, possibleRoots } from '@/lib/lenses/secrets';
+import { hasSecrets, isSystemAt, possibleRoots, type SystemRoot } from '@/lib/lenses/secrets';
 import { clusterSession } from '../clusters/sessions';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
@@ -29,8 +29,8 @@ type Entry = Pick<Ensemble, 'key' | 'journalKey' | 'chroot'>;
 const storedPath = (entry: Pick<Entry, 'chroot'>, path: string): string =>
   belowChroot(entry, path) ?? `^${path}`;
 
-const keyOf = (cluster: ClusterSettings, { lens, path }: LensRoot): string =>
-  `${lens.system} ${storedPath(cluster, path)}`;
+const keyOf = (cluster: ClusterSettings, { system, path }: SystemRoot): string =>
+  `${system} ${storedPath(cluster, path)}`;
 
 const knownRoots = perCluster(
   'secretRoots',
@@ -43,16 +43,16 @@ const knownRoots = perCluster(
   'forget',
 );
 
-function remember(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
+function remember(cluster: ClusterSettings, roots: readonly SystemRoot[]): void {
   const known = knownRoots(cluster);
-  const added = roots.filter((root) => root.lens.secrets !== undefined && !known.has(keyOf(cluster, root)));
+  const added = roots.filter((root) => hasSecrets(root.system) && !known.has(keyOf(cluster, root)));
   if (added.length === 0) return;
   for (const root of added) known.add(keyOf(cluster, root));
   try {
     const db = journalDatabase();
     const insert = db.prepare('INSERT OR IGNORE INTO secretRoots (cluster, system, path) VALUES (?, ?, ?)');
     const store = db.transaction(() => {
-      for (const { lens, path } of added) insert.run(cluster.id, lens.system, storedPath(cluster, path));
+      for (const { system, path } of added) insert.run(cluster.id, system, storedPath(cluster, path));
     });
     writeOrCatchUp(`secretRoots ${cluster.id} ${keyOf(cluster, added[0]!)}`, store);
   } catch (error) {
@@ -65,7 +65,7 @@ function remember(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
 export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
   remember(
     cluster,
-    roots.map(({ lens, path }) => ({ lens, path: fromChroot(cluster, path) })),
+    roots.map(({ lens, path }) => ({ system: lens.system, path: fromChroot(cluster, path) })),
   );
 }
 
@@ -83,12 +83,12 @@ function entriesOf({ id, chroot }: ClusterSettings): Entry[] {
   return [{ key: id, chroot, journalKey: journalKey(journalDatabase(), id) }, ...others];
 }
 
-function isKnownToAnyEntry(cluster: ClusterSettings, { lens, path }: LensRoot): boolean {
+function isKnownToAnyEntry(cluster: ClusterSettings, { system, path }: SystemRoot): boolean {
   const stored = journalDatabase().prepare(
     'SELECT 1 FROM secretRoots WHERE cluster = ? AND system = ? AND path = ?',
   );
   return entriesOf(cluster).some(
-    (entry) => stored.get(entry.key, lens.system, storedPath(entry, path)) !== undefined,
+    (entry) => stored.get(entry.key, system, storedPath(entry, path)) !== undefined,
   );
 }
 
@@ -134,7 +134,7 @@ export class SystemSecrets {
     return false;
   }
 
-  private async check(root: LensRoot): Promise<boolean> {
+  private async check(root: SystemRoot): Promise<boolean> {
     const { cluster, sourceHas } = this;
     const inSource = belowChroot(cluster, root.path);
     // Not stored, because a plan that never runs must not hide values permanently.

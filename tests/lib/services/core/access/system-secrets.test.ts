@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import * as exporting from '@/app/api/clusters/[cluster]/export/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import { lenses } from '@/lib/lenses/all';
-import { possibleRoots } from '@/lib/lenses/secrets';
+import { secretPlaces } from '@/lib/lenses/secret-places';
+import { isSystemAt, possibleRoots } from '@/lib/lenses/secrets';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
@@ -23,15 +24,22 @@ const plantUsers = (kafka: string, other: string) =>
     [`/inner${other}/config/users/ann`]: 'word',
   });
 
-test.each(lenses.filter(({ secrets }) => secrets !== undefined))(
-  '$name is recognised by its characteristic child names',
-  (lens) => {
-    const { signs, places, name } = lens.secrets!;
-    expect(lens.rootAt('/x', signs)).toBe('/x');
-    // Otherwise most paths of any tree would cost requests.
-    expect(name !== undefined || places.every((place) => !place.startsWith('*'))).toBe(true);
-  },
-);
+test.each(secretPlaces)('$system is recognised by the same child names as by its lens', async (secrets) => {
+  const { system, signs, places, name } = secrets;
+  const lens = lenses.find((one) => one.system === system)!;
+  expect(lens.rootAt('/x', signs.flat())).toBe('/x');
+  const subsets = signs
+    .flat()
+    .reduce<string[][]>((all, sign) => all.flatMap((some) => [some, [...some, sign]]), [[]]);
+  for (const names of subsets) {
+    const isFound = await isSystemAt({ system, path: '/x' }, (path) =>
+      names.includes(path.slice('/x/'.length)),
+    );
+    expect(isFound, names.join()).toBe(lens.rootAt('/x', names) === '/x');
+  }
+  // Otherwise most paths of any tree would cost requests.
+  expect(name !== undefined || places.every((place) => !place.startsWith('*'))).toBe(true);
+});
 
 test.each([
   ['/config/users/ann', ['kafka /']],
@@ -41,7 +49,7 @@ test.each([
   ['/configs/users/ann', []],
   ['/a/b/c/d/e/f', []],
 ])('%s may be a credential of %j', (path, roots) => {
-  expect(possibleRoots(path).map((root) => `${root.lens.system} ${root.path}`)).toEqual(roots);
+  expect(possibleRoots(path).map((root) => `${root.system} ${root.path}`)).toEqual(roots);
 });
 
 test('masks a credential from the first request, even after its system is gone or a restart', async () => {
