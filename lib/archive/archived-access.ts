@@ -1,5 +1,4 @@
 import { inflateRawSync } from 'node:zlib';
-import { Decrypter } from 'age-encryption';
 import { z } from 'zod';
 import type { Secret } from '@/lib/config/secret';
 import { keyIdOf, type StoredArchive } from './series';
@@ -16,6 +15,8 @@ const stateBytesMax = 16 * 1_048_576;
 const [nameLengthAt, extraLengthAt, nameAt] = [26, 28, 30];
 
 async function decryptedStart(chunks: AsyncIterable<Buffer>, key: Secret): Promise<Buffer> {
+  // The package is large, and only a console on standby needs it.
+  const { Decrypter } = await import('age-encryption');
   const decrypter = new Decrypter();
   decrypter.addIdentity(key.reveal());
   const start: Uint8Array[] = [];

@@ -13,7 +13,7 @@ import { announce, consoleUrl, printLine } from './announce';
 import { restoreEmptyFolder } from './archive/empty-folder';
 import { BundledRunner, type RunnerOptions, startServers } from './bundled-runner';
 import type { BundledServers } from './bundled-server';
-import { isCommand, runCommand } from './cli/commands';
+import { isCommand } from './cli/command-names';
 import { ConsoleServer } from './console-server';
 import { holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
@@ -55,7 +55,10 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   const defaultDataDir = builder.checkout
     ? undefined
     : () => userDataDir(process.platform, process.env, homedir);
-  if (isCommand(argv)) return runCommand(argv, { start: builder.start, workingDir, defaultDataDir });
+  if (isCommand(argv)) {
+    const { runCommand } = await import('./cli/commands');
+    return runCommand(argv, { start: builder.start, workingDir, defaultDataDir });
+  }
   const options = parseOptions(argv, version, builder);
   if (options.dev && !(await followWatcher())) {
     const args = [...process.execArgv, path.join(builder.root, 'lib', 'launch', 'start.mjs'), ...argv];

@@ -34,3 +34,8 @@ export function proxyFor(target: URL, env: Variables = process.env): URL | null 
     throw new ProxyError('proxyFailed', name, 'ERR_INVALID_URL');
   return proxy;
 }
+
+export const isSocks = (proxy: URL): boolean => proxy.protocol.startsWith('socks');
+
+/** Whether the proxy gets the request itself, instead of opening a tunnel. */
+export const forwards = (proxy: URL, target: URL): boolean => target.protocol === 'http:' && !isSocks(proxy);

@@ -11,23 +11,6 @@ import { userCommand } from './user';
 
 /** The subcommands of `zoodeck`. Without one, it starts the console. */
 
-const names = [
-  'user',
-  'token',
-  'access',
-  'audit',
-  'kerberos',
-  'mcp',
-  'backup',
-  'restore',
-  'archive-key',
-  'takeover',
-];
-
-export function isCommand([first]: readonly string[]): boolean {
-  return first !== undefined && names.includes(first);
-}
-
 export async function runCommand(argv: readonly string[], context: CliContext): Promise<void> {
   const program = new Command(context.start.replace(/ --$/, ''))
     .description("Manages the console's users and data.")

@@ -1,5 +1,4 @@
 import 'server-only';
-import nodemailer from 'nodemailer';
 import { trustOptions } from '@/lib/client/authorities';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 
@@ -29,6 +28,8 @@ export async function sendMail(
 ): Promise<Refused[]> {
   const { smtp, username, password, from, to, requireTls } = target;
   const { hostname, port, protocol } = new URL(smtp);
+  // The package is large, and many consoles send no mail.
+  const { default: nodemailer } = await import('nodemailer');
   const transport = nodemailer.createTransport({
     // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),
