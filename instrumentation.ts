@@ -1,14 +1,10 @@
-/** Next calls this once when the console's process starts. Requests wait for it, but the launcher does not. */
+/**
+ * Next calls this once when the console's process starts, and requests wait for it. It has its own copy of every module
+ * that it imports, so a built console prepares the services through a route instead (lib/launch/route-loader.ts).
+ */
 export async function register(): Promise<void> {
-  if (process.env.NEXT_RUNTIME !== 'nodejs') return;
-  const { consoleHost } = await import('@/lib/config/host');
-  const { startBackgroundWork } = await import('@/lib/services/start');
-  const { loadFormClusters } = await import('@/lib/services/entry/managed-clusters/activation');
-  const { startRecognizing } = await import('@/lib/services/core/identity/recognize');
-  const { journalSafely } = await import('@/lib/services/core/journal/journal');
-  await loadFormClusters();
-  await startRecognizing();
-  // Opening the journal adds up the sizes of all entries, which would later block requests.
-  journalSafely(() => null);
-  consoleHost().onStart(startBackgroundWork);
+  if (process.env.NODE_ENV === 'development' && process.env.NEXT_RUNTIME === 'nodejs') {
+    const { prepareServices } = await import('@/lib/services/start');
+    await prepareServices();
+  }
 }

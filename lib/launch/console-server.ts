@@ -65,7 +65,9 @@ export class ConsoleServer {
     const { host, dev } = this;
     const app = await startNext(root, dev, host.settings);
     const routes = dev ? null : new RouteLoader(root);
-    await routes?.runCommonModules();
+    const prepared = (await routes?.loadServices())?.prepareServices();
+    // Each request reports a failure.
+    prepared?.catch(() => undefined);
     await mayServe;
     // Only hot reloading in development uses WebSockets. Without a listener, Node ignores upgrade requests.
     if (dev) {
@@ -75,7 +77,11 @@ export class ConsoleServer {
         else socket.destroy();
       });
     }
-    await this.listen(nextHandler(app, root, routes, host.settings.basePath));
+    const handler = nextHandler(app, root, routes, host.settings.basePath);
+    await this.listen(async (...request) => {
+      await prepared;
+      await handler(...request);
+    });
     this.app = app;
   }
 

@@ -9,11 +9,16 @@ import { builtRoutesIn, type BuiltRoute } from './addresses';
  * to half a second. This does most of that work beforehand.
  */
 
-/** It imports most of the modules that routes share. */
+/** It exports the start of the services, and so imports most of the modules that routes share. */
 const commonRoute = '/api/health';
 
-interface RouteEntry {
-  readonly routeModule: { ensureUserland(): Promise<void> };
+/** As in lib/services/start.ts. */
+interface Services {
+  prepareServices(): Promise<void>;
+}
+
+interface CommonEntry {
+  readonly routeModule: { ensureUserland(): Promise<void>; readonly userland: Services };
 }
 
 export class RouteLoader {
@@ -30,9 +35,10 @@ export class RouteLoader {
   }
 
   /** Running modules cannot be divided, so call this before the console serves. */
-  async runCommonModules(): Promise<void> {
-    for (const { file } of this.matching(commonRoute))
-      await (this.require(file) as RouteEntry).routeModule.ensureUserland();
+  async loadServices(): Promise<Services> {
+    const { routeModule } = this.require(this.matching(commonRoute)[0]!.file) as CommonEntry;
+    await routeModule.ensureUserland();
+    return routeModule.userland;
   }
 
   /** Compiles the chunks that a URL needs one at a time, and serves other requests in between. */

@@ -1,5 +1,5 @@
 import 'server-only';
-import { onStop } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { retentionNow } from '@/lib/config/retention-clock';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
@@ -33,8 +33,13 @@ import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans'
 import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
 import { Task } from '@/lib/services/core/periodic/tasks';
 import { startCheckingDatabases } from '@/lib/services/health/tasks/database-checks';
-import { startWatchingClusterFiles } from '@/lib/services/entry/managed-clusters/activation';
+import {
+  loadFormClusters,
+  startWatchingClusterFiles,
+} from '@/lib/services/entry/managed-clusters/activation';
 import { startBudget } from '@/lib/services/health/storage/budget';
+import { startRecognizing } from '@/lib/services/core/identity/recognize';
+import { journalSafely } from '@/lib/services/core/journal/journal';
 
 /** Add new background tasks here. */
 const starts: readonly (() => unknown)[] = [
@@ -77,7 +82,7 @@ const starts: readonly (() => unknown)[] = [
 ];
 
 /**
- * instrumentation.ts calls this once, when the process listens. A task that cannot start, for example with a damaged
+ * This runs once, when the process listens. A task that cannot start, for example with a damaged
  * database, must not keep the alerts from reporting it.
  */
 export function startBackgroundWork(): void {
@@ -86,4 +91,13 @@ export function startBackgroundWork(): void {
     onStop('work', () => task.stop());
     void task.run(() => void start());
   }
+}
+
+/** Called once when the console's process starts. Requests wait for it, but the launcher does not. */
+export async function prepareServices(): Promise<void> {
+  await loadFormClusters();
+  await startRecognizing();
+  // Opening the journal adds up the sizes of all entries, which would later block requests.
+  journalSafely(() => null);
+  consoleHost().onStart(startBackgroundWork);
 }
