@@ -1,12 +1,12 @@
 // Builds missing or stale outputs into dist/ and .next/. Staleness is based on a hash of the sources' contents, so a
 // fresh clone or a touched file does not affect it. `node lib/launch/build.mjs` builds everything.
 import { spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { workTreeCommit } from './build-commit.mjs';
+import { filesBelow, fingerprintOf } from './build-fingerprint.mjs';
 import { takeConsoleInputs } from './build-inputs.mjs';
 import { alone } from './build-lock.mjs';
 import { keepConstants } from './keep-constants.mjs';
@@ -97,6 +97,7 @@ const consoleOutputs = [
   'required-server-files.json',
   'server',
   'static',
+  'compressed',
   'standalone',
 ].map((name) => path.join(root, '.next', name));
 
@@ -107,27 +108,12 @@ class BuildError extends Error {
   expected = true;
 }
 
-/** @param {string} name */
-function filesBelow(name) {
-  const full = path.join(root, name);
-  if (!existsSync(full)) return [];
-  const entries = readdirSync(full, { withFileTypes: true, recursive: true });
-  return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
-}
-
 /**
- * Hashes the sources' names and contents. Omits the Node version, because a build runs on all supported ones.
+ * @param {string} name
  * @param {readonly string[]} sources
  */
-function fingerprint(sources) {
-  const hash = createHash('sha256');
-  for (const source of sources) {
-    const full = path.join(root, source);
-    const files = /\.[a-z]+$/.test(source) ? (existsSync(full) ? [full] : []) : filesBelow(source);
-    for (const file of files.sort())
-      hash.update(path.relative(root, file)).update('\0').update(readFileSync(file));
-  }
-  return hash.digest('hex');
+function fingerprint(name, sources) {
+  return fingerprintOf(root, sources, stampFile(`${name}.stats`));
 }
 
 /** @param {string} name */
@@ -173,7 +159,7 @@ function stamp(name, print) {
  * @param {() => Promise<void>} work
  */
 export async function whenStale(name, sources, outputs, work) {
-  const print = fingerprint(sources);
+  const print = fingerprint(name, sources);
   if (isFresh(name, print, outputs)) return;
   await alone(dist, async () => {
     if (isFresh(name, print, outputs)) return;
@@ -211,7 +197,7 @@ export async function buildBundles() {
       const server = path.join(dist, 'server/main.js');
       writeFileSync(server, await keepConstants(readFileSync(server, 'utf8')));
       const written = Object.assign({}, ...results);
-      for (const file of filesBelow('dist/shared'))
+      for (const file of filesBelow(path.join(dist, 'shared')))
         if (written[`dist/shared/${path.basename(file)}`] === undefined) rmSync(file);
       writeFileSync(bundleInputsFile, JSON.stringify(written));
     },
@@ -265,7 +251,7 @@ function showProgress(label) {
 }
 
 export function isConsoleBuilt() {
-  return isFresh('console', fingerprint(consoleSources), consoleOutputs);
+  return isFresh('console', fingerprint('console', consoleSources), consoleOutputs);
 }
 
 /**
@@ -273,7 +259,10 @@ export function isConsoleBuilt() {
  * @param {AbortSignal} [stop]
  */
 export async function buildConsole(stop) {
-  await whenStale('console', consoleSources, consoleOutputs, () => buildWithNext(stop));
+  await whenStale('console', consoleSources, consoleOutputs, async () => {
+    await buildWithNext(stop);
+    await finishConsole();
+  });
 }
 
 /**
@@ -285,7 +274,16 @@ export async function buildConsoleWithInputs({ isRequired }) {
   await whenStale('console', consoleSources, outputs, async () => {
     await buildWithNext(undefined, { ZOODECK_BUILD_SOURCE_MAPS: '1' });
     writeFileSync(consoleInputsFile, JSON.stringify(takeConsoleInputs(root)));
+    await finishConsole();
   });
+}
+
+/** Does once what would otherwise delay every start, and the first visit after it. */
+async function finishConsole() {
+  const { compressStaticFiles } = await import('./build-static.mjs');
+  const { compactChunks } = await import('./package/compact.mjs');
+  const folder = path.join(root, '.next');
+  await Promise.all([compressStaticFiles(folder), compactChunks(folder, 'checkout')]);
 }
 
 /**

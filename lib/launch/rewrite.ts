@@ -2,6 +2,7 @@ import type { OutgoingHttpHeader, OutgoingHttpHeaders, ServerResponse } from 'no
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { builtBasePath } from './built-base-path.mjs';
+import { bytesWithPrefix, withPrefix } from './with-prefix.mjs';
 
 /**
  * Replaces the placeholder base path in Next's responses with the request's actual one. Pages and their assets are
@@ -30,12 +31,6 @@ export function encodingOf(accept: string | undefined): Encoding {
     );
   if (accepts('br')) return 'br';
   return accepts('gzip') ? 'gzip' : null;
-}
-
-/** Without a base path, a link to the root would be empty, which means the current page. So it becomes `/`. */
-export function withPrefix(text: string, prefix: string): string {
-  const linked = prefix === '' ? text.replaceAll(`href="${builtBasePath}"`, 'href="/"') : text;
-  return linked.replaceAll(builtBasePath, prefix);
 }
 
 const builtRoot = new RegExp(`${builtBasePath}(?!/)`, 'g');
@@ -110,8 +105,7 @@ export function rewriteResponse(response: ServerResponse, prefix: string, encodi
     end: (...args: unknown[]) => {
       if (!shouldBuffer()) return originals.end(...args);
       bufferChunk(args);
-      const text = withPrefix(Buffer.concat(chunks).toString('utf8'), prefix);
-      void sendText(response, Buffer.from(text), encoding, originals);
+      void sendText(response, bytesWithPrefix(Buffer.concat(chunks), prefix), encoding, originals);
       return response;
     },
   });

@@ -2,35 +2,44 @@ import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
+import { promisify } from 'node:util';
+import { brotliDecompress } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
-import { compress, encodingOf, varyHeader, withPrefix, type Encoding } from './rewrite';
+import { builtBasePath } from './built-base-path.mjs';
+import { compress, encodingOf, varyHeader, type Encoding } from './rewrite';
+import { bytesWithPrefix } from './with-prefix.mjs';
 
 /**
- * Serves the build's scripts and styles. Each is rewritten for the base path and compressed once, then cached in
- * memory. Their names contain a content hash, so browsers may cache them forever.
+ * Serves the build's scripts, styles and icon. The build has compressed most of them (build-static.mjs). For a base
+ * path or another encoding, a file is converted once and cached in memory. Their URLs contain a content hash, so
+ * browsers may cache them forever.
  */
 
 const cacheBytesMax = 32 * 1_048_576;
 const types: Readonly<Record<string, string>> = {
   '.js': 'application/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
 };
+
+/** At least one of the paths is set. The package has an original only if it is not compressed, or has the placeholder. */
+interface StaticFile {
+  readonly type: string;
+  readonly original?: string;
+  readonly compressed?: string;
+}
 
 export class StaticFiles {
   /** Keyed by URL. Only files listed at startup are served, which rules out path traversal. */
-  private readonly files = new Map<string, string>();
+  private readonly files = new Map<string, StaticFile>();
   private readonly bodies = new LRUCache<string, Buffer>({
     maxSize: cacheBytesMax,
     sizeCalculation: (body) => Math.max(1, body.length),
   });
 
   constructor(root: string) {
-    const folder = path.join(root, '.next', 'static');
-    for (const entry of readdirSync(folder, { withFileTypes: true, recursive: true })) {
-      const file = path.join(entry.parentPath, entry.name);
-      if (!entry.isFile() || types[path.extname(file)] === undefined) continue;
-      this.files.set(`/_next/static/${path.relative(folder, file).split(path.sep).join('/')}`, file);
-    }
+    this.list(path.join(root, '.next', 'static'), 'original');
+    this.list(path.join(root, '.next', 'compressed'), 'compressed');
   }
 
   /** Serves the file, or returns false if the URL is not a static file. */
@@ -45,9 +54,11 @@ export class StaticFiles {
     const file = name === null ? undefined : this.files.get(name);
     if (file === undefined) return false;
     const encoding = encodingOf(request.headers['accept-encoding']);
-    const body = await this.body(file, prefix, encoding);
+    const key = `${encoding} ${prefix} ${name}`;
+    const body = this.bodies.get(key) ?? (await bodyOf(file, prefix, encoding));
+    this.bodies.set(key, body);
     response.writeHead(200, {
-      'content-type': types[path.extname(file)],
+      'content-type': file.type,
       'cache-control': 'public, max-age=31536000, immutable',
       'content-length': body.length,
       vary: varyHeader,
@@ -57,18 +68,34 @@ export class StaticFiles {
     return true;
   }
 
-  private async body(file: string, prefix: string, encoding: Encoding): Promise<Buffer> {
-    const key = `${encoding} ${prefix} ${file}`;
-    const known = this.bodies.get(key);
-    if (known !== undefined) return known;
-    const text = withPrefix(await readFile(file, 'utf8'), prefix);
-    const body = await compress(Buffer.from(text), encoding, 'kept');
-    this.bodies.set(key, body);
-    return body;
+  private list(folder: string, form: 'original' | 'compressed'): void {
+    for (const relative of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+      const name = `/_next/static/${relative.replace(/\.br$/, '').split(path.sep).join('/')}`;
+      const type = types[path.extname(name)];
+      if (type === undefined) continue;
+      this.files.set(name, { ...this.files.get(name), type, [form]: path.join(folder, relative) });
+    }
   }
 }
 
+async function bodyOf(
+  { original, compressed }: StaticFile,
+  prefix: string,
+  encoding: Encoding,
+): Promise<Buffer> {
+  if (original !== undefined && (compressed === undefined || prefix !== '')) {
+    const bytes = await readFile(original);
+    if (compressed === undefined || bytes.includes(builtBasePath))
+      return compress(bytesWithPrefix(bytes, prefix), encoding, 'kept');
+  }
+  const body = await readFile(compressed!);
+  return encoding === 'br' ? body : compress(await promisify(brotliDecompress)(body), encoding);
+}
+
 function nameOf(url: string): string | null {
+  // Pages name the icon's hash in the query. Next would have browsers ask for it again after every navigation.
+  const icon = /^\/icon\.svg\?(icon\.[\w-]+\.svg)$/.exec(url)?.[1];
+  if (icon !== undefined) return `/_next/static/media/${icon}`;
   try {
     return decodeURIComponent(url.split('?')[0]!);
   } catch {

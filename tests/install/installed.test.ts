@@ -240,7 +240,8 @@ describe('the SBOM', () => {
   });
 
   test('has the versions of SQLite, React and core-js that are in the shipped code', () => {
-    const inBrowser = (code: string) => contents.isInFiles(installed(), /\.next\/static\/.*\.js$/, code);
+    const inBrowser = (code: string) =>
+      contents.isInFiles(installed(), /\.next\/compressed\/.*\.js\.br$/, code);
     const react = components.find(({ name }) => name === 'react-server-dom-turbopack')!.version;
     expect(versionOf('sqlite')).toMatch(/^3\.\d+\.\d+$/);
     expect(contents.isInFiles(installed(), /@libsql\/.*\.node$/, versionOf('sqlite')!)).toBe(true);

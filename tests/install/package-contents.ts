@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { builtinModules, createRequire } from 'node:module';
 import path from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { Ajv } from 'ajv';
 import ts from 'typescript';
 import { sources } from '../support/sources';
@@ -93,5 +94,8 @@ export function importedPackages(): string[] {
 }
 
 export function isInFiles(folder: string, files: RegExp, text: string): boolean {
-  return filesBelow(folder, files).some((file) => readFileSync(path.join(folder, file)).includes(text));
+  return filesBelow(folder, files).some((file) => {
+    const bytes = readFileSync(path.join(folder, file));
+    return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).includes(text);
+  });
 }

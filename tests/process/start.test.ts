@@ -288,6 +288,7 @@ describe('startup errors are one line each, with exit code 1', () => {
       'start.mjs',
       'build.mjs',
       'build-commit.mjs',
+      'build-fingerprint.mjs',
       'build-inputs.mjs',
       'build-lock.mjs',
       'keep-constants.mjs',

@@ -1,4 +1,4 @@
-// Shrinks the server code of the packaged console. A checkout skips this, because it would slow down the first start.
+// Shrinks the console's server code, so that it loads faster and needs less memory and disk.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -14,6 +14,11 @@ const minified = {
   charset: 'utf8',
   legalComments: 'inline',
 };
+/**
+ * A checkout has room for all names, which help in profiles. V8 keeps an ASCII source in half the memory.
+ * @type {import('esbuild').TransformOptions}
+ */
+const stripped = { minifyWhitespace: true, lineLimit: 500, charset: 'ascii', legalComments: 'none' };
 const chunkStart = 'module.exports = [';
 /** All smaller chunks together are about as large as one of the large ones, and load as quickly. */
 const smallChunkChars = 16_000;
@@ -31,8 +36,9 @@ function scriptsBelow(folder) {
  * Turbopack writes the same modules again for each group of routes, in over a thousand chunks. This keeps one copy of
  * equal chunks, joins the small ones, and renames their references. `build` is the folder `.next`.
  * @param {string} build
+ * @param {'checkout' | 'package'} target
  */
-export async function compactChunks(build) {
+export async function compactChunks(build, target) {
   const renamed = new Map();
   // Each folder has its own runtime.
   for (const folder of ['server/chunks', 'server/chunks/ssr']) joinChunks(build, folder, renamed);
@@ -42,7 +48,8 @@ export async function compactChunks(build) {
     if (!code.startsWith(chunkStart)) return writeFileSync(file, linked);
     // Routes and background work keep their function names, for the stack traces in the log.
     const keepNames = path.basename(path.dirname(file)) !== 'ssr';
-    writeFileSync(file, (await transform(linked, { ...minified, keepNames })).code);
+    const options = target === 'package' ? { ...minified, keepNames } : stripped;
+    writeFileSync(file, (await transform(linked, options)).code);
   });
   await Promise.all(work);
 }

@@ -11,6 +11,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
+import { isScriptOrStyle } from '../build-static.mjs';
+import { builtBasePath } from '../built-base-path.mjs';
 import { compactChunks, compactPackages } from './compact.mjs';
 
 /** npm installs these as dependencies, because they have platform-specific parts. */
@@ -45,6 +47,14 @@ function isOnlyForBuild(file) {
 }
 
 /**
+ * The console reads the original of a script or style only to insert a base path (lib/launch/static-files.ts).
+ * @param {string} file
+ */
+function isServedCompressed(file) {
+  return isScriptOrStyle(file) && !readFileSync(file).includes(builtBasePath);
+}
+
+/**
  * Returns the copied files of other packages, by their paths in the checkout.
  * @param {string} root
  * @param {string} target
@@ -59,16 +69,17 @@ export async function copyConsole(root, target) {
   rmSync(target, { recursive: true, force: true });
   for (const name of ['.next', 'node_modules'])
     cpSync(path.join(standalone, name), path.join(target, name), { recursive: true, filter });
-  cpSync(path.join(root, '.next', 'static'), path.join(target, '.next', 'static'), {
-    recursive: true,
-    filter,
-  });
+  for (const name of ['static', 'compressed'])
+    cpSync(path.join(root, '.next', name), path.join(target, '.next', name), {
+      recursive: true,
+      filter: (file) => filter(file) && !isServedCompressed(file),
+    });
   const copied = readdirSync(path.join(target, 'node_modules'), { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.relative(target, path.join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
   replaceLinks(links, target);
   forgetFolder(root, path.join(target, '.next', 'required-server-files.json'));
-  await compactChunks(path.join(target, '.next'));
+  await compactChunks(path.join(target, '.next'), 'package');
   for (const folder of ['node_modules', '.next/node_modules'])
     await compactPackages(path.join(target, folder));
   return copied;

@@ -6,7 +6,8 @@ import { parseBasePath } from '@/lib/config/base-path';
 import { remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
 import { applyForwardedHeaders, trustedAddresses, withoutPrefix } from '@/lib/launch/forwarded';
-import { encodingOf, rewriteResponse, withPrefix } from '@/lib/launch/rewrite';
+import { encodingOf, rewriteResponse } from '@/lib/launch/rewrite';
+import { withPrefix } from '@/lib/launch/with-prefix.mjs';
 
 describe('a sub-path', () => {
   test('is parsed with or without a trailing slash', () => {
