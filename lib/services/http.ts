@@ -36,7 +36,7 @@ import { noteAction } from '@/lib/services/core/clusters/actions';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
-import { jsonResponse } from '@/lib/services/core/http/compressed';
+import { completeResponse, replyHeaders } from '@/lib/services/core/http/compressed';
 import { replyText } from '@/lib/services/core/http/reply-text';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
 import { checkDiskIfInDoubt } from '@/lib/services/core/disk/disk-state';
@@ -228,11 +228,11 @@ export function route<
     const search = Object.fromEntries(new URL(request.url).searchParams);
     const query = options.query && parsed(options.query, search, 'query');
     const body = options.body && parsed(options.body, await readBody(request), 'body');
-    const headers = new Headers({ 'content-type': 'application/json', 'cache-control': 'no-store' });
+    const headers = replyHeaders();
     const input = { query, body, params, request, headers } as RouteInput<Query, Body, Param>;
     const reply = await handle(input);
     if (reply instanceof Response) return reply;
-    return jsonResponse(request, replyText(options.reply, reply, options.isShared === true), headers);
+    return completeResponse(request, replyText(options.reply, reply, options.isShared === true), headers);
   };
   const handler = (request: Request, context: Context): Promise<Response> =>
     handleRequest(request, options.auth, () => around(request, () => respond(request, context)));

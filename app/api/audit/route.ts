@@ -4,6 +4,7 @@ import { csvMark } from '@/lib/base/csv';
 import { withCopy } from '@/lib/services/core/journal/audit-copies';
 import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line-text';
 import { auditLines, auditVisibility } from '@/lib/services/core/audit/read';
+import { completeResponse, replyHeaders } from '@/lib/services/core/http/compressed';
 import { downloadOf } from '@/lib/services/core/http/download';
 
 const partLength = 65_536;
@@ -39,11 +40,11 @@ export const GET = rawRoute(
     if (query.format === 'json') {
       const page: AuditLineView[] = [];
       for await (const line of lines) page.push(withCopy(viewOf(line)));
-      return Response.json({ lines: page } satisfies AuditPage, { headers: { 'cache-control': 'no-store' } });
+      return completeResponse(request, JSON.stringify({ lines: page } satisfies AuditPage));
     }
     let text = head;
     for await (const line of lines) text += textOf(line);
-    return new Response(text, { headers: { 'content-type': type, 'cache-control': 'no-store' } });
+    return completeResponse(request, text, replyHeaders(type));
   },
   { query: auditQuery, json: auditPage, type: 'application/x-ndjson', permission: 'audit' },
 );

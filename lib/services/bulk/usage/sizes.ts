@@ -3,6 +3,7 @@ import { sizesView, type SizesView, type SubtreeSize } from '@/lib/api/sizes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { largest, type Subtree } from '@/lib/data/subtree/usage/subtree';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { completeResponse } from '@/lib/services/core/http/compressed';
 import type { Measurement } from './measurements';
 
 /** A running measurement is polled, so it returns only this many of the largest children in each measure. */
@@ -26,7 +27,7 @@ function restOf(root: Subtree, rootZnode: Readonly<Subtree>, listed: readonly Su
 }
 
 /** Returns a `sizesView`. It is serialized in slices, because 200,000 children would block other requests. */
-export async function sizesResponse(measurement: Measurement): Promise<Response> {
+export async function sizesResponse(request: Request, measurement: Measurement): Promise<Response> {
   const { id, path, state, startedAt, expected, error, origin, fold } = measurement;
   const { root } = measurement.usage;
   const listed = measurement.isRunning ? largest(root.children, runningChildren).kept : root.children;
@@ -54,6 +55,5 @@ export async function sizesResponse(measurement: Measurement): Promise<Response>
     chunks.push(Buffer.from(`${from === 0 ? '' : ','}${pairs.join()}`));
     await slice.yieldIfDue();
   }
-  const headers = { 'content-type': 'application/json', 'cache-control': 'no-store' };
-  return new Response(Buffer.concat([...chunks, Buffer.from('}}')]), { headers });
+  return completeResponse(request, Buffer.concat([...chunks, Buffer.from('}}')]));
 }

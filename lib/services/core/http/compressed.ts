@@ -11,11 +11,22 @@ const level = 3;
 export const acceptsGzip = (request: Request): boolean =>
   /\bgzip\b(?!;\s*q=0(\.0*)?\s*(,|$))/i.test(request.headers.get('accept-encoding') ?? '');
 
-/** Returns a complete JSON reply, compressed off the event loop if it is long and the caller accepts that. */
-export async function jsonResponse(request: Request, text: string, headers: Headers): Promise<Response> {
-  if (text.length < compressedFrom) return new Response(text, { headers });
+/** The length of a compressed secret would tell an eavesdropper about its content, as in the BREACH attack. */
+const revealsSecret = (request: Request): boolean =>
+  new URL(request.url).searchParams.getAll('reveal').includes('1');
+
+export const replyHeaders = (type = 'application/json'): Headers =>
+  new Headers({ 'content-type': type, 'cache-control': 'no-store' });
+
+/** Returns a complete reply, compressed off the event loop if it is long and the caller accepts that. */
+export async function completeResponse(
+  request: Request,
+  body: string | Buffer<ArrayBuffer>,
+  headers = replyHeaders(),
+): Promise<Response> {
+  if (body.length < compressedFrom || revealsSecret(request)) return new Response(body, { headers });
   headers.set('vary', 'accept-encoding');
-  if (!acceptsGzip(request)) return new Response(text, { headers });
+  if (!acceptsGzip(request)) return new Response(body, { headers });
   headers.set(encodingHeader, 'gzip');
-  return new Response(await promisify(gzip)(text, { level }), { headers });
+  return new Response(await promisify(gzip)(body, { level }), { headers });
 }

@@ -6,5 +6,5 @@ import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { permission: 'read', where: 'somewhere', act: 'read', body: sizesRequest, reply: sizesView },
-  async (cluster, { body }) => sizesResponse(await startMeasurement(cluster, body)),
+  async (cluster, { body, request }) => sizesResponse(request, await startMeasurement(cluster, body)),
 );

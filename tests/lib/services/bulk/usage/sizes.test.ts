@@ -68,7 +68,9 @@ test('beyond 200,000 children, the largest are listed and the rest is summed up'
   expect(fold.snapshot().root.children).toHaveLength(200_000);
   fold.add([znode('/wide/last', { dataLength: 3 })]);
   measurement.state = 'done';
-  const { total, children, rest }: SizesView = await (await sizesResponse(measurement)).json();
+  const { total, children, rest }: SizesView = await (
+    await sizesResponse(new Request('http://127.0.0.1/api'), measurement)
+  ).json();
   expect(total).toMatchObject({ znodes: 200_002, bytes: 200_016 });
   expect(Object.keys(children)).toEqual(expect.arrayContaining(['__proto__', 'last']));
   expect(rest).toMatchObject({ children: 199_501, znodes: 199_501, bytes: 199_501 });

@@ -5,10 +5,10 @@ import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 
 export const GET = clusterGet(
   { params: ['id'], permission: 'read', where: 'somewhere', reply: sizesView },
-  (cluster, { params }) => sizesResponse(measurements.find(cluster, params.id)),
+  (cluster, { params, request }) => sizesResponse(request, measurements.find(cluster, params.id)),
 );
 
 export const DELETE = clusterRoute(
   { params: ['id'], permission: 'read', where: 'somewhere', act: 'read', reply: sizesView },
-  (cluster, { params }) => sizesResponse(measurements.stop(cluster, params.id)),
+  (cluster, { params, request }) => sizesResponse(request, measurements.stop(cluster, params.id)),
 );
