@@ -11,7 +11,7 @@ const level = 3;
 export const acceptsGzip = (request: Request): boolean =>
   /\bgzip\b(?!;\s*q=0(\.0*)?\s*(,|$))/i.test(request.headers.get('accept-encoding') ?? '');
 
-/** The length of a compressed secret would tell an eavesdropper about its content, as in the BREACH attack. */
+/** The length of a compressed secret can leak its content to an eavesdropper, as in the BREACH attack. */
 const revealsSecret = (request: Request): boolean =>
   new URL(request.url).searchParams.getAll('reveal').includes('1');
 
