@@ -19,18 +19,18 @@ export function formatBytes(bytes: number, locale: string): string {
   return `${formatNumber(value, locale, digits)} ${binaryUnits[unit]}`;
 }
 
-/** Cached, because formatters are expensive to create. */
-const numberFormats = new Map<string, Intl.NumberFormat>();
+const formatters = new Map<string, unknown>();
+
+/** Creating a formatter costs about as much as a hundred uses of it. */
+function cached<Formatter>(key: string, create: () => Formatter): Formatter {
+  if (!formatters.has(key)) formatters.set(key, create());
+  return formatters.get(key) as Formatter;
+}
 
 /** Grouped digits, at most `digits` decimals. */
 export function formatNumber(value: number | bigint, locale: string, digits = 0): string {
-  const key = `${locale} ${digits}`;
-  let format = numberFormats.get(key);
-  if (format === undefined) {
-    format = new Intl.NumberFormat(locale, { maximumFractionDigits: digits });
-    numberFormats.set(key, format);
-  }
-  return format.format(value);
+  const create = () => new Intl.NumberFormat(locale, { maximumFractionDigits: digits });
+  return cached(`number ${locale} ${digits}`, create).format(value);
 }
 
 /** Chooses the number of decimals by magnitude: 0.42, 4.2, 42, 4,200. */
@@ -41,7 +41,8 @@ export function formatMeasure(value: number, locale: string): string {
 
 /** For axes: 1200 → `1.2K`, never more than three digits and a letter. */
 export function formatCompact(value: number, locale: string): string {
-  return new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 }).format(value);
+  const create = () => new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 });
+  return cached(`compact ${locale}`, create).format(value);
 }
 
 export function formatList(words: readonly string[], locale: string): string {
@@ -107,7 +108,8 @@ function relative(value: number, unit: DurationPart['unit'], locale: string): st
   const isChinese = locale.startsWith('zh');
   // Intl's 现在 would turn "refreshed now" into the command "refresh now" (现在刷新).
   if (isChinese && value === 0) return '刚刚';
-  const named = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).formatToParts(value, unit);
+  const create = () => new Intl.RelativeTimeFormat(locale, { numeric: 'auto' });
+  const named = cached(`relative ${locale}`, create).formatToParts(value, unit);
   // The locale has a single word for it: now, yesterday, tomorrow. 前天 would often name the wrong day for 48 to 72 hours.
   if (Math.abs(value) <= 1 && named.every(({ type }) => type === 'literal'))
     return named.map((part) => part.value).join('');
@@ -167,18 +169,20 @@ export function formatAbsolute(at: number, locale: string, zone: Zone): string {
 }
 
 function clockParts(at: number, locale: string, zone: Zone): (type: Intl.DateTimeFormatPartTypes) => string {
-  const parts = new Intl.DateTimeFormat(locale, {
-    timeZone: timeZoneOf(zone),
-    year: 'numeric',
-    month: '2-digit',
-    day: '2-digit',
-    hour: '2-digit',
-    minute: '2-digit',
-    second: '2-digit',
-    fractionalSecondDigits: 3,
-    hourCycle: 'h23',
-    timeZoneName: 'short',
-  }).formatToParts(at);
+  const create = () =>
+    new Intl.DateTimeFormat(locale, {
+      timeZone: timeZoneOf(zone),
+      year: 'numeric',
+      month: '2-digit',
+      day: '2-digit',
+      hour: '2-digit',
+      minute: '2-digit',
+      second: '2-digit',
+      fractionalSecondDigits: 3,
+      hourCycle: 'h23',
+      timeZoneName: 'short',
+    });
+  const parts = cached(`parts ${locale} ${zone}`, create).formatToParts(at);
   return (type) => parts.find((part) => part.type === type)?.value ?? '';
 }
 
