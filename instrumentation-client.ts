@@ -1,4 +1,5 @@
 import { NavigationGuard, routerReadyEvent } from '@/components/layout/navigation-guard';
+import { addressChanges } from '@/components/ui/address-changes';
 import { hideCompositionKeys } from '@/components/ui/composition';
 import { basePath } from '@/lib/queries/paths';
 
@@ -11,7 +12,10 @@ function addressOf(url: string): string {
 
 hideCompositionKeys();
 
-const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf);
+// The router writes while React commits, where no other update may start.
+const reportAddress = (): void => queueMicrotask(() => addressChanges.notify());
+const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf, reportAddress);
+window.addEventListener('popstate', reportAddress);
 window.addEventListener(routerReadyEvent, () => navigationGuard.patchHistory());
 for (const event of ['click', 'keydown'])
   window.addEventListener(event, () => navigationGuard.noteInteraction(), true);

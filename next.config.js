@@ -29,6 +29,14 @@ const config = {
   // These packages hold sockets or a native library, so they are loaded from node_modules and never bundled.
   serverExternalPackages: ['libsql', 'node-zookeeper-client', 'pino', 'ssh2'],
   turbopack: {
+    rules: {
+      '*.{ts,tsx}': {
+        condition: {
+          all: [{ not: 'browser' }, { not: 'foreign' }, { content: /\b(lazyComponent|onDemand)\(/ }],
+        },
+        loaders: ['./lib/launch/browser-imports.cjs'],
+      },
+    },
     resolveAlias: {
       // Messages are compiled on the server (lib/i18n/compiled.ts), so the formatter needs no parser.
       'use-intl/format-message': 'use-intl/format-message/format-only',

@@ -2,18 +2,25 @@ import type { Metadata, Viewport } from 'next';
 import { cookies, headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { Providers } from '@/components/layout/providers';
+import { RootProviders } from '@/components/layout/root-providers';
 import { GlossaryHost } from '@/components/terms/glossary-host';
-import { pagePaths } from '@/lib/queries/paths';
+import { iconUrl } from '@/components/ui/logo';
+import { pageHeader } from '@/lib/config/host';
+import { earlyScript } from '@/lib/queries/early-responses';
+import { basePath, pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
-import { compiledMessagesFor } from '@/lib/i18n/compiled';
+import { lazyMessagesFor, messagesFileOf } from '@/lib/i18n/compiled';
 import { localeCookie, pickLocale, pickTheme, pickZone, themeCookie, zoneCookie } from '@/lib/i18n/locale';
+import { serverMessages } from '@/lib/i18n/server-messages';
+import { firstRequestsOf } from './early-requests';
 
 import './globals.css';
 
 export const metadata: Metadata = {
   title: { default: 'Zoodeck', template: '%s · Zoodeck' },
   description: 'A console for ZooKeeper ensembles.',
+  // A browser requests an icon's file again after each change of the address.
+  icons: iconUrl,
   robots: { index: false, follow: false },
 };
 export const viewport: Viewport = { colorScheme: 'light dark', width: 'device-width', initialScale: 1 };
@@ -24,20 +31,34 @@ export default async function RootLayout({ children }: { readonly children: Reac
   if (loginFor !== null) redirect(pagePaths.logIn(loginFor === '/' ? undefined : loginFor));
   const locale = pickLocale(jar.get(localeCookie)?.value, head.get('accept-language'));
   const theme = pickTheme(jar.get(themeCookie)?.value);
+  const nonce = nonceOf(head.get('content-security-policy'));
+  const messagesUrl = `${basePath}/messages/${messagesFileOf(locale)}`;
+  if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
+  const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
   return (
     <html lang={locale} data-theme={theme}>
+      <head>
+        {/* Unlike a plain script, an asynchronous module does not wait for the style sheet. */}
+        <script
+          type="module"
+          async
+          nonce={nonce}
+          suppressHydrationWarning
+          dangerouslySetInnerHTML={{ __html: early }}
+        />
+      </head>
       <body>
-        <Providers
+        <RootProviders
           locale={locale}
-          messages={compiledMessagesFor(locale)}
+          messagesUrl={messagesUrl}
           theme={theme}
           visitor={visitor}
           zone={pickZone(jar.get(zoneCookie)?.value)}
-          nonce={nonceOf(head.get('content-security-policy'))}
+          nonce={nonce}
         >
           {children}
           <GlossaryHost />
-        </Providers>
+        </RootProviders>
       </body>
     </html>
   );

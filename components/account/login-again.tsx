@@ -1,10 +1,10 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState, useSyncExternalStore } from 'react';
+import { lazyComponent } from '@/components/ui/lazy';
 import { loginGate } from '@/lib/queries/login-gate';
 
-const LoginDialog = dynamic(() => import('./login-dialog').then((module) => module.LoginDialog));
+const LoginDialog = lazyComponent(() => import('./login-dialog').then((module) => module.LoginDialog));
 
 /** Mounted once, at the root. If the login expires while the user is working, it opens a login dialog over the page. */
 export function LoginAgain() {

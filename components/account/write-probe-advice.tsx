@@ -3,16 +3,16 @@
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
 import { Popover } from '@/components/ui/popover';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useVisitor } from './visitor';
 
 /** Whether a setting keeps the console from timing writes. A snapshot has no such setting. */
-export const lacksWriteProbe = (cluster: ClusterView | undefined): cluster is ClusterView =>
+export const lacksWriteProbe = (cluster: ClusterInfo | undefined): cluster is ClusterInfo =>
   cluster !== undefined && cluster.probes !== 'writes' && cluster.source !== 'snapshot';
 
 /** Says how to get writes measured, which depends on where the cluster is defined and on who may change that. */
-export function WriteProbeAdvice({ cluster }: { readonly cluster: ClusterView }) {
+export function WriteProbeAdvice({ cluster }: { readonly cluster: ClusterInfo }) {
   const t = useTranslations('currentLatency.advice');
   const { mayChangeSettings } = useVisitor();
   const { id, source, readOnly, probes = 'reads' } = cluster;
@@ -39,7 +39,7 @@ export function UnknownWrites({
   cluster,
   isShort = false,
 }: {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly isShort?: boolean;
 }) {
   const t = useTranslations('currentLatency');

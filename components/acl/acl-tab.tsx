@@ -8,7 +8,7 @@ import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { useDraft, type KeptDraft } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
 import { useAclSentences } from '@/components/ui/acl-change';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { driftOf, type Edit } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
@@ -21,7 +21,7 @@ import { SaveAclDialog, type SaveAclDialogProps } from './save-acl-dialog';
 import { AclScope } from './subtree/acl-scope';
 
 export interface AclTabProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The last known state, also of a deleted znode. */
   readonly node: NodeResponse;
   readonly target: SaveTarget;

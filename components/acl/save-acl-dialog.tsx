@@ -13,7 +13,7 @@ import { CommandLines } from '@/components/ui/equivalent-commands';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { openedPermissions } from '@/lib/api/access-rules';
 import { sameAcl } from '@/lib/api/acl-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { Edit } from '@/lib/data/editing/edit';
@@ -34,7 +34,7 @@ interface SubtreePlan {
 }
 
 export interface SaveAclDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly kept: KeptDraft<Edit<Acl>>;
   readonly edit: Edit<Acl>;
   readonly target: SaveTarget;

@@ -9,7 +9,7 @@ import { useReadablePath } from '@/components/ui/readable-path';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { presetNames, presets } from '@/lib/api/acl-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useAclIdentities } from '@/lib/queries/acls';
@@ -25,7 +25,7 @@ import { PermissionToggles } from './entry-fields';
 import { IdentityField } from './identity-field';
 
 export interface SubtreeAclDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly paths: readonly string[];
   readonly initial: Partial<AclChangeForm>;
   /** A znode whose ACL can be copied. Null if none is readable. */

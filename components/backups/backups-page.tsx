@@ -1,12 +1,12 @@
 'use client';
 
 import { DatabaseBackup, Play, Plus } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { parseAsString, useQueryState } from 'nuqs';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
@@ -20,9 +20,9 @@ import { RecoveryPanel } from './recovery-panel';
 import { scheduleFormOf, settingsOf, type ScheduleForm } from './schedule-form';
 import { SchedulePanel } from './schedule-panel';
 
-const ScheduleDialog = dynamic(() => import('./schedule-dialog').then((module) => module.ScheduleDialog), {
-  ssr: false,
-});
+const ScheduleDialog = lazyComponent(() =>
+  import('./schedule-dialog').then((module) => module.ScheduleDialog),
+);
 
 export interface BackupsPageProps {
   readonly cluster: string;

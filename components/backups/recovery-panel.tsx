@@ -1,13 +1,13 @@
 'use client';
 
 import { Download, History, Settings2 } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { parseAsInteger, parseAsString, useQueryStates } from 'nuqs';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
@@ -18,12 +18,12 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useRecoverySpan } from '@/lib/queries/recovery-span';
 import { BudgetNote } from '@/components/ui/budget-note';
 
-const RecoveryDialog = dynamic(() => import('./recovery-dialog').then((module) => module.RecoveryDialog), {
-  ssr: false,
-});
-const RetentionDialog = dynamic(() => import('./retention-dialog').then((module) => module.RetentionDialog), {
-  ssr: false,
-});
+const RecoveryDialog = lazyComponent(() =>
+  import('./recovery-dialog').then((module) => module.RecoveryDialog),
+);
+const RetentionDialog = lazyComponent(() =>
+  import('./retention-dialog').then((module) => module.RetentionDialog),
+);
 
 /** The spans from which the recorder can rebuild the whole ensemble, and what they cost. */
 export function RecoveryPanel({ cluster }: { readonly cluster: string }) {

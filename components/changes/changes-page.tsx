@@ -1,9 +1,9 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { lazyComponent } from '@/components/ui/lazy';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { pagePaths } from '@/lib/queries/paths';
 import { isRecorderActive, useRecorder } from '@/lib/queries/recorder';
@@ -16,9 +16,7 @@ import { NoLogs, SnapshotLogs, useSnapshotHistory } from './snapshot-logs';
 import { hiding, useChangesParams, type ParamsUpdate } from './use-change-items';
 import { useLiveChanges } from './use-live-changes';
 
-const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {
-  ssr: false,
-});
+const ChangeDialog = lazyComponent(() => import('./change-dialog').then((module) => module.ChangeDialog));
 
 export interface ChangesPageProps {
   readonly cluster: string;

@@ -1,10 +1,10 @@
 'use client';
 
 import { History } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useMemo, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { madeItem } from '@/components/change-row/change-item';
+import { lazyComponent } from '@/components/ui/lazy';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -14,9 +14,7 @@ import { ChangeGrid } from './change-grid';
 import { isPartlyWatched, ListFooter } from './list-footer';
 import { RowsSkeleton } from './recent-changes';
 
-const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {
-  ssr: false,
-});
+const ChangeDialog = lazyComponent(() => import('./change-dialog').then((module) => module.ChangeDialog));
 
 const pollMs = 5_000;
 

@@ -6,7 +6,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Hint } from '@/components/ui/hint';
 import { useReadablePath } from '@/components/ui/readable-path';
-import { useCluster } from '@/lib/queries/clusters';
+import { useClusterStatus } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
 import { watchKey } from '@/lib/queries/live-client';
 import type { LiveChanges } from './use-live-changes';
@@ -16,7 +16,7 @@ export function LiveBadge({ cluster, live }: { readonly cluster: string; readonl
   const t = useTranslations('changes.live');
   const readable = useReadablePath();
   const { connection, watches } = useLiveState();
-  const session = useCluster(cluster)?.session.state;
+  const session = useClusterStatus(cluster)?.session.state;
   const { target, tooMany } = live;
   // The stream to the browser stays open even when the ZooKeeper session is down.
   const isDown = session === 'disconnected' || session === 'authFailed';

@@ -1,7 +1,6 @@
 'use client';
 
 import { ListChecks, Plus } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import { useRef, useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
@@ -9,6 +8,7 @@ import { PartialNote } from '@/components/lenses/partial-note';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Hint } from '@/components/ui/hint';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
@@ -17,9 +17,7 @@ import { useCheckChange, useChecks } from '@/lib/queries/checks';
 import { usePermissions } from '@/lib/queries/permissions';
 import { CheckRow } from './check-row';
 
-const CheckDialog = dynamic(() => import('./check-dialog').then((module) => module.CheckDialog), {
-  ssr: false,
-});
+const CheckDialog = lazyComponent(() => import('./check-dialog').then((module) => module.CheckDialog));
 
 /** Other pages link here to add a check with these fields. */
 const newCheckParams = {

@@ -1,10 +1,10 @@
 'use client';
 
 import { Save } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useCallback, useEffect, useRef, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
@@ -22,7 +22,7 @@ import { ruleFaultOf, type TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
 import { paramsOf, requestOf, useCompareParams } from './use-compare-address';
 
-const SaveDialog = dynamic(() => import('./save-dialog').then((module) => module.SaveDialog), { ssr: false });
+const SaveDialog = lazyComponent(() => import('./save-dialog').then((module) => module.SaveDialog));
 
 export interface ComparePageProps {
   readonly cluster: string;

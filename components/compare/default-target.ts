@@ -1,5 +1,5 @@
 import { isSafeDefault } from '@/components/ui/cluster-options';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { isLive } from './direction';
 
@@ -10,7 +10,7 @@ import { isLive } from './direction';
 export function defaultTarget(
   left: ComparedSide,
   pageCluster: string,
-  clusters: readonly Pick<ClusterView, 'id' | 'production' | 'refusesChanges'>[],
+  clusters: readonly Pick<ClusterInfo, 'id' | 'production' | 'refusesChanges'>[],
 ): ComparedSide {
   const path = left.kind === 'tree' ? left.path : '/';
   if (clusters.length < 2) return { kind: 'tree', cluster: pageCluster, path };

@@ -1,8 +1,8 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ConsoleResponse } from '@/lib/api/console';
@@ -13,9 +13,9 @@ import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
 import { FailingTasks, TasksPanel } from './tasks-panel';
 
-const ConsoleProblems = dynamic(() => import('./console-problems').then((module) => module.ConsoleProblems), {
-  ssr: false,
-});
+const ConsoleProblems = lazyComponent(() =>
+  import('./console-problems').then((module) => module.ConsoleProblems),
+);
 
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');

@@ -1,20 +1,20 @@
 'use client';
 
 import { KeyRound, Lock } from 'lucide-react';
-import { useSearchParams } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
+import { useAddressQuery } from '@/components/ui/address';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 
 /** Shown for the znode in the page's address if its ACL does not let the console read it. */
-export function NoAccess({ cluster }: { readonly cluster: Pick<ClusterView, 'id'> }) {
+export function NoAccess({ cluster }: { readonly cluster: Pick<ClusterInfo, 'id'> }) {
   const t = useTranslations('node.noAccess');
   const { mayChangeSettings } = useVisitor();
-  const path = useSearchParams().get('path') ?? '/';
+  const path = useAddressQuery(['path']).get('path') ?? '/';
   if (!mayChangeSettings) return <EmptyState icon={Lock} title={t('askAdministrator')} />;
   return (
     <EmptyState

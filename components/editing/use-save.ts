@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { useSubmittedToast } from '@/components/ui/submit-fields';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import type { PlannedChange } from '@/lib/api/jobs';
@@ -32,7 +32,7 @@ export interface Write {
 }
 
 export interface Save {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly key: DraftKey;
   readonly submission: Submission;
   /** The state that the user reviews. Only a refused write replaces it, so it never changes just before a click. */
@@ -62,7 +62,7 @@ const stateOf = (node: NodeResponse | null): string =>
   `${node?.stat.czxid} ${node?.stat.version} ${node?.stat.aversion}`;
 
 /** Writes a draft, directly or through approval, and removes it once that has succeeded. It never retries by itself. */
-export function useSave(cluster: ClusterView, key: DraftKey, target: SaveTarget, close: () => void): Save {
+export function useSave(cluster: ClusterInfo, key: DraftKey, target: SaveTarget, close: () => void): Save {
   const { path } = key;
   const [state, setState] = useState({ node: target.current, wasOutdated: false, error: null as unknown });
   const [isBusy, setBusy] = useState(false);

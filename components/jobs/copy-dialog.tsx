@@ -8,7 +8,7 @@ import { ClusterPathLabel } from '@/components/ui/copy-route';
 import { Field, Input } from '@/components/ui/input';
 import { Link } from '@/components/ui/link';
 import { Select } from '@/components/ui/select';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobRequestOf, JobView } from '@/lib/api/jobs';
 import { joinPath } from '@/lib/protocol/path';
 import { api } from '@/lib/queries/api';
@@ -21,7 +21,7 @@ export type CopyRequest = JobRequestOf<'copyTree' | 'moveTree'>;
 
 export interface CopyDialogProps extends Pick<JobDialogProps, 'isConfirmed' | 'onClose' | 'valueChange'> {
   /** The page's cluster. */
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly from: { readonly cluster: string; readonly paths: readonly string[] };
   readonly isMove: boolean;
   /** The znode of the page's cluster on which the paths were pasted or dropped. Null also offers other clusters. */

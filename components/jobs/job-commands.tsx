@@ -3,11 +3,11 @@
 import { Skeleton } from '@/components/ui/panel';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ErrorNote } from '@/components/ui/states';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { useJobCommands } from '@/lib/queries/jobs';
 
 interface JobCommandsProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly id: string;
 }
 

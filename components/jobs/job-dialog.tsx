@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useEffectEvent, useRef, useState, type ComponentType } from 'react';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
@@ -13,7 +13,7 @@ import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
 
 export interface JobDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly request: JobRequest;
   /** The time of the backup that the request restores, for the title until the plan arrives. */
   readonly backupAt?: number;

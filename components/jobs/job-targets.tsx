@@ -3,10 +3,10 @@
 import { useTranslations } from 'use-intl';
 import { ClusterPathLabel } from '@/components/ui/copy-route';
 import type { CopyEndpoints } from '@/lib/api/changes';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 
 export interface JobTargetsProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly copy: CopyEndpoints;
 }
 

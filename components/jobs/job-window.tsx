@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { Advice } from '@/lib/api/advice';
 import { rootsFirst, withPlanFacts } from '@/lib/api/advice-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
@@ -35,7 +35,7 @@ import { useJobForm, type JobForm } from './use-job-form';
 import { useJobTitle } from './use-job-words';
 
 export interface JobWindowProps extends JobActions {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** Both are undefined while loading. */
   readonly subject: JobSubject | undefined;
   readonly view: JobView | undefined;

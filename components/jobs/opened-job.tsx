@@ -1,7 +1,7 @@
 'use client';
 
 import { useState, type ComponentType } from 'react';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -10,7 +10,7 @@ import { JobWindow } from './job-window';
 import { useJobToasts } from './use-job-toasts';
 
 export interface OpenedJobProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly id: string;
   readonly onClose: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;

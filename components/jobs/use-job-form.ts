@@ -3,7 +3,7 @@
 import { useRef, useState } from 'react';
 import { reasonMissing } from '@/components/ui/reason-field';
 import type { SubmitState } from '@/components/ui/submit-fields';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { confirmOf, deletesOneEphemeral, textToType } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { confirms } from '@/lib/base/typed-name';
@@ -16,7 +16,7 @@ export type JobForm = ReturnType<typeof useJobForm>;
 
 /** Holds what the user enters in a job's dialog, and runs, submits, approves or rejects the job with it. */
 export function useJobForm(
-  cluster: ClusterView,
+  cluster: ClusterInfo,
   view: JobView | undefined,
   step: ReturnType<typeof useJobStep>,
   initialReason = '',

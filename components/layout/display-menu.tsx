@@ -1,14 +1,14 @@
 'use client';
 
 import { Globe, Monitor, Moon, Settings2, Sun } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useRef, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Menu, MenuChoice, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { usePreferences } from './preferences';
 
-const ZoneDialog = dynamic(() => import('./zone-dialog').then((module) => module.ZoneDialog));
+const ZoneDialog = lazyComponent(() => import('./zone-dialog').then((module) => module.ZoneDialog));
 
 export function DisplayMenu() {
   const t = useTranslations('frame.display');

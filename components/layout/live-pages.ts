@@ -1,4 +1,4 @@
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 
 const livePages = [
   'metrics',
@@ -15,5 +15,5 @@ const livePages = [
 ];
 
 /** Whether the page is about a running ensemble, and the cluster is a read-only snapshot. */
-export const needsLiveCluster = (page: string | undefined, cluster: ClusterView | undefined): boolean =>
+export const needsLiveCluster = (page: string | undefined, cluster: ClusterInfo | undefined): boolean =>
   cluster?.snapshot?.mode === 'readOnly' && livePages.includes(page ?? '');

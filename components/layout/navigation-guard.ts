@@ -1,10 +1,9 @@
 /**
- * During a navigation, the old page may still update the URL, for example with the tree's expanded znodes or a
- * throttled filter. The router treats such an update as a newer navigation and cancels the pending one. So until the
- * new page arrives, these updates go to the browser history (for the back button) but are hidden from the router.
+ * Hides a page's changes of its own URL from Next's router, which would render the whole frame for each. It would also
+ * take such a change for a newer navigation, and cancel a pending one. Pages read their URL with `useAddressQuery`.
  *
- * The router also writes each update back once it has rendered it. On a slow device, that can replace a newer URL, and
- * the next update would then lose the newer one's parameters. So such a write keeps the page's URL.
+ * So the router's URL can be out of date. It writes that URL back whenever it renders without a navigation, as for a
+ * new language. Such a write keeps the page's URL.
  */
 
 /** Sent to the window when the router has patched the history. */
@@ -24,7 +23,7 @@ interface PendingNavigation {
 
 export class NavigationGuard {
   private pendingNavigation: PendingNavigation | null = null;
-  /** The page has updated the URL since the last navigation, and the router follows it. */
+  /** The page has updated the URL since the last navigation. */
   private isUrlFromPage = false;
   private isInstalled = false;
 
@@ -33,6 +32,7 @@ export class NavigationGuard {
     private readonly history: Pick<History, 'pushState' | 'replaceState' | 'state'>,
     private readonly currentUrl: () => string,
     private readonly normalize: (url: string) => string,
+    private readonly onWrite: () => void,
   ) {}
 
   /** Called when a navigation starts. */
@@ -54,11 +54,11 @@ export class NavigationGuard {
     const push = history.pushState.bind(history);
     const replace = history.replaceState.bind(history);
     history.pushState = (state: unknown, title, url) => {
-      const isHiddenFromRouter =
-        this.pendingNavigation !== null && !this.pendingNavigation.isInterrupted && !isRouterState(state);
-      if (!isHiddenFromRouter) this.pendingNavigation = null;
-      this.isUrlFromPage = !isHiddenFromRouter && !isRouterState(state);
-      push(isHiddenFromRouter ? history.state : state, title, url);
+      const cancels = this.pendingNavigation?.isInterrupted === true;
+      if (isRouterState(state) || cancels) this.pendingNavigation = null;
+      this.isUrlFromPage = this.pendingNavigation === null && !isRouterState(state);
+      push(isRouterState(state) || cancels ? state : history.state, title, url);
+      this.onWrite();
     };
     history.replaceState = (state: unknown, title, url) => {
       if (this.isEcho(state, url)) return replace(state, title, this.currentUrl());
@@ -69,7 +69,8 @@ export class NavigationGuard {
         this.hasArrived(this.pendingNavigation, url)
       )
         this.pendingNavigation = null;
-      replace(this.pendingNavigation !== null && !isRouterState(state) ? history.state : state, title, url);
+      replace(isRouterState(state) ? state : history.state, title, url);
+      this.onWrite();
     };
   }
 
@@ -78,7 +79,7 @@ export class NavigationGuard {
     if (this.pendingNavigation !== null) this.pendingNavigation.isInterrupted = true;
   }
 
-  /** Whether the router writes back one of the page's updates. A page that hides a write passes the current state. */
+  /** Whether the router writes back an older URL of the page. A page that hides a write passes the current state. */
   private isEcho(state: unknown, url: string | URL | null | undefined): boolean {
     if (!this.isUrlFromPage || !isRouterState(state) || state === this.history.state) return false;
     return pageOf(this.normalize(String(url))) === pageOf(this.normalize(this.currentUrl()));

@@ -1,8 +1,9 @@
 'use client';
 
-import { usePathname, useSearchParams } from 'next/navigation';
+import { usePathname } from 'next/navigation';
 import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
 import { storageOwner, useStorageOwner, useVisitor } from '@/components/account/visitor';
+import { useAddressQuery } from '@/components/ui/address';
 import { browserStore } from '@/lib/queries/browser-store';
 import { noteLastPage } from './last-page';
 import {
@@ -38,34 +39,19 @@ function record(owner: string, state: PageState | null): void {
   stored.write(owner, JSON.stringify(states));
 }
 
-const leavingEvents = ['click', 'keydown', 'pagehide'];
-
 /** Records the address of the page that is shown. It is a component, so that a new address renders nothing else. */
 export function PageRecorder({ cluster }: { readonly cluster: string }) {
   const { person } = useVisitor();
   const owner = storageOwner(cluster, person);
   const path = usePathname();
-  const search = useSearchParams().toString();
+  const search = useAddressQuery().toString();
   // A layout effect, so that the links are right as soon as the page is visible.
   useLayoutEffect(() => {
     const page = pages.find(({ href }) => href(cluster) === path);
-    const stateAt = (query: string) => (page === undefined ? null : stateOf(page.name, query));
-    const noteLast = (state: PageState | null): void =>
-      page && noteLastPage(person, { cluster, page: page.name, query: state?.query ?? '' });
-    record(owner, stateAt(search));
-    noteLast(stateAt(search));
-    // The router reports a new address late, and not at all if the user leaves before it has rendered.
-    const catchUp = (): void => {
-      const state = location.pathname.endsWith(path) ? stateAt(location.search) : null;
-      if (state === null || state.query === shown?.state.query) return;
-      record(owner, state);
-      noteLast(state);
-    };
-    for (const type of leavingEvents) window.addEventListener(type, catchUp, true);
-    return () => {
-      shown = null;
-      for (const type of leavingEvents) window.removeEventListener(type, catchUp, true);
-    };
+    const state = page === undefined ? null : stateOf(page.name, search);
+    record(owner, state);
+    if (page !== undefined) noteLastPage(person, { cluster, page: page.name, query: state?.query ?? '' });
+    return () => void (shown = null);
   }, [cluster, owner, person, path, search]);
   return null;
 }

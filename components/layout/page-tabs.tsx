@@ -1,7 +1,7 @@
 'use client';
 
-import { useSearchParams } from 'next/navigation';
 import { useTranslations } from 'use-intl';
+import { useAddressQuery } from '@/components/ui/address';
 import { LinkTab, LinkTabs, type LinkTabProps } from '@/components/ui/link-tabs';
 import { useCluster } from '@/lib/queries/clusters';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -41,7 +41,7 @@ const clientTabs: readonly PageTarget[] = [
 
 export function ClientsTabs({ cluster, page }: PageTabsProps<'sessions' | 'locks'>) {
   const t = useTranslations();
-  const current = targetOf({ page, query: useSearchParams().toString() });
+  const current = targetOf({ page, query: useAddressQuery().toString() });
   const seesAll = usePermissions(cluster).hasAll('clients');
   return (
     <LinkTabs label={t('frame.pages.clients')}>

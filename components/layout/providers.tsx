@@ -2,7 +2,6 @@
 
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { QueryClientProvider } from '@tanstack/react-query';
-import { NuqsAdapter } from 'nuqs/adapters/next/app';
 import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { IntlProvider } from 'use-intl';
 import { LoginAgain } from '@/components/account/login-again';
@@ -15,14 +14,14 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
+import { AddressAdapter } from './address-adapter';
 import { BundledLabels } from './bundled-labels';
 import { routerReadyEvent } from './navigation-guard';
 import { PreferencesProvider } from './preferences';
 
 export interface ProvidersProps {
   readonly locale: Locale;
-  /** JSON text (lib/i18n/compiled.ts). */
-  readonly messages: string;
+  readonly messages: Messages;
   readonly theme: Theme;
   readonly visitor: Visitor;
   readonly zone: ZoneChoice;
@@ -32,8 +31,7 @@ export interface ProvidersProps {
 }
 
 export function Providers(props: ProvidersProps) {
-  const { locale, theme, visitor, zone: firstZone, nonce, children } = props;
-  const messages = useMemo(() => JSON.parse(props.messages) as Messages, [props.messages]);
+  const { locale, messages, theme, visitor, zone: firstZone, nonce, children } = props;
   const [client] = useState(newQueryClient);
   const [chosen, setZone] = useState<ZoneChoice | null>(null);
   const linkZone = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
@@ -45,7 +43,7 @@ export function Providers(props: ProvidersProps) {
     <CSPProvider nonce={nonce}>
       <IntlProvider locale={locale} messages={messages} timeZone="UTC">
         <QueryClientProvider client={client}>
-          <NuqsAdapter>
+          <AddressAdapter>
             <DisplayProvider value={display}>
               <PreferencesProvider theme={theme} zone={zone} onZone={setZone}>
                 <VisitorProvider value={visitor}>
@@ -57,7 +55,7 @@ export function Providers(props: ProvidersProps) {
                 <TooltipLayer />
               </PreferencesProvider>
             </DisplayProvider>
-          </NuqsAdapter>
+          </AddressAdapter>
         </QueryClientProvider>
       </IntlProvider>
     </CSPProvider>

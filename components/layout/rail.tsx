@@ -7,7 +7,7 @@ import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
-import { Link } from '@/components/ui/link';
+import { MenuLink } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -112,7 +112,7 @@ function PageLink({
   onFollow,
 }: PageLinkProps) {
   const link = (
-    <Link
+    <MenuLink
       href={href}
       onClick={onFollow}
       aria-current={isCurrent ? 'page' : undefined}
@@ -131,7 +131,7 @@ function PageLink({
           {count}
         </span>
       )}
-    </Link>
+    </MenuLink>
   );
   return collapsed ? (
     <Tooltip content={label} side="right">

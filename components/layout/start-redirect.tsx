@@ -1,9 +1,10 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { useRouter, useSearchParams } from 'next/navigation';
+import { useRouter } from 'next/navigation';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useVisitor } from '@/components/account/visitor';
+import { useAddressQuery } from '@/components/ui/address';
 import { clustersQuery } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { lastPageOf, noteLastPage } from './last-page';
@@ -23,7 +24,7 @@ export function StartRedirect({ isHome, children }: StartRedirectProps) {
   const { person, mayChangeSettings } = useVisitor();
   const { data, isFetching } = useQuery(clustersQuery);
   // Links to `/` can have the list's filter.
-  const isPlainHome = useSearchParams().toString() === '' && isHome;
+  const isPlainHome = useAddressQuery().toString() === '' && isHome;
   // Another tab must not move this one, so the last page is read once.
   const [last] = useState(() => (isPlainHome ? lastPageOf(person) : undefined));
   const targetOf = (ids: readonly string[]): string | null => {

@@ -1,10 +1,10 @@
 'use client';
 
 import { Lock } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
+import { lazyComponent } from '@/components/ui/lazy';
 import { OnRequest } from '@/components/ui/on-request';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
@@ -19,21 +19,10 @@ import type { LockRelease } from './release';
 import { useLocksUrlState } from './use-locks-url-state';
 
 const loading = () => <Skeleton className="h-48" />;
-const LockQueues = dynamic(() => import('./lock-queues').then((module) => module.LockQueues), {
-  ssr: false,
-  loading,
-});
-const LockList = dynamic(() => import('./lock-list').then((module) => module.LockList), {
-  ssr: false,
-  loading,
-});
-const ReleaseDialog = dynamic(() => import('./release').then((module) => module.ReleaseDialog), {
-  ssr: false,
-});
-const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.ScanPanel), {
-  ssr: false,
-  loading,
-});
+const LockQueues = lazyComponent(() => import('./lock-queues').then((module) => module.LockQueues));
+const LockList = lazyComponent(() => import('./lock-list').then((module) => module.LockList));
+const ReleaseDialog = lazyComponent(() => import('./release').then((module) => module.ReleaseDialog));
+const ScanPanel = lazyComponent(() => import('./scan-panel').then((module) => module.ScanPanel));
 
 export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonly tabs: ReactNode }) {
   const t = useTranslations('locks');

@@ -13,7 +13,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { TypedField } from '@/components/ui/typed-field';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { confirmOf, textToType } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
@@ -38,7 +38,7 @@ export interface LockRelease {
 }
 
 interface ReleaseDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly release: LockRelease;
   readonly onClose: () => void;
   readonly onDone: () => void;

@@ -1,7 +1,7 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
@@ -28,24 +28,23 @@ import { useMembersUrlState, type MembersUrlState } from './use-members-url-stat
 
 const comparisonSkeleton = <Skeleton className="h-39.75" />;
 
-const ComparisonPanel = dynamic(() => import('./comparison-panel').then((module) => module.ComparisonPanel), {
-  ssr: false,
-  loading: () => comparisonSkeleton,
-});
+const ComparisonPanel = lazyComponent(
+  () => import('./comparison-panel').then((module) => module.ComparisonPanel),
+  () => comparisonSkeleton,
+);
 
-const KerberosPanel = dynamic(() => import('./kerberos-panel').then((module) => module.KerberosPanel), {
-  ssr: false,
-  loading: () => <Skeleton className="h-18.75" />,
-});
+const KerberosPanel = lazyComponent(
+  () => import('./kerberos-panel').then((module) => module.KerberosPanel),
+  () => <Skeleton className="h-18.75" />,
+);
 
-const VersionNote = dynamic(() => import('./versions/version-note').then((module) => module.VersionNote), {
-  ssr: false,
-  loading: () => <Skeleton className="h-9.5" />,
-});
+const VersionNote = lazyComponent(
+  () => import('./versions/version-note').then((module) => module.VersionNote),
+  () => <Skeleton className="h-9.5" />,
+);
 
-const MembersDialog = dynamic(
-  () => import('./reconfig/members-dialog').then((module) => module.MembersDialog),
-  { ssr: false },
+const MembersDialog = lazyComponent(() =>
+  import('./reconfig/members-dialog').then((module) => module.MembersDialog),
 );
 
 /** One table of the members, then whether they agree with each other, and what has happened to them. */

@@ -1,7 +1,7 @@
 'use client';
 
 import { Maximize2 } from 'lucide-react';
-import { useRef, type ReactNode } from 'react';
+import { useDeferredValue, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -131,12 +131,15 @@ function PanelPlot({
   ...chart
 }: ChartPanelProps & { isEnlarged?: boolean }) {
   const { state, range, events } = view;
+  // The headings have the present figures. They are painted first, because the lines take several times as long.
+  const isDrawn = useDeferredValue(true, isEnlarged);
   if (empty !== undefined)
     return (
       <div className="absolute inset-0 flex items-center justify-center px-4 text-center text-ink-2">
         {empty}
       </div>
     );
+  if (!isDrawn) return null;
   const isLarge = isEnlarged || tabs !== undefined;
   return (
     <Plot

@@ -1,7 +1,7 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Skeleton } from '@/components/ui/panel';
 import { Fold } from './fold';
 
@@ -10,10 +10,10 @@ export interface LifetimeChartsProps {
   readonly member: string;
 }
 
-const LifetimeGrid = dynamic(() => import('./lifetime-grid').then((module) => module.LifetimeGrid), {
-  ssr: false,
-  loading: () => <Skeleton className="h-56" />,
-});
+const LifetimeGrid = lazyComponent(
+  () => import('./lifetime-grid').then((module) => module.LifetimeGrid),
+  () => <Skeleton className="h-56" />,
+);
 
 /** One member's latency since its start or reset. Collapsed at first, because it says little about an incident. */
 export function LifetimeCharts(props: LifetimeChartsProps) {

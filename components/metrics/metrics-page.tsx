@@ -1,10 +1,10 @@
 'use client';
 
 import { ChartLine, ListFilter, TriangleAlert } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Hint } from '@/components/ui/hint';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
@@ -18,16 +18,18 @@ import { useMetricsState, type MetricsState } from './use-metrics-state';
 import type { WhatChangedDialogProps } from './what-changed/period';
 import { BudgetNote } from '@/components/ui/budget-note';
 
-// The charting library loads after the page itself.
-const ChartGrid = dynamic(() => import('./chart-grid').then((module) => module.ChartGrid), {
-  ssr: false,
-  loading: () => <ChartsSkeleton />,
-});
+// The charting library loads after the page itself, together with the data.
+const ChartGrid = lazyComponent(
+  () => import('./chart-grid').then((module) => module.ChartGrid),
+  ChartsSkeleton,
+);
 
-const TimelineView = dynamic(() => import('./timeline/timeline-view').then((module) => module.TimelineView), {
-  ssr: false,
-  loading: () => <ChartsSkeleton />,
-});
+const TimelineView = lazyComponent(
+  () => import('./timeline/timeline-view').then((module) => module.TimelineView),
+  ChartsSkeleton,
+);
+
+ChartGrid.preload();
 
 interface MetricsPageProps {
   readonly cluster: string;

@@ -1,10 +1,10 @@
 'use client';
 
 import { ChevronDown, Ellipsis, GitCompareArrows, Plus, Undo2, Users, ZoomIn, ZoomOut } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Segmented } from '@/components/ui/segmented';
@@ -14,7 +14,7 @@ import { usePeriodText } from './load/use-period-text';
 import { MemberLegend } from './member-legend';
 import { shownRange, views, type MetricsState } from './use-metrics-state';
 
-const KeyPicker = dynamic(() => import('./key-picker').then((module) => module.KeyPicker), { ssr: false });
+const KeyPicker = lazyComponent(() => import('./key-picker').then((module) => module.KeyPicker));
 const rangePicker = onDemand(() => import('./range-picker'));
 
 interface ToolbarProps {

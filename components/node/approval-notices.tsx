@@ -8,7 +8,7 @@ import { Link } from '@/components/ui/link';
 import { useNow } from '@/components/ui/now';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { useApprovalRequests } from '@/lib/queries/approvals';
 import { pagePaths } from '@/lib/queries/paths';
@@ -17,7 +17,7 @@ import { ReturnedDrafts } from './returned-drafts';
 import { requestStateOf, shownRequests } from './shown-requests';
 
 export interface ApprovalNoticesProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
 }
 

@@ -36,12 +36,13 @@ function lastChangeIn(rows: readonly ChangeRow[], mzxid: string | null): ChangeR
 
 /**
  * Returns the change that led to the znode's present state: undefined while loading, and null if the history lacks it.
- * `mzxid` is null if the znode does not exist.
+ * `mzxid` is null if the znode does not exist. The history is only asked if `isListed`.
  */
 export function useLastChange(
   cluster: string,
   path: string,
   mzxid: string | null,
+  isListed = true,
 ): ChangeRow | null | undefined {
   const client = useQueryClient();
   const [opened, setOpened] = useState({ path, mzxid });
@@ -53,7 +54,7 @@ export function useLastChange(
     client
       .getQueriesData<NodeResponse>({ queryKey: nodeKey(cluster, path) })
       .some(([, node]) => node !== undefined && consoleTime(Date.now()) - node.stat.mtime < recentMs);
-  const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, rowsMax, {
+  const { data, isPending } = useNewestChanges(cluster, isListed ? { by: 'all', path } : null, rowsMax, {
     mark: mzxid,
     again: ({ changes }, attempts) =>
       lastChangeIn(changes, mzxid) === undefined && attempts < attemptsMax && mayStillCome() && retryDelayMs,

@@ -1,11 +1,11 @@
 'use client';
 
 import { ArrowLeft } from 'lucide-react';
-import dynamic from 'next/dynamic';
-import { useContext, useEffect, useState, type ReactNode } from 'react';
+import { memo, useContext, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { IconButton } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePageReading } from '@/components/ui/page-reading';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
@@ -27,32 +27,28 @@ import { useShownNode, type ShownNode } from './use-shown-node';
 import { ValueSkeleton } from './value/value-skeleton';
 
 // The tabs are loaded while the znode is read, and everything else on first use.
-const NodeTabs = dynamic(() => import('./node-tabs').then((module) => module.NodeTabs), {
-  ssr: false,
-  loading: () => <ValueSkeleton />,
-});
-const RestrictedState = dynamic(() => import('./restricted-state').then((module) => module.RestrictedState), {
-  ssr: false,
-  loading: () => <ValueSkeleton />,
-});
-const GoneState = dynamic(() => import('./gone-state').then((module) => module.GoneState), { ssr: false });
-const NodeSummary = dynamic(() => import('./node-status').then((module) => module.NodeSummary), {
-  ssr: false,
-});
-const NodeNotices = dynamic(() => import('./node-status').then((module) => module.NodeNotices), {
-  ssr: false,
-});
-const ReadOptions = dynamic(() => import('./read-options').then((module) => module.ReadOptions), {
-  ssr: false,
-});
-const PastNote = dynamic(() => import('./past-note').then((module) => module.PastNote), { ssr: false });
-const NoAccess = dynamic(() => import('@/components/editing/no-access').then((module) => module.NoAccess), {
-  ssr: false,
-});
-const FormDrafts = dynamic(() => import('./form-drafts').then((module) => module.FormDrafts), { ssr: false });
-const StrandedDrafts = dynamic(() => import('./stranded-drafts').then((module) => module.StrandedDrafts), {
-  ssr: false,
-});
+const NodeTabs = lazyComponent(() => import('./node-tabs').then((module) => module.NodeTabs), ValueSkeleton);
+const RestrictedState = lazyComponent(
+  () => import('./restricted-state').then((module) => module.RestrictedState),
+  ValueSkeleton,
+);
+const GoneState = lazyComponent(() => import('./gone-state').then((module) => module.GoneState));
+const NodeSummary = lazyComponent(() => import('./node-status').then((module) => module.NodeSummary));
+const NodeNotices = lazyComponent(() => import('./node-status').then((module) => module.NodeNotices));
+const ReadOptions = lazyComponent(() => import('./read-options').then((module) => module.ReadOptions));
+const PastNote = lazyComponent(() => import('./past-note').then((module) => module.PastNote));
+const NoAccess = lazyComponent(() =>
+  import('@/components/editing/no-access').then((module) => module.NoAccess),
+);
+const FormDrafts = lazyComponent(() => import('./form-drafts').then((module) => module.FormDrafts));
+const StrandedDrafts = lazyComponent(() =>
+  import('./stranded-drafts').then((module) => module.StrandedDrafts),
+);
+
+// Nearly every visit needs these, so they load while the page starts.
+NodeTabs.preload();
+NodeSummary.preload();
+NodeNotices.preload();
 
 export interface NodePaneProps extends TabsState {
   readonly path: string;
@@ -68,7 +64,6 @@ export interface NodePaneProps extends TabsState {
 export function NodePane(props: NodePaneProps) {
   const readable = useReadablePath();
   const { cluster, path } = props;
-  useEffect(() => void import('./node-tabs').catch(() => undefined), []);
   const shown = useShownNode(cluster.id, path);
   const { query, node, readError, gone, sync, setSync } = shown;
   const refreshNode = useRefreshNode(cluster.id);
@@ -140,7 +135,7 @@ interface PaneHeaderProps extends NodePaneProps {
   readonly bookmark: BookmarkState;
 }
 
-function PaneHeader(props: PaneHeaderProps) {
+const PaneHeader = memo(function PaneHeader(props: PaneHeaderProps) {
   const { path, bookmark, watchButton, onBack, onGo } = props;
   const refused = useRefusal(props.cluster)('edit', 'child', path);
   const t = useTranslations('node.path');
@@ -165,7 +160,7 @@ function PaneHeader(props: PaneHeaderProps) {
       </div>
     </header>
   );
-}
+});
 
 interface NoticesProps extends NodePaneProps {
   readonly shown: ShownNode;

@@ -9,7 +9,7 @@ import { Link } from '@/components/ui/link';
 import { useReadableText } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { needsApproval } from '@/lib/queries/approval-paths';
 import { pagePaths } from '@/lib/queries/paths';
@@ -20,7 +20,7 @@ import { LastChange, useLastChange } from './last-change';
 import { NoticeBar } from './notice-bar';
 
 export interface NodeStatusProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   /** Undefined if there is no znode at the path. */
   readonly node: NodeResponse | undefined;
@@ -52,7 +52,7 @@ export function NodeSummary({ cluster, path, node }: NodeStatusProps) {
 function Changed({ cluster, node }: { readonly cluster: string; readonly node: NodeResponse }) {
   const t = useTranslations('node.last');
   const { mzxid, mtime } = node.stat;
-  const row = useLastChange(cluster, node.path, mzxid);
+  const row = useLastChange(cluster, node.path, mzxid, node.mayHaveHistory === true);
   if (row !== undefined && row !== null) return <LastChange cluster={cluster} row={row} what="changed" />;
   return mtime > 0 && t.rich('changed', { time: () => <Time at={mtime} hasAge /> });
 }

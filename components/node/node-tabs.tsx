@@ -1,15 +1,15 @@
 'use client';
 
-import dynamic from 'next/dynamic';
-import { useState, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useClusterDrafts, useDraft } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
 import { holdEnter } from '@/components/review/hold-enter';
+import { lazyComponent } from '@/components/ui/lazy';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Tabs } from '@/components/ui/tabs';
 import { Num } from '@/components/ui/values';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { urlOfName } from '@/lib/base/url-names';
 import { nodeName, parentPath } from '@/lib/protocol/path';
@@ -25,16 +25,16 @@ import { isValueRecord } from './value/value-record';
 import { ValueTab } from './value/value-tab';
 
 // Everything that the value tab does not need is loaded on first use.
-const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatTab), { ssr: false });
-const ChildrenTab = dynamic(() => import('./children/children-tab').then((module) => module.ChildrenTab), {
-  ssr: false,
-});
-const UrlTable = dynamic(() => import('./url-table').then((module) => module.UrlTable), { ssr: false });
+const StatTab = lazyComponent(() => import('./stat-tab').then((module) => module.StatTab));
+const ChildrenTab = lazyComponent(() =>
+  import('./children/children-tab').then((module) => module.ChildrenTab),
+);
+const UrlTable = lazyComponent(() => import('./url-table').then((module) => module.UrlTable));
 const saveFlow = onDemand(() => import('./save/save-flow'));
 
 /** The props that the page provides for the tabs of a znode. */
 export interface TabsState {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** Null selects the tab that has a draft or content. */
   readonly tab: NodeTab | null;
   readonly onTab: (tab: NodeTab | null) => void;
@@ -78,6 +78,7 @@ export function NodeTabs(props: NodeTabsProps) {
   const tab = props.tab ?? opened.tab;
   const hasDraft = (name: NodeTab): boolean =>
     name === 'children' ? below.length > 0 : drafts.some((part) => part === name);
+  const labels = useLabels(node.stat.numChildren, nodeTabs.filter(hasDraft).join());
   const kept = useDraft(cluster.id, path, 'value', isValueRecord);
   const value = useValueDraft(node, kept, props.onReveal !== null);
   const flow = useOnDemand(saveFlow, value.dirty);
@@ -125,9 +126,9 @@ export function NodeTabs(props: NodeTabsProps) {
         notices={props.notices}
         className="min-h-0 grow"
         panelClassName="overflow-hidden"
-        items={nodeTabs.map((name) => ({
+        items={nodeTabs.map((name, index) => ({
           value: name,
-          label: <TabLabel tab={name} node={node} hasDraft={hasDraft(name)} />,
+          label: labels[index],
           content: contents[name],
         }))}
       />
@@ -181,22 +182,32 @@ function Children(props: NodeTabsProps & { readonly drafts: readonly DraftKey[] 
   return <ChildrenTab key={path} {...props} path={path} stat={stat} onOpen={open} onCreate={create} />;
 }
 
-function TabLabel({
-  tab,
-  node,
-  hasDraft,
-}: {
+/** Returns the same labels until one changes. `drafted` lists the tabs that have a draft. */
+function useLabels(count: number, drafted: string): readonly ReactNode[] {
+  return useMemo(
+    () =>
+      nodeTabs.map((tab) => (
+        <TabLabel key={tab} tab={tab} count={count} hasDraft={drafted.split(',').includes(tab)} />
+      )),
+    [count, drafted],
+  );
+}
+
+interface TabLabelProps {
   readonly tab: NodeTab;
-  readonly node: NodeResponse;
+  /** The number of children. */
+  readonly count: number;
   readonly hasDraft: boolean;
-}) {
+}
+
+function TabLabel({ tab, count, hasDraft }: TabLabelProps) {
   const t = useTranslations('node.tabs');
   return (
     <>
       {t(tab)}
       {tab === 'children' && (
         <span className="min-w-[3ch] text-left text-xs font-normal text-ink-3">
-          <Num value={node.stat.numChildren} />
+          <Num value={count} />
         </span>
       )}
       {hasDraft && <span aria-hidden className="-mr-2 -ml-1 size-1.5 rounded-full bg-accent-text" />}

@@ -1,11 +1,12 @@
 'use client';
 
-import { useEffect } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
+import { useSteady } from '@/components/ui/use-steady';
 import { bookmarksMax } from '@/lib/base/saved-paths';
-import { useSavedPaths } from '@/lib/queries/saved-paths';
+import { noteVisit, toggleBookmark, useIsBookmarked } from '@/lib/queries/saved-paths';
 
 export interface BookmarkState {
   readonly is: boolean;
@@ -24,18 +25,17 @@ export function useBookmark(
 ): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();
-  const saved = useSavedPaths(cluster);
-  const { visit } = saved;
+  const is = useIsBookmarked(cluster, path);
   useEffect(() => {
     if (!exists) return;
-    if (!isPassing) return visit(path);
-    const timer = setTimeout(() => visit(path), passingMs);
+    if (!isPassing) return noteVisit(cluster, path);
+    const timer = setTimeout(() => noteVisit(cluster, path), passingMs);
     return () => clearTimeout(timer);
-  }, [exists, isPassing, path, visit]);
-  const toggle = (): void => {
-    if (saved.toggle(path)) return;
+  }, [exists, isPassing, cluster, path]);
+  const toggle = useSteady((): void => {
+    if (toggleBookmark(cluster, path)) return;
     toast({ tone: 'danger', title: t('full', { max: String(bookmarksMax) }), detail: t('fullNext') });
-  };
+  });
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const within = event.target instanceof HTMLElement ? event.target.closest('[role="dialog"]') : null;
@@ -45,6 +45,6 @@ export function useBookmark(
     };
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
-  });
-  return { is: saved.has(path), toggle };
+  }, [toggle]);
+  return useMemo(() => ({ is, toggle }), [is, toggle]);
 }

@@ -2,7 +2,7 @@
 
 import { useCallback } from 'react';
 import { useTranslations } from 'use-intl';
-import type { ClusterView, Grant } from '@/lib/api/clusters';
+import type { ClusterInfo, Grant } from '@/lib/api/clusters';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { usePermissions } from '@/lib/queries/permissions';
 
@@ -21,7 +21,7 @@ export type Refusal = (
 ) => string | null;
 
 export function useRefusal(
-  { id, refusesChanges }: Pick<ClusterView, 'id' | 'refusesChanges'>,
+  { id, refusesChanges }: Pick<ClusterInfo, 'id' | 'refusesChanges'>,
   /** Checks against the live tree, even if the page shows a point in time. */
   ignoresPointInTime = false,
 ): Refusal {

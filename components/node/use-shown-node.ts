@@ -12,6 +12,7 @@ import { knownNode } from '@/lib/queries/known-node';
 import { useLive, useLiveNode, useRowStore } from '@/lib/queries/live';
 import { watchKey } from '@/lib/queries/live-client';
 import { usePointInTime } from '@/lib/queries/point-in-time';
+import { nodeKey } from '@/lib/queries/tree-keys';
 import { useNode } from '@/lib/queries/znodes';
 import { placeholderBytesMax } from './first-tab';
 import { isValueRecord } from './value/value-record';
@@ -70,6 +71,15 @@ function useEarlyChildren(cluster: string, path: string): void {
   }, [client, rows, cluster, path, at]);
 }
 
+/** No watch reports a change of an ACL or a mask. So a znode that is opened again is shown at once, and read again. */
+function useExpiry(cluster: string, path: string): void {
+  const client = useQueryClient();
+  useEffect(
+    () => () => void client.invalidateQueries({ queryKey: nodeKey(cluster, path), refetchType: 'none' }),
+    [client, cluster, path],
+  );
+}
+
 /** Reads the znode of the pane, and keeps it up to date. */
 export function useShownNode(cluster: string, path: string): ShownNode {
   const [full, setFull] = useState<string | null>(null);
@@ -81,7 +91,10 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   const known = useKnownNode(path);
   const query = useNode(cluster, path, how, Object.values(how).includes(true) ? undefined : known);
   useEarlyChildren(cluster, path);
+  useExpiry(cluster, path);
   const { rows } = useLive();
+  const shownRows = useRowStore();
+  useEffect(() => query.data && shownRows.noteAcl(query.data), [shownRows, query.data]);
   const isRead = query.isSuccess && !query.isPlaceholderData;
   // A Stat that arrived during the first read found no znode to be compared with.
   useEffect(() => (isRead ? rows.recheck(path) : undefined), [rows, path, isRead]);

@@ -1,9 +1,9 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { PartialNote } from '@/components/lenses/partial-note';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Link } from '@/components/ui/link';
 import { Page, Panel } from '@/components/ui/panel';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
@@ -17,9 +17,8 @@ import { RecoveryPanel } from './recovery-panel';
 import { SampleOffer } from './sample-offer';
 import { VerdictLine } from './verdict-line';
 
-const SystemsCard = dynamic(
-  () => import('@/components/lenses/systems-card').then((module) => module.SystemsCard),
-  { ssr: false },
+const SystemsCard = lazyComponent(() =>
+  import('@/components/lenses/systems-card').then((module) => module.SystemsCard),
 );
 
 const changesShown = 4;

@@ -1,9 +1,9 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { useProblemText } from '@/components/ui/problem-text';
@@ -17,9 +17,9 @@ import { useCauseLine } from './cause-line';
 import type { ProblemDetailsProps } from './problem-details';
 import { ElectionRow, recentElection } from './election-row';
 
-const ProblemDetails = dynamic(() => import('./problem-details').then((module) => module.ProblemDetails), {
-  ssr: false,
-});
+const ProblemDetails = lazyComponent(() =>
+  import('./problem-details').then((module) => module.ProblemDetails),
+);
 
 export interface ProblemListProps {
   readonly cluster: string;

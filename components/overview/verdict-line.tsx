@@ -1,13 +1,13 @@
 'use client';
 
 import { RefreshCw, Shield, ShieldAlert, ShieldCheck, ShieldX } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { useFirstLine } from '@/components/ui/first-line';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useNow } from '@/components/ui/now';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
@@ -19,9 +19,9 @@ import { formatTime } from '@/lib/base/format';
 import { sentenceGap } from '@/lib/base/punctuation';
 import { useCauseLine } from './cause-line';
 
-const VerdictEvidence = dynamic(() => import('./verdict-evidence').then((module) => module.VerdictEvidence), {
-  ssr: false,
-});
+const VerdictEvidence = lazyComponent(() =>
+  import('./verdict-evidence').then((module) => module.VerdictEvidence),
+);
 
 const styles = {
   good: { icon: ShieldCheck, box: '', mark: 'bg-good-soft text-good-text' },

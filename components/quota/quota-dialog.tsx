@@ -13,7 +13,7 @@ import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { RestoredNote } from '@/components/ui/restored-note';
 import { scrollInDialog } from '@/components/ui/scroll-in-dialog';
 import { ErrorNote } from '@/components/ui/states';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
@@ -26,7 +26,7 @@ import { formOf, limitNames, planOf, type QuotaForm } from './quota-form';
 import { useQuotaEdit } from './use-quota-edit';
 
 export interface QuotaDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   /** Why the quota cannot be changed. Null if it can. */
   readonly refused: string | null;
@@ -197,7 +197,7 @@ function QuotaEditor(props: EditorProps) {
 }
 
 interface ConfirmDeleteProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly open: boolean;
   readonly busy: boolean;

@@ -10,7 +10,7 @@ import type { DialogProps } from '@/components/ui/dialog-impl';
 import { ErrorNote } from '@/components/ui/states';
 import { SubmitButton, SubmitFields, type SubmitState } from '@/components/ui/submit-fields';
 import { warns } from '@/lib/api/advice-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { AdviceNotes, type AdviceNotesProps } from './advice-notes';
 import type { LoadedAdvice } from './use-advice';
 import { useReviewFocus, type ReviewFocus } from './use-review-focus';
@@ -22,7 +22,7 @@ interface ReviewAction {
 
 export interface ReviewDialogProps
   extends AdviceNotesProps, Pick<DialogProps, 'title' | 'description' | 'losesInput' | 'staysOpen'> {
-  readonly cluster: ClusterView | undefined;
+  readonly cluster: ClusterInfo | undefined;
   /** The change, as old → new. */
   readonly children?: ReactNode;
   readonly advice: LoadedAdvice;

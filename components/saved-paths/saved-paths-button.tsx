@@ -1,16 +1,16 @@
 'use client';
 
 import { Bookmark } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { lazyComponent } from '@/components/ui/lazy';
 import type { SavedPathsProps } from './saved-paths-list';
 
-const SavedPathsPopup = dynamic(() => import('./saved-paths-list').then((module) => module.SavedPathsList), {
-  ssr: false,
-});
+const SavedPathsPopup = lazyComponent(() =>
+  import('./saved-paths-list').then((module) => module.SavedPathsList),
+);
 
 export function SavedPathsButton({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');

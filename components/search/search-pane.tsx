@@ -15,7 +15,7 @@ import { usePageReading } from '@/components/ui/page-reading';
 import { PlanContext } from '@/components/ui/plan-offer';
 import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { EmptyState } from '@/components/ui/states';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { SearchView } from '@/lib/api/searches';
 import { useJobs } from '@/lib/queries/jobs';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -27,7 +27,7 @@ import { SearchStatus } from './search-status';
 import { keepInHistory, requestOf, useSearchChoice } from './use-search-choice';
 
 export interface SearchPaneProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The znode that the page shows beside the results. */
   readonly selected: string | null;
   readonly onSelect: (path: string, isInValue: boolean) => void;
@@ -160,7 +160,7 @@ function useChosen(selected: string | null, onSelect: SearchPaneProps['onSelect'
   return [chosen, onChoose] as const;
 }
 
-function useReplace(cluster: ClusterView, { view, isRunning }: LiveSearch, replacement: string) {
+function useReplace(cluster: ClusterInfo, { view, isRunning }: LiveSearch, replacement: string) {
   const t = useTranslations('search');
   const may = usePermissions(cluster.id);
   const plan = useContext(PlanContext);

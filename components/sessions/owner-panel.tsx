@@ -1,11 +1,11 @@
 'use client';
 
 import { ChevronDown, ChevronUp, Zap } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Link } from '@/components/ui/link';
 import { useMemberNames } from '@/components/ui/member-names';
 import { ReadAt } from '@/components/ui/read-at';
@@ -19,14 +19,9 @@ import { usePermissions } from '@/lib/queries/permissions';
 import { useReadSessions, useSession } from '@/lib/queries/sessions';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 
-const SessionFacts = dynamic(() => import('./session-facts').then((module) => module.SessionFacts), {
-  ssr: false,
-});
-const ReadingNotes = dynamic(
-  () => import('@/components/ui/reading-notes').then((module) => module.ReadingNotes),
-  {
-    ssr: false,
-  },
+const SessionFacts = lazyComponent(() => import('./session-facts').then((module) => module.SessionFacts));
+const ReadingNotes = lazyComponent(() =>
+  import('@/components/ui/reading-notes').then((module) => module.ReadingNotes),
 );
 
 /** Whether the client is unknown because a member did not report it, rather than because the session has none. */

@@ -1,7 +1,6 @@
 'use client';
 
 import { SearchX, Users } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useDeferredValue, useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
@@ -9,6 +8,7 @@ import { useNameSearch } from '@/components/clients/use-name-search';
 import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { usePageReading } from '@/components/ui/page-reading';
 import { formatNumber } from '@/lib/base/format';
@@ -29,25 +29,11 @@ import { matchingSessions } from './session-rows';
 import { useSessionsUrlState, type SessionsUrlState } from './use-sessions-url-state';
 
 const loading = () => <Skeleton className="m-3 h-80" />;
-const SessionTable = dynamic(() => import('./session-table').then((module) => module.SessionTable), {
-  ssr: false,
-  loading,
-});
-const HostTable = dynamic(() => import('./host-table').then((module) => module.HostTable), {
-  ssr: false,
-  loading,
-});
-const SessionDetail = dynamic(() => import('./session-detail').then((module) => module.SessionDetail), {
-  ssr: false,
-});
-const WatchesView = dynamic(() => import('./watches-view').then((module) => module.WatchesView), {
-  ssr: false,
-  loading,
-});
-const LabelsView = dynamic(() => import('./labels/labels-view').then((module) => module.LabelsView), {
-  ssr: false,
-  loading,
-});
+const SessionTable = lazyComponent(() => import('./session-table').then((module) => module.SessionTable));
+const HostTable = lazyComponent(() => import('./host-table').then((module) => module.HostTable));
+const SessionDetail = lazyComponent(() => import('./session-detail').then((module) => module.SessionDetail));
+const WatchesView = lazyComponent(() => import('./watches-view').then((module) => module.WatchesView));
+const LabelsView = lazyComponent(() => import('./labels/labels-view').then((module) => module.LabelsView));
 
 export function SessionsPage({ cluster, tabs }: { readonly cluster: string; readonly tabs: ReactNode }) {
   const t = useTranslations('frame');

@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { ClusterName } from '@/components/ui/cluster-name';
 import { Textarea } from '@/components/ui/input';
 import { Panel } from '@/components/ui/panel';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { visibleName } from '@/lib/base/visible-name';
 import type { TerminalEntry } from './commands/terminal';
 import { EntryView, NoteText, type JobBrief } from './entry-view';
@@ -21,7 +21,7 @@ export function TerminalPanel({
   cluster,
   jobBrief,
 }: {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly jobBrief: JobBrief;
 }) {
   const t = useTranslations('terminal');

@@ -2,7 +2,7 @@
 
 import { useRef, useState, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { complete } from './commands/complete';
 import type { Terminal, TerminalState } from './commands/terminal';
 
@@ -18,7 +18,7 @@ export interface Line {
 
 /** Manages the input line and its keys. Text that was typed ahead never becomes the answer to a prompt. */
 export function useLine(
-  cluster: ClusterView,
+  cluster: ClusterInfo,
   terminal: Terminal,
   { history, isBusy, question }: TerminalState,
 ): Line {

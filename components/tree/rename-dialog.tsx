@@ -3,12 +3,12 @@
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { RenameField } from './rename-field';
 import { useZnodeCommands } from '@/components/ui/znode-commands';
 
 export interface RenameDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly onClose: () => void;
 }

@@ -1,25 +1,24 @@
 'use client';
 
 import { ChevronsDownUp } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useMemo, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { DraftsMenuProps } from '@/components/editing/drafts-menu';
 import { useClusterDrafts } from '@/components/editing/use-draft';
 import { IconButton } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
+import { lazyComponent } from '@/components/ui/lazy';
 import { draftMarksOf } from './draft-marks';
 import { countRows } from './tree-model';
 import { TreeView } from './tree-view';
 import { useFind, type FindOptions } from './use-find';
 import { useRowLabels } from './use-row-labels';
 
-const DraftsMenu = dynamic(
-  () => import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
-  { ssr: false },
+const DraftsMenu = lazyComponent(() =>
+  import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
 );
 
-const FindStatus = dynamic(() => import('./find-status').then((module) => module.FindStatus), { ssr: false });
+const FindStatus = lazyComponent(() => import('./find-status').then((module) => module.FindStatus));
 
 export interface TreePaneProps extends FindOptions {
   /** Opens the search with the field's text. */

@@ -1,7 +1,6 @@
 'use client';
 
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual';
-import dynamic from 'next/dynamic';
 import {
   useCallback,
   useEffect,
@@ -14,6 +13,7 @@ import {
   type RefObject,
 } from 'react';
 import { useTranslations } from 'use-intl';
+import { lazyComponent } from '@/components/ui/lazy';
 import { pointedIndex, useZnodeCommands } from '@/components/ui/znode-commands';
 import { parentPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
@@ -28,10 +28,11 @@ import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
 import { isOnZnode, useCursor } from './use-cursor';
 import { useDrag } from './use-drag';
 import { useMarks } from './use-marks';
+import { usePrefetch } from './use-prefetch';
 import { indexOf, useTreeInput, type TreeHandlers } from './use-tree-input';
 import { useVisibleWatches } from './use-visible-watches';
 
-const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
+const MarksBar = lazyComponent(() => import('./marks-bar').then((module) => module.MarksBar));
 
 const overscanRows = 24;
 
@@ -92,6 +93,7 @@ export function TreeView(props: TreeViewProps) {
     return row?.kind === 'node' && row.isDeleted !== true ? row : null;
   };
   const drag = useDrag(rowAt, (path) => stats.get(path)?.stat?.numChildren !== 0 && props.onExpand([path]));
+  const prefetch = usePrefetch(props.cluster, rows, activeIndex);
   const menuRow = menu?.paths.length === 1 && 'x' in menu.anchor ? menu.paths[0]! : null;
   return (
     <>
@@ -104,6 +106,7 @@ export function TreeView(props: TreeViewProps) {
           tabIndex={0}
           aria-activedescendant={`${base}-${activeIndex}`}
           {...input}
+          {...prefetch}
           {...drag.handlers}
           style={{ height: virtualizer.getTotalSize() }}
           className="group/tree relative min-h-full w-full outline-none select-none"

@@ -3,7 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useParams } from 'next/navigation';
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { isApiError } from '@/lib/api/errors';
 import { ancestorPaths, isWithin } from '@/lib/protocol/path';
 import type { OwnMove } from '@/lib/queries/own-moves';
@@ -40,11 +40,15 @@ export function useExpanded(path: string, start: string, moves: readonly OwnMove
     else if (path !== shown.path) setExpanded(withExpanded(expanded, ['/', ...ancestorPaths(path)]));
   }
   const [first] = useState({ expanded, path });
+  const write = useEffectEvent((folders: string[] | null) => {
+    // Even an unchanged list would render the page again.
+    if (JSON.stringify(folders) !== JSON.stringify(inUrl)) void setInUrl(folders);
+  });
   useEffect(() => {
     if (expanded === first.expanded && path === first.path) return;
     const rest = foldersForUrl([...expanded], impliedBy(path, start));
-    void setInUrl(rest.length === 0 ? null : [...rest]);
-  }, [expanded, first, path, start, setInUrl]);
+    write(rest.length === 0 ? null : [...rest]);
+  }, [expanded, first, path, start]);
   const expand = useCallback(
     (paths: readonly string[]) => setExpanded((prev) => withExpanded(prev, paths)),
     [],

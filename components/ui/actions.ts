@@ -1,7 +1,10 @@
 'use client';
 
 import type { LucideIcon } from 'lucide-react';
+import { useLayoutEffect } from 'react';
+import { Store } from '@/lib/base/store';
 import { createRegistry } from './registry';
+import { useStore } from './use-store';
 
 /** An action that a page currently offers. Its menus and the command palette use the same list, so they always agree. */
 export interface Action {
@@ -29,6 +32,19 @@ export interface ActionGroup {
   readonly actions: readonly Action[];
 }
 
+const registry = createRegistry<ActionGroup>();
+const isListed = new Store(false);
+
 /** Adds actions to the command palette while a component is mounted. */
-export const { useRegister: useRegisterActions, useAll: useRegisteredActions } =
-  createRegistry<ActionGroup>();
+export const useRegisterActions = registry.useRegister;
+
+/** Whether the palette lists the actions now. Those that are costly to compute need not be registered before. */
+export const useAreActionsListed = (): boolean => useStore(isListed);
+
+export function useRegisteredActions(): readonly ActionGroup[] {
+  useLayoutEffect(() => {
+    isListed.set(true);
+    return () => isListed.set(false);
+  }, []);
+  return registry.useAll();
+}

@@ -1,16 +1,16 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 
-export function Dot({ color }: { readonly color: ClusterView['color'] }) {
+export function Dot({ color }: { readonly color: ClusterInfo['color'] }) {
   return (
     <span aria-hidden data-cluster-color={color} className="size-2.5 shrink-0 rounded-full bg-cluster" />
   );
 }
 
 export interface ClusterNameProps {
-  readonly cluster: Pick<ClusterView, 'label' | 'color' | 'production' | 'refusesChanges'>;
+  readonly cluster: Pick<ClusterInfo, 'label' | 'color' | 'production' | 'refusesChanges'>;
 }
 
 /** Shows a cluster's colour and name, and whether it is production or read-only. */

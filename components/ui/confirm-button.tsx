@@ -1,11 +1,11 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { Button, type ButtonProps } from './button';
 
 export interface ConfirmButtonProps extends Omit<ButtonProps, 'tone' | 'children'> {
-  readonly cluster: Pick<ClusterView, 'label' | 'production'> | undefined;
+  readonly cluster: Pick<ClusterInfo, 'label' | 'production'> | undefined;
   /** The action destroys something. */
   readonly danger?: boolean;
   readonly children: string;

@@ -1,4 +1,4 @@
-/** The product's mark: a Z that joins three members. app/icon.svg has the same drawing. */
+/** The product's mark: a Z that joins three members. public/icon.svg has the same drawing. */
 const stroke = 'M9.5 10h13l-13 12h13';
 const members = [
   [9.5, 10],
@@ -24,3 +24,5 @@ export function logoUrl(background: string): string {
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><rect width="32" height="32" rx="8" fill="${background}"/><path d="${stroke}" fill="none" stroke="#fff" stroke-width="2.4" stroke-linejoin="round"/>${dots}</svg>`;
   return `data:image/svg+xml,${encodeURIComponent(svg)}`;
 }
+
+export const iconUrl = logoUrl('#3350c4');

@@ -1,7 +1,7 @@
 'use client';
 
 import { Tabs as Base } from '@base-ui/react/tabs';
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { cx } from './cx';
 
 export interface TabItem<Value extends string> {
@@ -31,18 +31,7 @@ export function Tabs<Value extends string>(props: TabsProps<Value>) {
       className={cx('flex min-h-0 flex-col', props.className)}
     >
       <div className="@container flex flex-wrap items-center border-b border-line">
-        <Base.List aria-label={props.label} className="relative flex min-w-0 gap-1 overflow-x-auto px-2">
-          {props.items.map((item) => (
-            <Base.Tab
-              key={item.value}
-              value={item.value}
-              className="flex h-9 items-center gap-1.5 px-2 text-sm font-medium whitespace-nowrap text-ink-2 hover:text-ink focus-visible:-outline-offset-2 data-active:text-ink"
-            >
-              {item.label}
-            </Base.Tab>
-          ))}
-          <Base.Indicator className="absolute bottom-0 left-0 h-0.5 w-(--active-tab-width) translate-x-(--active-tab-left) rounded-full bg-accent-text transition-transform duration-150" />
-        </Base.List>
+        <TabList label={props.label} items={props.items} />
         {props.aside !== undefined && (
           <div className="h-6 min-w-0 flex-1 px-3 @max-2xl:order-first @max-2xl:basis-full">
             {props.aside}
@@ -62,3 +51,30 @@ export function Tabs<Value extends string>(props: TabsProps<Value>) {
     </Base.Root>
   );
 }
+
+type TabListProps = Pick<TabsProps<string>, 'label' | 'items'>;
+
+const hasSameTabs = (one: TabListProps, other: TabListProps): boolean =>
+  one.label === other.label &&
+  one.items.length === other.items.length &&
+  one.items.every(
+    ({ value, label }, index) => value === other.items[index]!.value && label === other.items[index]!.label,
+  );
+
+/** Its indicator measures the layout in each render, so new contents must not render it. */
+const TabList = memo(function TabList({ label, items }: TabListProps) {
+  return (
+    <Base.List aria-label={label} className="relative flex min-w-0 gap-1 overflow-x-auto px-2">
+      {items.map((item) => (
+        <Base.Tab
+          key={item.value}
+          value={item.value}
+          className="flex h-9 items-center gap-1.5 px-2 text-sm font-medium whitespace-nowrap text-ink-2 hover:text-ink focus-visible:-outline-offset-2 data-active:text-ink"
+        >
+          {item.label}
+        </Base.Tab>
+      ))}
+      <Base.Indicator className="absolute bottom-0 left-0 h-0.5 w-(--active-tab-width) translate-x-(--active-tab-left) rounded-full bg-accent-text transition-transform duration-150" />
+    </Base.List>
+  );
+}, hasSameTabs);

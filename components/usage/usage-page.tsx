@@ -1,8 +1,8 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { NoAccess } from '@/components/editing/no-access';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, Skeleton } from '@/components/ui/panel';
 import { ErrorLine } from '@/components/ui/server-text';
@@ -20,10 +20,7 @@ const loading = () => (
     <Skeleton className="h-96 sm:h-120" />
   </>
 );
-const UsageReport = dynamic(() => import('./usage-report').then((module) => module.UsageReport), {
-  ssr: false,
-  loading,
-});
+const UsageReport = lazyComponent(() => import('./usage-report').then((module) => module.UsageReport));
 
 export function UsagePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('usage');

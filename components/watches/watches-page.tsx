@@ -1,11 +1,11 @@
 'use client';
 
 import { Eye, Plus, Users } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useStorageOwner, useVisitor } from '@/components/account/visitor';
 import { Button, IconButton } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { PageHeader, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
@@ -25,9 +25,9 @@ export interface WatchesPageProps extends Pick<ChangesPaneProps, 'everyChange'> 
   readonly cluster: string;
 }
 
-const AllWatchesDialog = dynamic(() => import('./all-watches').then((module) => module.AllWatchesDialog), {
-  ssr: false,
-});
+const AllWatchesDialog = lazyComponent(() =>
+  import('./all-watches').then((module) => module.AllWatchesDialog),
+);
 
 const box = 'min-w-0 rounded-base border border-line bg-surface';
 const panes = 'flex min-h-0 grow flex-col gap-3 lg:flex-row';

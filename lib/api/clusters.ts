@@ -176,6 +176,8 @@ export const clusterView = z.object({
   snapshot: snapshotView.optional(),
 });
 export type ClusterView = z.infer<typeof clusterView>;
+/** A cluster without the parts that change with every reading. */
+export type ClusterInfo = Omit<ClusterView, 'session' | 'health'>;
 
 export const clustersQuery = z.object({
   id: z.string().optional().describe('Lists only this cluster. The list is empty if it is unknown'),

@@ -36,6 +36,7 @@ export const nodeQuery = z.object({
   sync: z.enum(['0', '1']).default('0'),
   /** Returns a masked value too. The audit log records this. */
   reveal: z.enum(['0', '1']).default('0'),
+  history: z.enum(['0', '1']).default('0').describe('Adds `mayHaveHistory`, unless `at` is set'),
   at: pointInTimeParam,
 });
 export const nodeResponse = z.object({
@@ -52,6 +53,7 @@ export const nodeResponse = z.object({
   protobuf: protobufHint.nullable(),
   provenance,
   certainty: certainty.optional(),
+  mayHaveHistory: z.boolean().optional().describe('False if GET changes has no row for the znode'),
 });
 export type NodeResponse = z.infer<typeof nodeResponse>;
 

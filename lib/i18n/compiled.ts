@@ -1,19 +1,34 @@
+import { createHash } from 'node:crypto';
 import compile from 'icu-minify/compile';
 import { recovery as recoveryEn } from './en/recovery';
 import type { Locale } from './locale';
-import { messagesFor } from './messages';
+import { messagesFor, type Messages } from './messages';
 import { recovery as recoveryZh } from './zh-CN/recovery';
 
-const compiled = new Map<Locale, string>();
+/** Precompiles messages, so the browser needs no ICU parser (next.config.js selects use-intl's format-only build). */
 
-/**
- * Returns a catalogue with precompiled messages, so the browser needs no ICU parser (next.config.js selects use-intl's
- * format-only build). The result is JSON text, which React sends much faster than thousands of objects.
- */
-export function compiledMessagesFor(locale: Locale): string {
-  const text = compiled.get(locale) ?? JSON.stringify(compileAll(messagesFor(locale)));
-  compiled.set(locale, text);
-  return text;
+/** Returns a language's catalogue as JSON text. */
+export const compiledMessagesFor = (locale: Locale): string =>
+  JSON.stringify(compileAll(messagesFor(locale)));
+
+const fileNames = new Map<Locale, string>();
+
+/** Returns the name under which app/messages serves that text. It changes with the texts, so browsers keep the file. */
+export function messagesFileOf(locale: Locale): string {
+  if (!fileNames.has(locale)) {
+    const hash = createHash('sha256').update(JSON.stringify(messagesFor(locale)));
+    fileNames.set(locale, `${locale}.${hash.digest('hex').slice(0, 16)}.json`);
+  }
+  return fileNames.get(locale)!;
+}
+
+/** Returns a catalogue that compiles each section on first use. The server renders only a few of them. */
+export function lazyMessagesFor(locale: Locale): Messages {
+  const sections = Object.entries(messagesFor(locale)).map(([name, section]) => {
+    let compiled: unknown;
+    return [name, { enumerable: true, get: () => (compiled ??= compileAll(section)) }] as const;
+  });
+  return Object.defineProperties({}, Object.fromEntries(sections)) as Messages;
 }
 
 /** Only the page of the guided recovery loads its texts. */

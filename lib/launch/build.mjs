@@ -78,6 +78,7 @@ export const consoleSources = [
   'app',
   'components',
   ...consoleFolders.map((name) => `lib/${name}`),
+  'lib/launch/browser-imports.cjs',
   'lib/launch/built-base-path.mjs',
   'lib/launch/sample/messages.ts',
   'public',

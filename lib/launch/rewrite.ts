@@ -21,7 +21,8 @@ const compressedFromBytes = 1_024;
  * compressed once get 10, which is 6 % smaller.
  */
 const brotliQualities = { once: 5, kept: 10 } as const;
-const rewritten = /^(text\/html|text\/x-component|text\/css|(text|application)\/javascript)\b/;
+const rewritten =
+  /^(text\/html|text\/x-component|text\/css|(text|application)\/javascript|application\/json)\b/;
 
 export function encodingOf(accept: string | undefined): Encoding {
   const offers = (accept ?? '').split(',').map((part) => part.trim().toLowerCase());

@@ -1,5 +1,5 @@
 import { keepPreviousData, queryOptions, skipToken, useQuery, type QueryClient } from '@tanstack/react-query';
-import type { ClustersResponse, ClusterView, SessionView } from '@/lib/api/clusters';
+import type { ClusterInfo, ClustersResponse, ClusterView, SessionView } from '@/lib/api/clusters';
 import { api, apiKey, apiQuery } from './api';
 
 export const clustersPollMs = 5_000;
@@ -14,6 +14,8 @@ export const clusterQuery = (id: string | undefined) =>
     queryKey: [...apiKey('GET clusters'), id],
     queryFn: id === undefined ? skipToken : ({ signal }) => api('GET clusters', { query: { id }, signal }),
     refetchInterval: clustersPollMs,
+    // A component that appears between two polls needs no request of its own.
+    staleTime: clustersPollMs,
   });
 
 const partQuery = (query: { readonly limit: number; readonly name?: string }) =>
@@ -45,14 +47,26 @@ export function useClusters() {
 
 const firstOf = ({ clusters }: ClustersResponse): ClusterView | undefined => clusters[0];
 
-/** Returns undefined while loading, or if no such cluster is configured. */
-export function useCluster(cluster: string | undefined): ClusterView | undefined {
+function infoOf(response: ClustersResponse): ClusterInfo | undefined {
+  const cluster = firstOf(response);
+  if (cluster === undefined) return undefined;
+  const { session: _session, health: _health, ...info } = cluster;
+  return info;
+}
+
+/** Returns undefined while loading, or if no such cluster is configured. A poll alone does not render its user again. */
+export function useCluster(cluster: string | undefined): ClusterInfo | undefined {
+  return useQuery({ ...clusterQuery(cluster), select: infoOf }).data;
+}
+
+/** Like `useCluster`, with the console's session and the cluster's health. */
+export function useClusterStatus(cluster: string | undefined): ClusterView | undefined {
   return useQuery({ ...clusterQuery(cluster), select: firstOf }).data;
 }
 
 /** Like `useCluster` without polling, for a cluster that a page only names. */
-export function useNamedCluster(cluster: string | undefined): ClusterView | undefined {
-  return useQuery({ ...clusterQuery(cluster), select: firstOf, refetchInterval: false }).data;
+export function useNamedCluster(cluster: string | undefined): ClusterInfo | undefined {
+  return useQuery({ ...clusterQuery(cluster), select: infoOf, refetchInterval: false }).data;
 }
 
 /** Returns the id of `last` or else of the first cluster. It is null if there is none, and undefined while loading. */

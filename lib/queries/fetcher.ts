@@ -1,6 +1,7 @@
 import { ApiError, errorStatus, isApiError, type ApiErrorBody, type ApiErrorCode } from '@/lib/api/errors';
 import { reasonHeader } from '@/lib/api/reason';
 import { noteConsoleTime } from '@/lib/base/console-clock';
+import { takeEarlyResponse } from './early-responses';
 import { loginGate } from './login-gate';
 
 /** The transport below the typed client (api.ts). Error responses become an ApiError with the body's code. */
@@ -46,19 +47,23 @@ async function send(url: string, options: RequestOptions): Promise<unknown> {
   let response: Response;
   let text: string;
   try {
-    response = await fetch(url, {
-      method,
-      headers: {
-        accept: 'application/json',
-        ...(bytes !== undefined && { 'content-type': 'application/octet-stream' }),
-        ...(body !== undefined && { 'content-type': 'application/json' }),
-        ...(reason.trim() === '' ? {} : { [reasonHeader]: encodeURIComponent(reason.trim()) }),
-      },
-      body: bytes ?? (body === undefined ? undefined : JSON.stringify(body)),
-      signal: deadline.signal,
-      cache: 'no-store',
-    });
-    noteConsoleTime(response.headers.get('date'), Date.now());
+    const pending = method === 'GET' ? takeEarlyResponse(url) : null;
+    const early = pending && (await Promise.race([pending, whenAborted(deadline.signal)]));
+    response =
+      early?.response ??
+      (await fetch(url, {
+        method,
+        headers: {
+          accept: 'application/json',
+          ...(bytes !== undefined && { 'content-type': 'application/octet-stream' }),
+          ...(body !== undefined && { 'content-type': 'application/json' }),
+          ...(reason.trim() === '' ? {} : { [reasonHeader]: encodeURIComponent(reason.trim()) }),
+        },
+        body: bytes ?? (body === undefined ? undefined : JSON.stringify(body)),
+        signal: deadline.signal,
+        cache: 'no-store',
+      }));
+    noteConsoleTime(response.headers.get('date'), early?.at ?? Date.now());
     text = await response.text();
   } catch (cause) {
     if (signal?.aborted === true) throw cause;
@@ -72,6 +77,9 @@ async function send(url: string, options: RequestOptions): Promise<unknown> {
   if (method === 'GET' && error.code === 'STARTING') throw new ConsoleUnreachableError(error.message);
   throw error;
 }
+
+const whenAborted = (signal: AbortSignal): Promise<null> =>
+  new Promise((resolve) => signal.addEventListener('abort', () => resolve(null)));
 
 /** Combines the caller's signal with a timeout. Some supported browsers lack `AbortSignal.any`. */
 function signalWithTimeout(signal: AbortSignal | undefined, timeoutMs: number) {

@@ -20,13 +20,34 @@ function write(cluster: string, places: SavedPaths): void {
 
 export interface SavedPathsStore {
   readonly places: SavedPaths;
-  readonly visit: (path: string) => void;
   readonly clearRecent: () => void;
   readonly has: (path: string) => boolean;
-  /** Adds or removes a bookmark. Returns false if the limit of bookmarks is reached. */
   readonly toggle: (path: string) => boolean;
   readonly rename: (path: string, name: string) => void;
 }
+
+/** Unlike `useSavedPaths`, it does not render its caller again for every opened znode. */
+export const savedPathsOf = (cluster: string): SavedPaths => read(cluster);
+
+export function noteVisit(cluster: string, path: string): void {
+  const next = withRecentPath(read(cluster), path);
+  if (next !== read(cluster)) write(cluster, next);
+}
+
+/** Adds or removes a bookmark. Returns false if the limit of bookmarks is reached. */
+export function toggleBookmark(cluster: string, path: string): boolean {
+  const now = read(cluster);
+  const next = isBookmarked(now, path) ? withoutBookmark(now, path) : withBookmark(now, path);
+  if (next !== null) write(cluster, next);
+  return next !== null;
+}
+
+export const useIsBookmarked = (cluster: string, path: string): boolean =>
+  useSyncExternalStore(
+    subscribe,
+    () => isBookmarked(read(cluster), path),
+    () => false,
+  );
 
 export function useSavedPaths(cluster: string): SavedPathsStore {
   const places = useSyncExternalStore(
@@ -37,18 +58,9 @@ export function useSavedPaths(cluster: string): SavedPathsStore {
   return useMemo(
     () => ({
       places,
-      visit: (path) => {
-        const next = withRecentPath(read(cluster), path);
-        if (next !== read(cluster)) write(cluster, next);
-      },
       clearRecent: () => write(cluster, { ...read(cluster), recent: [] }),
       has: (path) => isBookmarked(places, path),
-      toggle: (path) => {
-        const now = read(cluster);
-        const next = isBookmarked(now, path) ? withoutBookmark(now, path) : withBookmark(now, path);
-        if (next !== null) write(cluster, next);
-        return next !== null;
-      },
+      toggle: (path) => toggleBookmark(cluster, path),
       rename: (path, name) => write(cluster, withBookmarkName(read(cluster), path, name)),
     }),
     [cluster, places],

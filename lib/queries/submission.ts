@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobView, PlannedChange } from '@/lib/api/jobs';
 import { needsApproval } from './approval-paths';
 import { useRequestApproval } from './approvals';
@@ -20,7 +20,7 @@ export interface Submission {
 }
 
 /** Holds the reason for a change of these paths, and submits the change if one of them needs approval. */
-export function useSubmission(cluster: ClusterView, paths: readonly string[]): Submission {
+export function useSubmission(cluster: ClusterInfo, paths: readonly string[]): Submission {
   const { mutateAsync } = useRequestApproval(cluster.id);
   const [reason, setReason] = useState('');
   const [emergency, setEmergency] = useState(false);

@@ -11,6 +11,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import type { CreateNodeRequest, NodeResponse, SetAclRequest, SetDataRequest } from '@/lib/api/znodes';
 import { parentPath } from '@/lib/protocol/path';
 import { api, apiQuery } from './api';
+import { nodeAddress, type NodeReading } from './node-address';
 import { usePointInTime } from './point-in-time';
 import { childrenKey, listsKey, nodeKey } from './tree-keys';
 
@@ -26,18 +27,10 @@ export const isAncestorOnlyError = (error: unknown): boolean =>
 export async function readNode(
   cluster: string,
   path: string,
-  how: { full?: boolean; sync?: boolean; reveal?: boolean; at?: number },
+  how: NodeReading,
   signal?: AbortSignal,
 ): Promise<NodeResponse> {
-  const { full = false, sync = false, reveal = false, at } = how;
-  const query = {
-    path,
-    full: full ? '1' : '0',
-    sync: sync ? '1' : '0',
-    reveal: reveal ? '1' : undefined,
-    at,
-  } as const;
-  const node = await api('GET clusters/[cluster]/node', { cluster, query, signal });
+  const node = await api('GET clusters/[cluster]/node', { ...nodeAddress(cluster, path, how), signal });
   if ('isWay' in node) throw new ApiError('FORBIDDEN', `Your roles grant only znodes below ${path}.`, node);
   return node;
 }

@@ -21,13 +21,26 @@ function browser(first: string) {
       listen(state, String(url));
     },
   };
+  const reported: string[] = [];
   const leaving = new NavigationGuard(
     history,
     () => entries.at(-1)!,
     (url) => url,
+    () => reported.push(entries.at(-1)!),
   );
-  return { entries, heard, history, leaving };
+  return { entries, heard, reported, history, leaving };
 }
+
+test('the router does not hear of a page’s own changes, and the page hears of all', () => {
+  const { heard, reported, history, leaving } = browser('/tree');
+  leaving.patchHistory();
+  history.pushState(null, '', '/tree?path=a');
+  history.replaceState(null, '', '/tree?path=a&open=b');
+  leaving.start('/tree');
+  history.pushState(ofRouter, '', '/tree');
+  expect(heard).toEqual([]);
+  expect(reported).toEqual(['/tree?path=a', '/tree?path=a&open=b', '/tree']);
+});
 
 test('a URL replacement by the page being left is kept, and does not cancel the navigation', () => {
   const { entries, heard, history, leaving } = browser('/tree');
@@ -36,7 +49,7 @@ test('a URL replacement by the page being left is kept, and does not cancel the 
   history.pushState(ofRouter, '', '/changes');
   history.replaceState(null, '', '/changes?kind=set');
   expect(entries).toEqual(['/tree?open=b', '/changes?kind=set']);
-  expect(heard).toEqual(['/changes?kind=set']);
+  expect(heard).toEqual([]);
 });
 
 test('a late URL write for an earlier interaction does not cancel the navigation', () => {
@@ -50,24 +63,31 @@ test('a late URL write for an earlier interaction does not cancel the navigation
   expect(heard).toEqual([]);
 });
 
-test('an interaction during navigation reaches the router, as do later URL writes', () => {
+test('an interaction during navigation reaches the router once, which cancels the navigation', () => {
   const { heard, history, leaving } = browser('/tree?path=a');
   leaving.start('/changes');
   leaving.noteInteraction();
   history.pushState(null, '', '/tree?path=b');
   history.replaceState(null, '', '/tree?path=b&open=b');
-  expect(heard).toEqual(['/tree?path=b', '/tree?path=b&open=b']);
+  history.pushState(null, '', '/tree?path=c');
+  expect(heard).toEqual(['/tree?path=b']);
 });
 
-test('a navigation stays pending when the router writes the old page’s URL late', () => {
-  const { heard, history, leaving } = browser('/tree?path=b');
-  leaving.start('/tree?path=c');
-  history.replaceState(ofRouter, '', '/tree?path=b');
-  history.replaceState(null, '', '/tree?path=b&open=b');
-  expect(heard).toEqual([]);
-  history.pushState(ofRouter, '', '/tree?path=c');
-  history.replaceState(null, '', '/tree?path=c&open=b');
-  expect(heard).toEqual(['/tree?path=c&open=b']);
+/** Only a pending navigation lets the router hear of an interaction. */
+function isPending({ heard, history, leaving }: ReturnType<typeof browser>): boolean {
+  leaving.noteInteraction();
+  history.pushState(null, '', '/probe');
+  return heard.includes('/probe');
+}
+
+test.each([
+  ['stays pending when the router writes the old page’s URL late', 'replaceState', '/tree?path=b', true],
+  ['ends when the router writes its URL', 'pushState', '/tree?path=c', false],
+] as const)('a navigation %s', (_name, write, url, expected) => {
+  const tab = browser('/tree?path=b');
+  tab.leaving.start('/tree?path=c');
+  tab.history[write](ofRouter, '', url);
+  expect(isPending(tab)).toBe(expected);
 });
 
 test.each([
@@ -75,11 +95,10 @@ test.each([
   ['a page that leads on to a third', '/', '/overview', '/members'],
   ['the page at hand', '/members', '/members', '/members'],
 ])('the navigation ends when the router replaces the URL with that of %s', (_name, from, to, come) => {
-  const { heard, history, leaving } = browser(from);
-  leaving.start(to);
-  history.replaceState(ofRouter, '', come);
-  history.replaceState(null, '', `${come}?sort=port`);
-  expect(heard).toEqual([`${come}?sort=port`]);
+  const tab = browser(from);
+  tab.leaving.start(to);
+  tab.history.replaceState(ofRouter, '', come);
+  expect(isPending(tab)).toBe(false);
 });
 
 test.each(['pushState', 'replaceState'] as const)(

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { iconUrl, logoUrl } from '@/components/ui/logo';
 import { pagePaths } from '@/lib/queries/paths';
 import { startMember } from '../support/member';
 import { freePorts } from '../support/ports';
@@ -22,13 +23,13 @@ test('the title and the favicon show an unhealthy cluster on every page, and onl
   const icon = () => page.locator('link[rel=icon]').first().getAttribute('href');
   await page.goto(`${stage.console.url}${pagePaths.overview('down')}`);
   await expect.poll(() => page.title(), patience).toBe('⚠ Orders is unhealthy · Overview · Zoodeck');
-  await expect.poll(icon, patience).toMatch(/^data:image\/svg\+xml/);
+  await expect.poll(icon, patience).toBe(logoUrl('#c3262c'));
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Metrics' }).click();
   await expect.poll(() => page.title(), patience).toBe('⚠ Orders is unhealthy · Metrics · Zoodeck');
   await page.getByRole('button', { name: /Switch cluster/ }).click();
   await page.getByRole('option', { name: /^up/ }).click();
   await expect.poll(() => page.title(), patience).toBe('Metrics · Zoodeck');
-  await expect.poll(icon, patience).toContain('/icon.svg');
+  await expect.poll(icon, patience).toBe(iconUrl);
   await close();
 });
 

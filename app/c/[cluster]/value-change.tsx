@@ -1,11 +1,10 @@
 'use client';
 
-import dynamic from 'next/dynamic';
+import { lazyComponent } from '@/components/ui/lazy';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 
-const ChangeView = dynamic(
-  () => import('@/components/node/save/change-view').then((module) => module.ChangeView),
-  { ssr: false },
+const ChangeView = lazyComponent(() =>
+  import('@/components/node/save/change-view').then((module) => module.ChangeView),
 );
 
 /** Shows a job's change to a value with the same diff that the editor shows before saving. */

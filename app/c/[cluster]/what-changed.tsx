@@ -1,19 +1,17 @@
 'use client';
 
 import { GitCompareArrows } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { WhatChangedDialogProps, WhatChangedProps } from '@/components/metrics/what-changed/period';
 import { Button } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 
-const Dialog = dynamic(
-  () => import('@/components/metrics/what-changed/dialog').then((module) => module.WhatChangedDialog),
-  { ssr: false },
+const Dialog = lazyComponent(() =>
+  import('@/components/metrics/what-changed/dialog').then((module) => module.WhatChangedDialog),
 );
-const RecentChanges = dynamic(
-  () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
-  { ssr: false },
+const RecentChanges = lazyComponent(() =>
+  import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
 );
 
 export function WhatChangedDialog(props: WhatChangedDialogProps) {

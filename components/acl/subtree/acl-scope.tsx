@@ -1,20 +1,20 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { parseAsStringLiteral, useQueryState } from 'nuqs';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { AclSummary } from '../acl-summary';
 import type { SubtreeAclsProps } from './subtree-acls';
 
-const SubtreeAcls = dynamic(() => import('./subtree-acls').then((module) => module.SubtreeAcls), {
-  ssr: false,
-  loading: () => <Skeleton className="m-3 h-8" />,
-});
+const SubtreeAcls = lazyComponent(
+  () => import('./subtree-acls').then((module) => module.SubtreeAcls),
+  () => <Skeleton className="m-3 h-8" />,
+);
 
 const scopes = ['znode', 'subtree'] as const;
 const scopeParser = parseAsStringLiteral(scopes).withDefault('znode').withOptions({ history: 'push' });

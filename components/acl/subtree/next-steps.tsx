@@ -6,7 +6,7 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 import type { AclScanView } from '@/lib/api/acl-scans';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import type { AclChangeForm } from '../change-form';
@@ -14,7 +14,7 @@ import type { OpenChange } from './acl-group-row';
 import { isOpenGroup } from './group-access';
 
 interface NextStepsProps {
-  readonly cluster: Pick<ClusterView, 'id'>;
+  readonly cluster: Pick<ClusterInfo, 'id'>;
   readonly view: AclScanView;
   readonly onChange: OpenChange;
 }

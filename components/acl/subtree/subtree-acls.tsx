@@ -13,7 +13,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { AclScanView } from '@/lib/api/acl-scans';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { automaticZnodesMax, useAclScan } from '@/lib/queries/acl-scans';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -25,7 +25,7 @@ import { NextSteps } from './next-steps';
 import { verdictOf, type AclVerdict } from './verdict';
 
 export interface SubtreeAclsProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly node: NodeResponse;
   readonly subtreeRefusal: string | null;
   readonly onChangeSubtree: NonNullable<OpenChange>;

@@ -2,11 +2,11 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { Clock, Pause, RotateCw, TriangleAlert } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useNow } from '@/components/ui/now';
 import { usePageReadings } from '@/components/ui/page-reading';
 import { Popover } from '@/components/ui/popover';
@@ -17,7 +17,7 @@ import { pausedSince, refetchPolled, staleSince } from '@/lib/queries/polled';
 import { usePaused } from '@/lib/queries/refresh';
 import { liveStatusOf, type LiveStatus } from './live-state';
 
-const LivePanel = dynamic(() => import('./live-panel').then((module) => module.LivePanel), { ssr: false });
+const LivePanel = lazyComponent(() => import('./live-panel').then((module) => module.LivePanel));
 
 const tones: Record<LiveStatus['tone'], string> = {
   good: '',

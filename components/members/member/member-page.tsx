@@ -1,12 +1,12 @@
 'use client';
 
 import { ChartLine, ChevronLeft, ServerOff, SquareTerminal } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { ReasoningView } from '@/components/ui/evidence';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Link } from '@/components/ui/link';
 import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
@@ -31,15 +31,14 @@ import { useMembersReading } from '../use-members-reading';
 import { MemberFacts } from './member-facts';
 import { MemberLatency } from './member-latency';
 
-const MemberClients = dynamic(
-  () => import('@/components/clients/member-clients').then((module) => module.MemberClients),
-  { ssr: false },
+const MemberClients = lazyComponent(() =>
+  import('@/components/clients/member-clients').then((module) => module.MemberClients),
 );
-const MemberSettings = dynamic(() => import('./member-settings').then((module) => module.MemberSettings), {
-  ssr: false,
-});
+const MemberSettings = lazyComponent(() =>
+  import('./member-settings').then((module) => module.MemberSettings),
+);
 
-const MemberLog = dynamic(() => import('./member-log').then((module) => module.MemberLog), { ssr: false });
+const MemberLog = lazyComponent(() => import('./member-log').then((module) => module.MemberLog));
 
 export interface MemberPageProps {
   readonly cluster: string;

@@ -9,7 +9,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { useCluster } from '@/lib/queries/clusters';
 import { useChangeMembers, useReconfig } from '@/lib/queries/reconfig';
@@ -173,7 +173,7 @@ function Footer({ close, busy, disabled, onClose, onReview }: FooterProps) {
 }
 
 interface ConfirmationProps {
-  readonly cluster: ClusterView | undefined;
+  readonly cluster: ClusterInfo | undefined;
   readonly open: boolean;
   readonly busy: boolean;
   readonly request: ReconfigRequest | null;

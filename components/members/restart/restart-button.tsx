@@ -1,21 +1,19 @@
 'use client';
 
 import { ListChecks, ListRestart, Square } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import type { ClusterView } from '@/lib/api/clusters';
+import { lazyComponent } from '@/components/ui/lazy';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { consoleTime } from '@/lib/base/console-clock';
 import type { MembersUrlState } from '../use-members-url-state';
 import type { Restart } from './use-restart';
 
-const RestartDialog = dynamic(() => import('./restart-dialog').then((module) => module.RestartDialog), {
-  ssr: false,
-});
+const RestartDialog = lazyComponent(() => import('./restart-dialog').then((module) => module.RestartDialog));
 
 interface RestartButtonProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly restart: Restart;
   readonly url: MembersUrlState;
 }

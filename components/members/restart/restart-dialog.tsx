@@ -14,13 +14,13 @@ import { RoleBadge } from '@/components/ui/role-badge';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { CopyLine } from '@/components/ui/values';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { returnSecondsMax } from '@/lib/api/limits';
 import type { RestartPreview, RestartView } from '@/lib/api/restarts';
 import { useRestartAction, useRestartPreview } from '@/lib/queries/restarts';
 
 interface RestartDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The plan to continue, or null to start a new one. */
   readonly stopped: RestartView | null;
   readonly onClose: () => void;

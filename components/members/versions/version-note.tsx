@@ -1,14 +1,14 @@
 'use client';
 
 import { CircleCheck, Info } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberList } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { MembersView } from '@/lib/api/members';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { withRemark } from '@/lib/base/punctuation';
@@ -18,12 +18,10 @@ import { type Assessment, assessVersions, isTableOld, type VersionStatus } from 
 import type { ClusterFacts } from './conditions';
 import { tableDate } from './table';
 
-const AdvisoryList = dynamic(() => import('./advisory-list').then((module) => module.AdvisoryList), {
-  ssr: false,
-});
+const AdvisoryList = lazyComponent(() => import('./advisory-list').then((module) => module.AdvisoryList));
 
 export interface VersionNoteProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly overview: OverviewResponse;
   /** Null without the permission to read the members' settings. */
   readonly reading: MembersView | null;

@@ -1,11 +1,11 @@
 'use client';
 
 import { X } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { Skeleton } from '@/components/ui/panel';
 import { formatDuration, formatList, formatMeasure } from '@/lib/base/format';
@@ -17,10 +17,10 @@ import { findingIn } from './finding';
 import { selectionOf } from './selection';
 import { usePeriodText } from './use-period-text';
 
-const LoadLists = dynamic(() => import('./load-lists').then((module) => module.LoadLists), {
-  ssr: false,
-  loading: () => <Skeleton className="h-40" />,
-});
+const LoadLists = lazyComponent(
+  () => import('./load-lists').then((module) => module.LoadLists),
+  () => <Skeleton className="h-40" />,
+);
 
 /** Explains a selection. It has a column beside the charts, and on a narrow screen it follows its chart. */
 export function CausesPanel({

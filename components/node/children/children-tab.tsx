@@ -11,7 +11,7 @@ import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import { formatNumber } from '@/lib/base/format';
@@ -29,7 +29,7 @@ import { useChildFilter } from './use-child-filter';
 import { useInstances } from './use-instances';
 
 export interface ChildrenTabProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly stat: StatView;
   /** The drafts of the children's values. */

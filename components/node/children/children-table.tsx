@@ -18,7 +18,7 @@ import { namesAround } from '@/components/ui/sibling-name';
 import { ErrorNote } from '@/components/ui/states';
 import { usePhone } from '@/components/ui/use-phone';
 import { useZnodeCommands } from '@/components/ui/znode-commands';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { SizesView } from '@/lib/api/sizes';
 import type { Override } from '@/lib/api/instances';
 import { joinPath } from '@/lib/protocol/path';
@@ -44,7 +44,7 @@ const phoneRowPx = 52;
 const rowsAhead = 2;
 
 interface ChildrenTableProps extends Pick<TableContext, 'path' | 'names' | 'deleted' | 'onOpen'> {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** Null until the user has measured the subtrees. */
   readonly sizes: SizesView['children'] | null;
   /** Null shows the names. */
@@ -86,7 +86,7 @@ function useRowWindow(grid: RefObject<HTMLElement | null>, count: number, cursor
 }
 
 function useEditPlace(
-  cluster: ClusterView,
+  cluster: ClusterInfo,
   parent: string,
   values: RowValues,
   hasValues: boolean,

@@ -8,7 +8,7 @@ import { outcomeOf } from '@/components/editing/use-save';
 import { useSavedToast } from '@/components/editing/use-saved-toast';
 import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { useToast } from '@/components/ui/toast';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { planSave, type Choice, type SavePlan } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
@@ -28,7 +28,7 @@ export interface PlannedValue extends ReviewedValue {
 }
 
 export interface SaveValuesProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   /** The drafts of the children's values. There is at least one. */
   readonly keys: readonly DraftKey[];

@@ -7,12 +7,12 @@ import { Field } from '@/components/ui/input';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { Select } from '@/components/ui/select';
 import { presetNames } from '@/lib/api/acl-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { ParentAcl } from '@/lib/api/znodes';
 import { aclChoiceOf, type AclChoice } from './create-form';
 
 interface AclFieldProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The nearest ancestor that exists. */
   readonly ancestor: string;
   /** Undefined while loading. */

@@ -15,7 +15,8 @@ import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { MoreAbout } from '@/components/terms/term';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
+import { useClusterStatus } from '@/lib/queries/clusters';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
@@ -215,8 +216,9 @@ const modeTerms = {
   persistentSequentialWithTtl: 'ttl',
 } as const satisfies Record<CreateMode, string>;
 
-function ModeField(props: CreateFormState & { readonly cluster: ClusterView; readonly ttlFault: boolean }) {
+function ModeField(props: CreateFormState & { readonly cluster: ClusterInfo; readonly ttlFault: boolean }) {
   const { form, set, cluster, modes } = props;
+  const session = useClusterStatus(cluster.id)?.session;
   const t = useTranslations('node.create');
   const unsupported = new Map(
     modes.data?.modes
@@ -249,7 +251,7 @@ function ModeField(props: CreateFormState & { readonly cluster: ClusterView; rea
       </Field>
       {modes.error !== null && <ErrorNote error={modes.error} />}
       {isEphemeral(form.mode) && (
-        <Note text={t('ephemeralWarning', { session: cluster.session.sessionId ?? '–' })} />
+        <Note text={t('ephemeralWarning', { session: session?.sessionId ?? '–' })} />
       )}
       {hasTtl(form.mode) && <TtlField form={form} set={set} fault={props.ttlFault} />}
     </div>

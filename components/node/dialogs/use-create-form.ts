@@ -3,14 +3,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useEffect, useState } from 'react';
 import { useDraft } from '@/components/editing/use-draft';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { createModesQuery, useMissingParents } from '@/lib/queries/znodes';
 import { ancestorOf, emptyForm, isCreateForm, lookupPath, unknownAcl, type CreateForm } from './create-form';
 
 export type CreateFormState = ReturnType<typeof useCreateForm>;
 
 /** Holds the form as a draft of the parent, and looks up the place of the new znode. */
-export function useCreateForm(cluster: ClusterView, parent: string, name: string) {
+export function useCreateForm(cluster: ClusterInfo, parent: string, name: string) {
   const draft = useDraft(cluster.id, parent, 'child', isCreateForm);
   const [isRestored, setRestored] = useState(draft.value !== null);
   const [isNaming, setNaming] = useState(false);

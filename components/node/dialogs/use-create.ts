@@ -6,7 +6,7 @@ import { useSavedToast } from '@/components/editing/use-saved-toast';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { sameAcl } from '@/lib/api/acl-rules';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { useSubmission } from '@/lib/queries/submission';
 import { createModesQuery, missingParentsQuery, useCreateNode } from '@/lib/queries/znodes';
@@ -14,7 +14,7 @@ import { aclOf, ancestorOf, isSequential, requestOf, targetPath } from './create
 import type { CreateFormState } from './use-create-form';
 
 export interface CreateDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly parent: string;
   /** The initial name, when a missing znode is being created. */
   readonly name?: string;

@@ -10,7 +10,7 @@ import { CommandLines } from '@/components/ui/equivalent-commands';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
 import type { IntendedWrite } from '@/lib/api/advice';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { AclEntry, StatView } from '@/lib/api/common';
 import type { Identity } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
@@ -26,7 +26,7 @@ import type { Value } from './value-merger';
 import { reviewOf, textOf, type ValueReview } from './value-review';
 
 export interface SaveValueDialogProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly draftKey: DraftKey;
   readonly draft: Draft;
   readonly target: SaveTarget;

@@ -1,7 +1,7 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import type { ComponentType } from 'react';
+import { lazyComponent } from '@/components/ui/lazy';
 import { onDemand, type OnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import type { CodeEditorProps } from './code-editor';
@@ -18,12 +18,18 @@ export function EditorSkeleton() {
   );
 }
 
-export const LazyHexValue = dynamic(() => import('./hex/hex-value'), { ssr: false, loading: EditorSkeleton });
-export const LazyDiffView = dynamic(() => import('./diff-view'), { ssr: false, loading: EditorSkeleton });
-export const LazyFieldsView = dynamic(() => import('./fields/fields-view'), {
-  ssr: false,
-  loading: EditorSkeleton,
-});
+export const LazyHexValue = lazyComponent(
+  () => import('./hex/hex-value').then((module) => module.default),
+  EditorSkeleton,
+);
+export const LazyDiffView = lazyComponent(
+  () => import('./diff-view').then((module) => module.default),
+  EditorSkeleton,
+);
+export const LazyFieldsView = lazyComponent(
+  () => import('./fields/fields-view').then((module) => module.default),
+  EditorSkeleton,
+);
 
 export const codeEditor: OnDemand<{ readonly CodeEditor: ComponentType<CodeEditorProps> }> = onDemand(
   () => import('./code-editor'),

@@ -35,12 +35,19 @@ export interface OpenValueOptions {
 export const isPlainText = (text: string | null): boolean =>
   text !== null && isReadable(text) && !/^[\w+/]{14,}={0,2}$/.test(text);
 
-export async function openValue(stored: Uint8Array, options: OpenValueOptions = {}): Promise<OpenValue> {
+/** Opens a value that needs no decoder. Returns null for any other. */
+export function openPlainValue(stored: Uint8Array, options: OpenValueOptions): OpenValue | null {
   const { raw = false, form = null, path = '', protobuf = null } = options;
   const text = decodeText(stored);
   const isMessage = protobuf !== null && form === null && stored.length > 0;
-  if (raw || ((form === null || form === 'utf-8') && isPlainText(text) && !isMessage))
-    return plainValue(stored, text, path);
+  const isPlain = raw || ((form === null || form === 'utf-8') && isPlainText(text) && !isMessage);
+  return isPlain ? plainValue(stored, text, path) : null;
+}
+
+export async function openValue(stored: Uint8Array, options: OpenValueOptions = {}): Promise<OpenValue> {
+  const { form = null, path = '', protobuf = null } = options;
+  const plain = openPlainValue(stored, options);
+  if (plain !== null) return plain;
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
   const { decodeForEditing: decode } = await import('./decode-for-editing');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);

@@ -42,9 +42,14 @@ export function useValueDraft(
   canReveal: boolean,
 ): ValueDraft {
   const { key, value: record, memoryOnly } = kept;
-  const session = useMemo(() => new ValueSession(drafts, key), [key]);
-  const draft = useSyncExternalStore(session.subscribe, session.get, () => null);
   const [choice, choose] = useValueViewPreference(key.cluster, key.path);
+  const session = useMemo(() => {
+    const created = new ValueSession(drafts, key);
+    created.begin(node, choice);
+    return created;
+    // oxlint-disable-next-line react/exhaustive-deps -- `follow` takes the later states of the znode
+  }, [key]);
+  const draft = useSyncExternalStore(session.subscribe, session.get, () => null);
   const isHidden = draft === null && node.dataOmitted === 'masked' && canReveal;
   useEffect(
     () => void session.follow(node, choice, isHidden ? null : record),
@@ -54,14 +59,25 @@ export function useValueDraft(
     // The mask is newer than the draft.
     if (node.masked && record !== null && memoryOnly !== 'secret') drafts.keep(key, record, true);
   }, [node.masked, key, record, memoryOnly]);
+  const dirty = record !== null;
+  return useMemo(
+    () => ({ cluster: key.cluster, dirty, ...controlsOf(session, draft, choice, choose) }),
+    [key.cluster, dirty, session, draft, choice, choose],
+  );
+}
+
+function controlsOf(
+  session: ValueSession,
+  draft: Draft | null,
+  choice: ValueViewPreference,
+  choose: ValueDraft['choose'],
+): Omit<ValueDraft, 'cluster' | 'dirty'> {
   const { update } = session;
   const isLaidOut = choice.asStored !== true;
   const reopen = (change: ValueViewPreference): void =>
     choose({ raw: undefined, form: undefined, shape: undefined, ...change });
   return {
-    cluster: key.cluster,
     draft,
-    dirty: record !== null,
     setText: (text) => update((old) => ({ ...old, text, toNull: false })),
     setStoredText: (text) =>
       update((old) => withLayout({ ...old, text, layout: null, toNull: false }, isLaidOut)),

@@ -1,10 +1,11 @@
 'use client';
 
-import { useMemo, useRef, useState } from 'react';
+import { memo, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslations } from 'use-intl';
 import { useReadablePath } from '@/components/ui/readable-path';
-import type { ClusterView } from '@/lib/api/clusters';
+import { useSteady } from '@/components/ui/use-steady';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { syntaxFor } from '@/lib/data/formats/shape';
 import { readOnlyCauseOf, type Draft } from './draft';
@@ -18,7 +19,7 @@ import { ValueToolbar } from './value-toolbar';
 import { hasFields } from './view-items';
 
 export interface ValueTabProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly node: NodeResponse;
   readonly value: ValueDraft;
   /** Why the value is read-only. Null if it can be changed. */
@@ -33,26 +34,40 @@ export interface ValueTabProps {
   readonly onSave: () => void;
 }
 
-export function ValueEditor(props: ValueTabProps) {
-  const { draft } = props.value;
-  return draft && <DraftEditor key={draft.path} {...props} value={{ ...props.value, draft }} />;
+export function ValueEditor({ node, value, readOnly, editing, ...props }: ValueTabProps) {
+  const [onEditing, onSave] = [useSteady(props.onEditing), useSteady(props.onSave)];
+  const message = node.protobuf?.message ?? '';
+  return isShown(value) && <DraftEditor {...{ message, value, readOnly, editing, onEditing, onSave }} />;
 }
 
-interface DraftEditorProps extends ValueTabProps {
+const isShown = (value: ValueDraft): value is ShownValue => value.draft !== null;
+
+interface DraftEditorProps extends Pick<ValueTabProps, 'readOnly' | 'editing' | 'onEditing' | 'onSave'> {
   readonly value: ShownValue;
+  /** The protobuf message that is assigned to the path. */
+  readonly message: string;
 }
 
 /** Texts with the same revision share an undo history. */
 const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout }: Draft): string =>
   [cluster, path, czxid, version, raw, open.form, layout === null].join();
 
-function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: DraftEditorProps) {
+/** It does not render for a reply that only confirms the value. */
+const DraftEditor = memo(function DraftEditor(props: DraftEditorProps) {
+  const { message, value, readOnly, editing, onEditing, onSave } = props;
   const t = useTranslations('node.value');
   const readable = useReadablePath();
   const { draft } = value;
   const { shape } = draft;
   const [begun, setBegun] = useState(false);
   const [focusing, setFocusing] = useState(false);
+  const [path, setPath] = useState(draft.path);
+  // The toolbar stays for the next znode, because it costs more to build than the text below it.
+  if (path !== draft.path) {
+    setPath(draft.path);
+    setBegun(false);
+    setFocusing(false);
+  }
   const editButton = useRef<HTMLButtonElement>(null);
   const unedited = draft.layout?.shown ?? draft.baseText;
   const separator = useMemo(() => lineSeparatorOf(unedited), [unedited]);
@@ -85,7 +100,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
         onBegin={begun ? null : begin}
       />
       <ValueNotes draft={draft} mayEdit={readOnly === null} />
-      <div className="relative min-h-24 grow overflow-hidden">
+      <div key={draft.path} className="relative min-h-24 grow overflow-hidden">
         {shape === 'hex' ? (
           <LazyHexValue
             key={String(draft.raw)}
@@ -126,7 +141,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
           />
         )}
       </div>
-      <DraftErrorNote value={value} message={node.protobuf?.message ?? ''} />
+      <DraftErrorNote value={value} message={message} />
     </div>
   );
-}
+});

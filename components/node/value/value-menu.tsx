@@ -1,10 +1,10 @@
 'use client';
 
 import { CircleSlash2, Ellipsis, FoldVertical, UnfoldVertical, Upload } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { useToast } from '@/components/ui/toast';
 import { jsonTokens } from '@/lib/data/editing/stored-style';
@@ -16,7 +16,9 @@ import type { ShownValue } from './use-value-draft';
 import { DownloadItems, FileInput } from './value-file';
 import { ViewItems } from './view-items';
 
-const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr: false });
+const ProtobufDialog = lazyComponent(() =>
+  import('./protobuf/protobuf-dialog').then((module) => module.default),
+);
 
 /** Returns a function that indents a text, or reports why it cannot. */
 export function useFormat(): (shape: Shape, text: string, onDone: (text: string) => void) => void {

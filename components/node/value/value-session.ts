@@ -4,7 +4,7 @@ import { driftOf, type Revision } from '@/lib/data/editing/edit';
 import { fromBase64, noBytes } from '@/lib/data/values/bytes';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
 import { isDirty, newDraft, withBytes, withContent, withLayout, type Draft } from './draft';
-import { openValue } from './open-value';
+import { openPlainValue, openValue, type OpenValue } from './open-value';
 import type { ValueRecord } from './value-record';
 import type { ValueViewPreference } from './view-preferences';
 
@@ -41,6 +41,16 @@ export class ValueSession {
   readonly get = (): Draft | null => this.shown?.draft ?? null;
 
   readonly subscribe = this.listeners.subscribe;
+
+  /** Shows a plain value without a draft in the first render. Any other waits for `follow`. */
+  begin(node: NodeResponse, choice: ValueViewPreference): void {
+    if (node.dataOmitted !== null || this.store.read(this.key) !== null) return;
+    [this.node, this.choice] = [node, choice];
+    const base = baseOf(node);
+    const { bytes, how, draftOf } = this.opening(base, choice);
+    const open = openPlainValue(bytes, how);
+    if (open !== null) this.shown = { base, draft: draftOf(open), record: null };
+  }
 
   /** Call it whenever the znode, the preferences or the stored draft change. */
   async follow(node: NodeResponse, choice: ValueViewPreference, record: ValueRecord | null): Promise<void> {
@@ -93,13 +103,19 @@ export class ValueSession {
   }
 
   private async open(base: Base, choice: ValueViewPreference): Promise<Draft> {
+    const { bytes, how, draftOf } = this.opening(base, choice);
+    return draftOf(await openValue(bytes, how));
+  }
+
+  private opening(base: Base, choice: ValueViewPreference) {
     const { raw = false, form = null, shape = null, asStored = false } = choice;
     const { cluster, path } = this.key;
     const hint = this.node!.protobuf;
     const stored = base.content === null ? null : fromBase64(base.content);
     const how = { raw, form, path, protobuf: hint && { cluster, hint } };
-    const open = await openValue(stored ?? noBytes, how);
-    return withLayout(newDraft({ path, ...base }, stored, open, { ...how, shape }), !asStored);
+    const draftOf = (open: OpenValue): Draft =>
+      withLayout(newDraft({ path, ...base }, stored, open, { ...how, shape }), !asStored);
+    return { bytes: stored ?? noBytes, how, draftOf };
   }
 
   private async restore({ base, draft: { form, style, ...typed } }: ValueRecord): Promise<Draft> {

@@ -1,11 +1,11 @@
 'use client';
 
 import { Download, EyeOff, FilePen, FileQuestion, Upload } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { lazyComponent } from '@/components/ui/lazy';
 import { formatBytes } from '@/lib/base/format';
 import { EmptyState } from '@/components/ui/states';
 import { WriteButton } from '../write-button';
@@ -13,9 +13,9 @@ import { ValueEditor, type ValueTabProps } from './value-editor';
 import { FileInput } from './value-file';
 import { ValueSkeleton } from './value-skeleton';
 
-const NoAccess = dynamic(() => import('@/components/editing/no-access').then((module) => module.NoAccess), {
-  ssr: false,
-});
+const NoAccess = lazyComponent(() =>
+  import('@/components/editing/no-access').then((module) => module.NoAccess),
+);
 
 /** Shows the value in its detected format, or explains why there is nothing to show. */
 export function ValueTab(props: ValueTabProps) {

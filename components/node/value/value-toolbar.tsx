@@ -28,9 +28,7 @@ export interface ValueToolbarProps {
 
 export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: ValueToolbarProps) {
   const t = useTranslations('node.value');
-  const common = useTranslations('common');
   const format = useFormat();
-  const [copied, copy] = useCopy();
   const { draft } = value;
   const { shape, text, layout } = draft;
   const mayEdit = readOnly === null;
@@ -50,12 +48,7 @@ export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: Val
           <span className="@max-lg:sr-only">{t('format')}</span>
         </Button>
       )}
-      <Button tone="quiet" icon={copied ? Check : Copy} onClick={() => copy(storedTextOf(draft))}>
-        <span className="@max-lg:sr-only">{t('copy')}</span>
-      </Button>
-      <span role="status" className="sr-only">
-        {copied ? common('copied') : ''}
-      </span>
+      <CopyValue key={`copy ${draft.path}`} draft={draft} />
       {(isEditableText || !mayEdit) && (
         // The button keeps its space while editing, so that its neighbours do not move.
         <WriteButton
@@ -71,8 +64,24 @@ export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: Val
           {t('edit')}
         </WriteButton>
       )}
-      <ValueMenu value={value} mayEdit={mayEdit} />
+      <ValueMenu key={draft.path} value={value} mayEdit={mayEdit} />
     </div>
+  );
+}
+
+function CopyValue({ draft }: { readonly draft: Draft }) {
+  const t = useTranslations('node.value');
+  const common = useTranslations('common');
+  const [copied, copy] = useCopy();
+  return (
+    <>
+      <Button tone="quiet" icon={copied ? Check : Copy} onClick={() => copy(storedTextOf(draft))}>
+        <span className="@max-lg:sr-only">{t('copy')}</span>
+      </Button>
+      <span role="status" className="sr-only">
+        {copied ? common('copied') : ''}
+      </span>
+    </>
   );
 }
 

@@ -1,13 +1,13 @@
 'use client';
 
 import { ChevronLeft, Tag } from 'lucide-react';
-import dynamic from 'next/dynamic';
-import { useSearchParams } from 'next/navigation';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useNameText } from '@/components/clients/name-sources';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
+import { useAddressQuery } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Link } from '@/components/ui/link';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
@@ -22,10 +22,7 @@ import type { ClientBodyProps, ClientKey } from './client-body';
 import { SessionState } from './session-state';
 
 const loading = () => <Skeleton className="h-96" />;
-const ClientBody = dynamic(() => import('./client-body').then((module) => module.ClientBody), {
-  ssr: false,
-  loading,
-});
+const ClientBody = lazyComponent(() => import('./client-body').then((module) => module.ClientBody));
 
 type ClientPageProps = Pick<ClientBodyProps, 'cluster' | 'changes'>;
 
@@ -37,7 +34,7 @@ interface BackLink {
 /** The page of one session, or of all sessions from one address. It also works after they have ended. */
 export function ClientPage({ cluster, changes, backHref }: ClientPageProps & BackLink) {
   const t = useTranslations('clients.page');
-  const query = useSearchParams();
+  const query = useAddressQuery();
   const isKnown = useCluster(cluster) !== undefined;
   const isAllowed = usePermissions(cluster).has('clients');
   const [session, address] = [query.get('session'), query.get('address')];

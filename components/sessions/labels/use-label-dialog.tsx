@@ -1,13 +1,11 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
+import { lazyComponent } from '@/components/ui/lazy';
 import { usePermissions } from '@/lib/queries/permissions';
 import type { LabelDraft } from './label-dialog';
 
-const LabelDialog = dynamic(() => import('./label-dialog').then((module) => module.LabelDialog), {
-  ssr: false,
-});
+const LabelDialog = lazyComponent(() => import('./label-dialog').then((module) => module.LabelDialog));
 
 /** `open` is null if the user may not change labels. */
 export function useLabelDialog(cluster: string) {

@@ -1,8 +1,9 @@
 'use client';
 
 import { useQueryClient } from '@tanstack/react-query';
-import { useRouter, useSearchParams } from 'next/navigation';
+import { useRouter } from 'next/navigation';
 import { useLocale, useTranslations } from 'use-intl';
+import { useAddressQuery } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -25,7 +26,7 @@ export function CredentialsPage({ id, path }: { readonly id: string; readonly pa
   const readable = useReadablePath();
   const query = useManagedClusters();
   const locale = useLocale();
-  const isFull = useSearchParams().get('form') === 'full';
+  const isFull = useAddressQuery().get('form') === 'full';
   const cluster = query.data?.clusters.find((one) => one.id === id && one.inactive !== 'overridden');
   return (
     <SettingsPage title={t('credentials.title', { name: cluster?.label ?? id })} query={query}>

@@ -1,5 +1,5 @@
 import type { Advice } from '@/lib/api/advice';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
 import type { ClusterApi } from '@/lib/queries/api';
@@ -39,7 +39,7 @@ export class TerminalRefusal extends Error {
 export type WatchKind = 'data' | 'children' | 'persistent' | 'persistentRecursive';
 
 export interface TerminalContext {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly send: ClusterApi;
   readonly watches: {
     add(path: string, kind: WatchKind, signal: AbortSignal): Promise<() => void>;

@@ -1,6 +1,6 @@
 import { Listeners } from '@/lib/base/store';
 import type { ClusterApi } from '@/lib/queries/api';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { LiveClient } from '@/lib/queries/live-client';
 import { readCommand, type CommandName } from '@/lib/shell/grammar';
 import { apacheWords, netcatLine, terminalLines, zkCliLines } from '@/lib/shell/lines';
@@ -75,7 +75,7 @@ export class Terminal {
   readonly subscribe = this.listeners.subscribe;
 
   /** Runs the lines of a text until one fails. A line never answers a prompt, so pasted text cannot confirm itself. */
-  async run(cluster: ClusterView, text: string): Promise<void> {
+  async run(cluster: ClusterInfo, text: string): Promise<void> {
     if (this.state.isBusy) return;
     this.running = new AbortController();
     this.reason = '';
@@ -191,7 +191,7 @@ export class Terminal {
     return true;
   }
 
-  private contextOf(cluster: ClusterView, id: number): TerminalContext {
+  private contextOf(cluster: ClusterInfo, id: number): TerminalContext {
     const { signal } = this.running;
     const print = (output: Output): void => this.print(id, output);
     const ask = async (question: TerminalNote): Promise<string> => {

@@ -13,7 +13,7 @@ const withoutLogin: Visitor = {
 
 /** Renders a component inside the console's own providers, with times in UTC. For one that loads data, see page-scene.tsx. */
 export function renderComponent(content: ReactNode, locale: Locale = 'en'): RenderResult {
-  const messages = JSON.stringify(messagesFor(locale));
+  const messages = messagesFor(locale);
   return render(
     <Router>
       <Providers {...{ locale, messages }} theme="light" zone="UTC" visitor={withoutLogin} nonce={undefined}>

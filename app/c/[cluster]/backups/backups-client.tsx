@@ -1,20 +1,19 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { BackupsPage } from '@/components/backups/backups-page';
+import { lazyComponent } from '@/components/ui/lazy';
 import { ValueChange } from '../value-change';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { RestoredFile } from '@/lib/queries/backups';
 import { useCluster } from '@/lib/queries/clusters';
 import { dropUploadOf } from '@/lib/queries/uploads';
 
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
-const RestoreDialog = dynamic(
-  () => import('@/components/transfer/restore-dialog').then((module) => module.RestoreDialog),
-  { ssr: false },
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
+);
+const RestoreDialog = lazyComponent(() =>
+  import('@/components/transfer/restore-dialog').then((module) => module.RestoreDialog),
 );
 
 export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {

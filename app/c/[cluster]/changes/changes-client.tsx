@@ -1,17 +1,17 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { ChangesPage } from '@/components/changes/changes-page';
 import { ChangesTabs } from '@/components/layout/page-tabs';
+import { lazyComponent } from '@/components/ui/lazy';
 import { PlanContext } from '@/components/ui/plan-offer';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { ValueChange } from '../value-change';
 
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
+);
 
 /** The Changes page, with the dialog that plans an undo of several changes. */
 export function ChangesWithPlans({ cluster }: { readonly cluster: string }) {

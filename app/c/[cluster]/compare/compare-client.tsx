@@ -1,15 +1,15 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { ComparePage } from '@/components/compare/compare-page';
+import { lazyComponent } from '@/components/ui/lazy';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { ValueChange } from '../value-change';
 
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
+);
 
 interface PendingSync {
   readonly cluster: string;

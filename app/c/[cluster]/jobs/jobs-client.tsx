@@ -1,24 +1,23 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { parseAsFloat, parseAsString, useQueryState, useQueryStates } from 'nuqs';
 import { useState } from 'react';
 import { JobsPage } from '@/components/jobs/jobs-page';
 import { ChangesTabs } from '@/components/layout/page-tabs';
+import { lazyComponent } from '@/components/ui/lazy';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { ValueChange } from '../value-change';
 
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
-const CleanupDialog = dynamic(
-  () => import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
-  { ssr: false },
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
 );
-const OpenedJob = dynamic(() => import('@/components/jobs/opened-job').then((module) => module.OpenedJob), {
-  ssr: false,
-});
+const CleanupDialog = lazyComponent(() =>
+  import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
+);
+const OpenedJob = lazyComponent(() =>
+  import('@/components/jobs/opened-job').then((module) => module.OpenedJob),
+);
 
 export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);

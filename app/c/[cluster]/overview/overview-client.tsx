@@ -1,6 +1,5 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { BlindSpots } from '@/components/members/blind-spots';
 import { MemberSummary } from '@/components/members/member-summary';
 import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
@@ -8,21 +7,19 @@ import { RestartRow } from '@/components/members/restart/restart-row';
 import { SummaryCharts } from '@/components/metrics/summary-charts';
 import { OverviewPage, type OverviewParts } from '@/components/overview/overview-page';
 import { StarterActions } from '@/components/settings/connect/starter-actions';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Skeleton } from '@/components/ui/panel';
 import { useCluster } from '@/lib/queries/clusters';
 
-const RecentChanges = dynamic(
+const RecentChanges = lazyComponent(
   () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
-  { ssr: false, loading: () => <Skeleton className="m-3 h-24" /> },
+  () => <Skeleton className="m-3 h-24" />,
 );
 
-const WhatChanged = dynamic(() => import('../what-changed').then((module) => module.WhatChanged), {
-  ssr: false,
-});
+const WhatChanged = lazyComponent(() => import('../what-changed').then((module) => module.WhatChanged));
 
-const SnapshotOverview = dynamic(
-  () => import('@/components/snapshot/snapshot-overview').then((module) => module.SnapshotOverview),
-  { ssr: false },
+const SnapshotOverview = lazyComponent(() =>
+  import('@/components/snapshot/snapshot-overview').then((module) => module.SnapshotOverview),
 );
 
 const parts: OverviewParts = {

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { pageTitle } from '../../page-title';
-import { EarlyRead } from './early-read';
 import { TreePage } from './tree-page';
 
 export function generateMetadata(): Promise<Metadata> {
@@ -9,10 +8,5 @@ export function generateMetadata(): Promise<Metadata> {
 
 export default async function Page({ params }: { readonly params: Promise<{ readonly cluster: string }> }) {
   const cluster = decodeURIComponent((await params).cluster);
-  return (
-    <>
-      <EarlyRead cluster={cluster} />
-      <TreePage clusterId={cluster} />
-    </>
-  );
+  return <TreePage clusterId={cluster} />;
 }

@@ -1,12 +1,12 @@
 'use client';
 
 import { useQueryClient } from '@tanstack/react-query';
-import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import type { CopyRequest } from '@/components/jobs/copy-dialog';
 import { useRefusal } from '@/components/node/use-refusal';
-import type { ClusterView } from '@/lib/api/clusters';
+import { lazyComponent } from '@/components/ui/lazy';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { isWithin, parentPath } from '@/lib/protocol/path';
@@ -20,34 +20,29 @@ import { ValueChange } from '../value-change';
 import type { SubtreeDialog } from './subtree-dialog';
 import { useEarlyEnter } from './use-early-enter';
 
-const CopyDialog = dynamic(
-  () => import('@/components/jobs/copy-dialog').then((module) => module.CopyDialog),
-  { ssr: false },
+const CopyDialog = lazyComponent(() =>
+  import('@/components/jobs/copy-dialog').then((module) => module.CopyDialog),
 );
-const SubtreeAclDialog = dynamic(
-  () => import('@/components/acl/subtree-acl-dialog').then((module) => module.SubtreeAclDialog),
-  { ssr: false },
+const SubtreeAclDialog = lazyComponent(() =>
+  import('@/components/acl/subtree-acl-dialog').then((module) => module.SubtreeAclDialog),
 );
-const CleanupDialog = dynamic(
-  () => import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
-  { ssr: false },
+const CleanupDialog = lazyComponent(() =>
+  import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
 );
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
-
-const ImportDialog = dynamic(
-  () => import('@/components/transfer/import-dialog').then((module) => module.ImportDialog),
-  { ssr: false },
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
 );
 
-const QuotaDialog = dynamic(
-  () => import('@/components/quota/quota-dialog').then((module) => module.QuotaDialog),
-  { ssr: false },
+const ImportDialog = lazyComponent(() =>
+  import('@/components/transfer/import-dialog').then((module) => module.ImportDialog),
+);
+
+const QuotaDialog = lazyComponent(() =>
+  import('@/components/quota/quota-dialog').then((module) => module.QuotaDialog),
 );
 
 export interface TreeJobsProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The znode that the page shows. */
   readonly path: string;
   readonly dialog: SubtreeDialog | null;

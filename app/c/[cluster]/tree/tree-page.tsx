@@ -1,9 +1,8 @@
 'use client';
 
 import { TextSearch } from 'lucide-react';
-import dynamic from 'next/dynamic';
 import { parseAsBoolean, parseAsInteger, parseAsString, useQueryState, useQueryStates } from 'nuqs';
-import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import { memo, useCallback, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
 import type { NodeTab } from '@/components/node/tab-names';
@@ -15,21 +14,21 @@ import { useExpanded, type Expansion } from '@/components/tree/use-expanded';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { startKeyBuffer } from '@/components/ui/key-buffer';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { useSteady } from '@/components/ui/use-steady';
 import { ZnodeCommandsContext, type ZnodeCommands } from '@/components/ui/znode-commands';
 import { WatchButton } from '@/components/watches/watch-button';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
-import { useLive } from '@/lib/queries/live';
 import { OwnMovesContext, type OwnMove } from '@/lib/queries/own-moves';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
-import { useSavedPaths } from '@/lib/queries/saved-paths';
+import { savedPathsOf } from '@/lib/queries/saved-paths';
 import { useHomePath } from '@/lib/queries/permissions';
 import { forgetMoved } from '@/lib/queries/znode-clipboard';
-import { useNode } from '@/lib/queries/znodes';
 import type { SubtreeDialog } from './subtree-dialog';
 import { TreeJobs } from './tree-jobs';
 import { usePendingChanges } from './use-pending-changes';
@@ -41,10 +40,11 @@ import { ValueChange } from '../value-change';
 export function TreePage({ clusterId }: { readonly clusterId: string }) {
   const cluster = useCluster(clusterId);
   const [at] = useTreePointInTime();
+  const url = useTreeUrlState();
   if (cluster === undefined) return null;
   return (
     <PointInTimeProvider cluster={clusterId} at={at}>
-      <Panes cluster={cluster} />
+      <Panes cluster={cluster} url={url} />
     </PointInTimeProvider>
   );
 }
@@ -53,42 +53,35 @@ export function TreePage({ clusterId }: { readonly clusterId: string }) {
 const useTreePointInTime = () => useQueryState('at', parseAsInteger.withOptions({ history: 'push' }));
 
 // Loaded on first use, because many visits do not need these.
-const AclTab = dynamic(() => import('@/components/acl/acl-tab').then((module) => module.AclTab), {
-  ssr: false,
-  loading: () => <Skeleton className="m-3 h-8" />,
-});
-const HistoryTab = dynamic(
-  () => import('@/components/changes/journal-tab').then((module) => module.JournalTab),
-  { ssr: false },
+const AclTab = lazyComponent(
+  () => import('@/components/acl/acl-tab').then((module) => module.AclTab),
+  () => <Skeleton className="m-3 h-8" />,
 );
-const OwnerPanel = dynamic(
+const HistoryTab = lazyComponent(() =>
+  import('@/components/changes/journal-tab').then((module) => module.JournalTab),
+);
+const OwnerPanel = lazyComponent(
   () => import('@/components/sessions/owner-panel').then((module) => module.OwnerPanel),
-  { ssr: false, loading: () => <Skeleton className="mx-3 my-2 h-6" /> },
+  () => <Skeleton className="mx-3 my-2 h-6" />,
 );
-const PointInTimeBar = dynamic(
-  () => import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeBar),
-  { ssr: false },
+const PointInTimeBar = lazyComponent(() =>
+  import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeBar),
 );
-const PointInTimeButton = dynamic(
-  () => import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeButton),
-  { ssr: false },
+const PointInTimeButton = lazyComponent(() =>
+  import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeButton),
 );
-const CreateDialog = dynamic(
-  () => import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
-  { ssr: false },
+const CreateDialog = lazyComponent(() =>
+  import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
 );
-const SearchPane = dynamic(
-  () => import('@/components/search/search-pane').then((module) => module.SearchPane),
-  { ssr: false },
+const SearchPane = lazyComponent(() =>
+  import('@/components/search/search-pane').then((module) => module.SearchPane),
 );
-const StartPane = dynamic(
-  () => import('@/components/saved-paths/start-pane').then((module) => module.StartPane),
-  { ssr: false },
+const StartPane = lazyComponent(() =>
+  import('@/components/saved-paths/start-pane').then((module) => module.StartPane),
 );
-const ZnodeMenu = dynamic(() => import('./znode-menu').then((module) => module.ZnodeMenu), { ssr: false });
-const RenameDialog = dynamic(
-  () => import('@/components/tree/rename-dialog').then((module) => module.RenameDialog),
-  { ssr: false },
+const ZnodeMenu = lazyComponent(() => import('./znode-menu').then((module) => module.ZnodeMenu));
+const RenameDialog = lazyComponent(() =>
+  import('@/components/tree/rename-dialog').then((module) => module.RenameDialog),
 );
 
 interface Creating {
@@ -96,9 +89,14 @@ interface Creating {
   readonly name?: string;
 }
 
-function Panes({ cluster }: { readonly cluster: ClusterView }) {
+interface PanesProps {
+  readonly cluster: ClusterInfo;
+  readonly url: TreeUrlState;
+}
+
+/** A choice renders at once, and reaches the address a moment later. That must not render it again. */
+const Panes = memo(function Panes({ cluster, url }: PanesProps) {
   const t = useTranslations('tree');
-  const url = useTreeUrlState();
   const [time] = useTreePointInTime();
   const start = useHomePath(cluster.id) ?? '/';
   const path = url.path ?? start;
@@ -181,7 +179,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
       </div>
     </Contexts>
   );
-}
+});
 
 interface ContextsProps {
   readonly plan: (request: JobRequest) => void;
@@ -201,7 +199,7 @@ function Contexts({ plan, commands, moves, children }: ContextsProps) {
 }
 
 interface PastBarProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly onDialog: (dialog: SubtreeDialog) => void;
 }
@@ -226,16 +224,15 @@ function PastBar({ cluster, path, onDialog }: PastBarProps) {
 
 /** On a first visit there are no bookmarks or recent paths to offer, so the page shows the start znode instead. */
 function useFirstVisit(cluster: string, start: string): boolean {
-  const { places } = useSavedPaths(cluster);
-  const [isFirst] = useState(
-    () =>
-      places.bookmarks.length === 0 && places.recent.every((recent) => recent === '/' || recent === start),
-  );
+  const [isFirst] = useState(() => {
+    const { bookmarks, recent } = savedPathsOf(cluster);
+    return bookmarks.length === 0 && recent.every((path) => path === '/' || path === start);
+  });
   return isFirst;
 }
 
 interface TreeOrSearchProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly selected: string;
   readonly expansion: Expansion;
   readonly url: TreeUrlState;
@@ -245,9 +242,12 @@ interface TreeOrSearchProps {
 const searchParams = { search: parseAsBoolean, in: parseAsString, text: parseAsString, at: parseAsInteger };
 
 function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchProps) {
-  const t = useTranslations('search');
-  const [time, setTime] = useTreePointInTime();
   const [{ search }, setSearch] = useQueryStates(searchParams, { history: 'push' });
+  const onSearch = useSteady((): void => {
+    startKeyBuffer();
+    void setSearch({ search: true, in: '/', text: url.filter.trim() || null, at: null });
+    void url.setFilter(null);
+  });
   if (search === true) {
     const onSelect = (path: string, isInValue: boolean): void => {
       onGo(path);
@@ -255,11 +255,6 @@ function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchP
     };
     return <SearchPane cluster={cluster} selected={selected} onSelect={onSelect} />;
   }
-  const onSearch = (): void => {
-    startKeyBuffer();
-    void setSearch({ search: true, in: '/', text: url.filter.trim() || null, at: null });
-    void url.setFilter(null);
-  };
   return (
     <TreePane
       cluster={cluster.id}
@@ -273,19 +268,31 @@ function TreeOrSearch({ cluster, selected, expansion, url, onGo }: TreeOrSearchP
         onGo(draft.path);
         void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
       }}
-      tools={
-        <>
-          <IconButton icon={TextSearch} label={t('open')} onClick={onSearch} />
-          {time === null && <PointInTimeButton cluster={cluster.id} onTime={(at) => void setTime(at)} />}
-          <SavedPathsButton cluster={cluster.id} onGo={onGo} />
-        </>
-      }
+      tools={<TreeTools cluster={cluster.id} onSearch={onSearch} onGo={onGo} />}
     />
   );
 }
 
+interface TreeToolsProps {
+  readonly cluster: string;
+  readonly onSearch: () => void;
+  readonly onGo: (path: string) => void;
+}
+
+const TreeTools = memo(function TreeTools({ cluster, onSearch, onGo }: TreeToolsProps) {
+  const t = useTranslations('search');
+  const [time, setTime] = useTreePointInTime();
+  return (
+    <>
+      <IconButton icon={TextSearch} label={t('open')} onClick={onSearch} />
+      {time === null && <PointInTimeButton cluster={cluster} onTime={(at) => void setTime(at)} />}
+      <SavedPathsButton cluster={cluster} onGo={onGo} />
+    </>
+  );
+});
+
 interface SelectedNodeProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly isPassing: boolean;
   readonly url: TreeUrlState;
@@ -299,10 +306,6 @@ function SelectedNode({ cluster, path, isPassing, url, onGo, onCreate, onDialog 
   const refusal = useRefusal(cluster);
   const isPast = usePointInTime() !== null;
   const { id } = cluster;
-  const live = useLive();
-  const { rows } = usePointInTime() ?? live;
-  const { data: shown } = useNode(id, path, { full: false, sync: false, reveal: false });
-  useEffect(() => shown && rows.noteAcl(shown), [rows, shown]);
   return (
     <NodePane
       cluster={cluster}
@@ -335,7 +338,7 @@ function SelectedNode({ cluster, path, isPassing, url, onGo, onCreate, onDialog 
 }
 
 interface NodeDialogsProps {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly path: string;
   readonly creating: Creating | null;
   readonly dialog: SubtreeDialog | null;

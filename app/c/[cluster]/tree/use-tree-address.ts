@@ -1,8 +1,9 @@
 'use client';
 
 import { parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { nodeTabs } from '@/components/node/tab-names';
+import { useSteady } from '@/components/ui/use-steady';
 import type { ZnodeCommands } from '@/components/ui/znode-commands';
 
 const replace = { history: 'replace', throttleMs: 200 } as const;
@@ -15,7 +16,10 @@ export function useTreeUrlState() {
     'children',
     parseAsString.withDefault('').withOptions(replace),
   );
-  return { path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter };
+  return useMemo(
+    () => ({ path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter }),
+    [path, setPath, tab, setTab, filter, setFilter, childFilter, setChildFilter],
+  );
 }
 
 export type TreeUrlState = ReturnType<typeof useTreeUrlState>;
@@ -32,13 +36,14 @@ export function useGo(url: TreeUrlState, shown: string): TreeNavigation {
   const [passed, setPassed] = useState<string | null>(null);
   const show = (path: string, history: 'push' | 'replace'): void => {
     if (path !== url.path) void url.setPath(path, { history });
-    if (path !== shown) void url.setChildFilter(null);
+    if (path !== shown && url.childFilter !== '') void url.setChildFilter(null);
   };
+  const go = useSteady((path: string): void => {
+    setPassed(null);
+    show(path, 'push');
+  });
   return {
-    go: (path) => {
-      setPassed(null);
-      show(path, 'push');
-    },
+    go,
     follow: (path, isFurther) => {
       setPassed(path);
       show(path, isFurther ? 'replace' : 'push');

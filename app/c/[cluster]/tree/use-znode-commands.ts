@@ -9,7 +9,7 @@ import type { MenuRequest, ZnodeCommand, ZnodeCommands } from '@/components/ui/z
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isSystem, isWithin, joinPath, parentPath } from '@/lib/protocol/path';
 import { useLive } from '@/lib/queries/live';
 import { basePath, pagePaths } from '@/lib/queries/paths';
@@ -18,7 +18,7 @@ import { setZnodeClipboard, useZnodeClipboard } from '@/lib/queries/znode-clipbo
 import { deletionOf, type SubtreeDialog } from './subtree-dialog';
 
 export interface CommandsInput {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   /** The znode that the page shows. */
   readonly path: string;
   readonly pending: ZnodeCommands['pending'];
@@ -97,7 +97,7 @@ export function useCommands(input: CommandsInput): ZnodeCommands {
   return commands;
 }
 
-function useCommandRefusal(cluster: ClusterView, hasClipboard: boolean): ZnodeCommands['refusal'] {
+function useCommandRefusal(cluster: ClusterInfo, hasClipboard: boolean): ZnodeCommands['refusal'] {
   const t = useTranslations('node.actions');
   const refusal = useRefusal(cluster);
   const isPast = usePointInTime() !== null;

@@ -29,7 +29,7 @@ import { refusedBy, type Action } from '@/components/ui/actions';
 import { shortcutTable } from '@/components/ui/shortcuts';
 import { copyText } from '@/components/ui/values';
 import { useWatchActions } from '@/components/watches/use-watch-actions';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { nodeName } from '@/lib/protocol/path';
 import { useLive } from '@/lib/queries/live';
@@ -40,7 +40,7 @@ import type { SubtreeDialog } from './subtree-dialog';
 import { useLinkActions, useToolActions } from './znode-tools';
 
 export interface ActionHandlers {
-  readonly cluster: ClusterView;
+  readonly cluster: ClusterInfo;
   readonly onCreate: (parent: string) => void;
   readonly onExport: (paths: readonly string[]) => void;
   readonly onDialog: (dialog: SubtreeDialog) => void;
@@ -127,7 +127,7 @@ export function useZnodeActions(handlers: ActionHandlers, paths: readonly string
 type Label = 'create' | 'copyPath' | 'copyName' | 'copyValue' | 'import' | 'export';
 
 function useCommandActions(
-  cluster: ClusterView,
+  cluster: ClusterInfo,
   paths: readonly string[],
   onDialog: ActionHandlers['onDialog'],
 ) {

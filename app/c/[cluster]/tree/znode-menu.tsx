@@ -1,18 +1,17 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { selectionOf } from '@/components/tree/marks';
+import { lazyComponent } from '@/components/ui/lazy';
 import { useZnodeCommands, type MenuRequest } from '@/components/ui/znode-commands';
-import { useRegisterActions } from '@/components/ui/actions';
+import { useAreActionsListed, useRegisterActions } from '@/components/ui/actions';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { useZnodeActions, type ActionHandlers } from './znode-actions';
 
 const menus = onDemand(() => import('@/components/tree/action-menu'));
-const ExportDialog = dynamic(
-  () => import('@/components/transfer/export-dialog').then((module) => module.ExportDialog),
-  { ssr: false },
+const ExportDialog = lazyComponent(() =>
+  import('@/components/transfer/export-dialog').then((module) => module.ExportDialog),
 );
 
 export interface ZnodeMenuProps extends Omit<ActionHandlers, 'onExport'> {
@@ -24,11 +23,12 @@ export interface ZnodeMenuProps extends Omit<ActionHandlers, 'onExport'> {
 export function ZnodeMenu({ path, ...props }: ZnodeMenuProps) {
   const { menu, marks } = useZnodeCommands();
   const [exported, setExported] = useState<readonly string[] | null>(null);
+  const isListed = useAreActionsListed();
   const handlers = { ...props, onExport: setExported };
   const selection = path === null ? [...marks] : selectionOf(marks, path);
   return (
     <>
-      {selection.length > 0 && <PaletteOffers handlers={handlers} paths={selection} />}
+      {isListed && selection.length > 0 && <PaletteOffers handlers={handlers} paths={selection} />}
       {menu !== null && <OpenMenu key={menu.paths.join('\0')} handlers={handlers} request={menu} />}
       {exported !== null && (
         <ExportDialog cluster={props.cluster.id} paths={exported} onClose={() => setExported(null)} />

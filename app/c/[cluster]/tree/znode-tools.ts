@@ -17,7 +17,7 @@ import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { useRefusal } from '@/components/node/use-refusal';
 import { refusedBy, type Action } from '@/components/ui/actions';
-import type { ClusterView } from '@/lib/api/clusters';
+import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { isSystem } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
@@ -25,7 +25,7 @@ import { usePermissions } from '@/lib/queries/permissions';
 import type { SubtreeDialog } from './subtree-dialog';
 
 /** Returns the actions that show a znode on other pages. The first one opens its changes. */
-export function useLinkActions(cluster: ClusterView, path: string, node: NodeResponse | undefined): Action[] {
+export function useLinkActions(cluster: ClusterInfo, path: string, node: NodeResponse | undefined): Action[] {
   const t = useTranslations('node.actions');
   const router = useRouter();
   const { id } = cluster;
@@ -50,7 +50,7 @@ export function useLinkActions(cluster: ClusterView, path: string, node: NodeRes
 
 /** Returns the less common actions on subtrees. Only setting an ACL works on several at once. */
 export function useToolActions(
-  cluster: ClusterView,
+  cluster: ClusterInfo,
   paths: readonly string[],
   node: NodeResponse | undefined,
   onDialog: (dialog: SubtreeDialog) => void,

@@ -1,8 +1,8 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
+import { lazyComponent } from '@/components/ui/lazy';
 import { PlanContext } from '@/components/ui/plan-offer';
 import { useWatchView } from '@/components/watches/use-watch-view';
 import { WatchesPage } from '@/components/watches/watches-page';
@@ -11,20 +11,16 @@ import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { ValueChange } from '../value-change';
 
-const ChangeDialog = dynamic(
-  () => import('@/components/changes/change-dialog').then((module) => module.ChangeDialog),
-  { ssr: false },
+const ChangeDialog = lazyComponent(() =>
+  import('@/components/changes/change-dialog').then((module) => module.ChangeDialog),
 );
-const DifferenceDialog = dynamic(
-  () => import('@/components/watches/difference-dialog').then((module) => module.DifferenceDialog),
-  { ssr: false },
+const DifferenceDialog = lazyComponent(() =>
+  import('@/components/watches/difference-dialog').then((module) => module.DifferenceDialog),
 );
-const EveryChange = dynamic(() => import('./every-change').then((module) => module.EveryChange), {
-  ssr: false,
-});
-const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
-  ssr: false,
-});
+const EveryChange = lazyComponent(() => import('./every-change').then((module) => module.EveryChange));
+const JobDialog = lazyComponent(() =>
+  import('@/components/jobs/job-dialog').then((module) => module.JobDialog),
+);
 
 /** The Watches page, with the dialogs that show a change and plan its undo. */
 export function WatchesWithDialogs({ cluster }: { readonly cluster: string }) {

@@ -1,13 +1,13 @@
 'use client';
 
-import dynamic from 'next/dynamic';
 import { useReturnAddress } from '@/components/layout/page-memory';
 import { ClientPage } from '@/components/sessions/client/client-page';
+import { lazyComponent } from '@/components/ui/lazy';
 import { Skeleton } from '@/components/ui/panel';
 
-const RecentChanges = dynamic(
+const RecentChanges = lazyComponent(
   () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
-  { ssr: false, loading: () => <Skeleton className="m-3 h-72" /> },
+  () => <Skeleton className="m-3 h-72" />,
 );
 
 export function ClientWithChanges({ cluster }: { readonly cluster: string }) {
