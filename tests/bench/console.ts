@@ -13,6 +13,7 @@ import { benchRestore } from './console-backups';
 import { benchCharts, type ChartRow } from './console-charts';
 import { benchChildren, blankFrames } from './console-children';
 import { benchFeed } from './console-feed';
+import { benchFeel } from './console-feel';
 import { benchFleet } from './console-fleet';
 import { benchHarm } from './console-harm';
 import { benchInteraction } from './console-interaction';
@@ -49,7 +50,7 @@ export interface ConsoleBenchOptions {
   readonly kinds: readonly MemberKind[];
   /** The installations of `charts`. */
   readonly installations: readonly ChartRow[];
-  /** The folder of a built release that `fleet` also measures. */
+  /** The folder of a built release that `fleet` and `feel` also measure. */
   readonly baseline?: string;
   /** A folder from `npm run aged`, which `aged` copies instead of writing one. */
   readonly aged?: string;
@@ -250,6 +251,7 @@ export const consoleFigures = [
   'fleet',
   'access',
   'charts',
+  'feel',
   'aged',
 ] as const;
 export type ConsoleFigure = (typeof consoleFigures)[number];
@@ -268,6 +270,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
     'fleet',
     'access',
     'charts',
+    'feel',
     'aged',
   ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
@@ -285,6 +288,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   if (wants('aged')) lines.push(...(await benchAged(options.aged)));
   const tables = lines.length === 0 ? [] : [markdown(lines)];
   if (wants('charts')) tables.push(await benchCharts(options.installations));
+  if (wants('feel')) tables.push(await benchFeel(options.baseline));
   return tables.join('\n\n');
 }
 

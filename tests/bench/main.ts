@@ -139,7 +139,7 @@ const command = new Command('bench')
   )
   .option(
     '--baseline <folder>',
-    'a built checkout of an earlier release, which the figure fleet also measures',
+    'a built checkout of an earlier release, which the figures fleet and feel also measure',
   )
   .option(
     '--aged <folder>',

@@ -35,6 +35,10 @@ Parts:
 
 Figures of the part console:
   scripts    The compressed JavaScript that pages load.
+  feel       Everyday actions on a company's tree and a stock Apache server, from the press
+             to the frame with the answer. The floor is a page without a framework that
+             requests the znode, a text area, or Node's own start. A link's floor adds two
+             round trips. The pointer rests on a hovered row or a link for 350 ms.
   typing     The time from a key to the next paint, for 120 keys in 500 KB of JSON.
   answers    The slowest response while 100 browsers watch 20 paths each, also with
              10,000 changes a second, and with 20 more browsers that open a week's charts.
