@@ -33,7 +33,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const theme = pickTheme(jar.get(themeCookie)?.value);
   const nonce = nonceOf(head.get('content-security-policy'));
   const messagesUrl = `${basePath}/messages/${messagesFileOf(locale)}`;
-  if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
+  if (!serverMessages.has(messagesUrl)) serverMessages.set(messagesUrl, lazyMessagesFor(locale));
   const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
   return (
     <html lang={locale} data-theme={theme}>

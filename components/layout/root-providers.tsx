@@ -17,7 +17,7 @@ async function load(url: string): Promise<Messages> {
 
 /** Returns the catalogue at the URL. The page keeps its present HTML until the browser has it. */
 function useMessagesAt(url: string): Messages {
-  if (typeof window === 'undefined') return serverMessages().get(url)!;
+  if (typeof window === 'undefined') return serverMessages.get(url)!;
   if (!catalogues.has(url)) catalogues.set(url, load(url));
   return use(catalogues.get(url)!);
 }

@@ -112,8 +112,7 @@ export function NodeTabs(props: NodeTabsProps) {
     ),
     stat: <StatTab cluster={cluster.id} stat={node.stat} />,
     acl: props.acl(node, target),
-    // A panel stays mounted while it closes, and would list the children of the next znode.
-    children: tab === 'children' && <Children {...props} drafts={below} />,
+    children: <Children {...props} drafts={below} />,
     history: props.history(path),
   };
   return (

@@ -39,15 +39,13 @@ export function Tabs<Value extends string>(props: TabsProps<Value>) {
         )}
       </div>
       {props.notices}
-      {props.items.map((item) => (
-        <Base.Panel
-          key={item.value}
-          value={item.value}
-          className={cx('min-h-0 grow focus-visible:-outline-offset-2', props.panelClassName)}
-        >
-          {item.content}
-        </Base.Panel>
-      ))}
+      <Base.Panel
+        key={props.value}
+        value={props.value}
+        className={cx('min-h-0 grow focus-visible:-outline-offset-2', props.panelClassName)}
+      >
+        {props.items.find(({ value }) => value === props.value)?.content}
+      </Base.Panel>
     </Base.Root>
   );
 }

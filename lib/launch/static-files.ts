@@ -10,7 +10,7 @@ import { compress, encodingOf, varyHeader, type Encoding } from './rewrite';
 import { bytesWithPrefix } from './with-prefix.mjs';
 
 /**
- * Serves the build's scripts, styles and icon. The build has compressed most of them (build-static.mjs). For a base
+ * Serves the build's scripts and styles. The build has compressed most of them (build-static.mjs). For a base
  * path or another encoding, a file is converted once and cached in memory. Their URLs contain a content hash, so
  * browsers may cache them forever.
  */
@@ -19,7 +19,6 @@ const cacheBytesMax = 32 * 1_048_576;
 const types: Readonly<Record<string, string>> = {
   '.js': 'application/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
-  '.svg': 'image/svg+xml',
 };
 
 /** At least one of the paths is set. The package has an original only if it is not compressed, or has the placeholder. */
@@ -93,9 +92,6 @@ async function bodyOf(
 }
 
 function nameOf(url: string): string | null {
-  // Pages name the icon's hash in the query. Next would have browsers ask for it again after every navigation.
-  const icon = /^\/icon\.svg\?(icon\.[\w-]+\.svg)$/.exec(url)?.[1];
-  if (icon !== undefined) return `/_next/static/media/${icon}`;
   try {
     return decodeURIComponent(url.split('?')[0]!);
   } catch {

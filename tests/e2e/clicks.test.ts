@@ -127,13 +127,10 @@ describe('a click on a small znode', () => {
     const page = await openSettled('/0-edited/key-a');
     await click(page, '/0-edited/key-c');
     await click(page, '/0-edited/key-d');
-    await stage.dev.setACL(
-      '/0-edited/key-c',
-      [{ perms: permissions.READ, scheme: 'world', id: 'anyone' }],
-      -1,
-    );
+    await stage.dev.setACL('/0-edited/key-c', [{ perms: permissions.ALL, scheme: 'ip', id: '10.0.0.1' }], -1);
     await click(page, '/0-edited/key-c');
-    await page.getByRole('button', { name: 'Edit', exact: true, disabled: true }).waitFor();
+    await page.getByRole('link', { name: 'Add credentials' }).waitFor();
+    expect(await valueText(page, '/0-edited/key-c').count()).toBe(0);
   });
 });
 
@@ -164,11 +161,8 @@ describe('prefetching', () => {
   test.each(['/0-huge', '/secrets/0-long'])('reads no value below %s', async (parent) => {
     const page = await open(`${parent}/key-a`);
     const sent = requestsOf(page);
-    await rowOf(page, 'key-f')
-      .getByText(/kB|KiB/)
-      .or(rowOf(page, 'key-f').locator('svg'))
-      .first()
-      .waitFor();
+    // A row gets its icon with its Stat.
+    await rowOf(page, 'key-f').locator('svg').first().waitFor();
     await rowOf(page, 'key-c').hover();
     await click(page, `${parent}/key-d`);
     // This folder's list is requested after all that the pointer and the cursor wanted before.

@@ -47,12 +47,15 @@ export function takeRenders<Name extends string>(
   page: Page,
   selectors: Record<Name, string>,
 ): Promise<Record<Name, Renders>> {
-  return page.evaluate((named: Record<string, string>) => {
-    const hosts = (window as unknown as Counting).rendered.splice(0);
-    const rendersIn = (selector: string): Renders => {
-      const found = hosts.flatMap((host) => host.closest(selector) ?? []);
-      return { count: found.length, texts: [...new Set(found)].map((one) => one.textContent).sort() };
-    };
-    return Object.fromEntries(Object.entries(named).map(([name, selector]) => [name, rendersIn(selector)]));
-  }, selectors) as Promise<Record<Name, Renders>>;
+  return page.evaluate(
+    (named) => {
+      const hosts = (window as unknown as Counting).rendered.splice(0);
+      const rendersIn = (selector: string): Renders => {
+        const found = hosts.flatMap((host) => host.closest(selector) ?? []);
+        return { count: found.length, texts: [...new Set(found)].map((one) => one.textContent).sort() };
+      };
+      return Object.fromEntries(Object.entries(named).map(([name, selector]) => [name, rendersIn(selector)]));
+    },
+    selectors as Record<string, string>,
+  ) as Promise<Record<Name, Renders>>;
 }

@@ -1,8 +1,10 @@
 'use client';
 
+import { memo } from 'react';
 import { useTranslations } from 'use-intl';
 import { MenuChoice, MenuItem, MenuToggle, Submenu } from '@/components/ui/menu';
 import { Segmented } from '@/components/ui/segmented';
+import { useSteady } from '@/components/ui/use-steady';
 import { encodings, type ValueForm } from '@/lib/data/values/decoded-value';
 import { storedTextOf, type Draft } from './draft';
 import { shapes, type OpenValue, type Shape } from './open-value';
@@ -97,20 +99,35 @@ function FormItems({ value, onProtobuf }: ViewItemsProps) {
 export type ValueView = 'text' | 'fields' | 'hex';
 
 export function ViewSwitch({ value, view }: { readonly value: ShownValue; readonly view: ValueView }) {
-  const t = useTranslations('node.value');
   const { open, shape, raw } = value.draft;
   const textShape = [shape, open.shape].find((one) => one !== 'hex') ?? 'text';
   const isBinary = view === 'hex' && open.text === null;
-  const show = (next: ValueView): void => {
+  const show = useSteady((next: ValueView): void => {
     if (next === 'hex') return value.setShape('hex');
     if (isBinary) value.setRaw(false);
     else if (view === 'hex') value.setShape(textShape);
     value.choose({ fields: next === 'fields' });
-  };
+  });
+  const hasText = !isBinary || (raw && !value.dirty);
+  return <Views view={view} hasText={hasText} hasFields={hasFields(textShape)} onChange={show} />;
+}
+
+interface ViewsProps {
+  readonly view: ValueView;
+  readonly hasText: boolean;
+  readonly hasFields: boolean;
+  readonly onChange: (view: ValueView) => void;
+}
+
+/** It is the costliest part of the toolbar, and the same for most keystrokes and most znodes. */
+const Views = memo(function Views({ view, onChange, ...offered }: ViewsProps) {
+  const t = useTranslations('node.value');
   const options = [
-    { value: 'text', label: t('shapes.text'), disabled: isBinary && (!raw || value.dirty) },
-    { value: 'fields', label: t('fields'), disabled: !hasFields(textShape) },
+    { value: 'text', label: t('shapes.text'), disabled: !offered.hasText },
+    { value: 'fields', label: t('fields'), disabled: !offered.hasFields },
     { value: 'hex', label: t('shapes.hex') },
   ] as const;
-  return <Segmented label={t('shape')} value={view} onChange={show} options={options} className="mr-auto" />;
-}
+  return (
+    <Segmented label={t('shape')} value={view} onChange={onChange} options={options} className="mr-auto" />
+  );
+});
