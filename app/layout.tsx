@@ -2,7 +2,6 @@ import type { Metadata, Viewport } from 'next';
 import { cookies, headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { RootProviders } from '@/components/layout/root-providers';
 import { GlossaryHost } from '@/components/terms/glossary-host';
 import { iconUrl } from '@/components/ui/logo';
 import { pageHeader } from '@/lib/config/host';
@@ -11,8 +10,9 @@ import { basePath, pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { lazyMessagesFor, messagesFileOf } from '@/lib/i18n/compiled';
 import { localeCookie, pickLocale, pickTheme, pickZone, themeCookie, zoneCookie } from '@/lib/i18n/locale';
-import { serverMessages } from '@/lib/i18n/server-messages';
 import { firstRequestsOf } from './early-requests';
+import { RootProviders } from './root-providers';
+import { serverMessages } from './server-messages';
 
 import './globals.css';
 
@@ -33,7 +33,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const theme = pickTheme(jar.get(themeCookie)?.value);
   const nonce = nonceOf(head.get('content-security-policy'));
   const messagesUrl = `${basePath}/messages/${messagesFileOf(locale)}`;
-  if (!serverMessages.has(messagesUrl)) serverMessages.set(messagesUrl, lazyMessagesFor(locale));
+  if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
   const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
   return (
     <html lang={locale} data-theme={theme}>

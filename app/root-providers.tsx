@@ -1,10 +1,10 @@
 'use client';
 
 import { use } from 'react';
+import { Providers, type ProvidersProps } from '@/components/layout/providers';
 import type { Messages } from '@/lib/i18n/messages';
-import { serverMessages } from '@/lib/i18n/server-messages';
 import { takeEarlyResponse } from '@/lib/queries/early-responses';
-import { Providers, type ProvidersProps } from './providers';
+import { serverMessages } from './server-messages';
 
 const catalogues = new Map<string, Promise<Messages>>();
 
@@ -17,7 +17,7 @@ async function load(url: string): Promise<Messages> {
 
 /** Returns the catalogue at the URL. The page keeps its present HTML until the browser has it. */
 function useMessagesAt(url: string): Messages {
-  if (typeof window === 'undefined') return serverMessages.get(url)!;
+  if (typeof window === 'undefined') return serverMessages().get(url)!;
   if (!catalogues.has(url)) catalogues.set(url, load(url));
   return use(catalogues.get(url)!);
 }
