@@ -32,7 +32,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const locale = pickLocale(jar.get(localeCookie)?.value, head.get('accept-language'));
   const theme = pickTheme(jar.get(themeCookie)?.value);
   const nonce = nonceOf(head.get('content-security-policy'));
-  const messagesUrl = `${basePath}/messages/${messagesFileOf(locale)}`;
+  const messagesUrl = `${basePath}/page-texts/${messagesFileOf(locale)}`;
   if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
   const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
   return (

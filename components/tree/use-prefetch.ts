@@ -16,8 +16,15 @@ interface PrefetchHandlers {
   readonly onPointerLeave: () => void;
 }
 
-/** Reads the row under the pointer and the neighbours of the cursor ahead of time. The past is only read on request. */
-export function usePrefetch(cluster: string, rows: readonly TreeRow[], cursor: number): PrefetchHandlers {
+/**
+ * Reads the row under the pointer and the neighbours of the shown row ahead of time. `shown` is null while keys move
+ * the cursor. The past is only read on request.
+ */
+export function usePrefetch(
+  cluster: string,
+  rows: readonly TreeRow[],
+  shown: number | null,
+): PrefetchHandlers {
   const client = useQueryClient();
   const { rows: stats } = useLive();
   const isLive = usePointInTime() === null;
@@ -26,7 +33,7 @@ export function usePrefetch(cluster: string, rows: readonly TreeRow[], cursor: n
     const row = rows[index];
     return isLive && row?.kind === 'node' && row.isDeleted !== true ? row.path : undefined;
   };
-  const [next, previous] = [pathAt(cursor + 1), pathAt(cursor - 1)];
+  const [next, previous] = shown === null ? [] : [pathAt(shown + 1), pathAt(shown - 1)];
   useEffect(() => {
     const paths = [next, previous].filter((path) => path !== undefined);
     const timer = setTimeout(() => prefetcher.want(paths), restMs);

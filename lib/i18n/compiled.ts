@@ -13,7 +13,7 @@ export const compiledMessagesFor = (locale: Locale): string =>
 
 const fileNames = new Map<Locale, string>();
 
-/** Returns the name under which app/messages serves that text. It changes with the texts, so browsers keep the file. */
+/** Returns the name under which app/page-texts serves that text. It changes with the texts, so browsers keep the file. */
 export function messagesFileOf(locale: Locale): string {
   if (!fileNames.has(locale)) {
     const hash = createHash('sha256').update(JSON.stringify(messagesFor(locale)));

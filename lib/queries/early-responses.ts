@@ -16,12 +16,10 @@ export const earlyScript = (urls: readonly string[]): string =>
   `self.zoodeckEarly??=new Map(${JSON.stringify(urls).replaceAll('<', '\\u003c')}.map(url=>[url,` +
   `fetch(url,{headers:{accept:'application/json'}}).then(response=>({response,at:Date.now()}),()=>null)]))`;
 
-/** Returns the successful response to an early request, once. Null means that the caller must send the request. */
+/** Returns the response to an early request, once. Null means that the caller must send the request. */
 export function takeEarlyResponse(url: string): Promise<EarlyResponse | null> | null {
   const responses = (holder.zoodeckEarly ??= new Map<string, Promise<EarlyResponse | null>>());
   const early = responses.get(url);
   responses.delete(url);
-  return (
-    early?.then((one) => (one?.response.ok === true && Date.now() - one.at < usableMs ? one : null)) ?? null
-  );
+  return early?.then((one) => (one !== null && Date.now() - one.at < usableMs ? one : null)) ?? null;
 }

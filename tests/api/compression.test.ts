@@ -51,10 +51,10 @@ test.each([
 
 test('a page’s scripts, styles and texts are the same in each encoding, and may be cached forever', async () => {
   const page = await (await get('/', 'br')).text();
-  const urls = [...page.matchAll(/(?:src=|href=|Map\(\[)"(\/(?:_next\/static|messages)\/[^"]+)"/g)].map(
+  const urls = [...page.matchAll(/(?:src=|href=|Map\(\[)"(\/(?:_next\/static|page-texts)\/[^"]+)"/g)].map(
     ([, url]) => url!,
   );
-  expect(urls.filter((url) => url.startsWith('/messages/'))).not.toEqual([]);
+  expect(urls.filter((url) => url.startsWith('/page-texts/'))).not.toEqual([]);
   for (const url of new Set(urls)) {
     const replies = await Promise.all(['br', 'gzip', 'identity'].map((encoding) => get(url, encoding)));
     expect(replies.map(encodingOf), url).toEqual(['br', 'gzip', null]);

@@ -119,7 +119,7 @@ test('browsers load neither the ICU compiler nor the server’s messages', () =>
   // layers.json keeps components from importing the allowed folders, except lib/i18n.
   const serverOnly = /from '(icu-minify\/compile|[^']*\/(localize|compiled|(en|zh-CN)\/server(\/\w+)?))'/;
   const allowed =
-    /^(app\/(layout|c\/.*\/recovery\/page)\.tsx|app\/messages\/|lib\/(services|snapshot|connect|data\/checks|i18n\/(localize|compiled|zh-CN\/server)))/;
+    /^(app\/(layout|c\/.*\/recovery\/page)\.tsx|app\/page-texts\/|lib\/(services|snapshot|connect|data\/checks|i18n\/(localize|compiled|zh-CN\/server)))/;
   expect(filesWith(serverOnly, allowed)).toEqual([]);
 });
 
