@@ -299,15 +299,20 @@ test('instances have their addresses in table and tree, and follow their values'
   await expectCells(page, '10.30.0.119:8080|UP|a|f119');
 });
 
-/** Records the page's requests for znodes. Those that begin after an answer has arrived wait for `release`. */
-async function allowOneRoundTrip(page: Page) {
+/**
+ * Records the page's requests for znodes, except for the lists that it reads ahead beside `folder`. Those that begin after
+ * the folder's list has arrived wait for `release`.
+ */
+async function allowOneRoundTrip(page: Page, folder: string) {
   const requests: string[] = [];
   let isAnswered = false;
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   const reads = /\/api\/clusters\/dev\/(node|children|stats|values|events\/|lenses)/;
-  page.on('response', (response) => (isAnswered ||= response.url().includes('/children')));
+  const listOf = (url: string) => (url.includes('/children') ? new URL(url).searchParams.get('path') : null);
+  page.on('response', (response) => (isAnswered ||= listOf(response.url()) === folder));
   await page.route(reads, async (route) => {
+    if ((listOf(route.request().url()) ?? folder) !== folder) return route.continue();
     requests.push(reads.exec(route.request().url())![1]!);
     if (isAnswered) await released;
     await route.continue();
@@ -329,7 +334,7 @@ test('a click on a folder is one round trip, and a change before its watches is 
   await watched;
   // Rows that wait for their watches would be polled.
   await chooseLive(page, 'Pause');
-  const { requests, release } = await allowOneRoundTrip(page);
+  const { requests, release } = await allowOneRoundTrip(page, '/trips/shop');
   const held = page.waitForRequest((request) => request.postData()?.includes(`/shop/${port}`) === true);
   await row(page, 'shop').getByRole('button', { name: 'shop' }).click();
   for (const [name, value] of Object.entries(settingsOf('shop'))) await shows(page, name, value);
