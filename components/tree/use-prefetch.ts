@@ -17,8 +17,8 @@ interface PrefetchHandlers {
 }
 
 /**
- * Reads the row under the pointer and the neighbours of the shown row ahead of time. `shown` is null while keys move
- * the cursor. The past is only read on request.
+ * Reads the row under the pointer and the neighbours of the shown row ahead of time. `shown` is null without a shown
+ * znode, and while keys move the cursor. The past is only read on request.
  */
 export function usePrefetch(
   cluster: string,

@@ -99,7 +99,9 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('against %s', (kind) => {
 
   test('metric charts are drawn and update', () =>
     visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
-      const lines = page.locator('svg.recharts-surface path.recharts-line-curve');
+      // This line gets a point with every sample. A latency has none while no client sends requests.
+      const heading = page.getByRole('heading', { name: 'Znodes', exact: true });
+      const lines = page.locator('section', { has: heading }).locator('path.recharts-line-curve');
       await lines.first().waitFor({ state: 'attached' });
       await page.getByRole('button', { name: 'Range Last 15 min' }).waitFor();
       const before = await lines.first().getAttribute('d');

@@ -8,7 +8,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 /** Whether the list of changes may have a row for the znode. It searches no recording, so any recording counts. */
 export function mayHaveHistory(cluster: ClusterSettings, path: string): boolean {
   try {
-    // The answer must not tell of changes that the caller may not see.
+    // The answer must not reveal changes that the caller may not see.
     if (!currentVisibility(cluster.id).isWhole) return true;
     if (isFrozen(cluster) || recordedHistoryOf(cluster).exists) return true;
     const { changes, next } = journal().list(cluster.id, { path, below: '0', limit: 1 });
