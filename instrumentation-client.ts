@@ -1,5 +1,5 @@
 import { NavigationGuard, routerReadyEvent } from '@/components/layout/navigation-guard';
-import { addressChanges } from '@/components/ui/address-changes';
+import { addressChanges, pendingPage } from '@/components/ui/address-changes';
 import { hideCompositionKeys } from '@/components/ui/composition';
 import { basePath } from '@/lib/queries/paths';
 
@@ -15,6 +15,7 @@ hideCompositionKeys();
 // The router writes while React commits, where no other update may start.
 const reportAddress = (): void => queueMicrotask(() => addressChanges.notify());
 const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf, reportAddress);
+addressChanges.subscribe(() => pendingPage.set(null));
 window.addEventListener('popstate', reportAddress);
 window.addEventListener(routerReadyEvent, () => navigationGuard.patchHistory());
 for (const event of ['click', 'keydown'])
@@ -23,4 +24,5 @@ for (const event of ['click', 'keydown'])
 /** Next calls this when a navigation starts. */
 export function onRouterTransitionStart(url: string): void {
   navigationGuard.start(url);
+  pendingPage.set(addressOf(url).split('?')[0]!);
 }

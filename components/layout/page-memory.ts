@@ -4,6 +4,8 @@ import { usePathname } from 'next/navigation';
 import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
 import { storageOwner, useStorageOwner, useVisitor } from '@/components/account/visitor';
 import { useAddressQuery } from '@/components/ui/address';
+import { pendingPage } from '@/components/ui/address-changes';
+import { useStore } from '@/components/ui/use-store';
 import { browserStore } from '@/lib/queries/browser-store';
 import { noteLastPage } from './last-page';
 import {
@@ -45,14 +47,17 @@ export function PageRecorder({ cluster }: { readonly cluster: string }) {
   const owner = storageOwner(cluster, person);
   const path = usePathname();
   const search = useAddressQuery().toString();
+  const isLeaving = (useStore(pendingPage) ?? path) !== path;
   // A layout effect, so that the links are right as soon as the page is visible.
   useLayoutEffect(() => {
+    // While another page loads, the link to this one returns here, and not to its start.
+    if (isLeaving) return record(owner, null);
     const page = pages.find(({ href }) => href(cluster) === path);
     const state = page === undefined ? null : stateOf(page.name, search);
     record(owner, state);
     if (page !== undefined) noteLastPage(person, { cluster, page: page.name, query: state?.query ?? '' });
     return () => void (shown = null);
-  }, [cluster, owner, person, path, search]);
+  }, [cluster, owner, person, path, search, isLeaving]);
   return null;
 }
 

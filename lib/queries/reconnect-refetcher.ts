@@ -1,16 +1,19 @@
 import { focusManager, type Query, type QueryClient } from '@tanstack/react-query';
 import type { SessionView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
+import { ConsoleUnreachableError } from './fetcher';
 
 /** The pause between refetches doubles as long as they are less than `resetMs` apart. */
 const pauseFirstMs = 500;
 const pauseMaxMs = 30_000;
 const resetMs = 60_000;
 
-/** Refetches the queries that failed with DISCONNECTED once the session is back, so that pages recover by themselves. */
+/** Refetches failed queries once the session is back, or the console answers again, so that pages recover by themselves. */
 export class ReconnectRefetcher {
   private hasSession = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
+  /** When the console last answered a query. */
+  private answeredAt = -Infinity;
   private fetchedAt = -Infinity;
   private pauseMs = pauseFirstMs;
 
@@ -24,7 +27,10 @@ export class ReconnectRefetcher {
     const cleanups = [
       // An error response may arrive after the event that the session is back.
       this.client.getQueryCache().subscribe((event) => {
-        if (event.type === 'updated' && event.action.type === 'error') this.schedule();
+        if (event.type !== 'updated') return;
+        const isAnswer = event.action.type === 'success' && event.action.manual !== true;
+        if (isAnswer) this.answeredAt = Date.now();
+        if (isAnswer || event.action.type === 'error') this.schedule();
       }),
       focusManager.subscribe(() => this.schedule()),
     ];
@@ -41,7 +47,9 @@ export class ReconnectRefetcher {
   }
 
   private readonly hasFailed = ({ queryKey, state }: Query): boolean =>
-    queryKey[1] === this.cluster && isApiError(state.error, 'DISCONNECTED');
+    queryKey[1] === this.cluster &&
+    (isApiError(state.error, 'DISCONNECTED') ||
+      (state.error instanceof ConsoleUnreachableError && state.errorUpdatedAt < this.answeredAt));
 
   private schedule(): void {
     if (!this.hasSession || this.timer !== undefined || !focusManager.isFocused()) return;

@@ -175,6 +175,15 @@ describe('prefetching', () => {
   });
 });
 
+test('a znode that could not be read is read again when the console answers another request', async () => {
+  const page = await open('/0-huge/key-a', { expected: [/ERR_FAILED/] });
+  await page.route('**/node?*key-b*', (route) => route.abort());
+  await rowOf(page, 'key-b').click();
+  await page.getByText('The console does not answer').waitFor();
+  await page.unroute('**/node?*key-b*');
+  await valueText(page, '/0-huge/key-b').waitFor();
+});
+
 test('a folder and its children are requested together', async () => {
   const page = await open('/0-folders/first');
   await page.getByText('in the first').waitFor();
@@ -269,6 +278,19 @@ describe('the address, of which the router knows an older state', () => {
       await page[move]();
       await valueText(page, `/0-short/${name}`).waitFor();
     }
+  });
+
+  test('is kept by a second thought while another page loads', async () => {
+    const page = await openSettled('/0-short/key-a');
+    await click(page, '/0-short/key-b');
+    await page.route(/\/metrics\?/, () => undefined);
+    const link = (name: string) =>
+      page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name });
+    await link('Metrics').click();
+    await expect.poll(() => link('Tree').getAttribute('href'), patience).toContain('key-b');
+    await link('Tree').click();
+    await expect.poll(() => link('Tree').getAttribute('href'), patience).not.toContain('key-b');
+    expect(pathOf(page.url())).toBe('/0-short/key-b');
   });
 
   test('survives a change of the language', async () => {
