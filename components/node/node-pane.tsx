@@ -1,7 +1,7 @@
 'use client';
 
 import { ArrowLeft } from 'lucide-react';
-import { memo, useContext, useState, type ReactNode } from 'react';
+import { memo, useContext, useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useAclRefusal } from '@/components/editing/use-acl-refusal';
 import { IconButton } from '@/components/ui/button';
@@ -45,10 +45,9 @@ const StrandedDrafts = lazyComponent(() =>
   import('./stranded-drafts').then((module) => module.StrandedDrafts),
 );
 
-// Nearly every visit needs these, so they load while the page starts.
-NodeTabs.preload();
-NodeSummary.preload();
-NodeNotices.preload();
+const preloadTabs = (): void => [NodeTabs, NodeSummary, NodeNotices].forEach((part) => part.preload());
+// A link to a znode loads them while the page starts. Otherwise they would delay the tree.
+if (typeof location !== 'undefined' && new URLSearchParams(location.search).has('path')) preloadTabs();
 
 export interface NodePaneProps extends TabsState {
   readonly path: string;
@@ -64,6 +63,7 @@ export interface NodePaneProps extends TabsState {
 export function NodePane(props: NodePaneProps) {
   const readable = useReadablePath();
   const { cluster, path } = props;
+  useEffect(preloadTabs, []);
   const shown = useShownNode(cluster.id, path);
   const { query, node, readError, gone, sync, setSync } = shown;
   const refreshNode = useRefreshNode(cluster.id);
