@@ -34,14 +34,18 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const nonce = nonceOf(head.get('content-security-policy'));
   const messagesUrl = `${basePath}/page-texts/${messagesFileOf(locale)}`;
   if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
-  const source = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
-  const early = { nonce, suppressHydrationWarning: true, dangerouslySetInnerHTML: { __html: source } };
+  const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
   return (
     <html lang={locale} data-theme={theme}>
       <head>
-        {/* Only the first to run counts. A plain script waits for the style sheet, and a module for cached scripts. */}
-        <script type="module" async {...early} />
-        <script {...early} />
+        {/* Unlike a plain script, an asynchronous module does not wait for the style sheet. */}
+        <script
+          type="module"
+          async
+          nonce={nonce}
+          suppressHydrationWarning
+          dangerouslySetInnerHTML={{ __html: early }}
+        />
       </head>
       <body>
         <RootProviders
