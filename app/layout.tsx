@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { GlossaryHost } from '@/components/terms/glossary-host';
 import { iconUrl } from '@/components/ui/logo';
-import { pageHeader } from '@/lib/config/host';
+import { pageHeader, subPathHeader } from '@/lib/config/host';
 import { earlyScript } from '@/lib/queries/early-responses';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
@@ -34,7 +34,9 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const nonce = nonceOf(head.get('content-security-policy'));
   const messagesUrl = `${basePath}/page-texts/${messagesFileOf(locale)}`;
   if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
-  const early = earlyScript([messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')]);
+  const urls = [messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')];
+  // React sends a long text with its length, so replacing the built base path inside it would break the page.
+  const early = earlyScript(urls.map((url) => (head.get(subPathHeader) ?? '') + url.slice(basePath.length)));
   return (
     <html lang={locale} data-theme={theme}>
       <head>

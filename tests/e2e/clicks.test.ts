@@ -253,6 +253,12 @@ test('a link requests its cluster, its znode and the texts before any script has
   expect(sent.filter((one) => one === '/page-texts/')).toHaveLength(1);
 });
 
+test('a link to a long name, such as a Dubbo provider’s, shows its value', async () => {
+  const path = `/providers-${'dubbo%3A%2F%2F'.repeat(80)}`;
+  await create({ [path]: 'a host' });
+  await (await open(path)).locator('[aria-multiline]').getByText('a host').waitFor();
+});
+
 test('a hovered link of the menu loads its page’s code, and none of its data', async () => {
   const page = await openSettled('/0-short/key-a');
   const sent = requestsOf(page);
