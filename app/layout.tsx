@@ -8,9 +8,10 @@ import { pageHeader, subPathHeader } from '@/lib/config/host';
 import { earlyScript } from '@/lib/queries/early-responses';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
-import { lazyMessagesFor, messagesFileOf } from '@/lib/i18n/compiled';
+import { lazyMessagesFor } from '@/lib/i18n/compiled';
 import { localeCookie, pickLocale, pickTheme, pickZone, themeCookie, zoneCookie } from '@/lib/i18n/locale';
 import { firstRequestsOf } from './early-requests';
+import { messagesFileOf } from './page-texts/file-name';
 import { RootProviders } from './root-providers';
 import { serverMessages } from './server-messages';
 

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import compile from 'icu-minify/compile';
 import { recovery as recoveryEn } from './en/recovery';
 import type { Locale } from './locale';
@@ -10,17 +9,6 @@ import { recovery as recoveryZh } from './zh-CN/recovery';
 /** Returns a language's catalogue as JSON text. */
 export const compiledMessagesFor = (locale: Locale): string =>
   JSON.stringify(compileAll(messagesFor(locale)));
-
-const fileNames = new Map<Locale, string>();
-
-/** Returns the name under which app/page-texts serves that text. It changes with the texts, so browsers keep the file. */
-export function messagesFileOf(locale: Locale): string {
-  if (!fileNames.has(locale)) {
-    const hash = createHash('sha256').update(JSON.stringify(messagesFor(locale)));
-    fileNames.set(locale, `${locale}.${hash.digest('hex').slice(0, 16)}.json`);
-  }
-  return fileNames.get(locale)!;
-}
 
 /** Returns a catalogue that compiles each section on first use. The server renders only a few of them. */
 export function lazyMessagesFor(locale: Locale): Messages {

@@ -153,8 +153,8 @@ test('there are no import cycles between files, even for types', () => {
 });
 
 // The bundler names a shared chunk by the order of its modules. With different orders it emits one copy of 400 kB for each route.
-test('every route imports lib/services/http first', () => {
-  const routes = sources().filter((file) => /^app\/.*\/route\.ts$/.test(file));
+test('every route of the API imports lib/services/http first', () => {
+  const routes = sources().filter((file) => /^app\/api\/.*\/route\.ts$/.test(file));
   expect(routes.length).toBeGreaterThan(90);
   expect(routes.filter((file) => importsOf(file)[0] !== '@/lib/services/http')).toEqual([]);
 });

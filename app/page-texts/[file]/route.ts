@@ -1,5 +1,6 @@
-import { compiledMessagesFor, messagesFileOf } from '@/lib/i18n/compiled';
+import { compiledMessagesFor } from '@/lib/i18n/compiled';
 import { locales } from '@/lib/i18n/locale';
+import { messagesFileOf } from '../file-name';
 
 /** The texts of the pages, one file per language. The build writes them. They need no login, like the scripts. */
 

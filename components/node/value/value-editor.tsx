@@ -52,6 +52,19 @@ interface DraftEditorProps extends Pick<ValueTabProps, 'readOnly' | 'editing' | 
 const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout }: Draft): string =>
   [cluster, path, czxid, version, raw, open.form, layout === null].join();
 
+/** Editing ends with the znode. The toolbar stays for the next one, because it costs more to build than the text. */
+function useEditingAt(path: string) {
+  const [begun, setBegun] = useState(false);
+  const [focusing, setFocusing] = useState(false);
+  const [shown, setShown] = useState(path);
+  if (shown !== path) {
+    setShown(path);
+    setBegun(false);
+    setFocusing(false);
+  }
+  return { begun, setBegun, focusing, setFocusing };
+}
+
 /** It does not render for a reply that only confirms the value. */
 const DraftEditor = memo(function DraftEditor(props: DraftEditorProps) {
   const { message, value, readOnly, editing, onEditing, onSave } = props;
@@ -59,15 +72,7 @@ const DraftEditor = memo(function DraftEditor(props: DraftEditorProps) {
   const readable = useReadablePath();
   const { draft } = value;
   const { shape } = draft;
-  const [begun, setBegun] = useState(false);
-  const [focusing, setFocusing] = useState(false);
-  const [path, setPath] = useState(draft.path);
-  // The toolbar stays for the next znode, because it costs more to build than the text below it.
-  if (path !== draft.path) {
-    setPath(draft.path);
-    setBegun(false);
-    setFocusing(false);
-  }
+  const { begun, setBegun, focusing, setFocusing } = useEditingAt(draft.path);
   const editButton = useRef<HTMLButtonElement>(null);
   const unedited = draft.layout?.shown ?? draft.baseText;
   const separator = useMemo(() => lineSeparatorOf(unedited), [unedited]);
