@@ -18,6 +18,7 @@ export interface SecretPlaces {
 export const secretPlaces: readonly SecretPlaces[] = [
   {
     system: 'kafka',
+    // From Kafka's ZkData.SensitiveRootPaths.
     places: ['config/users/**', 'config/brokers/**', 'delegation_token/tokens/**'],
     signs: [['brokers'], ['controller_epoch', 'admin', 'cluster']],
   },

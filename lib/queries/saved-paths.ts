@@ -21,7 +21,6 @@ function write(cluster: string, places: SavedPaths): void {
 export interface SavedPathsStore {
   readonly places: SavedPaths;
   readonly clearRecent: () => void;
-  readonly has: (path: string) => boolean;
   readonly toggle: (path: string) => boolean;
   readonly rename: (path: string, name: string) => void;
 }
@@ -59,7 +58,6 @@ export function useSavedPaths(cluster: string): SavedPathsStore {
     () => ({
       places,
       clearRecent: () => write(cluster, { ...read(cluster), recent: [] }),
-      has: (path) => isBookmarked(places, path),
       toggle: (path) => toggleBookmark(cluster, path),
       rename: (path, name) => write(cluster, withBookmarkName(read(cluster), path, name)),
     }),

@@ -4,9 +4,9 @@ import { knownNode } from './known-node';
 import type { RowStats } from './row-stats';
 import { nodeQuery } from './znodes';
 
-export const prefetchedBytesMax = 65_536;
+const prefetchedBytesMax = 65_536;
 /** The pause after each answer, which limits a tab to four requests a second. */
-export const prefetchPauseMs = 250;
+const prefetchPauseMs = 250;
 
 /**
  * Reads the znodes that the user is likely to open next: values that are too long to come with their rows, and short

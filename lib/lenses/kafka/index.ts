@@ -270,6 +270,5 @@ export const kafka: Lens = {
   ],
   countsLongLists: (path, root) => path === joinPath(root, 'brokers/topics'),
   readsMax: partitionsMax + 10_000,
-  // From Kafka's ZkData.SensitiveRootPaths.
   report,
 };
