@@ -99,6 +99,37 @@ export const logs = {
       title: 'It began to load a snapshot from the leader',
       meaning: 'This is normal for a member that is new or far behind. It must finish within initLimit.',
     },
+    diffSync: {
+      title: 'It began to catch up with the leader',
+      meaning: 'It received the transactions that it lacked. This is normal after a start or an election.',
+    },
+    truncated: {
+      title: 'It discarded transactions that the leader does not have',
+      meaning: 'This is normal after a leader failed before it could commit its last writes.',
+    },
+    learnerSync: {
+      title: 'It began to sync another member',
+      meaning:
+        'A leader does this for each member that joins. If it repeats, that member keeps losing its connection.',
+    },
+    sentDiff: {
+      title: 'It synced another member without a snapshot',
+      meaning: 'DIFF sends the missing transactions. TRUNC first makes the member discard uncommitted ones.',
+    },
+    sentSnapshot: {
+      title: 'It began to send a snapshot to another member',
+      meaning:
+        'This is normal for a member that is new or far behind. If it repeats, initLimit may be too short.',
+    },
+    purge: {
+      title: 'It ran a purge of old snapshots and logs',
+      meaning: 'This is normal with autopurge.purgeInterval. The log names each file that was removed.',
+    },
+    linesLeftOut: {
+      title: 'The log is incomplete',
+      meaning:
+        'There were too many lines of one kind, or the log could not be written. The line says how many are missing.',
+    },
     syncTimeout: {
       title: 'Followers did not join in time',
       meaning: 'Too few members connected and loaded the data within initLimit.',
@@ -128,7 +159,10 @@ export const logs = {
       title: 'Writing to disk was slow',
       meaning: 'Each write waits for this. Give dataLogDir a disk of its own.',
     },
-    jvmPause: { title: 'The process was paused', meaning: 'Garbage collection or the host stopped it.' },
+    jvmPause: {
+      title: 'The process was paused',
+      meaning: 'Garbage collection, a long task or the host stopped it.',
+    },
     connectionLimit: {
       title: 'A host has too many connections',
       meaning: 'The member refuses further connections from it (maxClientCnxns).',

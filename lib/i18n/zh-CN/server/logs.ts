@@ -77,6 +77,34 @@ export const logs: Translation<typeof source> = {
       title: '开始从 Leader 加载快照',
       meaning: '新加入或落后较多的服务器都会这样，属于正常现象。加载必须在 initLimit 内完成。',
     },
+    diffSync: {
+      title: '开始从 Leader 增量同步',
+      meaning: '服务器在补齐缺少的事务。启动或选举之后都会这样，属于正常现象。',
+    },
+    truncated: {
+      title: '丢弃了 Leader 上没有的事务',
+      meaning: '上一任 Leader 没来得及提交最后的写入就发生故障时会这样，属于正常现象。',
+    },
+    learnerSync: {
+      title: '开始同步其他服务器',
+      meaning: '每有服务器加入，Leader 都会为它同步数据。如果反复出现，说明那台服务器的连接不断中断。',
+    },
+    sentDiff: {
+      title: '对其他服务器做了增量同步',
+      meaning: 'DIFF 只发送对方缺少的事务，TRUNC 会先让对方丢弃未提交的事务。',
+    },
+    sentSnapshot: {
+      title: '开始向其他服务器发送快照',
+      meaning: '对方刚加入或落后较多时属于正常现象。如果反复出现，可能是 initLimit 太短。',
+    },
+    purge: {
+      title: '执行了旧快照和旧日志的清理',
+      meaning: '设置 autopurge.purgeInterval 后会定期清理，日志会列出删除的文件。',
+    },
+    linesLeftOut: {
+      title: '日志不完整',
+      meaning: '同类日志过多，或日志一度无法写入。这一行会给出缺少的行数。',
+    },
     syncTimeout: {
       title: 'Follower 未能及时加入',
       meaning: '在 initLimit 内完成连接并加载数据的服务器太少。',
@@ -96,7 +124,7 @@ export const logs: Translation<typeof source> = {
       meaning: '数据可能与 Leader 不一致。某些版本在重启后也会误报。',
     },
     slowDisk: { title: '写盘缓慢', meaning: '每次写入都要等待写盘。请为 dataLogDir 单独分配磁盘。' },
-    jvmPause: { title: '进程发生停顿', meaning: 'GC 或主机导致进程暂停。' },
+    jvmPause: { title: '进程发生停顿', meaning: 'GC、耗时任务或主机导致进程暂停。' },
     connectionLimit: {
       title: '某台主机的连接过多',
       meaning: '服务器会拒绝这台主机的新连接（maxClientCnxns）。',

@@ -1,6 +1,7 @@
 import type { LogEntry } from './entries';
 import type { KnownMessage } from './known-message';
 import { processMessages } from './process-messages';
+import { routineMessages } from './routine-messages';
 
 /**
  * The well-known messages of ZooKeeper 3.4 to 3.9 and of our server. Each pattern is anchored at the start of a message
@@ -238,7 +239,6 @@ export const knownMessages: readonly KnownMessage[] = [
     suggests: 'peerLink',
     message: /^Cannot open (secure )?channel to \d/,
   },
-  { kind: 'fullSync', tone: 'note', suggests: 'slowSync', message: /^Getting a snapshot from leader/ },
   {
     kind: 'syncTimeout',
     tone: 'warn',
@@ -382,6 +382,7 @@ export const knownMessages: readonly KnownMessage[] = [
     message: /^Expiring session 0x/,
   },
   { kind: 'quota', tone: 'note', whileServing: true, needs: 'read', message: /^Quota exceeded: / },
+  ...routineMessages,
   ...processMessages,
   {
     kind: 'fatal',
