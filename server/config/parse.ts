@@ -29,6 +29,7 @@ import {
   type MetricsDraft,
 } from './metrics-keys';
 import { checkOwnPorts } from './own-ports';
+import { pauseKeys } from './pause-keys';
 import { int31, type KeyReader } from './readers';
 import {
   makeLoginConfig,
@@ -114,6 +115,7 @@ function readersFor(drafts: Drafts): Readers {
   add(readers.file, security, securityFileKeys);
   add(readers.file, clientTls, clientTlsFileKeys);
   add(readers.file, metrics, metricsKeys);
+  add(readers.file, server.pauses, pauseKeys);
   add(readers.file, drafts.metricsTls, metricsTlsKeys);
   add(readers.property, server, serverPropertyKeys);
   add(readers.property, ensemble, ensemblePropertyKeys);

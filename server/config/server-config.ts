@@ -2,6 +2,7 @@ import type { NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import type { AdminServerConfig, EnsembleConfig, HttpPort, LoginConfig, TlsConfig } from './ensemble-config';
 
 export type { AdminServerConfig, EnsembleConfig } from './ensemble-config';
+import type { PauseSettings } from '@/server/runtime/pause-monitor';
 
 /**
  * The frozen configuration of one server, read once from zoo.cfg and -D properties. Names follow zoo.cfg.
@@ -101,6 +102,7 @@ export interface ServerConfig {
   readonly prometheus: readonly HttpPort[];
   /** Null if the audit log is off. */
   readonly audit: AuditConfig | null;
+  readonly pauses: PauseSettings;
 }
 
 export interface AuditConfig {

@@ -6,6 +6,7 @@ import { fourLetterWords } from './four-letter-words';
 import { int31, onlyYes, readersOf, unlessNo, type KeyReader } from './readers';
 import { makeThrottle, throttleDefaults } from './throttle-keys';
 import type { AuthConfig, ServerConfig } from './server-config';
+import { pauseDefaults } from './pause-keys';
 
 export type ServerDraft = { -readonly [Key in keyof ServerConfig]: ServerConfig[Key] } & {
   extendedTypesEnabled: boolean;
@@ -194,5 +195,6 @@ export function serverDefaults(file: string | null): ServerDraft {
     adminServer: null,
     prometheus: [],
     audit: null,
+    pauses: pauseDefaults(),
   };
 }

@@ -333,12 +333,13 @@ export class ClientConnection implements ClientIo {
     setTimeout(() => this.socket.destroy(), lingerMs).unref();
   }
 
-  drop(reason: string): void {
+  drop(reason: string, isLogged = false): void {
     if (this.isClosed) return this.cleanUp();
     this.ended = true;
     this.client.phase = 'closed';
     this.listener.backlogs.note(this, 0);
-    this.listener.dropped(this, reason);
+    if (isLogged) this.listener.left();
+    else this.listener.dropped(this, reason);
     this.socket.destroy();
   }
 

@@ -1,7 +1,10 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { AuditConfig, ServerConfig } from '@/server/config/server-config';
+import { BurstLog } from '@/server/runtime/burst-log';
+import { systemClock } from '@/server/runtime/clock';
 import type { Log } from '@/server/runtime/log';
+import { monitorPauses } from '@/server/runtime/pause-monitor';
 import { AuditLog } from './audit-log';
 import { EnsembleNode } from './ensemble-node';
 import {
@@ -25,13 +28,27 @@ export async function startServer(config: ServerConfig, options: StartOptions): 
   return startAudited(config, options, openAuditLog(audit, config.dataDirAutocreate, options.log));
 }
 
-async function startNode(config: ServerConfig, options: NodeOptions): Promise<RunningServer> {
-  const { ensemble } = config;
+async function startNode(config: ServerConfig, given: Omit<NodeOptions, 'bursts'>): Promise<RunningServer> {
+  const { ensemble, pauses } = config;
+  const bursts = new BurstLog(given.log);
+  const onFailure = (failure: ServerFailure): void => {
+    bursts.close();
+    given.onFailure(failure);
+  };
+  const options = { ...given, bursts, onFailure };
   const node =
     ensemble === null
       ? new StandaloneNode(config, standaloneServerId, options)
       : new EnsembleNode(config, ensemble, options);
-  return node.start();
+  const server = await node.start();
+  // The start may block, and no client waits for it.
+  const { jvm_pause_time_ms: delays } = server.view.metrics.percentiles;
+  const stopMonitor = monitorPauses(pauses, given.clock ?? systemClock, bursts, (ms) => delays.add(ms));
+  const close = (): Promise<void> => {
+    stopMonitor();
+    return server.close().finally(() => bursts.close());
+  };
+  return { ...server, close };
 }
 
 function openAuditLog(config: AuditConfig, makesFolder: boolean, log: Log): AuditLog {

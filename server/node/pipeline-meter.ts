@@ -1,3 +1,4 @@
+import type { SessionLog } from './session-log';
 import { AwaitedAge, StageMeter, TxnAges, txnTimeMs } from './stage-meter';
 import { namespaceOf, type ServerMetrics, type SummarySet } from '@/server/metrics/registry';
 import type { ServerStats } from '@/server/metrics/server-stats';
@@ -10,7 +11,12 @@ import { eventTypes } from '@/lib/protocol/proto';
 import type { Counter } from '@/server/metrics/counter';
 
 /** Feeds the pipeline's events into the counters of the four-letter words and the metrics of mntr. */
-export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: boolean): PipelineMeter {
+export function meterOf(
+  stats: ServerStats,
+  metrics: ServerMetrics,
+  isMember: boolean,
+  log?: SessionLog,
+): PipelineMeter {
   const {
     bytes_received_count: received,
     response_bytes: sent,
@@ -91,7 +97,11 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
     largeRequestRejected: () => tooLarge.add(),
     authFailed: () => stats.authFailed.add(),
     ensembleChecked: (result) => metrics.counters[`ensemble_auth_${result}`].add(),
-    sessionExpired: () => expired.add(),
+    sessionExpired(session) {
+      expired.add();
+      log?.sessionExpired(session);
+    },
+    clientAhead: (client, request, lastZxid) => log?.clientAhead(client, request, lastZxid),
     quotaExceeded: (path) => metrics.quotaExceededPerNamespace.of(namespaceOf(path))?.add(),
     nodeRead: byNamespace(metrics, metrics.readPerNamespace),
     nodeWritten: byNamespace(metrics, metrics.writePerNamespace),

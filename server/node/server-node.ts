@@ -16,6 +16,7 @@ import { Audit } from '@/server/processors/audit';
 import { Database } from '@/server/processors/database';
 import { subjectName } from '@/server/processors/distinguished-names';
 import { Pipeline } from '@/server/processors/pipeline';
+import type { BurstLog } from '@/server/runtime/burst-log';
 import { systemClock, type Clock } from '@/server/runtime/clock';
 import { fileDescriptorLimit } from '@/server/runtime/file-descriptors';
 import type { Log } from '@/server/runtime/log';
@@ -36,6 +37,7 @@ import { ContainerSweeper } from './container-sweeper';
 import { openTlsGates, type TlsGates } from './tls-gates';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
+import { sessionLogOf } from './session-log';
 import type { FailureInjector } from './failure-injector';
 
 /**
@@ -89,6 +91,7 @@ export interface StartOptions {
 export interface NodeOptions extends StartOptions {
   /** Null if the audit log is off. The caller closes it. */
   readonly auditLog: AuditLog | null;
+  readonly bursts: BurstLog;
 }
 
 export interface RunningServer {
@@ -166,7 +169,7 @@ export abstract class ServerNode {
         ? new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()))
         : null;
     const sessionIds = new SessionIds(serverId, clock.wallMs());
-    const meter = meterOf(this.stats, this.metrics, config.ensemble !== null);
+    const meter = meterOf(this.stats, this.metrics, config.ensemble !== null, sessionLogOf(options.bursts));
     const userOf = new Access(settings).userOf;
     const audit = auditLog === null ? null : new Audit(auditLog, userOf, auditLog.serverUser);
     this.pipeline = new Pipeline(this.database, sessionIds, settings, meter, locals, sasl, audit);

@@ -10,6 +10,8 @@ import { javaAddress } from './ip-scheme';
 import type { SaslMechanism } from './settings';
 
 export interface ClientIo {
+  /** Absent if the connection has no socket. */
+  readonly remotePort?: number;
   /** The connection's output buffer. It is sent after the current event. */
   output(): JuteWriter;
   /** Reports that a watch event of this size was written to the output. */
@@ -18,8 +20,8 @@ export interface ClientIo {
   spill(): void;
   /** Stops reading requests, and closes after the output is sent. */
   endAfterOutput(): void;
-  /** Closes at once. */
-  drop(reason: string): void;
+  /** Closes at once. Logs the reason, unless the log already has it. */
+  drop(reason: string, isLogged?: boolean): void;
 }
 
 export type ClientPhase =

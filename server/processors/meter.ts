@@ -1,3 +1,11 @@
+import type { Session } from '@/server/session/session-tracker';
+import type { ConnectRequest } from '@/lib/protocol/proto';
+
+interface RemoteClient {
+  readonly remoteAddress: string;
+  readonly io: { readonly remotePort?: number };
+}
+
 export interface PrepMeter {
   /** A write is about to be validated. `isClose` is true for closeSession. */
   prepBegins(isClose: boolean): void;
@@ -37,7 +45,9 @@ export interface PipelineMeter extends PrepMeter {
   authFailed(): void;
   /** A client sent the name of the ensemble that it expects. */
   ensembleChecked(result: 'success' | 'fail' | 'skip'): void;
-  sessionExpired(): void;
+  sessionExpired(session: Session): void;
+  /** A client is refused, because it has seen a later zxid than `lastZxid`. */
+  clientAhead(client: RemoteClient, request: ConnectRequest, lastZxid: bigint): void;
   /** A write to `path` exceeded a quota. */
   quotaExceeded(path: string): void;
   /** A znode was read or written. `bytes` is the size of its data or child names, counted per top-level znode. */

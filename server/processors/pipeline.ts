@@ -384,7 +384,7 @@ export class Pipeline implements WriteFinisher {
   tick(nowMs: number): void {
     if (this.path === null) return;
     for (const session of this.locals?.takeExpired(nowMs) ?? []) {
-      this.meter.sessionExpired();
+      this.meter.sessionExpired(session);
       this.endLocal(null, session);
     }
     if (!this.path.isPrimary) return;

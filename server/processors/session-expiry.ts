@@ -41,7 +41,7 @@ export class SessionExpiry {
     const weight = sessionWeight + this.database.tree.ephemerals(sessionId).size;
     this.outstanding.set(session, weight);
     this.weight += weight;
-    this.meter.sessionExpired();
+    this.meter.sessionExpired(session);
     const { code: type } = ops.closeSession;
     const request = { type, xid: 0, sessionId, session: null, ...noSessionErrors, authInfo: [], body: null };
     path.submit(request, null, nowMs);

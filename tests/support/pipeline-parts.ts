@@ -25,6 +25,7 @@ export const silentMeter: PipelineMeter = {
   authFailed() {},
   ensembleChecked() {},
   sessionExpired() {},
+  clientAhead() {},
   quotaExceeded() {},
   nodeRead() {},
   nodeWritten() {},

@@ -106,7 +106,6 @@ nio.workerShutdownTimeoutMS pathStats.delay pathStats.enabled pathStats.initialD
 pathStats.sampleRate pathStats.slotCapacity pathStats.slotDuration pathStats.topPathMax
 request_throttler.shutdownTimeout requireKerberosConfig serializeLastProcessedZxid.enabled serverCnxnFactory
 watchManagerName watcherCleanIntervalInSeconds watcherCleanThreadsNum watcherCleanThreshold
-jvm.pause.info-threshold.ms jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms
 metricsProvider.exportJvmInfo metricsProvider.numWorkerThreads
 metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds metricsProvider.maxQueueSize
 metricsProvider.workerShutdownTimeoutMs

@@ -241,6 +241,10 @@ export const settings = {
     'metricsProvider.maxQueueSize': '1000000',
     'metricsProvider.workerShutdownTimeoutMs': '1000',
     'metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds': '60',
+    'jvm.pause.monitor': 'false',
+    'jvm.pause.warn-threshold.ms': '10000',
+    'jvm.pause.info-threshold.ms': '1000',
+    'jvm.pause.sleep.time.ms': '500',
   },
   audit: {
     'audit.enable': 'false',
@@ -274,10 +278,6 @@ export const settings = {
     'pathStats.enabled': 'false',
     'messageTracker.Enabled': 'false',
     'messageTracker.BufferSize': '10',
-    'jvm.pause.monitor': 'false',
-    'jvm.pause.warn-threshold.ms': '10000',
-    'jvm.pause.info-threshold.ms': '1000',
-    'jvm.pause.sleep.time.ms': '500',
   },
 } as const satisfies Record<string, Record<string, string | null>>;
 

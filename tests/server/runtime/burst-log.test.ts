@@ -27,6 +27,17 @@ test('reports the lines that it left out after a minute, although no further lin
   expect(lines).toEqual(['INFO Expiring session 0']);
 });
 
+test('logs a sample every ten seconds while a burst continues', () => {
+  vi.useFakeTimers();
+  const { lines, expire } = burstLog();
+  expire(burstLinesMax);
+  for (let second = 0; second < 60; second += 1) {
+    expire(10);
+    vi.advanceTimersByTime(1_000);
+  }
+  expect(lines.slice(burstLinesMax)).toEqual([...Array(5).fill('INFO Expiring session 0'), leftOut(595)]);
+});
+
 test('adds nothing to a burst within the limit', () => {
   vi.useFakeTimers();
   const { lines, expire } = burstLog();

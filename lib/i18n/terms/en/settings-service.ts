@@ -65,6 +65,15 @@ export const metrics: SettingTexts['metrics'] = {
     'metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds': [
       'The time, in seconds, after which new measurements appear in the percentiles.',
     ],
+    'jvm.pause.monitor': [
+      'Writes a line to the log when the process was paused for a while.',
+      'In the bundled server it is on unless this is `false`.',
+    ],
+    'jvm.pause.warn-threshold.ms': ['The length of a pause, in milliseconds, from which it is a warning.'],
+    'jvm.pause.info-threshold.ms': [
+      'The length of a pause, in milliseconds, from which it is logged as information.',
+    ],
+    'jvm.pause.sleep.time.ms': ['The time, in milliseconds, between two checks for such pauses.'],
   },
 };
 
@@ -125,11 +134,5 @@ export const inside: SettingTexts['inside'] = {
       'Keeps the last messages between members, and logs them when a connection breaks.',
     ],
     'messageTracker.BufferSize': ['The number of messages that are kept for this.'],
-    'jvm.pause.monitor': ['Writes a warning to the log when the Java process was stopped for a while.'],
-    'jvm.pause.warn-threshold.ms': ['The length of a pause, in milliseconds, from which it is a warning.'],
-    'jvm.pause.info-threshold.ms': [
-      'The length of a pause, in milliseconds, from which it is logged as information.',
-    ],
-    'jvm.pause.sleep.time.ms': ['The time, in milliseconds, between two checks for such pauses.'],
   },
 };

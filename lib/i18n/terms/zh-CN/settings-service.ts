@@ -55,6 +55,10 @@ export const metrics: SettingTexts['metrics'] = {
     'metricsProvider.maxQueueSize': ['等待记录的采样值数量上限。'],
     'metricsProvider.workerShutdownTimeoutMs': ['服务器停止时，等待指标线程结束的时间，单位毫秒。'],
     'metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds': ['新的采样值多久后计入分位数，单位秒。'],
+    'jvm.pause.monitor': ['进程出现较长停顿时，记录到日志。', '内置服务器默认开启，设为 `false` 才关闭。'],
+    'jvm.pause.warn-threshold.ms': ['停顿达到此时长，记录 WARN 日志，单位毫秒。'],
+    'jvm.pause.info-threshold.ms': ['停顿达到此时长，记录 INFO 日志，单位毫秒。'],
+    'jvm.pause.sleep.time.ms': ['检测 JVM 停顿的间隔，单位毫秒。'],
   },
 };
 
@@ -93,9 +97,5 @@ export const inside: SettingTexts['inside'] = {
     'pathStats.enabled': ['按路径统计请求，并把访问最多的路径写入日志。'],
     'messageTracker.Enabled': ['保留服务器之间最近的消息，在连接断开时写入日志。'],
     'messageTracker.BufferSize': ['保留多少条服务器之间的消息。'],
-    'jvm.pause.monitor': ['JVM 出现较长停顿时，在日志中记录警告。'],
-    'jvm.pause.warn-threshold.ms': ['停顿达到此时长，记录 WARN 日志，单位毫秒。'],
-    'jvm.pause.info-threshold.ms': ['停顿达到此时长，记录 INFO 日志，单位毫秒。'],
-    'jvm.pause.sleep.time.ms': ['检测 JVM 停顿的间隔，单位毫秒。'],
   },
 };

@@ -78,8 +78,9 @@ const configWith = (id: SettingId, value: string): object =>
 
 test('every documented default matches the bundled server’s default', () => {
   const defaults = Object.values(settings).flatMap((group) => Object.entries<string | null>(group));
-  // The explanation says that the AdminServer is off on the bundled server. Any negative log size means no limit.
-  const elsewhere = new Set(['weight.N', 'admin.enableServer', 'txnLogSizeLimitInKb']);
+  // The explanations say that the bundled server has the AdminServer off and the pause monitor on. Any negative log
+  // size means no limit.
+  const elsewhere = new Set(['weight.N', 'admin.enableServer', 'jvm.pause.monitor', 'txnLogSizeLimitInKb']);
   const plain = configOf({});
   const wrong = defaults.filter(
     ([id, value]) =>

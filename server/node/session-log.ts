@@ -1,0 +1,22 @@
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { PipelineMeter } from '@/server/processors/meter';
+import type { BurstLog } from '@/server/runtime/burst-log';
+
+export type SessionLog = Pick<PipelineMeter, 'sessionExpired' | 'clientAhead'>;
+
+/** The lines have the wording of Apache's ZooKeeperServer, because operators and their alerts search for it. */
+export function sessionLogOf(log: BurstLog): SessionLog {
+  return {
+    sessionExpired: ({ sessionId, timeoutMs }) =>
+      log.info(
+        'Expiring session',
+        `Expiring session ${formatSessionId(sessionId)}, timeout of ${timeoutMs}ms exceeded`,
+      ),
+    clientAhead: ({ remoteAddress, io }, { sessionId, lastZxidSeen }, lastZxid) =>
+      log.info(
+        'Refusing session',
+        `Refusing session(${formatSessionId(sessionId)}) request for client /${remoteAddress}:${io.remotePort ?? 0} as it has seen zxid ${formatZxid(lastZxidSeen)} our last zxid is ${formatZxid(lastZxid)} client must try another server`,
+      ),
+  };
+}
