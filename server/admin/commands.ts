@@ -1,4 +1,3 @@
-import { folderBytes } from '@/server/storage/files';
 import { dataFolders, resetStatistics } from './four-letter-replies';
 import { leader, observerConnectionStatReset, observers, votingView, zabState } from './ensemble-commands';
 import { environment } from './environment';
@@ -59,11 +58,10 @@ function connectionLists(view: ServerView, show: (connection: ConnectionView) =>
 }
 
 /** Follows 3.8.4. Versions 3.8.0 to 3.8.3 swap the two sizes. */
-function dirs({ config }: ServerView): Fields {
-  const { dataDir, dataLogDir } = dataFolders(config);
+function dirs({ folderSizes }: ServerView): Fields {
   return [
-    ['datadir_size', folderBytes(dataDir)],
-    ['logdir_size', folderBytes(dataLogDir)],
+    ['datadir_size', folderSizes.last.snapDir],
+    ['logdir_size', folderSizes.last.logDir],
   ];
 }
 
@@ -139,16 +137,15 @@ function serverStats(view: ServerView): JsonField[] {
 }
 
 function statistics(view: ServerView, response: JsonObject): JsonObject {
-  const { stats } = view;
+  const { stats, folderSizes } = view;
   const latency = stats.requestLatency;
-  const { dataDir, dataLogDir } = dataFolders(view.config);
   return new JsonObject([
     ['packets_sent', stats.packetsSent.value],
     ['packets_received', stats.packetsReceived.value],
     ['fsync_threshold_exceed_count', stats.fsyncThresholdExceeded.value],
     ['client_response_stats', response],
-    ['data_dir_size', folderBytes(dataDir)],
-    ['log_dir_size', folderBytes(dataLogDir)],
+    ['data_dir_size', folderSizes.last.snapDir],
+    ['log_dir_size', folderSizes.last.logDir],
     ['provider_null', false],
     ['server_state', view.ensemble()?.mode ?? 'standalone'],
     ['last_processed_zxid', view.lastProcessedZxid()],
@@ -205,6 +202,13 @@ const one =
   (name: string, value: (view: ServerView) => Json): Command['run'] =>
   (view) => [[name, value(view)]];
 
+const withSizes =
+  (run: (view: ServerView) => Fields): Command['run'] =>
+  async (view) => {
+    await view.folderSizes.refresh();
+    return run(view);
+  };
+
 const served = (names: Command['names'], run: Command['run']): Command => ({ names, needsServer: true, run });
 const always = (names: Command['names'], run: Command['run']): Command => ({
   names,
@@ -219,7 +223,7 @@ const commands: readonly Command[] = [
     ['connection_stat_reset', 'crst'],
     withoutFields((view) => view.resetConnectionStats()),
   ),
-  served(['dirs'], dirs),
+  served(['dirs'], withSizes(dirs)),
   served(['dump'], dump),
   always(['environment', 'env', 'envi'], environment),
   always(
@@ -241,13 +245,13 @@ const commands: readonly Command[] = [
     ['ruok'],
     withoutFields(() => {}),
   ),
-  served(['server_stats', 'srvr'], serverStats),
+  served(['server_stats', 'srvr'], withSizes(serverStats)),
   always(['set_trace_mask', 'stmk'], setTraceMask),
   served(['stat_reset', 'srst'], withoutFields(resetStatistics)),
-  served(['stats', 'stat'], (view) => [
-    ...serverStats(view),
-    ...connectionLists(view, briefConnectionObject),
-  ]),
+  served(
+    ['stats', 'stat'],
+    withSizes((view) => [...serverStats(view), ...connectionLists(view, briefConnectionObject)]),
+  ),
   always(['system_properties', 'sysp'], ({ config }) => systemProperties(config)),
   served(['voting_view'], votingView),
   served(

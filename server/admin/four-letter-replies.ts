@@ -3,7 +3,6 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import type { FourLetterWord } from '@/server/config/four-letter-words';
 import type { ServerConfig } from '@/server/config/server-config';
 import type { PortKind } from '@/server/net/client-port';
-import { folderBytes } from '@/server/storage/files';
 import { javaDate, javaDouble, javaHex } from '@/lib/base/java-text';
 import { briefConnection, fullConnection, peerAddress } from './connection-lines';
 import { environment } from './environment';
@@ -25,15 +24,21 @@ export function dataFolders(config: ServerConfig): { readonly dataDir: string; r
   return { dataDir: inside(config.dataDir), dataLogDir: inside(config.dataLogDir) };
 }
 
-function* conf({ config, clientPort, secureClientPort, ensemble }: ServerView): Iterable<string> {
+function* conf({
+  config,
+  clientPort,
+  secureClientPort,
+  ensemble,
+  folderSizes,
+}: ServerView): Iterable<string> {
   const { dataDir, dataLogDir } = dataFolders(config);
   const entries: [string, string | number][] = [
     ['clientPort', clientPort()],
     ['secureClientPort', secureClientPort()],
     ['dataDir', dataDir],
-    ['dataDirSize', folderBytes(dataDir)],
+    ['dataDirSize', folderSizes.last.snapDir],
     ['dataLogDir', dataLogDir],
-    ['dataLogSize', folderBytes(dataLogDir)],
+    ['dataLogSize', folderSizes.last.logDir],
     ['tickTime', config.tickTimeMs],
     ['maxClientCnxns', config.maxClientCnxns],
     ['minSessionTimeout', config.minSessionTimeoutMs],
@@ -54,10 +59,9 @@ function* conf({ config, clientPort, secureClientPort, ensemble }: ServerView): 
 }
 
 /** Follows 3.8.4. Versions 3.8.0 to 3.8.3 swap the two sizes. */
-function* dirs({ config }: ServerView): Iterable<string> {
-  const { dataDir, dataLogDir } = dataFolders(config);
-  yield `datadir_size: ${folderBytes(dataDir)}\n`;
-  yield `logdir_size: ${folderBytes(dataLogDir)}\n`;
+function* dirs({ folderSizes }: ServerView): Iterable<string> {
+  yield `datadir_size: ${folderSizes.last.snapDir}\n`;
+  yield `logdir_size: ${folderSizes.last.logDir}\n`;
 }
 
 function statistics(view: ServerView): string {

@@ -1,5 +1,6 @@
 import type { PortKind } from '@/server/net/client-port';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
+import type { Pieces } from '@/server/net/send-pieces';
 import type { Log } from '@/server/runtime/log';
 import { fourLetterReplies } from './four-letter-replies';
 import { inPieces } from './pieces';
@@ -70,4 +71,23 @@ export function handleFourLetterWord(
       `The four-letter word ${word} was refused. To allow it, add it to 4lw.commands.whitelist and restart.`,
     );
   return inPieces(answerTo(word, view, rest, port));
+}
+
+/** Answers the first four bytes of a connection, or returns null if they are not a word. Counts the folders if needed. */
+export function answerFirstBytes(
+  view: ServerView,
+  first: number,
+  rest: Buffer,
+  port: PortKind,
+  log?: Pick<Log, 'info'>,
+): Pieces | null {
+  if (isTelnetInterrupt(first)) return [];
+  const word = fourLetterWordOf(first);
+  if (word === null) return null;
+  const pieces = handleFourLetterWord(word, view, rest, port, log);
+  if ((word !== 'conf' && word !== 'dirs') || !isAllowed(word, view)) return pieces;
+  return (async function* () {
+    await view.folderSizes.refresh();
+    yield* pieces;
+  })();
 }

@@ -1,3 +1,4 @@
+import type { FolderSizes } from '@/server/storage/folder-sizes';
 import type { EnsembleView } from './role-view';
 import type { ServerConfig } from '@/server/config/server-config';
 import type { PortKind } from '@/server/net/client-port';
@@ -62,6 +63,8 @@ export interface ServerView {
   /** Digests logged every 128 transactions, oldest first; empty when digests are off. */
   digestLog(): Iterable<{ readonly zxid: bigint; readonly treeDigest: bigint }>;
 
+  /** The bytes in the snapshot and log folders. */
+  readonly folderSizes: Pick<FolderSizes, 'last' | 'refresh'>;
   /** The newest snapshot on disk, with its wall-clock write time. Null before the first. */
   lastSnapshot(): { readonly zxid: bigint; readonly writtenMs: number } | null;
 

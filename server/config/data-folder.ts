@@ -17,26 +17,33 @@ export interface DataFolder {
   readonly rival: string | null;
 }
 
-/** Returns the folder that `key` refers to in this zoo.cfg text, or null if the key is not set. */
-export function findDataFolder(text: string, key: Key): DataFolder | null {
+/** The folder's name as this server reads it, and as Java does. Null if the key is not set. */
+function spellingsOf(text: string, key: Key): readonly [named: string, javaPath: string] | null {
   const folderIn = (read: string): string | null => {
     const value = parseProperties(read).get(key)?.trim() ?? '';
     return value === '' ? null : path.resolve(value);
   };
   const named = folderIn(text);
   const javaPath = folderIn(Buffer.from(text, 'utf8').toString('latin1'));
-  if (named === null || javaPath === null) return null;
+  return named === null || javaPath === null ? null : [named, javaPath];
+}
+
+/** Returns the folder that `key` refers to in this zoo.cfg text, or null if the key is not set. */
+export function findDataFolder(text: string, key: Key, list = namesIn): DataFolder | null {
+  const spellings = spellingsOf(text, key);
+  if (spellings === null) return null;
+  const [named, javaPath] = spellings;
   if (javaPath === named) return { path: named, rival: null };
-  const [own, others] = [contentOf(named), contentOf(javaPath)];
+  const [own, others] = spellings.map((folder) => contentOf(folder, list));
   if (own === 'data' && others === 'data') return { path: named, rival: javaPath };
   const usesJavaPath = others === 'data' || (others === 'id' && own === 'nothing');
   return { path: usesJavaPath ? javaPath : named, rival: null };
 }
 
-function contentOf(folder: string): 'data' | 'id' | 'nothing' {
-  const names = namesIn(path.join(folder, 'version-2'));
+function contentOf(folder: string, list: typeof namesIn): 'data' | 'id' | 'nothing' {
+  const names = list(path.join(folder, 'version-2'));
   if (names.some((name) => /^(log|snapshot)\./.test(name))) return 'data';
-  return namesIn(folder).includes('myid') ? 'id' : 'nothing';
+  return list(folder).includes('myid') ? 'id' : 'nothing';
 }
 
 function namesIn(folder: string): string[] {
@@ -65,11 +72,19 @@ export function resolveDataFolders(draft: Record<Key, string>, text: string, fau
 }
 
 /** Returns the settings with the actual data folders, for a rewritten zoo.cfg that both servers read the same way. */
-export function withDataFolders(settings: ReadonlyMap<string, string>, text: string): Map<string, string> {
+export async function withDataFolders(
+  settings: ReadonlyMap<string, string>,
+  text: string,
+): Promise<Map<string, string>> {
   const resolved = new Map(settings);
   for (const key of keys) {
     const isPlain = /^[\x20-\x7e]*$/.test(settings.get(key) ?? '');
-    if (!isPlain) resolved.set(key, findDataFolder(text, key)!.path);
+    if (isPlain) continue;
+    // The server is serving, so the folders are listed without blocking.
+    const lists = new Map<string, string[]>();
+    for (const folder of spellingsOf(text, key)!.flatMap((one) => [one, path.join(one, 'version-2')]))
+      lists.set(folder, await fs.promises.readdir(folder).catch(() => []));
+    resolved.set(key, findDataFolder(text, key, (folder) => lists.get(folder)!)!.path);
   }
   return resolved;
 }

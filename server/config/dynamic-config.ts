@@ -1,11 +1,12 @@
-import fs from 'node:fs';
+import fs from 'node:fs/promises';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { escapeProperty, parseProperties } from '@/lib/base/properties';
 import type { QuorumConfig, QuorumServer, ServerId } from '@/server/quorum/contract';
 import { isQuorumKey } from '@/server/quorum/quorum-config';
-import { replaceFile } from '@/lib/store/files/durable-file';
+import { moveFile, syncFolder } from '@/lib/store/files/durable-file';
+import { decodeText } from '@/lib/store/files/text-file';
 import { withDataFolders } from './data-folder';
-import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
  * Writes the files of a reconfig (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig). The members go
@@ -22,6 +23,7 @@ export class DynamicConfigStore {
     private readonly file: string | null,
     private readonly serverId: ServerId,
     next: QuorumConfig | null,
+    private readonly saves: { add(save: () => Promise<void>): void },
     private readonly report: (sentence: string) => void = () => {},
   ) {
     this.proposed = next;
@@ -34,7 +36,9 @@ export class DynamicConfigStore {
   /** Stores a config that is proposed but not committed. */
   setNext(config: QuorumConfig): void {
     this.proposed = config;
-    this.onDisk((file) => replaceLike(dynamicModel(file), `${file}.dynamic.next`, sortedLines(config, true)));
+    this.onDisk(async (file) =>
+      replaceLike(await dynamicModel(file), `${file}.dynamic.next`, sortedLines(config, true)),
+    );
   }
 
   commit(config: QuorumConfig): void {
@@ -45,57 +49,67 @@ export class DynamicConfigStore {
   /** Removes the proposed config, after it was abandoned or committed. */
   clearNext(): void {
     this.proposed = null;
-    this.onDisk((file) => fs.rmSync(`${file}.dynamic.next`, { force: true }));
+    this.onDisk((file) => fs.rm(`${file}.dynamic.next`, { force: true }));
   }
 
-  private onDisk(change: (file: string) => void): void {
-    if (this.file === null) return;
-    try {
-      change(this.file);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-      this.report(
-        `The configuration of the ensemble cannot be saved beside ${this.file}, so it applies only until this server restarts: ${(error as Error).message}.`,
-      );
-    }
-  }
-
-  private write(file: string, config: QuorumConfig): void {
-    const dynamicFile = `${path.resolve(file)}.dynamic.${BigInt.asUintN(64, config.version).toString(16)}`;
-    replaceLike(dynamicModel(file), dynamicFile, sortedLines(config, false));
-    const text = readTextFile(file);
-    const settings = parseProperties(text);
-    if ([...settings.keys()].some(isQuorumKey)) replaceLike(file, `${file}.bak`, text);
-    replaceLike(
-      file,
-      file,
-      staticText(withDataFolders(settings, text), dynamicFile, config.servers.get(this.serverId)),
+  private onDisk(change: (file: string) => Promise<void>): void {
+    const { file } = this;
+    if (file === null) return;
+    this.saves.add(() =>
+      change(file).catch((error: NodeJS.ErrnoException) => {
+        if (error.syscall === undefined) throw error;
+        this.report(
+          `The configuration of the ensemble cannot be saved beside ${file}, so it applies only until this server restarts: ${error.message}.`,
+        );
+      }),
     );
+  }
+
+  private async write(file: string, config: QuorumConfig): Promise<void> {
+    const dynamicFile = `${path.resolve(file)}.dynamic.${BigInt.asUintN(64, config.version).toString(16)}`;
+    await replaceLike(await dynamicModel(file), dynamicFile, sortedLines(config, false));
+    const text = await readText(file);
+    const settings = parseProperties(text);
+    if ([...settings.keys()].some(isQuorumKey)) await replaceLike(file, `${file}.bak`, text);
+    const resolved = await withDataFolders(settings, text);
+    await replaceLike(file, file, staticText(resolved, dynamicFile, config.servers.get(this.serverId)));
   }
 }
 
+const readText = async (file: string): Promise<string> => decodeText(await fs.readFile(file));
+
 /** Returns the file whose permissions a new dynamic file gets: the current dynamic file, or else zoo.cfg. */
-function dynamicModel(file: string): string {
-  const current = parseProperties(readTextFile(file)).get('dynamicConfigFile')?.trim();
-  return current !== undefined && fs.existsSync(current) ? current : file;
+async function dynamicModel(file: string): Promise<string> {
+  const settings = parseProperties(await readText(file));
+  const current = settings.get('dynamicConfigFile')?.trim() ?? file;
+  return fs.access(current).then(
+    () => current,
+    () => file,
+  );
 }
 
 /** Replaces `file`, and gives it the mode and owner of `model`, because zoo.cfg may contain passwords. */
-function replaceLike(model: string, file: string, text: string): void {
-  const { mode, uid, gid } = fs.statSync(model);
+async function replaceLike(model: string, file: string, text: string): Promise<void> {
+  const { mode, uid, gid } = await fs.stat(model);
   const unfinished = `${file}.tmp`;
   // A leftover file would keep its own mode.
-  fs.rmSync(unfinished, { force: true });
+  await fs.rm(unfinished, { force: true });
   try {
-    replaceFile(file, text, unfinished, mode & 0o777);
+    const handle = await fs.open(unfinished, 'w', mode & 0o777);
+    await handle
+      .writeFile(text)
+      .then(() => handle.sync())
+      .finally(() => handle.close());
+    await moveFile(unfinished, file);
+    await promisify(syncFolder)(path.dirname(path.resolve(file)));
   } finally {
-    fs.rmSync(unfinished, { force: true });
+    await fs.rm(unfinished, { force: true });
   }
   try {
     // The umask may have removed permissions.
-    fs.chmodSync(file, mode & 0o777);
-    fs.chownSync(file, -1, gid);
-    fs.chownSync(file, uid, -1);
+    await fs.chmod(file, mode & 0o777);
+    await fs.chown(file, -1, gid);
+    await fs.chown(file, uid, -1);
   } catch {
     // Only root may change the owner, and some file systems have no permissions.
   }

@@ -15,7 +15,7 @@ import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
 import type { OutputPool } from './output-pool';
 import { Inflow, type ReadBatcher } from './read-batcher';
-import { sendPieces } from './send-pieces';
+import { sendPieces, type Pieces } from './send-pieces';
 
 /**
  * One client's socket: splits the input into frames, passes them to the pipeline, and sends the pipeline's output. The
@@ -60,7 +60,7 @@ export interface ConnectionHost {
   dropped(connection: ClientConnection, reason: string): void;
   /** The client closed the connection without closing its session. */
   left(): void;
-  fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;
+  fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Pieces | null;
 }
 
 export class ClientConnection implements ClientIo {
@@ -153,7 +153,7 @@ export class ClientConnection implements ClientIo {
     return true;
   }
 
-  private async sendText(answer: Iterable<string>): Promise<void> {
+  private async sendText(answer: Pieces): Promise<void> {
     if (!(await sendPieces(this.socket, answer))) return;
     // Counted after sending, because the text reports the number of packets before it.
     this.client.stats.packetsSent += 1;

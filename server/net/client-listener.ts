@@ -17,6 +17,7 @@ import {
 } from './client-port';
 import { OutputPool } from './output-pool';
 import { ReadBatcher } from './read-batcher';
+import type { Pieces } from './send-pieces';
 
 /**
  * Manages the connections of the client ports. Every event (a received chunk, a log sync, a tick) runs in the same
@@ -30,7 +31,7 @@ const eventMsMax = 10;
 
 export interface FourLetterWords {
   /** Returns the answer in pieces, or null if the first four bytes are not a four-letter word. */
-  answer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;
+  answer(first: number, rest: Buffer, port: PortKind): Pieces | null;
 }
 
 export interface ListenerParts {
@@ -191,7 +192,7 @@ export class ClientListener implements ConnectionHost {
     this.parts.metrics.counters.connection_drop_count.add();
   }
 
-  fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null {
+  fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Pieces | null {
     return this.parts.fourLetterWords.answer(first, rest, port);
   }
 

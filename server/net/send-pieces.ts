@@ -1,8 +1,11 @@
 import type { Writable } from 'node:stream';
 
+export type Pieces = Iterable<string> | AsyncIterable<string>;
+
 /** Writes lazily with backpressure, yielding between pieces. Resolves with whether the connection stayed open. */
-export async function sendPieces(out: Writable, pieces: Iterable<string>): Promise<boolean> {
-  for (const piece of pieces) {
+export async function sendPieces(out: Writable, pieces: Pieces): Promise<boolean> {
+  for await (const piece of pieces) {
+    if (out.destroyed) return false;
     await sendPiece(out, piece);
     if (out.destroyed) return false;
   }

@@ -37,7 +37,7 @@ export class EnsembleNode extends ServerNode {
   constructor(
     config: ServerConfig,
     private readonly ensemble: EnsembleConfig,
-    options: NodeOptions,
+    private readonly options: NodeOptions,
   ) {
     super(config, ensemble.serverId, options);
     this.sockets = this.makeTransport();
@@ -91,8 +91,8 @@ export class EnsembleNode extends ServerNode {
   protected override async startServing(): Promise<void> {
     const { listener, storage, ensemble } = this;
     const history = await this.recoverHistory();
-    const peer = this.newPeer(history, ensemble.initial, ensemble.next);
-    const isEmpty = history.lastLogged === zxidNone && storage.lastSnapshot() === null;
+    const peer = await this.newPeer(history, ensemble.initial, ensemble.next);
+    const isEmpty = history.lastLogged === zxidNone && storage.newestSnapshot === null;
     if (isEmpty && this.config.dbInitializeWhenAllEmpty) {
       this.firstStart = { history, logged: '' };
       this.heard = new Map();
@@ -133,10 +133,10 @@ export class EnsembleNode extends ServerNode {
     before.stop();
     database.beginRestore().finish(0n);
     await storage.installSnapshot();
-    if (this.isClosing) return;
     database.recovered();
     const history = new History(storage.log, 0n, ensemble.commitLogCount);
-    const peer = this.newPeer(history, before.config, before.lastSeen);
+    const peer = await this.newPeer(history, before.config, before.lastSeen);
+    if (this.isClosing) return;
     this.heard = null;
     this.handle((nowMs) => {
       peer.start(nowMs);
@@ -145,8 +145,14 @@ export class EnsembleNode extends ServerNode {
     });
   }
 
-  private newPeer(history: History, config: QuorumConfig, lastSeen: QuorumConfig | null): QuorumPeer {
+  private async newPeer(
+    history: History,
+    config: QuorumConfig,
+    lastSeen: QuorumConfig | null,
+  ): Promise<QuorumPeer> {
     const { database, listener, pipeline, storage, ensemble, log } = this;
+    const epochs = await storage.epochs();
+    const voters = ensemble.safeResizeEnabled ? await storage.voters() : null;
     const peer = new QuorumPeer({
       settings: this.settings(),
       config,
@@ -168,14 +174,18 @@ export class EnsembleNode extends ServerNode {
         }),
         storage: new PeerStorage(
           storage,
-          storage.epochs(),
+          epochs,
           (event) => this.handle(event),
           (error) => this.fail(error),
         ),
-        configs: new DynamicConfigStore(this.config.file, ensemble.serverId, lastSeen, (sentence) =>
-          log.error(sentence),
+        configs: new DynamicConfigStore(
+          this.config.file,
+          ensemble.serverId,
+          lastSeen,
+          storage.saves,
+          (sentence) => log.error(sentence),
         ),
-        voters: ensemble.safeResizeEnabled ? storage.voters() : null,
+        voters,
       },
       history,
       database,
@@ -185,6 +195,7 @@ export class EnsembleNode extends ServerNode {
       fail: (error) => this.fail(error, exitConfiguration),
       log,
       limitedLog: this.limited,
+      burstLog: this.options.bursts,
       meter: zabMeterOf(this.metrics),
     });
     this.peer = peer;

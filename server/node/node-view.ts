@@ -25,6 +25,7 @@ export interface ViewParts {
   isServing(): boolean;
   handshakes(): number;
   lastSnapshot: ServerView['lastSnapshot'];
+  readonly folderSizes: ServerView['folderSizes'];
   /** Null on a standalone server. */
   ensemble(): EnsembleView | null;
 }
@@ -73,6 +74,7 @@ export function createView(parts: ViewParts): ServerView {
     ephemeralSessionCount: () => tree.ephemeralOwners().size,
     dataWatches: () => dataWatchView(database),
     lastSnapshot: parts.lastSnapshot,
+    folderSizes: parts.folderSizes,
     digestLog: () => database.digestLog,
     get traceMask() {
       return traceMask;

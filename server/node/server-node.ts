@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { openAdminServer } from '@/server/admin/admin-server';
-import { fourLetterWordOf, handleFourLetterWord, isTelnetInterrupt } from '@/server/admin/four-letter-words';
+import { answerFirstBytes } from '@/server/admin/four-letter-words';
 import type { HttpListener } from '@/server/admin/http-listener';
 import { openPrometheus } from '@/server/admin/prometheus-endpoint';
 import type { EnsembleView } from '@/server/admin/role-view';
@@ -34,6 +34,7 @@ import { permissionBits } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { AuditLog } from './audit-log';
 import { ContainerSweeper } from './container-sweeper';
+import { purgeLogOf } from './purge-log';
 import { openTlsGates, type TlsGates } from './tls-gates';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
@@ -159,6 +160,7 @@ export abstract class ServerNode {
       ...this.storageEvents(),
       diskDelayMs: options.faults?.diskDelayMs,
       crcHelper: options.crcHelper,
+      onPurge: purgeLogOf(options.bursts),
     });
     this.storage.log.onFailure = (error) => this.fail(error, exitUnexpected);
     const limitShares = (): number => this.limitShares();
@@ -314,7 +316,7 @@ export abstract class ServerNode {
       },
       async snapshot() {
         await storage.beginSnapshot();
-        return storage.lastSnapshot()!;
+        return storage.newestSnapshot!;
       },
       restore: this.restore,
       shedConnections: (share) => listener.shed(share),
@@ -338,7 +340,8 @@ export abstract class ServerNode {
       clock: this.clock,
       startedMs,
       listener: () => this.listener,
-      lastSnapshot: () => this.storage.lastSnapshot(),
+      lastSnapshot: () => this.storage.newestSnapshot,
+      folderSizes: this.storage.sizes,
       ensemble: () => this.ensembleView(),
       handshakes: () => this.tlsGates.waiting(),
       isServing: () => this.pipeline.isServing && !this.isStopping,
@@ -350,6 +353,7 @@ export abstract class ServerNode {
     const { database, metrics, log } = this;
     const recovered = await this.storage.recover(state);
     this.rejectDisabledTtls();
+    void this.storage.sizes.refresh();
     database.recovered();
     if (recovered.snapshotZxid !== null) {
       metrics.summaries.startup_txns_loaded.add(recovered.txnCount);
@@ -394,11 +398,7 @@ export abstract class ServerNode {
       pipeline: this.pipeline,
       gates: this.tlsGates.clients,
       fourLetterWords: {
-        answer: (first, rest, port) => {
-          if (isTelnetInterrupt(first)) return [];
-          const word = fourLetterWordOf(first);
-          return word === null ? null : handleFourLetterWord(word, this.view, rest, port, this.limited);
-        },
+        answer: (first, rest, port) => answerFirstBytes(this.view, first, rest, port, this.limited),
       },
       stats: this.stats,
       metrics: this.metrics,

@@ -51,8 +51,8 @@ export class StandaloneNode extends ServerNode {
       log.info('A snapshot was restored.', { zxid: formatZxid(zxid), znodes: database.tree.nodes.size - 1 });
       return zxid;
     } finally {
-      received.remove();
       if (!this.failed && !this.pipeline.isServing) this.serve();
+      await received.remove();
     }
   };
 

@@ -92,7 +92,6 @@ export class Following implements LearnerHost {
       heldBackBytesMax,
       nowMs,
       config: () => this.events.config(),
-      info: (sentence) => limitedLog.info(sentence),
       warn: (sentence) => limitedLog.warn(sentence),
     });
     this.learner!.observerMaster = master;

@@ -24,7 +24,7 @@ export class Leading implements LeaderHost {
       ended(reason: string): void;
     },
   ) {
-    this.leader = new Leader({ ...zab, host: this, yieldTo: options.ports.yieldTo });
+    this.leader = new Leader({ ...zab, host: this });
     const self = zab.config.servers.get(zab.serverId);
     const addresses = (self?.addresses ?? []).map(({ host, quorumPort: port }) => ({ host, port }));
     this.listener = options.ports.quorum.listen(addresses, (link, nowMs) =>

@@ -7,8 +7,8 @@ import type { PeerOptions } from './options';
 
 /**
  * A member's view of its ensemble: the active config, and a newer one that is proposed but not committed (Apache's
- * quorum verifier and last seen quorum verifier). Both are saved, if possible, before they take effect. Activating a config
- * also updates the ports and `/zookeeper/config`.
+ * quorum verifier and last seen quorum verifier). Both are saved, if possible, before another member hears of them.
+ * Activating a config also updates the ports and `/zookeeper/config`.
  */
 export class Membership {
   config: QuorumConfig;

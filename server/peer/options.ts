@@ -24,6 +24,8 @@ export interface PeerOptions {
   readonly log: PeerLog;
   /** A rate-limited log, for events that untrusted connections can cause. */
   readonly limitedLog: PeerLog;
+  /** For the steps of syncs, which an operator must be able to follow even if they repeat. */
+  readonly burstLog: { info(kind: string, sentence: string): void };
   readonly meter?: ZabMeter;
 }
 

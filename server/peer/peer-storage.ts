@@ -1,8 +1,9 @@
 import type { Storage } from '@/server/storage/storage';
-import type { EpochStore, LoggedTxn, ZabStorage } from '@/server/zab/contract';
+import type { EpochStore, LoggedTxn, LogRequest, ZabStorage } from '@/server/zab/contract';
+import type { SaveState } from './ports';
 
 /** Adapts a member's storage to server/zab. Each completion is delivered as a separate event. */
-export class PeerStorage implements ZabStorage {
+export class PeerStorage implements ZabStorage, SaveState {
   constructor(
     private readonly storage: Storage,
     readonly epochs: EpochStore,
@@ -16,7 +17,15 @@ export class PeerStorage implements ZabStorage {
   }
 
   get snapshotBytes(): number {
-    return this.storage.snapshotBytes;
+    return this.storage.newestSnapshot?.bytes ?? 0;
+  }
+
+  get isSaving(): boolean {
+    return this.storage.saves.isBusy;
+  }
+
+  whenSaved(done: () => void): void {
+    this.after(this.storage.saves.idle(), done);
   }
 
   whenSynced(done: () => void): void {
@@ -39,8 +48,8 @@ export class PeerStorage implements ZabStorage {
     void this.storage.beginSnapshot();
   }
 
-  readAfter(after: bigint, bytesMax: number): Iterable<LoggedTxn> | null {
-    return this.storage.readAfter(after, bytesMax);
+  readLog(request: LogRequest, done: (txns: Iterable<LoggedTxn> | null) => void): void {
+    this.after(this.storage.readLog(request), done);
   }
 
   private after<Result>(work: Promise<Result>, done: (result: Result) => void): void {

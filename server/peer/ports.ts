@@ -49,13 +49,20 @@ export interface PeerTimers {
   after(ms: number, event: (nowMs: number) => void): { cancel(): void };
 }
 
-/** The config on disk: zoo.cfg and its dynamic file. Each write is durable on return, or the member stops. */
+/** The config on disk: zoo.cfg and its dynamic file. Each write is a save (see `SaveState`). */
 export interface ConfigStore {
   /** Writes `<file>.dynamic.<version hex>` and points zoo.cfg at it. */
   commit(config: QuorumConfig): void;
   /** Writes `<file>.dynamic.next`, the proposed but uncommitted config. */
   setNext(config: QuorumConfig): void;
   clearNext(): void;
+}
+
+/** Epochs, voters and configs are saved in the background, in the order of the calls (server/storage/save-queue). */
+export interface SaveState {
+  readonly isSaving: boolean;
+  /** Calls `done` in a later event, once the saves that were begun so far are on disk. */
+  whenSaved(done: () => void): void;
 }
 
 export interface PeerPorts {
@@ -66,7 +73,7 @@ export interface PeerPorts {
   readonly yieldTo?: YieldTo;
   readonly election: ElectionNetwork;
   readonly quorum: QuorumNetwork;
-  readonly storage: ZabStorage & { beginSnapshot(): void };
+  readonly storage: ZabStorage & SaveState & { beginSnapshot(): void };
   readonly configs: ConfigStore;
   /** Null without `safeResizeEnabled`. */
   readonly voters: VoterStore | null;

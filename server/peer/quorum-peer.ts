@@ -7,6 +7,7 @@ import { specialPaths } from '@/server/tree/data-tree';
 import type { Leader } from '@/server/zab/leader';
 import type { Learner } from '@/server/zab/learner';
 import { Following, type Target } from './following';
+import { withHeldOutput } from './held-output';
 import { Leading } from './leading';
 import { losesLeader, Membership } from './membership';
 import { leaderEndpoints, ObserverMasters } from './observer-masters';
@@ -40,8 +41,10 @@ export class QuorumPeer implements ElectionHost {
   /** The timer that starts read-only mode. */
   private graceTimer: { cancel(): void } | null = null;
   private isStopped = false;
+  private readonly options: PeerOptions;
 
-  constructor(private readonly options: PeerOptions) {
+  constructor(given: PeerOptions) {
+    const options = (this.options = { ...given, ports: withHeldOutput(given.ports) });
     const { settings, ports } = options;
     this.membership = new Membership(options, settings.serverId);
     this.electorate = ports.voters && new ResizeGuard(options, this.membership, ports.voters);
@@ -186,9 +189,11 @@ export class QuorumPeer implements ElectionHost {
   // Roles.
 
   private get zabParts() {
-    const { settings, ports, history, database, meter } = this.options;
+    const { settings, ports, history, database, meter, burstLog } = this.options;
     return {
       meter,
+      logSync: (kind: string, sentence: string) => burstLog.info(kind, sentence),
+      yieldTo: ports.yieldTo,
       serverId: this.serverId,
       settings: settings.zab,
       history,
@@ -202,11 +207,10 @@ export class QuorumPeer implements ElectionHost {
     this.become('LEADING');
     this.election.setState('LEADING', ports.storage.epochs.currentEpoch);
     const { config, lastSeen } = this;
-    const info = (sentence: string): void => limitedLog.info(sentence);
     const warn = (sentence: string): void => limitedLog.warn(sentence);
     const leading = new Leading(
       this.options,
-      { ...this.zabParts, config, lastSeen, succession: this.electorate, warn, info, nowMs },
+      { ...this.zabParts, config, lastSeen, succession: this.electorate, warn, nowMs },
       {
         established: (epoch) => {
           this.markExact();

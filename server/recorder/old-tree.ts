@@ -3,7 +3,8 @@ import path from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Database } from '@/server/processors/database';
 import type { SnapshotSink } from '@/server/storage/contract';
-import { listSnapshots, type SnapshotFile } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
+import type { SnapshotFile } from '@/server/storage/files';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
 

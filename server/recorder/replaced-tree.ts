@@ -1,5 +1,5 @@
 import type { PeerStorage } from '@/server/peer/peer-storage';
-import type { LoggedTxn, ZabState, ZabStorage } from '@/server/zab/contract';
+import type { ZabState, ZabStorage } from '@/server/zab/contract';
 import type { History } from '@/server/zab/history';
 import { zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
 import type { TxnApplier } from './txn-applier';
@@ -76,8 +76,8 @@ export class ReplacedTree implements ZabStorage, ZabState {
     );
   }
 
-  readAfter(after: bigint, bytesMax: number): Iterable<LoggedTxn> | null {
-    return this.disk.readAfter(after, bytesMax);
+  readLog(...call: Parameters<ZabStorage['readLog']>): void {
+    this.disk.readLog(...call);
   }
 
   beginSnapshot() {

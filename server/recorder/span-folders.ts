@@ -33,14 +33,17 @@ export function saveSpan(span: Span): void {
 /** The lock and the snapshot that is about to be installed belong to the current folder, whichever span it has. */
 const staysInPlace = (name: string): boolean => name === lockName || name.endsWith('.unfinished');
 
-/** Empties the current folder for a new tree. Its span, if it has one, becomes the newest earlier one. */
-export function retireSpan(tree: string, span: Span | null): void {
+/**
+ * Empties the current folder for a new tree, at once. Its span, if it has one, becomes the newest earlier one. Resolves
+ * when that span's files end where it does.
+ */
+export function retireSpan(tree: string, span: Span | null): Promise<void> {
   const current = currentSpanFolder(tree);
   if (span === null) {
     // Logs go first, because a recovery would replay them on an empty tree.
     for (const kind of ['log', 'snapshot'] as const)
       for (const file of spanFiles(current, kind).reverse()) rmSync(file.path);
-    return;
+    return Promise.resolve();
   }
   const folder = nextEarlierSpanFolder(tree);
   saveSpan({ ...span, ending: 'replaced' });
@@ -50,10 +53,14 @@ export function retireSpan(tree: string, span: Span | null): void {
   for (const name of readdirSync(folder).filter(staysInPlace))
     renameSync(path.join(folder, name), path.join(current, name));
   for (const changed of [earlierSpansFolder(tree), tree]) syncFolderNow(changed);
+  return cutAt(folder, span.end.zxid);
+}
+
+async function cutAt(folder: string, zxid: bigint): Promise<void> {
   try {
     // The leader cannot send these transactions again.
     for (const log of spanFiles(folder, 'log').slice(-2)) syncFileNow(log.path);
-    dropAfter({ snapDir: folder, logDir: folder }, span.end.zxid, systemDisk);
+    await dropAfter({ snapDir: folder, logDir: folder }, zxid, systemDisk);
   } catch (error) {
     // A damaged log must not stop the recording. Restores stop at the span's end anyway.
     if (!(error instanceof StorageError)) throw error;

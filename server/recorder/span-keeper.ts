@@ -158,10 +158,11 @@ export class SpanKeeper {
   }
 
   /** Called just before the leader's tree at `zxid`, which arrived at `receivedMs`, gets its name on disk. */
-  replace(zxid: bigint, receivedMs: number): void {
-    retireSpan(this.parts.tree, this.span);
+  replace(zxid: bigint, receivedMs: number): Promise<void> {
+    const retired = retireSpan(this.parts.tree, this.span);
     [this.bases, this.offsets, this.hasMismatch] = [[], [], false];
     [this.endZxid, this.endMs, this.connectedMs, this.latestTxnMs] = [zxid, 0, receivedMs, 0];
+    return retired;
   }
 
   /** The recorder has caught up. `isContinued` means that its tree is a later state of the one that it replaced. */

@@ -4,7 +4,7 @@ import { epochOf, formatZxid, makeZxid } from '@/lib/protocol/zxid';
 import type { Database } from '@/server/processors/database';
 import type { LoadOptions } from '@/server/source/source';
 import { StorageError } from '@/server/storage/errors';
-import { listLogs } from '@/server/storage/files';
+import { listLogs } from '@/server/storage/blocking';
 import { earlierTreeWarnings } from './earlier-trees';
 import { checkedEpoch, defaultEpoch, exactEpochMax } from './epoch';
 import { RecoverError } from './error';

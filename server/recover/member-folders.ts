@@ -19,10 +19,10 @@ import { fileMode, folderMode } from './out-folder';
 
 const compareBytes = 4 << 20;
 
-/** A server syncs a snapshot as it grows, to protect its log. Here one sync runs during the verification. */
+/** Skips the snapshot's sync, which runs during the verification instead. */
 const unsyncedDisk: Disk = {
   ...systemDisk,
-  open: (file, mode) => ({ ...systemDisk.open(file, mode), sync: (done) => done(null) }),
+  open: async (file, mode) => ({ ...(await systemDisk.open(file, mode)), sync: (done) => done(null) }),
 };
 
 const failed = (file: string, reason: string): RecoverError =>

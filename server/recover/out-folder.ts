@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { epochOf } from '@/lib/protocol/zxid';
 import { syncFolderNow } from '@/lib/store/files/durable-file';
-import { listSnapshots } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
 import { RecoverError } from './error';
 
 /**

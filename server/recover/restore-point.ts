@@ -14,7 +14,7 @@ import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import { rebuiltEpochsMin } from '@/server/source/epoch-end';
 import { readLogs } from '@/server/source/logs';
 import { SourceError, timeText, type Point, type ServerFiles } from '@/server/source/source';
-import { listLogs, listSnapshots } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
 import { skippedBetween } from '@/server/storage/jumps';
 
 /** Finds the snapshots and logs of a recorder that have a point in time. Times are by the console's clock. */

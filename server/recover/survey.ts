@@ -6,7 +6,8 @@ import { epochIn } from '@/server/source/epoch-file';
 import { headOf } from '@/server/source/find';
 import { entryBytesMin, searchLog } from '@/server/source/log-search';
 import type { ServerFiles } from '@/server/source/source';
-import { listLogs, listSnapshots, type DataFile } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
+import type { DataFile } from '@/server/storage/files';
 import { logHeader } from '@/server/storage/log-format';
 
 /** Finds out how far a source goes, whether or not all of it can be loaded. */

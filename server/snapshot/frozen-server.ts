@@ -2,7 +2,8 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { errorCodes } from '@/lib/protocol/errors';
 import { snapshotValueBytesMax } from '@/lib/snapshot/messages';
-import { fourLetterWordOf, handleFourLetterWord } from '@/server/admin/four-letter-words';
+import { dataFolders } from '@/server/admin/four-letter-replies';
+import { answerFirstBytes } from '@/server/admin/four-letter-words';
 import { parseConfig } from '@/server/config/parse';
 import type { ServerConfig } from '@/server/config/server-config';
 import { ServerMetrics } from '@/server/metrics/registry';
@@ -19,6 +20,8 @@ import { TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
 import { SessionTracker } from '@/server/session/session-tracker';
+import { systemDisk } from '@/server/storage/disk';
+import { FolderSizes } from '@/server/storage/folder-sizes';
 
 /**
  * Serves a tree that never changes. It has no log and applies no transaction: writes are refused, the console's
@@ -83,6 +86,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
   const locals = new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()));
   const sessionIds = new SessionIds(0, clock.wallMs());
   const pipeline = new Pipeline(database, sessionIds, settings, meterOf(stats, metrics, false), locals);
+  const { dataDir } = dataFolders(config);
   const common = { stats, metrics, pipeline, clock };
   const view = createView({
     ...common,
@@ -91,6 +95,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
     startedMs: clock.monotonicMs(),
     listener: () => listener,
     lastSnapshot: () => null,
+    folderSizes: new FolderSizes(systemDisk, { snapDir: dataDir, logDir: dataDir }),
     ensemble: () => null,
     handshakes: () => 0,
     isServing: () => true,
@@ -101,12 +106,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
     scheduler: new TurnScheduler(clock),
     descriptorsMax: Infinity,
     gates: { plain: tokenGate(token), secure: null },
-    fourLetterWords: {
-      answer(first, rest, port) {
-        const word = fourLetterWordOf(first);
-        return word === null ? null : handleFourLetterWord(word, view, rest, port);
-      },
-    },
+    fourLetterWords: { answer: (first, rest, port) => answerFirstBytes(view, first, rest, port) },
     log: { info() {}, warn() {}, error() {} },
   });
   pipeline.serve(frozenPath(pipeline));

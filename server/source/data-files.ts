@@ -3,7 +3,7 @@ import path from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import { logMagic, snapshotMagic } from '@/lib/protocol/txn';
-import { systemDisk, withFile } from '@/server/storage/disk';
+import { readAt } from '@/server/storage/blocking';
 import type { DataFile } from '@/server/storage/files';
 import { snappyMagic } from '@/server/storage/snappy';
 import { SourceError } from './source';
@@ -30,7 +30,7 @@ export function reading<Result>(file: string, read: () => Result): Result {
 
 export function headOf(file: string): Buffer {
   const head = Buffer.alloc(headBytes);
-  const read = () => withFile(systemDisk, file, 'read', (open) => open.read(head, 0, 0));
+  const read = () => readAt(file, head, 0);
   return head.subarray(0, reading(file, read));
 }
 

@@ -1,7 +1,7 @@
 import { getInt, getLong } from '@/lib/base/ints';
 import { txnHeaderBytes } from '@/lib/protocol/txn';
 import { adler32 } from '@/server/storage/adler32';
-import { FileWindow } from '@/server/storage/file-window';
+import { BlockingFile } from '@/server/storage/blocking';
 import { entryHeadBytes, entryMarker, zxidOffsetInPayload } from '@/server/storage/log-format';
 
 /** Finds the intact entries of a damaged log by their checksums, wherever they begin. */
@@ -26,11 +26,12 @@ export function searchLog(
   from: number,
   visit: (payload: Buffer, zxid: bigint, endOffset: number) => void,
 ): number {
-  const window = new FileWindow(file, windowBytes);
+  const open = new BlockingFile(file);
+  const window = open.window(windowBytes);
   const indexOf = (offset: number, length: number): number =>
     offset >= window.base && offset <= window.base + window.filled
-      ? window.ensure(offset - window.base, length)
-      : window.seek(offset, length);
+      ? open.ensure(window, offset - window.base, length)
+      : open.run(window.seek(offset, length));
   try {
     let [offset, written] = [from, from];
     for (let at = indexOf(offset, entryBytesMin); at >= 0; at = indexOf(offset, entryBytesMin)) {
@@ -51,7 +52,7 @@ export function searchLog(
       } else if (window.bytes[at] !== 0) {
         written = offset + 1;
       } else if (offset - written > zeroRunBytes) {
-        const next = window.nonZeroFrom(offset);
+        const next = open.run(window.nonZeroFrom(offset));
         if (next < 0) return written;
         written = next + 1;
         // An entry begins with up to seven zeros.
@@ -59,8 +60,8 @@ export function searchLog(
       }
       offset += 1;
     }
-    return Math.max(written, window.lastNonZeroFrom(offset) + 1);
+    return Math.max(written, open.run(window.lastNonZeroFrom(offset)) + 1);
   } finally {
-    window.close();
+    open.close();
   }
 }

@@ -2,8 +2,9 @@ import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { JuteError } from '@/lib/jute/error';
 import { formatZxid, zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
+import { BlockingLogWalk } from '@/server/storage/blocking';
 import type { Jump } from '@/server/storage/jumps';
-import { LogWalk, type LogVisitor } from '@/server/storage/loader';
+import type { LogVisitor } from '@/server/storage/loader';
 import { entryStart } from '@/server/storage/log-format';
 import type { LogEnd } from '@/server/storage/log-reader';
 import { readTxn, type Txn } from '@/server/tree/txn';
@@ -26,7 +27,7 @@ export type TxnVisitor = (txn: Txn, jump: LogJump | null, file: string) => boole
 
 class LogsReader implements LogVisitor<LogFile> {
   readonly notes: SourceNote[] = [];
-  readonly walk: LogWalk<LogFile>;
+  readonly walk: BlockingLogWalk<LogFile>;
   private isAfterDamage = false;
   /** The end and the zxid of the last entry that was read in the current log. */
   private offset = 0;
@@ -39,7 +40,7 @@ class LogsReader implements LogVisitor<LogFile> {
     from: bigint,
     private readonly visit: TxnVisitor,
   ) {
-    this.walk = new LogWalk(logs, from, this);
+    this.walk = new BlockingLogWalk(logs, from, this);
   }
 
   onEntry(_log: LogFile, payload: Buffer, zxid: bigint, last: bigint, endOffset: number): void {

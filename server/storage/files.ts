@@ -1,15 +1,11 @@
-import fs from 'node:fs';
 import path from 'node:path';
-import { syncFolderNow } from '@/lib/store/files/durable-file';
-import { systemDisk, withFile, type Disk } from './disk';
-import { diskError, StorageError } from './errors';
+import { whenDone, withFile, type Disk } from './disk';
+import { diskError } from './errors';
 
 /**
  * The data folders and file names (Apache's FileTxnSnapLog and Util). `dataLogDir/version-2/log.<hex>` is named after
  * its first txn, and `dataDir/version-2/snapshot.<hex>[.gz|.snappy]` after the zxid at which writing began.
  */
-
-const versionFolder = 'version-2';
 
 export interface Folders {
   /** `…/version-2` with the snapshots. */
@@ -53,9 +49,9 @@ function fromHex(text: string): bigint {
   return BigInt.asIntN(64, BigInt(`0x${text}`));
 }
 
-function names(folder: string, disk: Disk): string[] {
+async function namesIn(disk: Disk, folder: string): Promise<string[]> {
   try {
-    return disk.list(folder);
+    return await disk.list(folder);
   } catch (error) {
     throw diskError('Listing', folder, error);
   }
@@ -64,9 +60,9 @@ function names(folder: string, disk: Disk): string[] {
 const byZxid = (left: DataFile, right: DataFile): number =>
   left.zxid < right.zxid ? -1 : left.zxid > right.zxid ? 1 : 0;
 
-/** Lists the logs, oldest first. */
-export function listLogs(logDir: string, disk: Disk = systemDisk): DataFile[] {
-  return names(logDir, disk)
+/** Picks the logs from a folder's names, oldest first. */
+export function logsAmong(logDir: string, names: readonly string[]): DataFile[] {
+  return names
     .flatMap((name) => {
       const match = logPattern.exec(name);
       return match === null ? [] : [{ path: path.join(logDir, name), zxid: fromHex(match[1]!) }];
@@ -74,9 +70,9 @@ export function listLogs(logDir: string, disk: Disk = systemDisk): DataFile[] {
     .sort(byZxid);
 }
 
-/** Lists the snapshots, oldest first. */
-export function listSnapshots(snapDir: string, disk: Disk = systemDisk): SnapshotFile[] {
-  return names(snapDir, disk)
+/** Picks the snapshots from a folder's names, oldest first. */
+export function snapshotsAmong(snapDir: string, names: readonly string[]): SnapshotFile[] {
+  return names
     .flatMap((name) => {
       const match = snapshotPattern.exec(name);
       if (match === null) return [];
@@ -86,92 +82,39 @@ export function listSnapshots(snapDir: string, disk: Disk = systemDisk): Snapsho
     .sort(byZxid);
 }
 
+export const logsOn = async (disk: Disk, logDir: string): Promise<DataFile[]> =>
+  logsAmong(logDir, await namesIn(disk, logDir));
+
+export const snapshotsOn = async (disk: Disk, snapDir: string): Promise<SnapshotFile[]> =>
+  snapshotsAmong(snapDir, await namesIn(disk, snapDir));
+
 /** Lists files such as `log.5.gz` or `snapshot.5.bak` that have no regular file with the same zxid, oldest first. */
-export function listRenamed(folder: string, kind: 'log' | 'snapshot', disk: Disk): DataFile[] {
-  const regular = kind === 'log' ? listLogs(folder, disk) : listSnapshots(folder, disk);
-  return names(folder, disk)
-    .flatMap((name) => {
-      const match = renamedPattern.exec(name);
-      return match?.[1] === kind ? [{ path: path.join(folder, name), zxid: fromHex(match[2]!) }] : [];
-    })
-    .filter((file) => !regular.some(({ zxid }) => zxid === file.zxid) && disk.stat(file.path).size > 0)
-    .sort(byZxid);
+export async function renamedOn(disk: Disk, folder: string, kind: 'log' | 'snapshot'): Promise<DataFile[]> {
+  const names = await namesIn(disk, folder);
+  const regular = kind === 'log' ? logsAmong(folder, names) : snapshotsAmong(folder, names);
+  const renamed: DataFile[] = [];
+  for (const name of names) {
+    const match = renamedPattern.exec(name);
+    if (match?.[1] !== kind) continue;
+    const file = { path: path.join(folder, name), zxid: fromHex(match[2]!) };
+    if (regular.some(({ zxid }) => zxid === file.zxid)) continue;
+    if (((await disk.stat(file.path))?.size ?? 0) > 0) renamed.push(file);
+  }
+  return renamed.sort(byZxid);
 }
 
-/** Returns the size of all files below `folder`, or 0 if it is unreadable. Omits the lock, which Apache lacks. */
-export function folderBytes(folder: string): number {
-  let total = 0;
-  try {
-    for (const entry of fs.readdirSync(folder, { withFileTypes: true })) {
-      const full = path.join(folder, entry.name);
-      if (entry.isDirectory()) total += folderBytes(full);
-      else if (entry.isFile() && entry.name !== lockName) total += fs.statSync(full).size;
-    }
-  } catch {
-    // A file was purged during the count.
-  }
-  return total;
-}
-
-/** Syncs the folders from `above` down to the parent of the new `folder`, so their entries survive a power loss. */
-function syncNames(above: string, folder: string): void {
-  for (let at = folder; at.length > above.length;) {
-    at = path.dirname(at);
-    syncFolderNow(at);
-  }
-}
-
-function makeFolder(root: string, key: string, autocreate: boolean): string {
-  const folder = path.join(root, versionFolder);
-  if (fs.existsSync(folder)) {
-    if (!fs.statSync(folder).isDirectory()) throw new StorageError(`${folder} (${key}) is not a directory.`);
-  } else if (!autocreate) {
-    throw new StorageError(
-      `${folder} (${key}) does not exist and zookeeper.datadir.autocreate is false: create it, or allow the server to.`,
-    );
-  }
-  try {
-    const firstMade = fs.mkdirSync(folder, { recursive: true });
-    if (firstMade !== undefined) syncNames(path.resolve(path.dirname(firstMade)), path.resolve(folder));
-    fs.accessSync(folder, fs.constants.R_OK | fs.constants.W_OK | fs.constants.X_OK);
-  } catch (error) {
-    throw diskError(`Preparing the ${key}`, folder, error);
-  }
-  return folder;
-}
-
-/** Creates or checks the folders. Snapshots in the log folder, or the reverse, indicate a wrong configuration. */
-export function openFolders(dataDir: string, dataLogDir: string, autocreate: boolean): Folders {
-  const snapDir = makeFolder(dataDir, 'dataDir', autocreate);
-  const logDir = makeFolder(dataLogDir, 'dataLogDir', autocreate);
-  if (fs.realpathSync(snapDir) === fs.realpathSync(logDir)) return { snapDir, logDir: snapDir };
-  const strayLog = listLogs(snapDir)[0];
-  const straySnapshot = listSnapshots(logDir)[0];
-  if (strayLog !== undefined) {
-    throw new StorageError(
-      `${strayLog.path} is a transaction log in the snapshot folder: dataDir and dataLogDir are different, so logs belong in ${logDir}. Move it there, or set dataLogDir as it was when it was written.`,
-    );
-  }
-  if (straySnapshot !== undefined) {
-    throw new StorageError(
-      `${straySnapshot.path} is a snapshot in the transaction-log folder: dataDir and dataLogDir are different, so snapshots belong in ${snapDir}. Move it there, or set dataDir as it was when it was written.`,
-    );
-  }
-  return { snapDir, logDir };
-}
-
-export function removeUnfinished(snapDir: string, disk: Disk = systemDisk): void {
-  for (const name of names(snapDir, disk)) {
-    if (unfinishedPattern.test(name)) disk.remove(path.join(snapDir, name));
+export async function removeUnfinished(disk: Disk, snapDir: string): Promise<void> {
+  for (const name of await namesIn(disk, snapDir)) {
+    if (unfinishedPattern.test(name)) await disk.remove(path.join(snapDir, name));
   }
 }
 
 /** Truncates a file durably. `what` begins the error message. */
-export function truncateFile(file: string, bytes: number, what: string, disk: Disk): void {
+export async function truncateFile(file: string, bytes: number, what: string, disk: Disk): Promise<void> {
   try {
-    withFile(disk, file, 'update', (open) => {
-      open.resize(bytes);
-      open.syncNow();
+    await withFile(disk, file, 'update', async (open) => {
+      await open.resize(bytes);
+      await whenDone((done) => open.sync(done));
     });
   } catch (error) {
     throw diskError(what, file, error);
@@ -179,10 +122,10 @@ export function truncateFile(file: string, bytes: number, what: string, disk: Di
 }
 
 /** Removes a file durably. `what` begins the error message. */
-export function removeFile(file: string, what: string, disk: Disk): void {
+export async function removeFile(file: string, what: string, disk: Disk): Promise<void> {
   try {
-    disk.remove(file);
-    disk.syncFolderNow(path.dirname(file));
+    await disk.remove(file);
+    await whenDone((done) => disk.syncFolder(path.dirname(file), done));
   } catch (error) {
     throw diskError(what, file, error);
   }

@@ -3,10 +3,11 @@ import { logsAfter } from '@/lib/protocol/txn';
 import type { Replayable } from './contract';
 import { systemDisk, type Disk } from './disk';
 import { StorageError } from './errors';
+import { readFile, type FileWork } from './file-window';
 import type { DataFile } from './files';
 import { Jumps, type Jump } from './jumps';
 import { entryStart } from './log-format';
-import { readLog, type LogEnd } from './log-reader';
+import { logReading, type LogEnd } from './log-reader';
 import { SnapshotDamage } from './snapshot-reader';
 
 /**
@@ -75,22 +76,20 @@ export class LogWalk<Log extends DataFile> {
     /** The zxid of the last transaction that the visitor has. It begins as that of the snapshot. */
     public last: bigint,
     private readonly visitor: LogVisitor<Log>,
-    private readonly disk: Disk = systemDisk,
   ) {}
 
-  /** Reads the logs that can have transactions after `last`. Damage in older ones does not matter. */
-  run(): void {
-    for (const log of logsAfter(this.logs, this.last)) if (!this.read(log)) return;
+  /** The logs that can have transactions after `last`. Damage in older ones does not matter. */
+  protected get needed(): readonly Log[] {
+    return logsAfter(this.logs, this.last);
   }
 
-  /** Reads one of the logs. Returns false if the visitor stopped. */
-  read(log: Log): boolean {
-    try {
-      this.readToEnd(log);
-      return true;
-    } catch (error) {
-      if (error instanceof Stop) return false;
-      throw error;
+  async runOn(disk: Disk): Promise<void> {
+    for (const log of this.needed) {
+      const goesOn = await readFile(disk, log.path, this.reading(log)).then(
+        (end) => this.ended(log, end),
+        (error: unknown) => this.failed(log, error),
+      );
+      if (!goesOn) return;
     }
   }
 
@@ -107,19 +106,36 @@ export class LogWalk<Log extends DataFile> {
     this.last = zxid;
   }
 
-  private readToEnd(log: Log): void {
+  /** Only the newest log can end in a batch that a power loss tore. In any other, the same bytes are damage. */
+  private isNewest(log: Log): boolean {
+    return log === this.logs.at(-1);
+  }
+
+  protected reading(log: Log): FileWork<LogEnd> {
+    return logReading(log.path, (payload, zxid, at) => this.take(log, payload, zxid, at), this.isNewest(log));
+  }
+
+  /** Returns whether the walk goes on, as does `failed`. */
+  protected ended(log: Log, end: LogEnd): boolean {
+    return goesOnAfter(() => this.visitor.onEnd?.(log, end, this.isNewest(log)));
+  }
+
+  protected failed(log: Log, error: unknown): boolean {
+    if (error instanceof Stop) return false;
     const { visitor } = this;
-    // Only the newest log can end in a batch that a power loss tore. In any other, the same bytes are damage.
-    const isNewest = log === this.logs.at(-1);
-    let end: LogEnd;
-    try {
-      end = readLog(log.path, (payload, zxid, at) => this.take(log, payload, zxid, at), isNewest, this.disk);
-    } catch (error) {
-      const isDamage = error instanceof StorageError || error instanceof JuteError;
-      if (!isDamage || visitor.onDamage === undefined) throw error;
-      return visitor.onDamage(log, error);
-    }
-    visitor.onEnd?.(log, end, isNewest);
+    const isDamage = error instanceof StorageError || error instanceof JuteError;
+    if (!isDamage || visitor.onDamage === undefined) throw error;
+    return goesOnAfter(() => visitor.onDamage!(log, error));
+  }
+}
+
+function goesOnAfter(visit: () => void): boolean {
+  try {
+    visit();
+    return true;
+  } catch (error) {
+    if (error instanceof Stop) return false;
+    throw error;
   }
 }
 
@@ -142,7 +158,7 @@ export interface ReplayResult {
 }
 
 /** Applies the logs to the state of a snapshot. Throws a StorageError if one of them is damaged. */
-export function replayLogs(state: Replayable, options: ReplayOptions): ReplayResult {
+export async function replayLogs(state: Replayable, options: ReplayOptions): Promise<ReplayResult> {
   const { upTo } = options;
   const jumps = new Jumps(state, options.snapshots);
   let txnCount = 0;
@@ -154,7 +170,7 @@ export function replayLogs(state: Replayable, options: ReplayOptions): ReplayRes
     txnCount += 1;
     return true;
   };
-  const walk = new LogWalk(options.logs, options.from, { ...options, onTxn }, options.disk);
-  walk.run();
+  const walk = new LogWalk(options.logs, options.from, { ...options, onTxn });
+  await walk.runOn(options.disk ?? systemDisk);
   return { zxid: walk.last, txnCount, jumps };
 }

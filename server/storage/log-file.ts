@@ -47,28 +47,33 @@ export class LogFile {
   }
 
   /** Creates the file, which must not exist. */
-  static create(disk: Disk, path: string, forceSync: boolean, preAllocBytes: number): LogFile {
+  static async create(disk: Disk, path: string, forceSync: boolean, preAllocBytes: number): Promise<LogFile> {
     try {
-      const file = disk.open(path, forceSync && disk.hasDurableWrites ? 'createDurable' : 'create');
-      return new LogFile(path, disk, file, disk.open(path, 'update'), forceSync, preAllocBytes);
+      const file = await disk.open(path, forceSync && disk.hasDurableWrites ? 'createDurable' : 'create');
+      return new LogFile(path, disk, file, await disk.open(path, 'update'), forceSync, preAllocBytes);
     } catch (error) {
       throw diskError('Creating the transaction log', path, error);
     }
   }
 
-  /** Extends the file by preAllocSize if the write would come near its end (Apache's FilePadding). */
-  private makeRoom(end: number): void {
-    if (this.preAllocBytes <= 0 || end + roomBytesMin < this.size) return;
-    const next = this.size + this.preAllocBytes;
-    this.size = end + roomBytesMin < next ? next : end + 2 * this.preAllocBytes - (end % this.preAllocBytes);
-    this.file.resize(this.size);
-  }
-
   /** Appends `bytes`, which must stay unchanged until `done`. They are then on disk, unless forceSync is off. */
   append(bytes: Buffer, done: Done): void {
+    const end = this.position + bytes.length;
+    if (this.preAllocBytes <= 0 || end + roomBytesMin < this.size) return this.write(bytes, done);
+    this.makeRoom(end).then(
+      () => this.write(bytes, done),
+      (error: unknown) => done(this.failure(error)),
+    );
+  }
+
+  private failure(error: unknown): Error {
+    return diskError('Writing the transaction log', this.path, error);
+  }
+
+  private write(bytes: Buffer, done: Done): void {
     const at = this.position;
     const end = at + bytes.length;
-    const fail = (error: unknown): void => done(diskError('Writing the transaction log', this.path, error));
+    const fail = (error: unknown): void => done(this.failure(error));
     const write = (): void => {
       writeWhole(this.file, bytes, at, (error) => {
         if (error) return fail(error);
@@ -76,16 +81,18 @@ export class LogFile {
         this.file.sync((syncError) => (syncError ? fail(syncError) : done(null)));
       });
     };
-    try {
-      this.makeRoom(end);
-    } catch (error) {
-      return fail(error);
-    }
     this.position = end;
     // Zeros that are still being written must never overwrite entries.
     if (this.zeroing !== null && end > this.zeroedTo) void this.zeroing.then(write);
     else write();
     this.zeroAhead(bytes.length);
+  }
+
+  /** Extends the file by preAllocSize, because the write would come near its end (Apache's FilePadding). */
+  private makeRoom(end: number): Promise<void> {
+    const next = this.size + this.preAllocBytes;
+    this.size = end + roomBytesMin < next ? next : end + 2 * this.preAllocBytes - (end % this.preAllocBytes);
+    return this.file.resize(this.size);
   }
 
   /**
@@ -120,8 +127,7 @@ export class LogFile {
   /** Closes the descriptors after any background zeroing has finished. */
   async close(): Promise<void> {
     await this.zeroing;
-    await Promise.all(
-      [this.file, this.zeroFile].map((file) => new Promise<void>((resolve) => file.close(() => resolve()))),
-    );
+    // Everything that matters is synced already.
+    for (const file of [this.file, this.zeroFile]) await file.close().catch(() => {});
   }
 }

@@ -1,8 +1,8 @@
 import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { adler32 } from './adler32';
-import { systemDisk, type Disk } from './disk';
+import type { Disk } from './disk';
 import { StorageError } from './errors';
-import { FileWindow } from './file-window';
+import { FileWindow, readFile, type FileWork } from './file-window';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './log-format';
 
 /**
@@ -21,7 +21,8 @@ import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './l
  * replays both copies. This reader skips the second, which has the same result.
  */
 
-const windowBytes = 1 << 20;
+/** A server handles other events between two reads, so this limits how long it parses at a time. */
+const windowBytes = 256 << 10;
 /** The unit that a disk writes atomically. */
 const sectorBytes = 512;
 /** Larger than one batch (see log-writer). It limits how far back an entry can be considered torn. */
@@ -41,39 +42,35 @@ export interface LogEnd {
   readonly isGuess: boolean;
 }
 
+/** Gets an entry's payload, which is valid only during the call, and its end offset. */
+export type EntryVisitor = (payload: Buffer, zxid: bigint, endOffset: number) => void;
+
 /**
- * Calls `visit` for each entry with its payload (valid only during the call) and its end offset. Throws a StorageError
- * if the file is damaged. `isNewest` means that no later file exists, so the tail may be an unacknowledged batch.
+ * Calls `visit` for each entry. Throws a StorageError if the file is damaged. `isNewest` means that no later file
+ * exists, so the tail may be an unacknowledged batch.
  */
-export function readLog(
-  file: string,
-  visit: (payload: Buffer, zxid: bigint, endOffset: number) => void,
-  isNewest = false,
-  disk: Disk = systemDisk,
-): LogEnd {
-  const window = new FileWindow(file, windowBytes, disk);
-  try {
-    const header = readHeader(window, isNewest);
-    if (header !== 'whole') {
-      const isTorn = header === 'torn';
-      return { entries: 0, repeats: 0, offset: isTorn ? 0 : fileHeaderBytes, isTorn, isGuess: isTorn };
-    }
-    return readEntries(window, visit, isNewest);
-  } finally {
-    window.close();
-  }
+export function readLogOn(disk: Disk, file: string, visit: EntryVisitor, isNewest: boolean): Promise<LogEnd> {
+  return readFile(disk, file, logReading(file, visit, isNewest));
+}
+
+export function* logReading(file: string, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
+  const window = new FileWindow(file, windowBytes, yield 'size');
+  const header = yield* readHeader(window, isNewest);
+  if (header === 'whole') return yield* readEntries(window, visit, isNewest);
+  const isTorn = header === 'torn';
+  return { entries: 0, repeats: 0, offset: isTorn ? 0 : fileHeaderBytes, isTorn, isGuess: isTorn };
 }
 
 /** Returns 'missing' if the file was created but never written, and 'torn' if its first batch is incomplete. */
-function readHeader(window: FileWindow, isNewest: boolean): 'whole' | 'missing' | 'torn' {
+function* readHeader(window: FileWindow, isNewest: boolean): FileWork<'whole' | 'missing' | 'torn'> {
   const expected = logHeader();
-  const at = window.ensure(0, fileHeaderBytes);
+  const at = yield* window.ensure(0, fileHeaderBytes);
   if (at === 0 && window.bytes.compare(expected, 0, 4, 0, 4) === 0) return 'whole';
-  const written = window.lastNonZeroFrom(0) + 1;
-  if (written <= fileHeaderBytes && window.seek(0, written) === 0) {
+  const written = (yield* window.lastNonZeroFrom(0)) + 1;
+  if (written <= fileHeaderBytes && (yield* window.seek(0, written)) === 0) {
     if (window.bytes.compare(expected, 0, written, 0, written) === 0) return 'missing';
   }
-  if (isNewest && isTornBatch(window, 0, fileHeaderBytes)) return 'torn';
+  if (isNewest && (yield* isTornBatch(window, 0, fileHeaderBytes))) return 'torn';
   throw new StorageError(`${window.file} is not a transaction log: it does not begin with "ZKLG".`);
 }
 
@@ -84,36 +81,33 @@ interface Position {
   readonly isNewest: boolean;
 }
 
-function readEntries(
-  window: FileWindow,
-  visit: (payload: Buffer, zxid: bigint, endOffset: number) => void,
-  isNewest: boolean,
-): LogEnd {
+function* readEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
   let at = fileHeaderBytes;
   let entries = 0;
   let repeats = 0;
   let newest: bigint | null = null;
   for (;;) {
-    const head = window.ensure(at, entryHeadBytes);
+    const head = window.has(at, entryHeadBytes) ? at : yield* window.ensure(at, entryHeadBytes);
     const position: Position = { offset: window.base + Math.max(head, 0), entries, repeats, isNewest };
-    if (head < 0) return endOfLog(window, position, window.base + window.filled);
+    if (head < 0) return yield* endOfLog(window, position, window.base + window.filled);
     at = head;
     const crc = window.bytes.readBigInt64BE(at);
     const length = window.bytes.readInt32BE(at + 8);
     if (length < 0)
-      return unreadable(window, position, position.offset + entryHeadBytes, `its length is ${length}`);
+      return yield* unreadable(window, position, position.offset + entryHeadBytes, `its length is ${length}`);
     const markerOffset = position.offset + entryHeadBytes + length;
-    if (length === 0) return endOfLog(window, position, markerOffset);
-    const start = window.ensure(at, entryHeadBytes + length + 1);
-    if (start < 0) return endOfLog(window, position, markerOffset);
+    if (length === 0) return yield* endOfLog(window, position, markerOffset);
+    const entryBytes = entryHeadBytes + length + 1;
+    const start = window.has(at, entryBytes) ? at : yield* window.ensure(at, entryBytes);
+    if (start < 0) return yield* endOfLog(window, position, markerOffset);
     at = start;
     const end = at + entryHeadBytes + length;
-    if (window.bytes[end] !== entryMarker) return endOfLog(window, position, markerOffset);
+    if (window.bytes[end] !== entryMarker) return yield* endOfLog(window, position, markerOffset);
     const summed = BigInt(adler32(window.bytes, at + entryHeadBytes, end));
     if (summed !== crc) {
-      if (isNewest && isTornChecksum(window, position.offset, crc, summed))
+      if (isNewest && (yield* isTornChecksum(window, position.offset, crc, summed)))
         return { entries, repeats, offset: position.offset, isTorn: true, isGuess: true };
-      return unreadable(window, position, markerOffset, 'its checksum does not match its bytes');
+      return yield* unreadable(window, position, markerOffset, 'its checksum does not match its bytes');
     }
     if (length < txnHeaderBytes)
       throw damage(window.file, position.offset, `${length} bytes are too few for a transaction`);
@@ -130,24 +124,30 @@ function readEntries(
 }
 
 /** Handles an incomplete entry. The end is clean or torn if only zeros follow from `markerOffset` on. */
-function endOfLog(window: FileWindow, position: Position, markerOffset: number): LogEnd {
+function* endOfLog(window: FileWindow, position: Position, markerOffset: number): FileWork<LogEnd> {
   const { offset, entries, repeats } = position;
-  const stray = window.nonZeroFrom(markerOffset);
+  const stray = yield* window.nonZeroFrom(markerOffset);
   if (stray >= 0) {
     const what = `it is incomplete, yet more bytes follow at offset ${stray}`;
-    return unreadable(window, position, markerOffset, what);
+    return yield* unreadable(window, position, markerOffset, what);
   }
-  const isTorn = window.nonZeroFrom(offset) >= 0;
-  if (isTorn && hasCorruptLength(window, offset)) {
+  const isTorn = (yield* window.nonZeroFrom(offset)) >= 0;
+  if (isTorn && (yield* hasCorruptLength(window, offset))) {
     throw damage(window.file, offset, 'its length is wrong, but the rest of it is intact');
   }
   return { entries, repeats, offset, isTorn, isGuess: false };
 }
 
 /** Handles an unreadable entry: either a batch in the newest file that a power loss tore, or damage. */
-function unreadable(window: FileWindow, position: Position, markerOffset: number, what: string): LogEnd {
+function* unreadable(
+  window: FileWindow,
+  position: Position,
+  markerOffset: number,
+  what: string,
+): FileWork<LogEnd> {
   const { offset, entries, repeats, isNewest } = position;
-  if (!isNewest || !isTornBatch(window, offset, markerOffset)) throw damage(window.file, offset, what);
+  if (!isNewest || !(yield* isTornBatch(window, offset, markerOffset)))
+    throw damage(window.file, offset, what);
   return { entries, repeats, offset, isTorn: true, isGuess: true };
 }
 
@@ -155,9 +155,9 @@ function unreadable(window: FileWindow, position: Position, markerOffset: number
  * Whether the entry between `offset` and `markerOffset` has a whole sector that is still zero, and the data after it
  * fits into one batch. A flipped bit or an overwritten sector does not match this pattern.
  */
-function isTornBatch(window: FileWindow, offset: number, markerOffset: number): boolean {
-  const length = window.lastNonZeroFrom(offset) + 1 - offset;
-  if (length > tornBytesMax || window.seek(offset, length) < 0) return false;
+function* isTornBatch(window: FileWindow, offset: number, markerOffset: number): FileWork<boolean> {
+  const length = (yield* window.lastNonZeroFrom(offset)) + 1 - offset;
+  if (length > tornBytesMax || (yield* window.seek(offset, length)) < 0) return false;
   const zeros = Buffer.alloc(sectorBytes);
   const stop = Math.min(markerOffset + 1 - offset, length);
   for (let from = 0; from < stop;) {
@@ -171,21 +171,26 @@ function isTornBatch(window: FileWindow, offset: number, markerOffset: number): 
 }
 
 /** Whether the checksum at `offset` crosses a sector boundary, and only its first part is still zero. */
-function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summed: bigint): boolean {
+function* isTornChecksum(
+  window: FileWindow,
+  offset: number,
+  stored: bigint,
+  summed: bigint,
+): FileWork<boolean> {
   const before = sectorBytes - (offset % sectorBytes);
   if (before >= unwrittenZeros || stored !== BigInt.asUintN(8 * (unwrittenZeros - before), summed))
     return false;
-  return window.lastNonZeroFrom(offset) - offset < tornBytesMax;
+  return (yield* window.lastNonZeroFrom(offset)) - offset < tornBytesMax;
 }
 
 /**
  * Whether the bytes after the entry's head form a complete entry of another length, with a marker and a matching
  * checksum. If so, the entry was written in full and the disk corrupted its length.
  */
-function hasCorruptLength(window: FileWindow, offset: number): boolean {
-  const end = window.lastNonZeroFrom(offset) + 1;
+function* hasCorruptLength(window: FileWindow, offset: number): FileWork<boolean> {
+  const end = (yield* window.lastNonZeroFrom(offset)) + 1;
   const available = end - offset;
-  if (available <= entryHeadBytes || window.seek(offset, available) < 0) return false;
+  if (available <= entryHeadBytes || (yield* window.seek(offset, available)) < 0) return false;
   const { bytes } = window;
   const crc = bytes.readBigInt64BE(0);
   let summed = 1;

@@ -8,6 +8,7 @@ import { diskError } from './errors';
 import { logFileName } from './files';
 import { LogFile } from './log-file';
 import { entryHeadBytes, entryMarker, logHeader } from './log-format';
+import type { SaveQueue } from './save-queue';
 
 export interface LogWriterOptions {
   readonly logDir: string;
@@ -18,6 +19,8 @@ export interface LogWriterOptions {
   readonly fileBytesMax: number;
   /** An artificial delay per write, to simulate a slow disk. */
   readonly delayMs?: () => number;
+  /** No batch is written while these are. */
+  readonly saves?: Pick<SaveQueue, 'isBusy' | 'whenIdle'>;
   readonly onCommit: (commit: {
     readonly entries: number;
     readonly bytes: number;
@@ -123,11 +126,13 @@ export class LogWriter implements TxnLog {
     this.pending += 1;
     if (this.isWriting || this.isScheduled || this.hasFailed) return;
     this.isScheduled = true;
-    this.disk.after(0, () => {
-      this.isScheduled = false;
-      this.writeNext();
-    });
+    this.disk.after(0, this.writeScheduled);
   }
+
+  private readonly writeScheduled = (): void => {
+    this.isScheduled = false;
+    this.writeNext();
+  };
 
   roll(): void {
     this.rollNext = true;
@@ -143,7 +148,12 @@ export class LogWriter implements TxnLog {
   }
 
   private writeNext(): void {
-    if (this.isWriting || this.hasFailed) return;
+    if (this.isWriting || this.isScheduled || this.hasFailed) return;
+    const { saves } = this.options;
+    if (saves?.isBusy === true && this.pending > 0) {
+      this.isScheduled = true;
+      return saves.whenIdle(this.writeScheduled);
+    }
     const batch = this.takeBatch();
     if (batch === null) {
       this.whenIdle?.();
@@ -153,7 +163,7 @@ export class LogWriter implements TxnLog {
     const startedMs = this.disk.nowMs();
     const finish = (error: Error | null): void => {
       if (error) return this.fail(error);
-      this.committed(batch, startedMs, this.disk.nowMs());
+      if (!this.hasFailed) this.committed(batch, startedMs, this.disk.nowMs());
     };
     const delayMs = this.options.delayMs?.() ?? 0;
     const done =
@@ -165,24 +175,18 @@ export class LogWriter implements TxnLog {
   /** Creates the file named after the batch's first zxid, writes the batch, and syncs the folder before `done`. */
   private startFile(batch: Batch, done: (error: Error | null) => void): void {
     const { logDir, forceSync, preAllocBytes } = this.options;
-    const before = this.file;
-    try {
-      this.file = LogFile.create(
-        this.disk,
-        path.join(logDir, logFileName(batch.firstZxid)),
-        forceSync,
-        preAllocBytes,
-      );
-    } catch (error) {
-      return done(error as Error);
-    }
-    void before?.close();
-    this.file.append(batch.writer.view(), (error) => {
-      if (error || !forceSync) return done(error);
-      this.disk.syncFolder(logDir, (folderError) =>
-        done(folderError === null ? null : diskError('Syncing the folder', logDir, folderError)),
-      );
-    });
+    const name = path.join(logDir, logFileName(batch.firstZxid));
+    const write = (file: LogFile): void => {
+      void this.file?.close();
+      this.file = file;
+      file.append(batch.writer.view(), (error) => {
+        if (error || !forceSync) return done(error);
+        this.disk.syncFolder(logDir, (folderError) =>
+          done(folderError === null ? null : diskError('Syncing the folder', logDir, folderError)),
+        );
+      });
+    };
+    LogFile.create(this.disk, name, forceSync, preAllocBytes).then(write, done);
   }
 
   private committed(batch: Batch, startedMs: number, endedMs: number): void {
@@ -224,7 +228,8 @@ export class LogWriter implements TxnLog {
     await file?.close();
   }
 
-  private fail(error: Error): void {
+  /** Stops writing for good, and reports the error. */
+  fail(error: Error): void {
     this.hasFailed = true;
     this.isWriting = false;
     this.onFailure(error);

@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
-import { readFrom, withFile, type Disk } from './disk';
+import { readFrom, whenDone, withFile, writeWhole, type Disk } from './disk';
 import { diskError, recoveryAdvice, StorageError } from './errors';
 import {
-  listLogs,
-  listRenamed,
-  listSnapshots,
+  logsOn,
+  renamedOn,
+  snapshotsOn,
   type DataFile,
   type Folders,
   truncateFile,
@@ -14,7 +14,7 @@ import {
 } from './files';
 import { describeJump, type Jump } from './jumps';
 import { loadFirstReadable, replayLogs, snapshotsForState } from './loader';
-import { readLog, type LogEnd } from './log-reader';
+import { readLogOn, type LogEnd } from './log-reader';
 import { loadSnapshot, type CrcHelper } from './snapshot-reader';
 
 /**
@@ -54,13 +54,13 @@ export async function recover(
 ): Promise<Recovered> {
   const startedMs = options.disk.nowMs();
   const snapshotZxid = await restoreNewest(state, options);
-  const logs = listLogs(options.logDir, options.disk);
-  refuseRenamed(snapshotZxid, logs, options);
-  syncExisting(logs.at(-1), options);
-  const isDeclaredNew = takeInitializeFile(options);
+  const logs = await logsOn(options.disk, options.logDir);
+  await refuseRenamed(snapshotZxid, logs, options);
+  await syncExisting(logs.at(-1), options);
+  const isDeclaredNew = await takeInitializeFile(options);
   let from = snapshotZxid ?? 0n;
   if (snapshotZxid === null) {
-    const written = logs.find((log) => readLog(log.path, () => {}, false, options.disk).entries > 0);
+    const written = await firstWritten(logs, options.disk);
     if (written !== undefined && !options.trustEmpty) {
       throw new StorageError(
         `${options.snapDir} holds no snapshot, but ${written.path} holds transactions: a snapshot is missing. If the log really begins with the first transaction ever (data of ZooKeeper 3.4), start once with -Dzookeeper.snapshot.trust.empty=true. ${recoveryAdvice}`,
@@ -70,11 +70,11 @@ export async function recover(
     state.beginRestore().finish(from);
   }
   const replayStartedMs = options.disk.nowMs();
-  const replayed = tryReplay(state, logs, from, options);
+  const replayed = await tryReplay(state, logs, from, options);
   if (typeof replayed === 'string') return startWithoutData(state, replayed, options, startedMs);
   const { zxid, txnCount, hole } = replayed;
   if (hole !== null) return startWithoutData(state, holeMessage(hole, options), options, startedMs);
-  removeEmptyLogs(logs, zxid, options.disk);
+  await removeEmptyLogs(logs, zxid, options.disk);
   return {
     zxid,
     snapshotZxid,
@@ -84,16 +84,25 @@ export async function recover(
   };
 }
 
+async function firstWritten(logs: readonly DataFile[], disk: Disk): Promise<DataFile | undefined> {
+  for (const log of logs) if ((await readLogOn(disk, log.path, () => {}, false)).entries > 0) return log;
+  return undefined;
+}
+
 /** Nothing else shows that the newest log is missing. A server that started without it would use its zxids again. */
-function refuseRenamed(base: bigint | null, logs: readonly DataFile[], options: RecoveryOptions): void {
+async function refuseRenamed(
+  base: bigint | null,
+  logs: readonly DataFile[],
+  options: RecoveryOptions,
+): Promise<void> {
   const { snapDir, logDir, disk } = options;
   const from = base ?? 0n;
   const lastLog = logs.at(-1)?.zxid ?? 0n;
   const [missed] = [
-    ...listRenamed(logDir, 'log', disk).filter(
+    ...(await renamedOn(disk, logDir, 'log')).filter(
       (file) => !logs.some(({ zxid }) => zxid > file.zxid && zxid <= from + 1n),
     ),
-    ...listRenamed(snapDir, 'snapshot', disk).filter(({ zxid }) => zxid > from && zxid >= lastLog),
+    ...(await renamedOn(disk, snapDir, 'snapshot')).filter(({ zxid }) => zxid > from && zxid >= lastLog),
   ];
   if (missed !== undefined)
     throw new StorageError(
@@ -102,15 +111,18 @@ function refuseRenamed(base: bigint | null, logs: readonly DataFile[], options: 
 }
 
 /** A killed server may leave bytes and names that are only in the page cache. Sync them before relying on them. */
-function syncExisting(newest: DataFile | undefined, { disk, snapDir, logDir }: RecoveryOptions): void {
+async function syncExisting(
+  newest: DataFile | undefined,
+  { disk, snapDir, logDir }: RecoveryOptions,
+): Promise<void> {
   try {
-    if (newest !== undefined) disk.syncFileNow(newest.path);
-    disk.syncFolderNow(logDir);
+    if (newest !== undefined) await disk.syncFile(newest.path);
+    await whenDone((done) => disk.syncFolder(logDir, done));
   } catch (error) {
     throw diskError('Syncing the transaction logs in', logDir, error);
   }
   try {
-    if (snapDir !== logDir) disk.syncFolderNow(snapDir);
+    if (snapDir !== logDir) await whenDone((done) => disk.syncFolder(snapDir, done));
   } catch (error) {
     throw diskError('Syncing the folder', snapDir, error);
   }
@@ -123,10 +135,10 @@ const initializeFile = ({ logDir }: Folders): string => path.join(path.dirname(l
  * declares it new with a file `initialize` next to version-2. Every start deletes the file, even if there is data, so
  * that it cannot hide a later data loss.
  */
-function takeInitializeFile(options: RecoveryOptions): boolean {
+async function takeInitializeFile(options: RecoveryOptions): Promise<boolean> {
   const file = initializeFile(options);
-  if (!options.disk.exists(file)) return false;
-  removeFile(file, 'Removing', options.disk);
+  if ((await options.disk.stat(file).catch(() => null)) === null) return false;
+  await removeFile(file, 'Removing', options.disk);
   return true;
 }
 
@@ -144,7 +156,7 @@ function zxidOfEmptyFolder(options: RecoveryOptions): bigint {
 }
 
 async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Promise<bigint | null> {
-  const snapshots = snapshotsForState(listSnapshots(options.snapDir, options.disk));
+  const snapshots = snapshotsForState(await snapshotsOn(options.disk, options.snapDir));
   const zxid = await loadFirstReadable(
     snapshots.slice(0, snapshotsTriedMax),
     async (snapshot) => {
@@ -172,11 +184,11 @@ function holeMessage(hole: Jump, { isMember }: RecoveryOptions): string {
 class Overlap extends StorageError {}
 
 /** On a member, returns the error message if the logs overlap, because a leader can replace its data. */
-function tryReplay(
+async function tryReplay(
   ...[state, logs, from, options]: Parameters<typeof replayAndRepair>
-): ReturnType<typeof replayAndRepair> | string {
+): Promise<Replayed | string> {
   try {
-    return replayAndRepair(state, logs, from, options);
+    return await replayAndRepair(state, logs, from, options);
   } catch (error) {
     if (error instanceof Overlap && options.isMember) return error.message;
     throw error;
@@ -196,17 +208,24 @@ function startWithoutData(
   return { zxid: zxidNone, snapshotZxid: null, snapshotMs, txnCount: 0, txnMs: 0 };
 }
 
-function replayAndRepair(
+interface Replayed {
+  readonly zxid: bigint;
+  readonly txnCount: number;
+  readonly hole: Jump | null;
+}
+
+async function replayAndRepair(
   state: Replayable,
   logs: readonly DataFile[],
   from: bigint,
   options: RecoveryOptions,
-): { zxid: bigint; txnCount: number; hole: Jump | null } {
+): Promise<Replayed> {
   const { warn, snapDir, disk } = options;
   let before: bigint | null = null;
-  const { zxid, txnCount, jumps } = replayLogs(state, {
+  const tornEnds: [DataFile, LogEnd, isNewest: boolean][] = [];
+  const { zxid, txnCount, jumps } = await replayLogs(state, {
     logs,
-    snapshots: listSnapshots(snapDir, disk),
+    snapshots: await snapshotsOn(disk, snapDir),
     from,
     disk,
     onEntry(log, _payload, next, last) {
@@ -220,9 +239,10 @@ function replayAndRepair(
           `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; the duplicates are skipped.`,
         );
       }
-      if (end.isTorn) dropTornEnd(log, end, isNewest, options);
+      if (end.isTorn) tornEnds.push([log, end, isNewest]);
     },
   });
+  for (const torn of tornEnds) await dropTornEnd(...torn, options);
   const hole = jumps.hole();
   if (hole === null) warnOfSkips(jumps.skips(), warn);
   return { zxid, txnCount, hole };
@@ -236,21 +256,27 @@ function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): 
 }
 
 /** Warns of a torn tail. In the newest file it is truncated, before a later file would make it look like data loss. */
-function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk }: RecoveryOptions): void {
-  const copy = isNewest && end.isGuess ? saveTornTail(log, end.offset, disk) : null;
-  if (isNewest && end.entries > 0) truncateFile(log.path, end.offset, 'Cutting off the torn end of', disk);
+async function dropTornEnd(
+  log: DataFile,
+  end: LogEnd,
+  isNewest: boolean,
+  { warn, disk }: RecoveryOptions,
+): Promise<void> {
+  const copy = isNewest && end.isGuess ? await saveTornTail(log, end.offset, disk) : null;
+  if (isNewest && end.entries > 0)
+    await truncateFile(log.path, end.offset, 'Cutting off the torn end of', disk);
   warn(
     `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it and everything after it are dropped${copy === null ? '' : ` (saved as ${copy})`}.`,
   );
 }
 
 /** Copies a torn tail to a file that no server reads, and returns its path. */
-function saveTornTail(log: DataFile, offset: number, disk: Disk): string {
+async function saveTornTail(log: DataFile, offset: number, disk: Disk): Promise<string> {
   const copy = path.join(path.dirname(log.path), `torn.${path.basename(log.path)}.${offset}`);
   try {
-    const bytes = readFrom(disk, log.path, offset);
+    const bytes = await readFrom(disk, log.path, offset);
     const torn = bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1);
-    withFile(disk, copy, 'replace', (file) => file.writeNow(torn));
+    await withFile(disk, copy, 'replace', (file) => whenDone((done) => writeWhole(file, torn, 0, done)));
   } catch (error) {
     throw diskError('Keeping the torn end of the log as', copy, error);
   }
@@ -274,7 +300,7 @@ function checkOrder(log: DataFile, before: bigint | null, zxid: bigint, last: bi
 }
 
 /** A file named after an incomplete transaction would block the creation of a new log with that zxid. */
-function removeEmptyLogs(logs: readonly DataFile[], last: bigint, disk: Disk): void {
+async function removeEmptyLogs(logs: readonly DataFile[], last: bigint, disk: Disk): Promise<void> {
   for (const log of logs)
-    if (log.zxid > last) removeFile(log.path, 'Removing the empty transaction log', disk);
+    if (log.zxid > last) await removeFile(log.path, 'Removing the empty transaction log', disk);
 }

@@ -93,23 +93,29 @@ export interface SnapshotReadOptions {
   readonly salvages?: boolean;
 }
 
-/** Each chunk is valid until the next one is requested. */
+/** Each chunk is valid until the next one is requested. The following one is read meanwhile. */
 async function* fileChunks(
   path: string,
   { disk = systemDisk, pause }: SnapshotReadOptions,
 ): AsyncGenerator<Buffer> {
-  const file = disk.open(path, 'read');
+  const file = await disk.open(path, 'read');
+  let reading = Promise.resolve(0);
   try {
-    const chunk = Buffer.allocUnsafe(Math.min(file.size() + 1, chunkBytes));
-    for (let position = 0; ;) {
-      const read = file.read(chunk, 0, position);
-      if (read === 0) return;
-      position += read;
+    const bytes = Math.min((await file.size()) + 1, chunkBytes);
+    let [chunk, next] = [Buffer.allocUnsafe(bytes), Buffer.allocUnsafe(bytes)];
+    let read = await file.read(chunk, 0, 0);
+    for (let position = read; read > 0; position += read) {
+      reading = file.read(next, 0, position);
+      // Its error is thrown below.
+      reading.catch(() => {});
       yield chunk.subarray(0, read);
       await pause?.();
+      read = await reading;
+      [chunk, next] = [next, chunk];
     }
   } finally {
-    file.closeNow();
+    await reading.catch(() => {});
+    await file.close();
   }
 }
 
@@ -172,7 +178,9 @@ export async function loadSnapshot(
   disk: Disk,
   helper?: CrcHelper,
 ): Promise<void> {
-  const crcs = disk.exists(file.path) ? (helper?.(file, disk.stat(file.path).size) ?? null) : null;
+  // `readSnapshot` reports an unreadable file.
+  const found = await disk.stat(file.path).catch(() => null);
+  const crcs = found && helper?.(file, found.size);
   const end = sink.inBulk?.(crcs?.rows ?? (() => null));
   try {
     await readSnapshot(file, sink, { disk, beforeFinish: async () => end?.() });

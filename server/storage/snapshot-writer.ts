@@ -2,7 +2,7 @@ import path from 'node:path';
 import { JuteWriter } from '@/lib/jute/writer';
 import { adler32 } from './adler32';
 import type { SnapshotCursor } from './contract';
-import { systemDisk, whenDone, writeWhole, type Disk, type DiskFile } from './disk';
+import { systemDisk, whenDone, withFile, writeWhole, type Disk, type DiskFile } from './disk';
 import { diskError, StorageError } from './errors';
 import { snapshotFileName, unfinishedSnapshotName, type SnapshotCompression } from './files';
 import { compressorFor, type Compressor } from './snapshot-compression';
@@ -75,10 +75,10 @@ class SnapshotSinkFile {
     this.lastWriteMs = this.disk.nowMs() - beganMs;
     this.position += bytes.length;
     this.sinceSync += bytes.length;
-    if (this.sinceSync < syncEveryBytes) return;
+    if (this.isUrgent || this.sinceSync < syncEveryBytes) return;
     this.sinceSync = 0;
     await whenDone((done) => this.file.sync(done));
-    if (!this.isUrgent) await new Promise<void>((resolve) => this.disk.after(pauseAfterSyncMs, resolve));
+    await new Promise<void>((resolve) => this.disk.after(pauseAfterSyncMs, resolve));
   }
 
   async finish(): Promise<void> {
@@ -95,10 +95,10 @@ export interface SnapshotWriteOptions {
   readonly hasDigest: boolean;
   /** Checked between slices. True cancels the snapshot. */
   readonly isCancelled?: () => boolean;
-  /** Nothing else needs the disk, so there are no pauses. */
+  /** Nothing else needs the disk, so there are no pauses, and only one sync. */
   readonly isUrgent?: boolean;
   /** Called when everything is on disk, just before the file is renamed. */
-  readonly beforeNaming?: () => void;
+  readonly beforeNaming?: () => Promise<void>;
 }
 
 /** The snapshot was cancelled because its state is being replaced. */
@@ -109,27 +109,22 @@ export async function writeSnapshot(cursor: SnapshotCursor, options: SnapshotWri
   const { snapDir, compression, disk = systemDisk } = options;
   const unfinished = path.join(snapDir, unfinishedSnapshotName(cursor.zxid));
   const final = path.join(snapDir, snapshotFileName(cursor.zxid, compression));
+  // The sessions and ACLs are those of the cursor's zxid, so they are read before anything is awaited.
+  const writer = new JuteWriter();
+  writer.raw(snapshotHeader());
+  writePreamble(writer, cursor);
   try {
-    const file = disk.open(unfinished, 'replace');
-    try {
-      await writeContents(
-        cursor,
-        options,
-        new SnapshotSinkFile(disk, file, compression, options.isUrgent ?? false),
-      );
-    } finally {
-      await whenDone((done) => file.close(done));
-    }
-    options.beforeNaming?.();
+    await withFile(disk, unfinished, 'replace', (file) => {
+      const sink = new SnapshotSinkFile(disk, file, compression, options.isUrgent ?? false);
+      return writeContents(cursor, options, sink, writer);
+    });
+    await options.beforeNaming?.();
     await disk.rename(unfinished, final);
     await whenDone((done) => disk.syncFolder(snapDir, done));
     return final;
   } catch (error) {
-    try {
-      disk.remove(unfinished);
-    } catch {
-      // Report the original error, which may also have caused this one. The next start removes the file.
-    }
+    // Report the original error, which may also make this fail. The next start then removes the file.
+    await disk.remove(unfinished).catch(() => {});
     if (error instanceof SnapshotCancelled || error instanceof StorageError) throw error;
     throw diskError('Writing the snapshot', final, error);
   }
@@ -139,10 +134,8 @@ async function writeContents(
   cursor: SnapshotCursor,
   options: SnapshotWriteOptions,
   file: SnapshotSinkFile,
+  writer: JuteWriter,
 ): Promise<void> {
-  const writer = new JuteWriter();
-  writer.raw(snapshotHeader());
-  writePreamble(writer, cursor);
   await file.flush(writer);
   for (let more = true; more;) {
     if (options.isCancelled?.()) throw new SnapshotCancelled();

@@ -1,24 +1,23 @@
-import { hourMs } from '@/lib/base/duration';
 import { zxidNone } from '@/lib/protocol/zxid';
+import type { LoggedTxn, LogRequest } from '@/server/zab/contract';
 import type { Replayable, Snapshotable } from './contract';
-import { systemDisk, type Disk } from './disk';
+import { isMissing, systemDisk, type Disk } from './disk';
 import { EpochFiles } from './epochs';
-import { VoterFile } from './voter-file';
-import {
-  listSnapshots,
-  openFolders,
-  removeUnfinished,
-  type Folders,
-  type SnapshotCompression,
-} from './files';
+import { StorageError } from './errors';
+import { removeUnfinished, snapshotsOn, type Folders, type SnapshotCompression } from './files';
+import { FolderSizes } from './folder-sizes';
 import { lockFolder, type FolderLock } from './lock';
 import { LogWriter, type LogWriterOptions } from './log-writer';
-import { purge } from './purge';
+import { readLoggedTxns } from './logged-txns';
+import { openFolders } from './open-folders';
+import { Purger, type PurgeEvents } from './purger';
 import { recover, type Recovered, type RecoveryOptions } from './recovery';
+import { SaveQueue } from './save-queue';
+import { SmallFiles } from './small-files';
 import { SnapshotTrigger } from './snapshot-trigger';
-import { readLoggedAfter, type LoggedEntry } from './logged-txns';
 import { SnapshotCancelled, writeSnapshot } from './snapshot-writer';
 import { dropAfter, truncateAfter } from './truncation';
+import { VoterFile } from './voter-file';
 
 export interface StorageSettings {
   readonly dataDir: string;
@@ -51,6 +50,15 @@ export interface StorageEvents {
   onSnapshot(snapshot: { readonly path: string; readonly durationMs: number }): void;
   /** A snapshot could not be written. As with a log error, the server must stop (Apache exits with 10). */
   onSnapshotFailure(error: Error): void;
+  readonly onPurge?: PurgeEvents;
+}
+
+export interface NewestSnapshot {
+  readonly path: string;
+  readonly zxid: bigint;
+  readonly bytes: number;
+  /** By the wall clock. */
+  readonly writtenMs: number;
 }
 
 /**
@@ -60,6 +68,12 @@ export interface StorageEvents {
  */
 export class Storage {
   readonly log: LogWriter;
+  readonly saves = new SaveQueue((error) => this.log.fail(error));
+  readonly sizes: FolderSizes;
+  readonly purger: Purger;
+  /** Null if there is none. */
+  newestSnapshot: NewestSnapshot | null = null;
+  private readonly smallFiles: SmallFiles;
   private readonly trigger: SnapshotTrigger;
   private state: (Snapshotable & Replayable) | null = null;
   private snapshotting: Promise<void> | null = null;
@@ -69,7 +83,6 @@ export class Storage {
   /** The logs have every transaction from this zxid on. Before it, a snapshot from a leader may hide a gap. */
   private logFrom = 0n;
   private isClosing = false;
-  private purgeTimer: NodeJS.Timeout | null = null;
 
   /** The folders must exist and be unused by others. On the real disk, `open` ensures both. */
   constructor(
@@ -80,7 +93,9 @@ export class Storage {
     random: () => number,
     private readonly disk: Disk,
   ) {
-    removeUnfinished(folders.snapDir, disk);
+    this.sizes = new FolderSizes(disk, folders);
+    this.purger = new Purger(disk, folders, settings.autopurgeSnapRetainCount, events);
+    this.smallFiles = new SmallFiles(disk, folders.snapDir, this.saves);
     this.trigger = new SnapshotTrigger(settings.snapCount, settings.snapSizeLimitBytes, random);
     this.log = new LogWriter(
       {
@@ -90,6 +105,7 @@ export class Storage {
         fileBytesMax: settings.txnLogSizeLimitBytes,
         onCommit: (commit) => this.committed(commit),
         delayMs: events.diskDelayMs,
+        saves: this.saves,
       },
       disk,
     );
@@ -110,16 +126,15 @@ export class Storage {
 
   /** Restores `state`. Writes the first snapshot of an empty folder, without which its logs could not be recovered. */
   async recover(state: Snapshotable & Replayable): Promise<Recovered> {
-    const recovered = await recover(state, {
-      ...this.folders,
-      ...this.recovery(),
-    });
+    await removeUnfinished(this.disk, this.folders.snapDir);
+    const recovered = await recover(state, this.recovery());
     this.state = state;
     this.baseZxid = recovered.zxid;
     this.logFrom = recovered.snapshotZxid ?? 0n;
     this.trigger.add(recovered.txnCount, 0);
     if (recovered.snapshotZxid === null && recovered.zxid !== zxidNone) await this.write(state);
-    this.startPurging();
+    else await this.findNewestSnapshot();
+    await this.purger.start(this.settings.autopurgePurgeIntervalHours);
     return recovered;
   }
 
@@ -161,19 +176,29 @@ export class Storage {
       compression: this.settings.snapshotCompression,
       hasDigest: this.settings.digestEnabled,
       isCancelled: () => this.isCancelled,
+      beforeNaming: () => this.saves.idle(),
     });
+    await this.findNewestSnapshot();
     this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
   }
 
-  /** Opens an ensemble member's epoch files. Call this after `recover`. */
-  epochs(): EpochFiles {
-    return EpochFiles.open(this.disk, this.folders.snapDir, this.baseZxid, (error) =>
-      this.log.onFailure(error),
-    );
+  private async findNewestSnapshot(): Promise<void> {
+    const newest = (await snapshotsOn(this.disk, this.folders.snapDir)).at(-1);
+    const found = newest && (await this.disk.stat(newest.path));
+    this.newestSnapshot = found
+      ? { path: newest.path, zxid: newest.zxid, bytes: found.size, writtenMs: found.mtimeMs }
+      : null;
   }
 
-  voters(): VoterFile {
-    return new VoterFile(this.disk, this.folders.snapDir, (error) => this.log.onFailure(error));
+  /** Opens an ensemble member's epoch files. Call this after `recover`. */
+  async epochs(): Promise<EpochFiles> {
+    const epochs = await EpochFiles.open(this.smallFiles, this.baseZxid);
+    await this.saves.idle();
+    return epochs;
+  }
+
+  voters(): Promise<VoterFile> {
+    return VoterFile.open(this.smallFiles);
   }
 
   /** Cancels the current snapshot, because the state is about to be changed by something other than transactions. */
@@ -182,25 +207,39 @@ export class Storage {
     await this.snapshotting;
   }
 
+  /** Runs a change of the history while nothing else changes a file. */
+  private async rewrite<Result>(change: () => Promise<Result>): Promise<Result> {
+    await this.stopSnapshot();
+    await this.log.closeFile();
+    await this.saves.idle();
+    return this.purger.hold(async () => {
+      const result = await change();
+      await this.findNewestSnapshot();
+      return result;
+    });
+  }
+
   /**
    * Truncates the history on disk to `zxid`. Returns the new last zxid, which is lower if the disk cannot go back to
    * exactly `zxid`. The log must be idle. The state is reloaded from disk if `reload` is set, or if more was removed
    * than requested.
    */
-  async truncate(zxid: bigint, reload: boolean): Promise<bigint> {
-    await this.stopSnapshot();
-    await this.log.closeFile();
+  truncate(zxid: bigint, reload: boolean): Promise<bigint> {
+    return this.rewrite(() => this.cut(zxid, reload));
+  }
+
+  private async cut(zxid: bigint, reload: boolean): Promise<bigint> {
     // A member without usable data has lost its leader during a SNAP. Any files that it has stay for a recovery.
     if (zxid === zxidNone) {
       this.state?.beginRestore().finish(zxidNone);
       this.restartAt(zxidNone);
       return zxidNone;
     }
-    const reached = truncateAfter(this.folders, zxid, this.disk);
+    const reached = await truncateAfter(this.folders, zxid, this.disk);
     this.restartAt(reached);
     const { state } = this;
     if ((!reload && reached === zxid) || state === null) return reached;
-    const recovered = await recover(state, { ...this.folders, ...this.recovery() });
+    const recovered = await recover(state, this.recovery());
     if (recovered.zxid !== zxidNone) return reached;
     this.restartAt(zxidNone);
     return zxidNone;
@@ -211,24 +250,27 @@ export class Storage {
    * removes everything later, and then renames the snapshot. So a crash leaves either the old history or the new one.
    * A recorder keeps the old history, so it passes `moveOldFiles`.
    */
-  async installSnapshot(moveOldFiles?: () => void): Promise<void> {
-    await this.stopSnapshot();
-    await this.log.closeFile();
+  async installSnapshot(moveOldFiles?: () => Promise<void>): Promise<void> {
+    const startedMs = this.disk.nowMs();
+    const path = await this.rewrite(() => this.install(moveOldFiles));
+    this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
+  }
+
+  private async install(moveOldFiles?: () => Promise<void>): Promise<string> {
     const { state, settings, folders } = this;
     const cursor = state!.beginSnapshot();
-    const startedMs = this.disk.nowMs();
     const path = await writeSnapshot(cursor, {
       snapDir: folders.snapDir,
       disk: this.disk,
       compression: settings.snapshotCompression,
       hasDigest: settings.digestEnabled,
       isUrgent: true,
-      beforeNaming: moveOldFiles ?? (() => dropAfter(folders, cursor.zxid, this.disk)),
+      beforeNaming: moveOldFiles ?? (async () => void (await dropAfter(folders, cursor.zxid, this.disk))),
     });
     this.logFrom = cursor.zxid;
     this.restartAt(cursor.zxid);
     this.trigger.reset();
-    this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
+    return path;
   }
 
   private restartAt(zxid: bigint): void {
@@ -236,28 +278,25 @@ export class Storage {
     this.log.lastSynced = -1n;
   }
 
-  readAfter(after: bigint, bytesMax: number): LoggedEntry[] | null {
-    if (after < this.logFrom) return null;
+  /** Returns null if the log files cannot provide the range. The learner then gets a snapshot. */
+  async readLog(request: LogRequest): Promise<Iterable<LoggedTxn> | null> {
     const { lastSynced } = this.log;
+    // The local disk may lag behind what a quorum has committed.
     const synced = lastSynced < 0n ? this.baseZxid : lastSynced;
-    return readLoggedAfter(this.folders.logDir, after, synced, bytesMax, this.disk);
+    if (request.after < this.logFrom || request.upTo > synced) return null;
+    try {
+      return await readLoggedTxns(this.disk, this.folders.logDir, request);
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      // A purge may have removed a file meanwhile.
+      if (!isMissing(error.cause)) this.events.warn(error.message);
+      return null;
+    }
   }
 
-  /** The size of the newest snapshot, or 0 if there is none. */
-  get snapshotBytes(): number {
-    const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
-    return newest === undefined ? 0 : this.disk.stat(newest.path).size;
-  }
-
-  /** Returns the newest snapshot's file, zxid and wall-clock write time, or null if there is none. */
-  lastSnapshot(): { readonly path: string; readonly zxid: bigint; readonly writtenMs: number } | null {
-    const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
-    if (newest === undefined) return null;
-    return { path: newest.path, zxid: newest.zxid, writtenMs: this.disk.stat(newest.path).mtimeMs };
-  }
-
-  private recovery() {
+  private recovery(): RecoveryOptions {
     return {
+      ...this.folders,
       disk: this.disk,
       crcHelper: this.settings.digestEnabled ? this.events.crcHelper : undefined,
       trustEmpty: this.settings.snapshotTrustEmpty,
@@ -267,26 +306,14 @@ export class Storage {
     };
   }
 
-  private startPurging(): void {
-    const { autopurgePurgeIntervalHours: hours, autopurgeSnapRetainCount } = this.settings;
-    if (hours <= 0) return;
-    const run = (): void => {
-      try {
-        purge(this.folders, autopurgeSnapRetainCount, this.disk);
-      } catch (error) {
-        this.events.warn((error as Error).message);
-      }
-    };
-    run();
-    this.purgeTimer = setInterval(run, Math.min(hours * hourMs, 2 ** 31 - 1)).unref();
-  }
-
-  /** Waits for the snapshot and the log, then releases the locks. */
+  /** Waits for all writes, then releases the locks. */
   async close(): Promise<void> {
     this.isClosing = true;
-    if (this.purgeTimer !== null) clearInterval(this.purgeTimer);
+    await this.purger.close();
     await this.snapshotting;
     await this.log.close();
+    // `onFailure` has reported an error.
+    await this.saves.idle().catch(() => {});
     for (const lock of this.locks) lock.release();
   }
 }

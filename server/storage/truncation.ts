@@ -1,8 +1,8 @@
 import { formatZxid } from '@/lib/protocol/zxid';
-import { systemDisk, type Disk } from './disk';
+import type { Disk } from './disk';
 import { StorageError } from './errors';
-import { listLogs, listSnapshots, type Folders, truncateFile, removeFile } from './files';
-import { readLog } from './log-reader';
+import { logsOn, snapshotsOn, type Folders, truncateFile, removeFile } from './files';
+import { readLogOn } from './log-reader';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 
 /**
@@ -10,9 +10,9 @@ import { fileHeaderBytes } from '@/lib/protocol/txn';
  * that is too long, but never one with a hole. Returns the last zxid that remains. That is lower than `zxid` if only a
  * later snapshot contained `zxid` (a snapshot from a leader that had more than the ensemble kept).
  */
-export function truncateAfter(folders: Folders, zxid: bigint, disk: Disk = systemDisk): bigint {
-  const lastLogged = dropAfter(folders, zxid, disk);
-  const lastSnapshot = listSnapshots(folders.snapDir, disk).at(-1)?.zxid ?? null;
+export async function truncateAfter(folders: Folders, zxid: bigint, disk: Disk): Promise<bigint> {
+  const lastLogged = await dropAfter(folders, zxid, disk);
+  const lastSnapshot = (await snapshotsOn(disk, folders.snapDir)).at(-1)?.zxid ?? null;
   if (lastSnapshot !== null)
     return lastLogged !== null && lastLogged > lastSnapshot ? lastLogged : lastSnapshot;
   throw new StorageError(
@@ -21,12 +21,12 @@ export function truncateAfter(folders: Folders, zxid: bigint, disk: Disk = syste
 }
 
 /** Like `truncateAfter`, if `zxid` itself need not be on disk. Returns the last logged zxid that remains. */
-export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | null {
-  for (const snapshot of listSnapshots(folders.snapDir, disk).reverse()) {
-    if (snapshot.zxid > zxid) removeFile(snapshot.path, 'Removing', disk);
+export async function dropAfter(folders: Folders, zxid: bigint, disk: Disk): Promise<bigint | null> {
+  for (const snapshot of (await snapshotsOn(disk, folders.snapDir)).reverse()) {
+    if (snapshot.zxid > zxid) await removeFile(snapshot.path, 'Removing', disk);
   }
-  const logs = listLogs(folders.logDir, disk).reverse();
-  for (const log of logs) if (log.zxid > zxid) removeFile(log.path, 'Removing', disk);
+  const logs = (await logsOn(disk, folders.logDir)).reverse();
+  for (const log of logs) if (log.zxid > zxid) await removeFile(log.path, 'Removing', disk);
   const last = logs.find((log) => log.zxid <= zxid);
   return last === undefined ? null : truncateLog(last.path, zxid, disk);
 }
@@ -34,11 +34,12 @@ export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | 
 class Reached extends Error {}
 
 /** Truncates one log after `zxid`. Returns the last zxid that remains in it. */
-function truncateLog(file: string, zxid: bigint, disk: Disk): bigint | null {
+async function truncateLog(file: string, zxid: bigint, disk: Disk): Promise<bigint | null> {
   let last: bigint | null = null;
   let end = fileHeaderBytes;
   try {
-    readLog(
+    await readLogOn(
+      disk,
       file,
       (_, found, endOffset) => {
         if (found > zxid) throw new Reached();
@@ -46,11 +47,10 @@ function truncateLog(file: string, zxid: bigint, disk: Disk): bigint | null {
         end = endOffset;
       },
       true,
-      disk,
     );
   } catch (error) {
     if (!(error instanceof Reached)) throw error;
   }
-  truncateFile(file, end, 'Cutting off the end of', disk);
+  await truncateFile(file, end, 'Cutting off the end of', disk);
   return last;
 }

@@ -46,6 +46,17 @@ export interface LoggedTxn {
   readonly payload: Buffer;
 }
 
+/** The transactions after `after`, up to and including `upTo`. */
+export interface LogRequest {
+  readonly after: bigint;
+  readonly upTo: bigint;
+  /** The limits for all payloads together, and for each. */
+  readonly bytesMax: number;
+  readonly txnBytesMax: number;
+  /** Checked during the read. True ends it. */
+  isCancelled(): boolean;
+}
+
 /**
  * A member's durable storage, as the roles use it. Disk errors are not reported here, because they stop the member.
  * `done` is called in a later event, once the result is synced to disk.
@@ -74,15 +85,18 @@ export interface ZabStorage {
    */
   installSnapshot(done: () => void): void;
   /**
-   * Returns copies of the logged transactions after `after`, oldest first. Returns null if `after` is not in the log
-   * files, or if they exceed `bytesMax`. Safe to call while the log is being written.
+   * Reads transactions from the log files, which may be written meanwhile. `txns` are oldest first. They are null if an
+   * end of the range is not on disk, or if they exceed a limit.
    */
-  readAfter(after: bigint, bytesMax: number): Iterable<LoggedTxn> | null;
+  readLog(request: LogRequest, done: (txns: Iterable<LoggedTxn> | null) => void): void;
   /** The size of the newest snapshot, or 0. A leader compares the size of a DIFF from the log with it. */
   readonly snapshotBytes: number;
 }
 
-/** acceptedEpoch and currentEpoch, from 0 to 2^31 − 1. A setter returns once the file is synced, or stops the member. */
+/**
+ * acceptedEpoch and currentEpoch, from 0 to 2^31 − 1. A new value applies at once. Whatever a role sends or logs
+ * afterwards waits until that value is on disk (server/peer/held-output).
+ */
 export interface EpochStore {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -96,7 +110,7 @@ export interface VoterRecord {
   readonly lists: VoterLists;
 }
 
-/** A record is on disk when `save` returns. */
+/** A record is saved in the same way as an epoch. */
 export interface VoterStore {
   readonly record: VoterRecord | null;
   save(record: VoterRecord): void;

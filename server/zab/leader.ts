@@ -308,7 +308,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     if (this.commits.successor !== null)
       return this.finish(`server ${this.commits.successor} leads the new ensemble`);
     const { settings } = this.options;
-    this.closeSilent();
+    this.checkLimits();
     if (this.phase !== 'BROADCAST') {
       if (nowMs - this.startedMs > settings.initLimitMs)
         this.finish(`no quorum followed within ${settings.initLimitMs} ms (initLimit)`);

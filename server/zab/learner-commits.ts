@@ -35,10 +35,12 @@ export class LearnerCommits {
     return null;
   }
 
-  /** Applies the recorded commits. */
-  applyRecorded(nowMs: number): void {
-    const { history, committedTo } = this;
-    while ((history.uncommitted.at(0)?.zxid ?? committedTo + 1n) <= committedTo) this.applyNext(nowMs);
+  /** Applies the oldest recorded commit. Returns false if there is none. */
+  applyRecorded(nowMs: number): boolean {
+    const oldest = this.history.uncommitted.at(0);
+    if (oldest === undefined || oldest.zxid > this.committedTo) return false;
+    this.applyNext(nowMs);
+    return true;
   }
 
   /** Applies one transaction and returns it. Returns null if it is already applied, or an error message. */

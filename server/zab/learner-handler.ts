@@ -7,8 +7,8 @@ import { packetTypes, type QuorumPacket } from './quorum-packet';
 import type { SyncPlan } from './sync-choice';
 
 /**
- * The state of one learner on its leader or observer master (Apache's LearnerHandler). While a snapshot is being sent,
- * other packets for the learner wait in a bounded queue.
+ * The state of one learner on its leader or observer master (Apache's LearnerHandler). While its snapshot or its
+ * missing transactions are being read and sent, other packets for the learner wait in a bounded queue.
  */
 
 export type HandlerPhase =
@@ -54,6 +54,8 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   /** The proposal whose ACK is awaited, and since when. Null if no ACK is due. */
   awaited: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
   syncMode: SyncPlan['mode'] | null = null;
+  /** Since when its missing transactions are being read from the log files, or null. */
+  readingSinceMs: number | null = null;
   /** Counted since it connected, or since an operator reset the counters. */
   packetsReceived = 0;
   packetsSent = 0;
@@ -167,13 +169,21 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     this.close(`it is ${bytes} bytes behind, more than ${bytesMax}`, nowMs);
   }
 
-  /** Makes `send` queue its data, up to `bytesMax`, while a snapshot is written directly to the link. */
+  /** Makes `send` queue its data, up to `bytesMax`, while a sync is written to the link. Drops what was queued before. */
   holdBack(bytesMax = backlogBytesMax): void {
     this.backlog = [];
+    this.backlogBytes = 0;
+    this.awaited = null;
     this.heldBackBytesMax = bytesMax;
   }
 
-  /** Sends the queued data after the snapshot is complete. */
+  sendAhead(bytes: Buffer, packets = 1): void {
+    if (this.phase === 'closed' || bytes.length === 0) return;
+    this.packetsSent += packets;
+    this.link.send(bytes);
+  }
+
+  /** Sends the queued data after the sync is complete. */
   release(): void {
     const kept = this.backlog ?? [];
     this.backlog = null;
@@ -183,13 +193,13 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   }
 
   get isSendingSnapshot(): boolean {
-    return this.backlog !== null;
+    return this.backlog !== null && this.syncMode === 'SNAP';
   }
 
   /** Returns why to disconnect the learner (it was silent, or an ACK is overdue), or null. */
   overdue(limits: Pick<ZabSettings, 'initLimitMs' | 'syncLimitMs'>, nowMs: number): string | null {
-    if (this.isSendingSnapshot) {
-      // A learner sends nothing until it has received the whole snapshot.
+    if (this.backlog !== null) {
+      // A learner sends nothing until it has received the whole sync.
       this.lastSeenMs = nowMs;
       return null;
     }

@@ -1,6 +1,6 @@
 import { epochOf, formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { endOfSync, planLearnerSync, sendTxns, type SyncOffer } from './learner-sync';
-import type { PeerLink } from './contract';
+import type { LoggedTxn, PeerLink } from './contract';
 import { LearnerHandler, type HandlerEvents } from './learner-handler';
 import type { MasterOptions } from './options';
 import {
@@ -13,7 +13,7 @@ import {
 } from './quorum-packet';
 import { readRegistration, type Registration } from './registration';
 import { sendSnapshot } from './snapshot-stream';
-import type { SyncPlan } from './sync-choice';
+import type { SyncPlan, TxnPlan } from './sync-choice';
 
 /**
  * The base of a leader and an observer master (Apache's LearnerMaster and LearnerHandler). Learners register, receive
@@ -175,36 +175,86 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   // Synchronization.
 
   protected synchronize(handler: LearnerHandler): void {
+    const { options } = this;
     // Everything broadcast so far is in the history to be sent. Later packets follow it.
     this.flush();
     const source = this.syncOffer();
-    const plan = planLearnerSync(handler, source, this.options);
-    const active = this.active(plan.mode);
-    const refusal = this.syncLimitRefusal(handler, plan.mode, active);
-    if (refusal !== null) return this.refuse(handler, refusal);
-    handler.phase = 'synchronization';
-    handler.syncMode = plan.mode;
-    this.options.meter?.synchronizing(plan.mode, active + 1);
-    if (plan.mode === 'SNAP') this.sendSnap(handler, source);
-    else {
-      this.stream.join(handler);
-      sendTxns(handler, plan, endOfSync(handler, source, this.options), this.nowMs);
+    const plan = planLearnerSync(handler, source, options);
+    if (plan.mode === 'SNAP') return this.sendSnap(handler);
+    if (!this.admit(handler, plan.mode)) return;
+    handler.send(endOfSync(handler, source, options), this.nowMs);
+    if (plan.logUpTo === undefined) this.sendDiff(handler, plan, []);
+    else this.readLog(handler, plan, plan.logUpTo);
+  }
+
+  /** From now on, the broadcast is queued behind the sync. Returns false if the learner is refused. */
+  private admit(handler: LearnerHandler, mode: SyncPlan['mode']): boolean {
+    const refusal = this.syncLimitRefusal(handler, mode, this.active(mode));
+    if (refusal !== null) {
+      this.refuse(handler, refusal);
+      return false;
     }
-    this.options.info?.(`${handler.describe()} is synchronized by ${plan.mode}.`);
+    handler.phase = 'synchronization';
+    handler.syncMode = mode;
+    handler.holdBack(this.options.heldBackBytesMax);
+    this.stream.join(handler);
+    return true;
+  }
+
+  private report(handler: LearnerHandler, mode: SyncPlan['mode'], sentence: string): void {
+    const { meter, logSync } = this.options;
+    meter?.synchronizing(mode, this.active(mode));
+    logSync?.(`Sending ${mode === 'SNAP' ? 'snapshot' : mode}`, sentence);
+    logSync?.('is synchronized by', `${handler.describe()} is synchronized by ${mode}.`);
+  }
+
+  private readLog(handler: LearnerHandler, plan: TxnPlan, upTo: bigint): void {
+    const { storage, settings } = this.options;
+    const isCancelled = (): boolean => handler.readingSinceMs === null || handler.phase === 'closed';
+    const bytesMax = Math.floor(settings.snapshotSizeFactor * storage.snapshotBytes);
+    const request = { after: handler.peerZxid, upTo, bytesMax, txnBytesMax: settings.packetBytesMax };
+    handler.readingSinceMs = this.nowMs;
+    storage.readLog({ ...request, isCancelled }, (logged) => {
+      if (isCancelled()) return;
+      handler.readingSinceMs = null;
+      if (logged === null) this.sendSnap(handler);
+      else this.sendDiff(handler, plan, logged);
+    });
+  }
+
+  /** A learner waits for initLimit. If the log files take a third of that, it gets a snapshot, which needs no disk. */
+  private abandonSlowRead(handler: LearnerHandler): void {
+    const { readingSinceMs } = handler;
+    if (readingSinceMs === null || this.nowMs - readingSinceMs <= this.options.settings.initLimitMs / 3)
+      return;
+    this.options.warn(
+      `Reading the log for ${handler.describe()} has taken ${Math.round(this.nowMs - readingSinceMs)} ms, so it gets a snapshot.`,
+    );
+    handler.readingSinceMs = null;
+    this.sendSnap(handler);
+  }
+
+  private sendDiff(handler: LearnerHandler, plan: TxnPlan, logged: Iterable<LoggedTxn>): void {
+    const { mode, zxid } = plan;
+    this.report(handler, mode, `Sending ${mode} zxid=${formatZxid(zxid)} for peer sid: ${handler.serverId}`);
+    sendTxns(handler, plan, logged);
   }
 
   /**
    * Everything that is committed during the transfer precedes NEWLEADER. At that packet, Apache's learners store their
-   * tree and begin to compare digests, so it must no longer be fuzzy.
+   * tree as a snapshot with its digest, so it must no longer be fuzzy. Apache 3.9 compares digests even before that, and
+   * so counts false mismatches after a full sync under writes, with any leader.
    */
-  private sendSnap(handler: LearnerHandler, { inheritTail }: SyncOffer): void {
+  private sendSnap(handler: LearnerHandler): void {
     const { options, stream } = this;
+    this.flush();
+    if (!this.admit(handler, 'SNAP')) return;
     // A snapshot must not be older than what it replaces: a quorum may have relied on the learner for this tail.
-    inheritTail?.();
+    this.syncOffer().inheritTail?.();
     const cursor = options.state.beginSnapshot();
-    handler.send(packetBytes(packetTypes.SNAP, cursor.zxid), this.nowMs);
-    handler.holdBack(options.heldBackBytesMax);
-    stream.join(handler);
+    const [peer, own] = [handler.peerZxid, cursor.zxid].map(formatZxid);
+    this.report(handler, 'SNAP', `Sending snapshot last zxid of peer is ${peer}, zxid of leader is ${own}`);
+    handler.sendAhead(packetBytes(packetTypes.SNAP, cursor.zxid));
     sendSnapshot(handler.link, cursor, () => {
       this.flush();
       handler.release();
@@ -280,10 +330,11 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
 
   // Timers.
 
-  protected closeSilent(): void {
+  protected checkLimits(): void {
     for (const handler of this.handlers) {
       const reason = handler.overdue(this.options.settings, this.nowMs);
       if (reason !== null) this.refuse(handler, reason);
+      else this.abandonSlowRead(handler);
     }
   }
 

@@ -1,11 +1,11 @@
 import { JuteWriter } from '@/lib/jute/writer';
-import { makeZxid } from '@/lib/protocol/zxid';
+import { formatZxid, makeZxid } from '@/lib/protocol/zxid';
 import type { QuorumConfig } from '@/server/quorum/contract';
 import type { LoggedTxn } from './contract';
 import type { LearnerHandler } from './learner-handler';
 import type { MasterOptions } from './options';
 import { packetBytes, packetTypes, writePacket } from './quorum-packet';
-import { chooseSync, type SyncPlan } from './sync-choice';
+import { chooseSync, type SyncPlan, type TxnPlan } from './sync-choice';
 
 /** Input for synchronizing a learner: DIFF, TRUNC or SNAP, then NEWLEADER, then the outstanding proposals. */
 
@@ -23,15 +23,22 @@ export interface SyncOffer {
 export function planLearnerSync(
   handler: LearnerHandler,
   { inheritTail }: SyncOffer,
-  { history, storage, settings }: MasterOptions,
+  { history, settings, logSync }: MasterOptions,
 ): SyncPlan {
-  const diskBytesMax = Math.floor(settings.snapshotSizeFactor * storage.snapshotBytes);
   const isEstablished = inheritTail === null;
+  const last = isEstablished ? history.lastCommitted : history.lastLogged;
+  const recent = isEstablished ? [...history.recent] : [...history.recent, ...history.uncommitted];
+  const [max, min] = [recent.at(-1), recent[0]].map((txn) => formatZxid(txn?.zxid ?? last));
+  logSync?.(
+    'Synchronizing with Learner',
+    `Synchronizing with Learner sid: ${handler.serverId} maxCommittedLog=${max} minCommittedLog=${min} lastProcessedZxid=${formatZxid(last)} peerLastZxid=${formatZxid(handler.peerZxid)}`,
+  );
+  const { alwaysSnapshot, snapshotSizeFactor } = settings;
   const plan = chooseSync(handler.peerZxid, {
-    last: isEstablished ? history.lastCommitted : history.lastLogged,
-    recent: isEstablished ? [...history.recent] : [...history.recent, ...history.uncommitted],
-    readAfter: (zxid) => (settings.snapshotSizeFactor < 0 ? null : storage.readAfter(zxid, diskBytesMax)),
-    alwaysSnapshot: settings.alwaysSnapshot,
+    last,
+    recent,
+    readsLog: snapshotSizeFactor >= 0,
+    alwaysSnapshot,
   });
   if (plan.mode === 'SNAP') return plan;
   // Apache's learners reject longer packets, although its leaders create them (closeSession with many ephemerals).
@@ -53,24 +60,31 @@ export function endOfSync(handler: LearnerHandler, source: SyncOffer, options: M
   return rest.view();
 }
 
-const sliceBytes = 1 << 20;
+const sliceBytes = 256 << 10;
 
-export function sendTxns(
-  handler: LearnerHandler,
-  plan: Exclude<SyncPlan, { mode: 'SNAP' }>,
-  rest: Buffer,
-  nowMs: number,
-): void {
-  handler.send(packetBytes(packetTypes[plan.mode], plan.zxid), nowMs);
-  let writer = new JuteWriter(64 << 10);
-  for (const txn of plan.txns) {
-    writePair(writer, txn);
-    if (writer.size < sliceBytes) continue;
-    handler.send(writer.view(), nowMs);
-    writer = new JuteWriter(64 << 10);
-  }
-  writer.raw(rest);
-  handler.send(writer.view(), nowMs);
+/**
+ * Sends DIFF or TRUNC and the transactions ahead of the handler's backlog, and then releases that. As with a snapshot,
+ * each slice after the first waits until the link has drained.
+ */
+export function sendTxns(handler: LearnerHandler, plan: TxnPlan, logged: Iterable<LoggedTxn>): void {
+  const txns = (function* () {
+    yield* logged;
+    yield* plan.txns;
+  })();
+  const slice = (): void => {
+    const writer = new JuteWriter(4096);
+    let packets = 0;
+    for (; writer.size < sliceBytes; packets += 2) {
+      const next = txns.next();
+      if (next.done) break;
+      writePair(writer, next.value);
+    }
+    handler.sendAhead(writer.view(), packets);
+    if (writer.size < sliceBytes) handler.release();
+    else handler.link.whenDrained(slice);
+  };
+  handler.sendAhead(packetBytes(packetTypes[plan.mode], plan.zxid));
+  slice();
 }
 
 function writeProposal(writer: JuteWriter, txn: LoggedTxn): void {

@@ -8,6 +8,7 @@ import type {
   LinkHandler,
   LoggedTxn,
   PeerLink,
+  YieldTo,
   ZabState,
   ZabStorage,
 } from './contract';
@@ -16,7 +17,7 @@ import { LearnerLog } from './learner-log';
 import type { History } from './history';
 import { LearnerIntake } from './learner-intake';
 import type { ObserverMaster } from './observer-master';
-import type { ZabMeter, ZabSettings } from './options';
+import type { SyncLog, ZabMeter, ZabSettings } from './options';
 import { Outbox } from './outbox';
 import {
   describePacket,
@@ -41,7 +42,7 @@ import { Upstream } from './upstream';
  *   ZOOKEEPER-4643, 4646.)
  * - A proposal is on disk before its ACK is sent.
  *
- * `LearnerIntake` pauses reading while the disk works on one of these, so that no packet overtakes it.
+ * `LearnerIntake` pauses reading while the disk stores the history, so that no packet overtakes it.
  */
 
 export interface LearnerOptions {
@@ -55,7 +56,9 @@ export interface LearnerOptions {
   readonly state: ZabState;
   readonly host: LearnerHost;
   readonly warn?: (sentence: string) => void;
+  readonly logSync?: SyncLog;
   readonly meter?: ZabMeter;
+  readonly yieldTo?: YieldTo;
   readonly nowMs: number;
 }
 
@@ -77,6 +80,8 @@ export class Learner implements LinkHandler {
   private readonly commits: LearnerCommits;
   /** NEWLEADER was acknowledged. */
   private isSynced = false;
+  /** UPTODATE has arrived. The phase stays SYNCHRONIZATION until the backlog is applied. */
+  private isUpToDate = false;
   private readonly out = new Outbox();
   private voterLists: VoterLists | null = null;
   private syncBeganMs = 0;
@@ -161,13 +166,15 @@ export class Learner implements LinkHandler {
       case packetTypes.PROPOSAL:
         return this.log(packet);
       case packetTypes.COMMIT:
-        return this.committed(packet);
+        this.committed(packet);
+        return this.keepPace();
       case packetTypes.COMMITANDACTIVATE:
         this.committed(packet);
         return this.activated(packet, this.commits.uncommitted(packet.zxid));
       case packetTypes.INFORM:
         this.log(packet);
-        return this.committed(packet);
+        this.committed(packet);
+        return this.keepPace();
       case packetTypes.INFORMANDACTIVATE:
         this.log(withoutLeader(packet));
         this.committed(packet);
@@ -177,7 +184,7 @@ export class Learner implements LinkHandler {
       case packetTypes.UPTODATE:
         return this.upToDate(packet);
       case packetTypes.PING:
-        return;
+        return this.isUpToDate ? this.broadcast(packet) : undefined;
       default:
         this.unexpected(packet);
     }
@@ -188,21 +195,26 @@ export class Learner implements LinkHandler {
     this.options.host.synchronizing?.(this.epoch, this.voterLists);
     const { zxid } = packet;
     if (packet.type === packetTypes.DIFF) {
-      this.syncMode = 'DIFF';
+      this.startSync('DIFF', 'Getting a diff from the leader', zxid);
       this.commits.beginAt(this.options.history.lastLogged);
     } else if (packet.type === packetTypes.TRUNC) {
-      this.syncMode = 'TRUNC';
+      this.startSync('TRUNC', 'Truncating log to get in sync with the leader', zxid);
       this.commits.beginAt(zxid);
       this.intake.wait(
         (done) => this.rewriter.truncate(zxid, done),
         () => this.truncated(zxid),
       );
     } else if (packet.type === packetTypes.SNAP) {
-      this.syncMode = 'SNAP';
+      this.startSync('SNAP', 'Getting a snapshot from leader', zxid);
       this.intake.wait((done) => this.rewriter.expectSnapshot(zxid, done));
     } else {
       this.unexpected(packet);
     }
+  }
+
+  private startSync(mode: Learner['syncMode'], phrase: string, zxid: bigint): void {
+    this.syncMode = mode;
+    this.options.logSync?.(phrase, `${phrase} ${formatZxid(zxid)}`);
   }
 
   /** The TRUNC may have removed a later snapshot, and so more than requested. The leader must then plan a new sync. */
@@ -216,7 +228,7 @@ export class Learner implements LinkHandler {
 
   private log(packet: QuorumPacket): void {
     const behind = this.syncMode === 'SNAP' ? 'behind snapshot' : 'history';
-    const problem = this.learnerLog.append(packet, this.phase === 'BROADCAST' ? 'stream' : behind);
+    const problem = this.learnerLog.append(packet, this.isUpToDate ? 'stream' : behind);
     if (problem !== null) return this.end(problem);
     const config = reconfigText(packet.data!);
     if (config !== null) this.options.host.configProposed(config);
@@ -254,13 +266,29 @@ export class Learner implements LinkHandler {
   }
 
   private upToDate(packet: QuorumPacket): void {
-    if (!this.isSynced) return this.unexpected(packet);
-    const { host, isObserver, meter } = this.options;
-    meter?.synchronized(isObserver, this.nowMs - this.syncBeganMs);
-    this.commits.applyRecorded(this.nowMs);
-    this.phase = 'BROADCAST';
+    if (!this.isSynced || this.isUpToDate) return this.unexpected(packet);
+    this.isUpToDate = true;
     writePacket(this.out.next(), packetTypes.ACK, makeZxid(BigInt(this.epoch), 0n));
-    host.serving(this.epoch, this.nowMs);
+    this.catchUp(this.nowMs);
+  }
+
+  /**
+   * Applies the backlog in slices, and then serves. Between them this server acknowledges proposals and answers pings,
+   * so the leader's syncLimit does not limit the backlog.
+   */
+  private readonly catchUp = (nowMs: number): void => {
+    if (this.phase !== 'SYNCHRONIZATION') return;
+    this.nowMs = nowMs;
+    const { host, isObserver, meter, yieldTo } = this.options;
+    while (this.commits.applyRecorded(nowMs)) if (yieldTo?.(this.catchUp)) return;
+    meter?.synchronized(isObserver, nowMs - this.syncBeganMs);
+    this.phase = 'BROADCAST';
+    host.serving(this.epoch, nowMs);
+  };
+
+  /** Each further commit also applies one, so that the backlog shrinks under any load. */
+  private keepPace(): void {
+    if (this.isUpToDate && this.phase !== 'ended') this.commits.applyRecorded(this.nowMs);
   }
 
   // Broadcast.

@@ -104,7 +104,7 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
   /** Called twice per tick. */
   tick(nowMs: number): void {
     this.nowMs = nowMs;
-    this.closeSilent();
+    this.checkLimits();
     this.pingAll();
   }
 

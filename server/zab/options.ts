@@ -49,17 +49,19 @@ export interface ZabMeter extends LearnerMeter {
   available(isLeader: boolean, ms: number): void;
 }
 
+/** Logs a step of a sync. Each `kind` has its own limit. */
+export type SyncLog = (kind: string, sentence: string) => void;
+
 export interface MasterOptions {
   readonly serverId: ServerId;
   readonly settings: ZabSettings;
   readonly history: History;
   readonly storage: ZabStorage;
   readonly state: ZabState;
-  /** The broadcast bytes to queue for a learner that is receiving a snapshot. Beyond this it is disconnected. */
+  /** The broadcast bytes to queue for a learner that is being synchronized. Beyond this it is disconnected. */
   readonly heldBackBytesMax?: number;
   readonly warn: (sentence: string) => void;
-  /** Logs how each learner was synchronized. */
-  info?(sentence: string): void;
+  readonly logSync?: SyncLog;
   readonly meter?: ZabMeter;
   readonly nowMs: number;
 }

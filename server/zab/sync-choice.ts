@@ -5,23 +5,25 @@ import type { LoggedTxn } from './contract';
  * How a leader synchronizes a learner (Apache's LearnerHandler.syncFollower): DIFF sends the missing transactions,
  * TRUNC first removes those that the leader lacks, and SNAP replaces everything. Pure.
  */
-export type SyncPlan =
-  | {
-      readonly mode: 'DIFF' | 'TRUNC';
-      /** The packet's zxid: the leader's last one for DIFF, or the last one to keep for TRUNC. */
-      readonly zxid: bigint;
-      /** Transactions to send as PROPOSAL and COMMIT, oldest first. */
-      readonly txns: readonly LoggedTxn[];
-    }
-  | { readonly mode: 'SNAP' };
+export type SyncPlan = TxnPlan | { readonly mode: 'SNAP' };
+
+export interface TxnPlan {
+  readonly mode: 'DIFF' | 'TRUNC';
+  /** The packet's zxid: the leader's last one for DIFF, or the last one to keep for TRUNC. */
+  readonly zxid: bigint;
+  /** If set, the transactions up to this one come from the log files. SNAP replaces the plan if they cannot. */
+  readonly logUpTo?: bigint;
+  /** The transactions from memory to send as PROPOSAL and COMMIT, oldest first. */
+  readonly txns: readonly LoggedTxn[];
+}
 
 export interface SyncSource {
   /** The leader's last committed zxid, or its last logged one until it is established. */
   readonly last: bigint;
   /** The transactions in memory up to `last`, oldest first and without gaps. */
   readonly recent: readonly LoggedTxn[];
-  /** Reads the transactions after `zxid` from the log files. Returns null if they are purged or too large. */
-  readonly readAfter: (zxid: bigint) => Iterable<LoggedTxn> | null;
+  /** Whether older transactions may be read from the log files. */
+  readonly readsLog: boolean;
   /** forceSnapshotSync, for testing learners. */
   readonly alwaysSnapshot: boolean;
 }
@@ -39,7 +41,8 @@ export function chooseSync(peerZxid: bigint, source: SyncSource): SyncPlan {
   // No transaction has counter 0. A server reports such a zxid after an epoch without transactions.
   if (peerZxid > max && zxidCounter(peerZxid) !== 0n) return { mode: 'TRUNC', zxid: max, txns: none };
   if (peerZxid >= min && peerZxid <= max) return fromMemory(peerZxid, recent, max);
-  if (peerZxid < min) return fromDisk(peerZxid, source, min, max);
+  if (peerZxid < min && source.readsLog)
+    return { mode: 'DIFF', zxid: max, logUpTo: min, txns: recent.slice(1) };
   return { mode: 'SNAP' };
 }
 
@@ -53,13 +56,4 @@ function fromMemory(peerZxid: bigint, recent: readonly LoggedTxn[], max: bigint)
   const sameEpoch = zxidEpoch(recent[next]!.zxid) === zxidEpoch(peerZxid);
   if (!sameEpoch || before === undefined) return { mode: 'SNAP' };
   return { mode: 'TRUNC', zxid: before.zxid, txns };
-}
-
-function fromDisk(peerZxid: bigint, source: SyncSource, min: bigint, max: bigint): SyncPlan {
-  const logged = [...(source.readAfter(peerZxid) ?? none)];
-  // The local disk may lag behind what a quorum has committed, and then does not reach the cached transactions.
-  const overlap = logged.findIndex(({ zxid }) => zxid === min);
-  if (overlap < 0) return { mode: 'SNAP' };
-  const txns = source.recent.length === 0 ? logged.slice(0, overlap + 1) : logged.slice(0, overlap);
-  return { mode: 'DIFF', zxid: max, txns: [...txns, ...source.recent] };
 }

@@ -6,7 +6,7 @@ import { adler32 } from '@/server/storage/adler32';
 import { StorageError } from '@/server/storage/errors';
 import type { SnapshotCompression } from '@/server/storage/files';
 import { entryMarker, logHeader } from '@/server/storage/log-format';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { SnappyWriter } from '@/server/storage/snappy';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';

@@ -6,7 +6,7 @@ import { GET as view } from '@/app/api/clusters/[cluster]/restarts/[id]/route';
 import { POST as start } from '@/app/api/clusters/[cluster]/restarts/route';
 import { Secret } from '@/lib/config/secret';
 import { adler32 } from '@/server/storage/adler32';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import { type EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { freePort } from '../support/ports';

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { folderBytes } from '@/server/storage/files';
+import { systemDisk } from '@/server/storage/disk';
+import { folderBytes } from '@/server/storage/folder-sizes';
 import { connectTo } from '../support/connect';
 import { fourLetter } from '../support/four-letter';
 import { type ServerKind, startMember, useNewestApache } from '../support/member';
@@ -21,7 +22,9 @@ test.each<ServerKind>([exchanging, 'apache', 'zoodeck'])(
     const client = connectTo(member.port);
     try {
       await client.create('/logged', Buffer.alloc(1_000), openAcl, 'persistent');
-      const sizes = [dataDir, dataLogDir].map((folder) => folderBytes(path.join(folder, 'version-2')));
+      const sizes = await Promise.all(
+        [dataDir, dataLogDir].map((folder) => folderBytes(systemDisk, path.join(folder, 'version-2'))),
+      );
       expect(sizes[1]).toBeGreaterThan(sizes[0]!);
       const [first, second] = kind === exchanging ? sizes.reverse() : sizes;
       expect(await fourLetter(member.port, 'dirs')).toBe(`datadir_size: ${first}\nlogdir_size: ${second}\n`);

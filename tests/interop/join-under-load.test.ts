@@ -14,8 +14,6 @@ let ensemble: MixedEnsemble;
 beforeAll(async () => {
   ensemble = await MixedEnsemble.start({
     kinds: ['zoodeck', 'apache', 'apache'],
-    // On a busy machine, applying the writes that follow the snapshot can exceed the tests' usual syncLimit of 3 s.
-    isSteady: true,
     // The leader then sends a snapshot for anything older than the last 500 transactions.
     properties: ['-Dzookeeper.snapshotSizeFactor=-1'],
   });

@@ -15,7 +15,7 @@ interface Range {
 }
 
 /** What to run for each seed. */
-interface Variant extends Pick<ScenarioOptions, 'resize'> {
+interface Variant extends Pick<ScenarioOptions, 'resize' | 'stall'> {
   readonly bug: readonly BugName[];
 }
 
@@ -76,16 +76,18 @@ class Totals {
   }
 }
 
-const scenarioOf = ({ bug: names, resize }: Variant): ScenarioOptions => ({
+const scenarioOf = ({ bug: names, resize, stall }: Variant): ScenarioOptions => ({
   bugs: Object.fromEntries(names.map((name) => [name, true])),
   resize,
+  stall,
 });
-const replayOf = (seed: number, { bug: bugs, resize }: Variant): string =>
+const replayOf = (seed: number, { bug: bugs, resize, stall }: Variant): string =>
   [
     'npm run sim --',
     `--seed ${seed}`,
     ...bugs.map((name) => `--bug ${name}`),
     ...(resize ? ['--resize', resize] : []),
+    ...(stall ? ['--stall'] : []),
   ].join(' ');
 
 /** A worker runs the batches that it receives, and reports each seed's outcome without its trace. */
@@ -148,6 +150,7 @@ async function main(): Promise<void> {
         'unsafe',
       ]),
     )
+    .option('--stall', 'stall one disk operation for ten seconds')
     .option('--first', 'stop soon after the first failure', false)
     .parse()
     .opts<Options>();

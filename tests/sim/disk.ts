@@ -1,6 +1,13 @@
-import { whenDone, type Disk, type DiskFile, type Done, type OpenMode } from '@/server/storage/disk';
+import {
+  whenDone,
+  type Disk,
+  type DiskFile,
+  type Done,
+  type FileStat,
+  type OpenMode,
+} from '@/server/storage/disk';
 import type { Faults } from './faults';
-import { Inode, type FileSystem } from './file-system';
+import { Inode, type DiskCall, type FileSystem } from './file-system';
 import type { World } from './world';
 
 /**
@@ -16,7 +23,7 @@ class Planted extends Error {
 }
 
 /** Thrown at the point where the process crashes, and caught by the member. */
-export class Crash extends Planted {
+class Crash extends Planted {
   constructor() {
     super('ECRASH');
   }
@@ -80,17 +87,27 @@ export class SimDisk implements Disk {
     return result;
   }
 
-  /** One asynchronous system call, which takes up to `msMax`. */
-  private later(msMax: number, work: () => void, done: Done): void {
-    this.after(this.world.random.next() * msMax, () => {
-      try {
-        this.call(work);
-      } catch (error) {
-        this.requireAlive();
-        return done(error as Error);
-      }
-      done(null);
-    });
+  /** One asynchronous system call, which takes up to `msMax` unless it stalls. */
+  private later(call: DiskCall, msMax: number, work: () => void, done: Done): void {
+    this.after(
+      this.world.random.next() * msMax + this.files.stallMs(call) + this.faults.stallMs(call),
+      () => {
+        try {
+          this.call(work);
+        } catch (error) {
+          this.requireAlive();
+          return done(error as Error);
+        }
+        done(null);
+      },
+    );
+  }
+
+  /** A system call that usually needs only the cache. */
+  async quickly<Result>(call: DiskCall, work: () => Result): Promise<Result> {
+    let result!: Result;
+    await whenDone((done) => this.later(call, 0.2, () => (result = work()), done));
+    return result;
   }
 
   private get syncMsMax(): number {
@@ -103,33 +120,31 @@ export class SimDisk implements Disk {
     return file;
   }
 
-  open(name: string, mode: OpenMode): DiskFile {
-    this.call(() => {
-      if (mode === 'read' || mode === 'update') return;
-      if (!this.exists(name)) this.files.change({ file: new Inode(), to: name });
+  async open(name: string, mode: OpenMode): Promise<DiskFile> {
+    const file = await this.quickly(['open', name], () => {
+      if (mode === 'read' || mode === 'update') return this.find(name);
+      if (!this.files.names.has(name)) this.files.change({ file: new Inode(), to: name });
       else if (mode === 'replace') this.find(name).resize(0);
       else throw refusal('EEXIST', name);
+      return this.find(name);
     });
-    const file = this.find(name);
     if (mode === 'read') this.readers += 1;
     return {
-      size: () => file.cached.length,
-      read: (target, at, position) => this.call(() => file.cached.subarray(position).copy(target, at)),
-      write: (bytes, position, done) => this.write(file, bytes, position, mode, done),
-      writeNow: (bytes) => {
-        if (this.call(() => this.store(file, bytes, 0)) < bytes.length) this.fail('ENOSPC');
-      },
-      resize: (bytes) => this.call(() => file.resize(bytes)),
-      sync: (done) => this.later(this.syncMsMax, () => file.sync(), done),
-      syncNow: () => this.call(() => file.sync()),
-      close: (done) => this.after(0, () => done(null)),
-      closeNow: () => {
+      size: () => this.quickly(['stat', name], () => file.cached.length),
+      read: (target, at, position) =>
+        this.quickly(['read', name], () => file.cached.subarray(position).copy(target, at)),
+      write: (bytes, position, done) => this.write(name, file, bytes, position, mode, done),
+      resize: (bytes) => this.quickly(['resize', name], () => file.resize(bytes)),
+      sync: (done) => this.later(['sync', name], this.syncMsMax, () => file.sync(), done),
+      close: () => {
         if (mode === 'read') this.readers -= 1;
+        return new Promise((resolve) => this.after(this.files.stallMs(['close', name]), resolve));
       },
     };
   }
 
   private write(
+    name: string,
     file: Inode,
     bytes: Buffer,
     position: number,
@@ -144,10 +159,10 @@ export class SimDisk implements Disk {
     // A large write may wait long for free pages.
     const stalls = this.faults.isOn && bytes.length >= this.zeroStepBytes && random.chance(0.1);
     // Transactions can run between the first two writes of a snapshot, as if the tree were large.
-    const usualMs = mode === 'replace' && position === 0 ? 100 : 0.5;
-    this.later(stalls ? 3_000 : usualMs, store, (error) => {
+    const usualMs = name.endsWith('.unfinished') && position === 0 ? 100 : 0.5;
+    this.later(['write', name], stalls ? 3_000 : usualMs, store, (error) => {
       if (error || mode !== 'createDurable') finish(error);
-      else this.later(this.syncMsMax, () => file.sync(position, position + written), finish);
+      else this.later(['sync', name], this.syncMsMax, () => file.sync(position, position + written), finish);
     });
   }
 
@@ -160,41 +175,34 @@ export class SimDisk implements Disk {
     return count;
   }
 
-  list(folder: string): string[] {
-    const names = this.call(() => [...this.files.names.keys()]);
+  async list(folder: string): Promise<string[]> {
+    const names = await this.quickly(['list', folder], () => [...this.files.names.keys()]);
     return names.filter((name) => name.startsWith(folder)).map((name) => name.slice(folder.length + 1));
   }
 
-  exists(name: string): boolean {
-    return this.files.names.has(name);
+  stat(name: string): Promise<FileStat | null> {
+    return this.quickly(['stat', name], () => {
+      const file = this.files.names.get(name);
+      return file === undefined ? null : { size: file.cached.length, mtimeMs: 0, isFolder: false };
+    });
   }
 
-  stat(name: string): ReturnType<Disk['stat']> {
-    return { size: this.find(name).cached.length, mtimeMs: 0 };
-  }
-
-  remove(from: string): void {
-    this.call(() => this.exists(from) && this.files.change({ file: this.find(from), from }));
+  remove(from: string): Promise<void> {
+    return this.quickly(['remove', from], () => {
+      if (this.files.names.has(from)) this.files.change({ file: this.find(from), from });
+    });
   }
 
   rename(from: string, to: string): Promise<void> {
-    return whenDone((done) => this.later(0.5, () => this.renameNow(from, to), done));
+    return this.quickly(['rename', to], () => this.files.change({ file: this.find(from), from, to }));
   }
 
-  renameNow(from: string, to: string): void {
-    this.call(() => this.files.change({ file: this.find(from), from, to }));
-  }
-
-  syncFileNow(name: string): void {
-    this.call(() => this.find(name).sync());
+  syncFile(name: string): Promise<void> {
+    return whenDone((done) => this.later(['sync', name], this.syncMsMax, () => this.find(name).sync(), done));
   }
 
   syncFolder(folder: string, done: Done): void {
-    this.later(this.syncMsMax, () => this.files.syncFolder(folder), done);
-  }
-
-  syncFolderNow(folder: string): void {
-    this.call(() => this.files.syncFolder(folder));
+    this.later(['sync', folder], this.syncMsMax, () => this.files.syncFolder(folder), done);
   }
 
   /** Each call advances the time, so that a snapshot is written in several slices. */

@@ -1,3 +1,4 @@
+import type { DiskCall } from './file-system';
 import type { Random } from './random';
 
 /** Bugs injected on purpose, to prove that the checks detect them. None is in the production code. */
@@ -52,6 +53,8 @@ export const bugNames = [
   'storesFuzzyDigest',
   /** A restored tree counts as exact at once. */
   'comparesFuzzyTree',
+  /** A member sends to others while an epoch or a config is still being saved. */
+  'speaksBeforeSaving',
 ] as const;
 export type BugName = (typeof bugNames)[number];
 export type Bugs = Readonly<Partial<Record<BugName, boolean>>>;
@@ -64,7 +67,9 @@ export class Faults {
   forcesSnapshots = false;
   readonly crashChance: number;
   private readonly errorChance: number;
-  readonly snapshotEvery: number;
+  snapshotEvery: number;
+  /** Logs are preallocated, and leaders send all but the last few transactions from them. */
+  hasRoomyLogs = false;
 
   constructor(
     private readonly random: Random,
@@ -78,6 +83,12 @@ export class Faults {
   /** Called on every disk operation. */
   failsHere(): boolean {
     return this.isOn && this.errorChance > 0 && this.random.chance(this.errorChance);
+  }
+
+  /** Called on every disk operation. Saves are rare, so they stall more often. */
+  stallMs([, name]: DiskCall): number {
+    const chance = /Epoch|Voters|zoo\.cfg/.test(name) ? 0.01 : 0.0002;
+    return this.isOn && this.random.chance(chance) ? this.random.int(10, 1_500) : 0;
   }
 
   /** Called on every disk write. */

@@ -73,6 +73,11 @@ function apply(names: Map<string, Inode>, { file, from, to }: NameChange): void 
   if (to !== undefined) names.set(to, file);
 }
 
+export type DiskCall = readonly [
+  operation: 'open' | 'close' | 'read' | 'write' | 'sync' | 'resize' | 'rename' | 'remove' | 'list' | 'stat',
+  name: string,
+];
+
 export class FileSystem {
   names = new Map<string, Inode>();
   readonly durableNames = new Map<string, Inode>();
@@ -80,6 +85,8 @@ export class FileSystem {
   freeBytes = Infinity;
   /** A factor for the sync time: 1, or more on a slow disk. */
   slowness = 1;
+  /** How much longer than usual a call takes. */
+  stallMs: (call: DiskCall) => number = () => 0;
   private unsynced: NameChange[] = [];
 
   constructor(private readonly random: Random) {}

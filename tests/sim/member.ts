@@ -217,7 +217,7 @@ export class SimMember {
     database: Database,
     pipeline: Pipeline,
   ): void {
-    const { world, faults } = this;
+    const { world } = this;
     this.checker.watch(this, database);
     this.onRecovered(storage);
     const log = {
@@ -241,8 +241,10 @@ export class SimMember {
         election: this.election,
         quorum: this.quorum,
         storage,
-        voters: this.ensemble.safeResizeEnabled ? this.storage!.voters() : null,
-        configs: new SimConfigStore(this.platter, faults, (config) => this.checker.configured(this, config)),
+        voters: this.ensemble.safeResizeEnabled ? this.storage!.voters : null,
+        configs: new SimConfigStore(this.platter, this.storage!, (config) =>
+          this.checker.configured(this, config),
+        ),
       },
       history,
       database,
@@ -256,6 +258,7 @@ export class SimMember {
       },
       log,
       limitedLog: log,
+      burstLog: { info: (_kind, sentence) => log.info(sentence) },
     });
     this.peer.start(this.nowMs);
     this.tickSessions();
@@ -263,7 +266,7 @@ export class SimMember {
 
   private settings() {
     const { faults } = this;
-    const prefersSnapshots = this.world.random.chance(0.05);
+    const prefersSnapshots = this.world.random.chance(0.05) && !faults.hasRoomyLogs;
     return {
       serverId: this.serverId,
       zab: {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { resultOf } from '../lib/services/health/diagnosis/generated/clients/experience';
 import { simulate, simulateAdvice, simulateClients } from './simulate';
+import { stalls } from './stall-scenario';
 
 test('375 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
   const { code, output } = await simulate(['--seeds', '26..400']);
@@ -11,6 +12,12 @@ test('375 more seeds lose no acknowledged write, keep one history, and recover a
 test('every pair of sizes with every leader loses no write, and ends or is refused', async () => {
   const { code, output } = await simulate(['--resize', 'safe', '--seeds', '1..196']);
   expect(output).toContain('196 seeds, 0 failed');
+  expect(code).toBe(0);
+});
+
+test('with any one disk operation stalled for ten seconds, reads and pings are answered, and the leader stays', async () => {
+  const { code, output } = await simulate(['--stall', '--seeds', `1..${stalls.length}`]);
+  expect(output).toContain(`${stalls.length} seeds, 0 failed`);
   expect(code).toBe(0);
 });
 

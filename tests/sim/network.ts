@@ -113,6 +113,7 @@ export class SimEnd implements PeerLink {
 
   send(bytes: Buffer): void {
     if (this.isClosed) return;
+    this.own.storage?.checkSaved();
     this.onTheWay.push(bytes);
     this.deliverLater();
   }
@@ -232,6 +233,7 @@ export class SimElection implements ElectionNetwork {
   ) {}
 
   send(to: ServerId, notification: Buffer): void {
+    this.own.storage?.checkSaved();
     this.unsent.set(to, notification);
     this.connect(to);
   }

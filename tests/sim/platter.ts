@@ -3,10 +3,9 @@ import type { QuorumConfig } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { adler32 } from '@/server/storage/adler32';
 import type { Folders } from '@/server/storage/files';
-import { Crash } from './disk';
-import type { Faults } from './faults';
 import { FileSystem } from './file-system';
 import type { Random } from './random';
+import type { SimStorage } from './storage';
 import { Violation } from './world';
 
 /** A member's persistent state across restarts, and what the checks expect of it. */
@@ -37,6 +36,11 @@ export class Platter {
     this.files = new FileSystem(this.random);
     this.atLeast = this.atMost = 0n;
     this.promise = -1;
+  }
+
+  /** The text of a file next to the snapshots, as it survives any power loss. */
+  durableText(name: string): string | undefined {
+    return this.files.durableNames.get(`${this.folders.snapDir}/${name}`)?.durable.toString();
   }
 
   /** The configs that a start finds. A last-seen config is ignored unless it is newer than the active one. */
@@ -79,21 +83,24 @@ function lastIn(name: string, bytes: Buffer): bigint {
 export class SimConfigStore implements ConfigStore {
   constructor(
     private readonly platter: Platter,
-    private readonly faults: Faults,
+    private readonly storage: SimStorage,
     private readonly committed: (config: QuorumConfig) => void,
   ) {}
 
   private step(change: () => void): void {
-    if (this.faults.crashesHere()) throw new Crash();
-    change();
-    if (this.faults.crashesHere()) throw new Crash();
+    const { saves, disk } = this.storage;
+    saves.add(() => disk.quickly(['write', '/conf/zoo.cfg'], change));
   }
 
   commit(config: QuorumConfig): void {
+    const { platter } = this;
     this.committed(config);
-    this.step(() => (this.platter.config = config.toText()));
-    const { nextConfig } = this.platter;
-    if (nextConfig !== null && parseQuorumText(nextConfig).version <= config.version) this.clearNext();
+    this.step(() => (platter.config = config.toText()));
+    this.step(() => {
+      const { nextConfig } = platter;
+      if (nextConfig !== null && parseQuorumText(nextConfig).version <= config.version)
+        platter.nextConfig = null;
+    });
   }
 
   setNext(config: QuorumConfig): void {

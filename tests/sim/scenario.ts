@@ -7,6 +7,7 @@ import { Faults, type Bugs } from './faults';
 import { SimMember, type EnsembleSettings } from './member';
 import { observerMasterPort, SimNetwork } from './network';
 import { ResizeScenario } from './resize/scenario';
+import { StallScenario } from './stall-scenario';
 import { withVariants } from './variants';
 import { Violation, World } from './world';
 
@@ -31,6 +32,8 @@ export interface ScenarioOptions {
   readonly trace?: boolean;
   /** Runs the scenario of resize/scenario.ts instead, with or without `safeResizeEnabled`. */
   readonly resize?: 'safe' | 'unsafe';
+  /** Runs the scenario of stall-scenario.ts instead. */
+  readonly stall?: boolean;
 }
 
 const faultyMs = 12_000;
@@ -39,15 +42,19 @@ const lastReconfigMs = 8_000;
 /** Within this time, a healed ensemble must serve again and all members must have caught up. */
 const recoveryMs = 20_000;
 
+function scenarioOf(world: World, { resize, stall, bugs = {} }: ScenarioOptions) {
+  if (resize) return new ResizeScenario(world, resize === 'safe');
+  return stall ? new StallScenario(world) : new Scenario(world, bugs);
+}
+
 export async function runSeed(seed: number, options: ScenarioOptions = {}): Promise<Outcome> {
   const world = new World(seed, options.trace ?? false);
-  const { resize } = options;
-  const scenario = resize
-    ? new ResizeScenario(world, resize === 'safe')
-    : new Scenario(world, options.bugs ?? {});
+  const scenario = scenarioOf(world, options);
+  // Short epochs, one of the variants, cause elections.
+  const run = () => (options.stall ? scenario.run() : withVariants(world.random, () => scenario.run()));
   let fault: string | null = null;
   try {
-    await withBugs(options.bugs ?? {}, () => withVariants(world.random, () => scenario.run()));
+    await withBugs(options.bugs ?? {}, run);
   } catch (error) {
     // A production assertion or one of our checks failed. Either way, the seed has found a bug.
     fault = error instanceof Violation ? error.message : String((error as Error).stack);

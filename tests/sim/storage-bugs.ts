@@ -1,3 +1,4 @@
+import { HeldOutput } from '@/server/peer/held-output';
 import type { DiskFile, OpenMode } from '@/server/storage/disk';
 import { EpochFiles } from '@/server/storage/epochs';
 import { LogFile } from '@/server/storage/log-file';
@@ -20,8 +21,8 @@ function changeFiles(
     SimDisk.prototype,
     'open',
     (original) =>
-      function (name, mode) {
-        const file = original.call(this, name, mode);
+      async function (name, mode) {
+        const file = await original.call(this, name, mode);
         return isMeant(name, mode) ? { ...file, ...change(file) } : file;
       },
   );
@@ -112,7 +113,7 @@ export const storageBugs: Partial<Record<BugName, () => Undo>> = {
     };
     return changeFiles(
       (name, mode) => follows(name) && mode === 'update',
-      () => ({ resize: () => {} }),
+      () => ({ resize: async () => {} }),
     );
   },
   forgetsRemovals: () => {
@@ -122,21 +123,24 @@ export const storageBugs: Partial<Record<BugName, () => Undo>> = {
         SimDisk.prototype,
         'remove',
         (original) =>
-          function (name) {
-            original.call(this, name);
+          async function (name) {
+            await original.call(this, name);
             hasRemoved = true;
-            queueMicrotask(() => (hasRemoved = false));
+            // The caller's next step comes before any other event.
+            process.nextTick(() => (hasRemoved = false));
           },
       ),
       replace(
         SimDisk.prototype,
-        'syncFolderNow',
+        'syncFolder',
         (original) =>
-          function (folder) {
-            if (!hasRemoved) original.call(this, folder);
+          function (folder, done) {
+            if (hasRemoved) done(null);
+            else original.call(this, folder, done);
           },
       ),
     );
   },
-  trustsCache: () => replace(SimDisk.prototype, 'syncFileNow', () => () => {}),
+  trustsCache: () => replace(SimDisk.prototype, 'syncFile', () => async () => {}),
+  speaksBeforeSaving: () => replace(HeldOutput.prototype, 'run', () => (output) => output()),
 };

@@ -4,7 +4,8 @@ import { PeerStorage } from '@/server/peer/peer-storage';
 import type { PeerPorts } from '@/server/peer/ports';
 import type { Database } from '@/server/processors/database';
 import type { Replayable, Snapshotable } from '@/server/storage/contract';
-import { purge } from '@/server/storage/purge';
+import type { EpochFiles } from '@/server/storage/epochs';
+import type { SaveQueue } from '@/server/storage/save-queue';
 import { Storage, type StorageEvents, type StorageSettings } from '@/server/storage/storage';
 import type { EpochStore, LoggedTxn, VoterStore, ZabStorage } from '@/server/zab/contract';
 import { History } from '@/server/zab/history';
@@ -17,6 +18,9 @@ import { Violation, type World } from './world';
 /** The real storage of one process on a simulated disk. This class connects it to the member and checks its guarantees. */
 export class SimStorage {
   readonly disk: SimDisk;
+  /** Set by `recover`. */
+  voters!: VoterStore;
+  private epochFiles!: EpochFiles;
   private storage!: Storage;
   private history: History | null = null;
   private recent: LoggedTxn[] = [];
@@ -44,7 +48,7 @@ export class SimStorage {
       dbAutocreate: this.member.platter.dbAutocreate,
       ensemble: {},
       forceSync: true,
-      preAllocSizeBytes: random.pick([0, 1024, 16_384]),
+      preAllocSizeBytes: this.faults.hasRoomyLogs ? 16_384 : random.pick([0, 1024, 16_384]),
       txnLogSizeLimitBytes: random.pick([-1, -1, 300]),
       fsyncWarningThresholdMs: Infinity,
       snapCount: this.faults.snapshotEvery,
@@ -74,7 +78,7 @@ export class SimStorage {
       onSlowCommit: () => {},
       onSnapshot: ({ path }) => {
         world.log(() => `${member.name} wrote ${path}`);
-        if (world.random.chance(0.3)) disk.after(1, () => purge(member.platter.folders, 3, disk));
+        if (world.random.chance(0.3)) disk.after(1, () => void this.storage.purger.run());
       },
       onSnapshotFailure: this.failed,
     };
@@ -121,9 +125,30 @@ export class SimStorage {
       member.peer?.logSynced(count, member.nowMs);
     };
     world.hasPromises = true;
-    this.storage
-      .recover(this.state())
-      .then(({ zxid }) => disk.after(0, () => done(this.recovered(zxid))), this.failed);
+    this.open().then((zxid) => disk.after(0, () => done(this.recovered(zxid))), this.failed);
+  }
+
+  private async open(): Promise<bigint> {
+    const { zxid } = await this.storage.recover(this.state());
+    this.epochFiles = await this.storage.epochs();
+    this.voters = await this.storage.voters();
+    return zxid;
+  }
+
+  get saves(): SaveQueue {
+    return this.storage.saves;
+  }
+
+  /** Whatever a member tells another may rest on its epochs and its config, so they must be on disk. */
+  checkSaved(): void {
+    const { platter, name, peer } = this.member;
+    for (const file of ['acceptedEpoch', 'currentEpoch'] as const)
+      if (platter.durableText(file) !== String(this.epochFiles[file]))
+        this.world.fail(`${name} sends with ${file} ${this.epochFiles[file]}, which is not on its disk`);
+    if (peer === null || (peer.config.version === 0n && peer.lastSeen === null)) return;
+    const { config, lastSeen } = platter.readConfigs();
+    if (config.version !== peer.config.version || lastSeen?.version !== peer.lastSeen?.version)
+      this.world.fail(`${name} sends with a config that is not on its disk`);
   }
 
   private recovered(zxid: bigint): History {
@@ -137,7 +162,11 @@ export class SimStorage {
     if (this.disk.readers > 0) world.fail(`${member.name} leaves files open that it has read`);
     this.endsAt(found);
     this.database.recovered();
-    this.history = new History(this.log(), zxid, world.random.pick([3, 10, 500]));
+    this.history = new History(
+      this.log(),
+      zxid,
+      this.faults.hasRoomyLogs ? 3 : world.random.pick([3, 10, 500]),
+    );
     for (const txn of this.recent) this.history.remember(txn);
     return this.history;
   }
@@ -176,8 +205,7 @@ export class SimStorage {
   }
 
   private epochs(): EpochStore {
-    const { storage, member, world } = this;
-    const files = storage.epochs();
+    const { storage, member, world, epochFiles: files } = this;
     return {
       get acceptedEpoch() {
         return files.acceptedEpoch;
@@ -187,7 +215,7 @@ export class SimStorage {
       },
       setAcceptedEpoch: (epoch) => {
         files.setAcceptedEpoch(epoch);
-        this.checker.accepted(member, epoch);
+        storage.saves.add(async () => this.checker.accepted(member, epoch));
       },
       setCurrentEpoch: (epoch) => {
         // The data that belongs to the epoch (the leader's history, or a vote's) must be on disk before the epoch is.
@@ -199,13 +227,9 @@ export class SimStorage {
     };
   }
 
-  voters(): VoterStore {
-    return this.storage.voters();
-  }
-
   /** Call it after `recover`. */
   forPeer(): PeerPorts['storage'] {
-    const { world, disk, database } = this;
+    const { world, disk, database, faults } = this;
     const { platter } = this.member;
     const real = new PeerStorage(this.storage, this.epochs(), (event) => disk.after(0, event), this.failed);
     /** Until the change is done, a start may find any earlier history. */
@@ -219,7 +243,7 @@ export class SimStorage {
       epochs: real.epochs,
       get snapshotBytes() {
         // Pretends that the tree is larger, so that leaders also sync from their log files.
-        return real.snapshotBytes * (world.seed % 2 === 0 ? 100 : 1);
+        return real.snapshotBytes * (world.seed % 2 === 0 || faults.hasRoomyLogs ? 100 : 1);
       },
       beginSnapshot: () => {
         world.hasPromises = true;
@@ -227,7 +251,17 @@ export class SimStorage {
       },
       whenSynced: (done) => real.whenSynced(done),
       whenReplaceable: (done) => real.whenReplaceable(done),
-      readAfter: (after, bytesMax) => real.readAfter(after, bytesMax),
+      get isSaving() {
+        return real.isSaving;
+      },
+      whenSaved: (done) => {
+        world.hasPromises = true;
+        real.whenSaved(done);
+      },
+      readLog: (request, done) => {
+        world.hasPromises = true;
+        real.readLog(request, done);
+      },
       truncate: (zxid, reload, done) => {
         changeTo(zxid);
         real.truncate(zxid, reload, (reached) => {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { listLogs, listSnapshots } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
 import type { MemberReport } from '@/server/tools/recover/inspect-report';
 
 /** What operators do to the folders of a stopped member that has a separate dataLogDir. None of it destroys data. */

@@ -43,6 +43,11 @@ export function syncFileNow(file: string, platform: string = process.platform): 
   }
 }
 
+export async function syncFile(file: string, platform: string = process.platform): Promise<void> {
+  const handle = await fs.promises.open(file, platform === 'win32' ? 'r+' : 'r');
+  await handle.sync().finally(() => handle.close());
+}
+
 /** Windows cannot rename over a file that another program, such as a virus scanner, has open. A retry succeeds. */
 const busy = ['EPERM', 'EACCES', 'EBUSY'];
 const busyMsMax = 2_000;

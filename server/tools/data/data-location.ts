@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { StorageError } from '@/server/storage/errors';
-import { listLogs, listSnapshots, type Folders, type SnapshotFile } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
+import type { Folders, SnapshotFile } from '@/server/storage/files';
 import { findDataFolder } from '@/server/config/data-folder';
 import { readTextFile } from '@/lib/store/files/text-file';
 

@@ -1,5 +1,6 @@
 import { StorageError } from '@/server/storage/errors';
-import { listLogs, listSnapshots, type Folders } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
+import type { Folders } from '@/server/storage/files';
 import { describeJump } from '@/server/storage/jumps';
 import { loadFirstReadable, replayLogs, snapshotsForState } from '@/server/storage/loader';
 import type { Database } from '@/server/processors/database';
@@ -28,7 +29,8 @@ export async function directoryDatabase(
     warn(`${folders.snapDir} holds no snapshot; its logs are assumed to begin with an empty tree.`);
     database = initialDatabase();
   }
-  const hole = replayLogs(database, { logs, snapshots, from: database.lastApplied, upTo }).jumps.hole();
+  const { jumps } = await replayLogs(database, { logs, snapshots, from: database.lastApplied, upTo });
+  const hole = jumps.hole();
   if (hole !== null) throw new StorageError(`Transactions are missing: ${describeJump(hole)}.`);
   database.recovered();
   return database;

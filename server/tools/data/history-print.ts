@@ -6,9 +6,9 @@ import { skippedLogsIn } from '@/server/source/folder-source';
 import type { LogEnding } from '@/server/source/source';
 import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import { StorageError } from '@/server/storage/errors';
-import { listLogs, listSnapshots } from '@/server/storage/files';
+import { BlockingLogWalk, listLogs, listSnapshots } from '@/server/storage/blocking';
 import { isHoleByZxids } from '@/server/storage/jumps';
-import { loadFirstReadable, LogWalk, snapshotsForHistory } from '@/server/storage/loader';
+import { loadFirstReadable, snapshotsForHistory } from '@/server/storage/loader';
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { initialDatabase, snapshotDatabase } from './empty-database';
@@ -125,7 +125,7 @@ export async function printHistory(
   const explained = new Set<LogEnding>();
   let isComplete = skipped === null;
   // The walk begins before the snapshot, because earlier transactions are printed too.
-  new LogWalk(logs, 0n, {
+  new BlockingLogWalk(logs, 0n, {
     onTxn(_log, payload, zxid, jump) {
       if (jump !== null && jump.last > 0n && isHoleByZxids(jump)) {
         isComplete = false;

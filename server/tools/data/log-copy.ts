@@ -4,8 +4,8 @@ import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { syncFolderNow } from '@/lib/store/files/durable-file';
 import { adler32 } from '@/server/storage/adler32';
+import { BlockingFile } from '@/server/storage/blocking';
 import { diskError, StorageError } from '@/server/storage/errors';
-import { FileWindow } from '@/server/storage/file-window';
 import { lockFolder } from '@/server/storage/lock';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/server/storage/log-format';
 import type { LineOutput } from './output';
@@ -35,19 +35,20 @@ interface Entry {
 
 /** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `complain`. */
 function* entriesOf(file: string, complain: (sentence: string) => void): Generator<Entry> {
-  const window = new FileWindow(file, windowBytes);
+  const open = new BlockingFile(file);
   try {
-    let at = window.ensure(0, fileHeaderBytes);
+    const window = open.window(windowBytes);
+    let at = open.ensure(window, 0, fileHeaderBytes);
     if (at < 0 || window.bytes.compare(logHeader(), 0, 4, 0, 4) !== 0)
       throw new StorageError(`${file} is not a transaction log: it does not begin with "ZKLG".`);
     at += fileHeaderBytes;
     for (;;) {
-      at = window.ensure(at, entryHeadBytes);
+      at = open.ensure(window, at, entryHeadBytes);
       if (at < 0) return;
       const offset = window.base + at;
       const length = window.bytes.readInt32BE(at + 8);
       if (length === 0) return;
-      const whole = length < txnHeaderBytes ? -1 : window.ensure(at, entryHeadBytes + length + 1);
+      const whole = length < txnHeaderBytes ? -1 : open.ensure(window, at, entryHeadBytes + length + 1);
       if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
         return complain(`${file}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
       at = whole;
@@ -58,7 +59,7 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
       at += bytes.length;
     }
   } finally {
-    window.close();
+    open.close();
   }
 }
 

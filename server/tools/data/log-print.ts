@@ -1,7 +1,7 @@
 import { JuteError } from '@/lib/jute/error';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import type { LineOutput } from './output';
 import { txnJson, txnText } from './txn-text';

@@ -1,6 +1,8 @@
 import fs from 'node:fs';
+import { systemDisk } from '@/server/storage/disk';
 import { diskError, StorageError } from '@/server/storage/errors';
-import { listSnapshots, type SnapshotFile } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
+import type { SnapshotFile } from '@/server/storage/files';
 import { purgeable } from '@/server/storage/purge';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { snapshotDatabase } from './empty-database';
@@ -35,7 +37,7 @@ export async function runPurge(
     );
     return;
   }
-  const files = purgeable(location, kept.reverse());
+  const files = await purgeable(systemDisk, location, kept.at(-1)!.zxid);
   for (const { path } of files) {
     try {
       if (!isDryRun) fs.rmSync(path, { force: true });

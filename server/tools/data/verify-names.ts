@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { listLogs, listSnapshots } from '@/server/storage/files';
+import { listLogs, listSnapshots } from '@/server/storage/blocking';
 import type { DataLocation } from './data-location';
 
 /** error: a server fails to start, or data is lost. warning: a server repairs or ignores it. note: information. */

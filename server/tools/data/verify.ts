@@ -3,10 +3,11 @@ import { statPersistedBytes } from '@/lib/protocol/data';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import type { Database } from '@/server/processors/database';
 import { StorageError } from '@/server/storage/errors';
-import { listLogs, listSnapshots, type DataFile, type SnapshotFile } from '@/server/storage/files';
+import { BlockingLogWalk, listLogs, listSnapshots } from '@/server/storage/blocking';
+import type { DataFile, SnapshotFile } from '@/server/storage/files';
 import type { LogEnd } from '@/server/storage/log-reader';
 import { describeJump, Jumps, skippedBetween, type Jump } from '@/server/storage/jumps';
-import { LogWalk, type LogVisitor } from '@/server/storage/loader';
+import type { LogVisitor } from '@/server/storage/loader';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
 import { emptyDatabase, initialDatabase, snapshotDatabase } from './empty-database';
@@ -126,7 +127,7 @@ const noDigests = { drift: (): null => null };
 
 class LogCheck implements LogVisitor<DataFile> {
   private database: Database | null = null;
-  private readonly walk: LogWalk<DataFile>;
+  private readonly walk: BlockingLogWalk<DataFile>;
   /** The snapshot that covers the gap at which the walk stopped. The log is read again with its tree. */
   private covering: SnapshotFile | undefined;
   /** The zxid of the last entry that was counted in the current log. */
@@ -140,7 +141,7 @@ class LogCheck implements LogVisitor<DataFile> {
 
   constructor(private readonly options: LogCheckOptions) {
     this.jumps = new Jumps(noDigests, []);
-    this.walk = new LogWalk(options.logs, -1n, this);
+    this.walk = new BlockingLogWalk(options.logs, -1n, this);
   }
 
   async run(): Promise<{ transactions: number; zxid: bigint }> {

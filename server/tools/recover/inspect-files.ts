@@ -8,11 +8,10 @@ import { damageOf } from '@/server/source/base-tree';
 import { headOf, withCompression } from '@/server/source/find';
 import { knownTime, shortened } from '@/server/source/source';
 import type { SnapshotSink } from '@/server/storage/contract';
-import { systemDisk, withFile } from '@/server/storage/disk';
 import { StorageError } from '@/server/storage/errors';
 import type { DataFile } from '@/server/storage/files';
 import { entryHeadBytes, entryMarker } from '@/server/storage/log-format';
-import { readLog } from '@/server/storage/log-reader';
+import { readAt, readLog } from '@/server/storage/blocking';
 import { endMark } from '@/server/storage/snapshot-format';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
@@ -38,7 +37,7 @@ interface Largest {
 
 function bytesAt(file: string, offset: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
-  const count = withFile(systemDisk, file, 'read', (open) => open.read(bytes, 0, Math.max(offset, 0)));
+  const count = readAt(file, bytes, Math.max(offset, 0));
   return bytes.subarray(0, count);
 }
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { parseArgs } from 'node:util';
 import { StorageError } from '@/server/storage/errors';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { chopLog, repairLog } from '../data/log-copy';
 import { printLog } from '../data/log-print';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';

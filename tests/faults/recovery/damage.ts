@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { listSnapshots, logFileName, snapshotFileName } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
+import { logFileName, snapshotFileName } from '@/server/storage/files';
 
 /** A stopped member's `version-2` folders, and its last logged transaction. */
 export interface Files {

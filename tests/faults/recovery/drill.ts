@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { readLogs } from '@/server/source/logs';
-import { listLogs } from '@/server/storage/files';
+import { listLogs } from '@/server/storage/blocking';
 import { runToEnd } from '../../support/child';
 import { MixedEnsemble, type EnsembleMember } from '../../support/ensemble-members';
 import { root, type ServerKind } from '../../support/member';

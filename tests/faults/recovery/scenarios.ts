@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { listSnapshots } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
 import type { EnsembleMember } from '../../support/ensemble-members';
 import type { ServerKind } from '../../support/member';
 import { TestRecorder } from '../../support/recorder';

@@ -80,6 +80,7 @@ export function sampleView(changes: Partial<ServerView> = {}, whitelist = '*'): 
     handshakeCount: () => 0,
     connections: (port) => (port === 'plain' ? [connection, wordConnection] : []),
     sessions: () => [{ sessionId: 0x100000000000001n, timeoutMs: 10_000 }],
+    folderSizes: { last: { snapDir: 0, logDir: 0 }, refresh: async () => {} },
     lastSnapshot: () => ({ zxid: 0x1an, writtenMs: 1_795_300_000_900 }),
     sessionBuckets: () => [
       { expiresAtMs: 1_795_300_010_000, size: 1, members: () => [0x100000000000001n] },

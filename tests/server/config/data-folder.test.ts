@@ -8,6 +8,7 @@ import { loadConfig } from '@/server/config/load';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { locateServer } from '@/server/tools/server-process';
 import { dataLocationOf } from '@/server/tools/data/data-location';
+import { newSaves } from '../../support/saves';
 
 /** A UTF-8 zoo.cfg whose dataDir has non-ASCII characters. Apache's server reads the name as ISO-8859-1. */
 
@@ -59,10 +60,12 @@ test('an escaped folder name is unambiguous', () => {
   expect(loadConfig([file], {}).config.dataDir).toBe(named());
 });
 
-test('a zoo.cfg rewritten by a reconfig still points to the folder with the data', () => {
+test('a zoo.cfg rewritten by a reconfig still points to the folder with the data', async () => {
+  const saves = newSaves();
   put(ofJava(), 'version-2/snapshot.0');
   const config = parseQuorumText('server.1=127.0.0.1:1:2:participant;127.0.0.1:3\nversion=100000001');
-  new DynamicConfigStore(file, 1, null).commit(config);
+  new DynamicConfigStore(file, 1, null, saves).commit(config);
+  await saves.idle();
   expect(fs.readFileSync(file, 'latin1')).toContain(`dataDir=${escapeProperty(ofJava())}\n`);
   expect(dataLocationOf(file).dataDir).toBe(ofJava());
 });

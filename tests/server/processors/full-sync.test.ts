@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import type { Database } from '@/server/processors/database';
-import { listSnapshots } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
 import { LogWriter } from '@/server/storage/log-writer';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
 import { emptyDatabase, snapshotDatabase } from '@/server/tools/data/empty-database';

@@ -11,7 +11,7 @@ import { build } from '@/server/recover/build';
 import { findRecordedPoint } from '@/server/recover/restore-point';
 import { loadServerFiles } from '@/server/source/server-files';
 import type { Point } from '@/server/source/source';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { until } from '../../support/wait';
 import { SpanScene, treeOf, type State } from './span-scene';
 

@@ -8,7 +8,7 @@ import { isSystem, parentPath } from '@/lib/protocol/path';
 import { imageOf } from '@/server/recorder/images';
 import { build, type BuildRequest, type BuildResult } from '@/server/recover/build';
 import { loadBase } from '@/server/source/base-tree';
-import { listSnapshots } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
 import { Txn } from '@/server/tree/txn';
 import { annAcl, firstMs, MemberFolder } from '../source/histories';
 import { temporaryFolder } from '../storage/folders';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { openFolders } from '@/server/storage/files';
+import { openFolders } from '@/server/storage/open-folders';
 import { lockFolder } from '@/server/storage/lock';
 import { openStorage, storageSettings, temporaryFolder } from './folders';
 import { MemoryState } from './memory-state';

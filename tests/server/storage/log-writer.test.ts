@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { StorageError } from '@/server/storage/errors';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { LogWriter } from '@/server/storage/log-writer';
 import { temporaryFolder } from './folders';
 import { appendTxn } from './memory-state';

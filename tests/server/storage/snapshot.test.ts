@@ -3,8 +3,10 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { JuteWriter } from '@/lib/jute/writer';
-import { listSnapshots } from '@/server/storage/files';
-import { looksComplete, purge } from '@/server/storage/purge';
+import { listSnapshots } from '@/server/storage/blocking';
+import { systemDisk } from '@/server/storage/disk';
+import { looksComplete } from '@/server/storage/purge';
+import { Purger } from '@/server/storage/purger';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { SnapshotTrigger } from '@/server/storage/snapshot-trigger';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
@@ -170,7 +172,7 @@ test.each(['gz', 'snappy'] as const)(
     const bytes = fs.readFileSync(file);
     expect(bytes.length).toBeLessThan(20_000);
     const kept = listSnapshots(snapDir);
-    expect(kept.map((file) => looksComplete(file))).toEqual([true]);
+    expect(await Promise.all(kept.map((file) => looksComplete(systemDisk, file)))).toEqual([true]);
     for (let length = 0; length < bytes.length - 60; length += 397) {
       fs.writeFileSync(file, bytes.subarray(0, length));
       await expect(load(file), `${length} bytes`).rejects.toBeInstanceOf(SnapshotDamage);
@@ -236,11 +238,13 @@ test('purging keeps the newest complete snapshots and the logs needed to recover
   }
   fs.writeFileSync(path.join(snapDir, 'snapshot.50'), 'not a whole snapshot');
   for (const hex of ['1', '11', '1c', '21', '41']) fs.writeFileSync(path.join(snapDir, `log.${hex}`), '');
-  purge({ snapDir, logDir: snapDir }, 3);
+  const purge = (count: number) =>
+    new Purger(systemDisk, { snapDir, logDir: snapDir }, count, { warn: expect.unreachable }).run();
+  await purge(3);
   expect(fs.readdirSync(snapDir).sort()).toEqual(
     ['log.1c', 'log.21', 'log.41', 'snapshot.20', 'snapshot.30', 'snapshot.40', 'snapshot.50'].sort(),
   );
-  purge({ snapDir, logDir: snapDir }, 5);
+  await purge(5);
   expect(fs.readdirSync(snapDir)).toHaveLength(7);
 });
 

@@ -5,7 +5,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { build, type BuildRequest } from '@/server/recover/build';
 import { findSource } from '@/server/source/find';
 import { newDatabase } from '@/server/source/source';
-import { listLogs } from '@/server/storage/files';
+import { listLogs } from '@/server/storage/blocking';
 import { printHistory } from '@/server/tools/data/history-print';
 import { dataLocationOf } from '@/server/tools/data/data-location';
 import { LineOutput } from '@/server/tools/data/output';

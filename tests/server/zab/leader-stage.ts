@@ -4,7 +4,7 @@ import { parseQuorumText } from '@/server/quorum/quorum-config';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { specialPaths } from '@/server/tree/data-tree';
 import { Txn, writeTxn } from '@/server/tree/txn';
-import type { LeaderHost, PeerLink, ZabState, ZabStorage } from '@/server/zab/contract';
+import type { LeaderHost, LogRequest, PeerLink, ZabState, ZabStorage } from '@/server/zab/contract';
 import { History } from '@/server/zab/history';
 import { Leader } from '@/server/zab/leader';
 import type { LearnerHandler } from '@/server/zab/learner-handler';
@@ -112,10 +112,17 @@ export class LeaderStage implements LeaderHost {
   nowMs = 0;
   /** The leader's callbacks to its host member, in order. */
   readonly reported: string[] = [];
+  /** The reads of the log files, which the test completes. */
+  readonly reads: { request: LogRequest; done: Parameters<ZabStorage['readLog']>[1] }[] = [];
   private zxid = makeZxid(1n, 0n);
   private readonly epochs = { accepted: 0, current: 0 };
 
-  constructor(config: QuorumConfig, serverId: ServerId = 1, lastSeen: QuorumConfig | null = null) {
+  constructor(
+    config: QuorumConfig,
+    serverId: ServerId = 1,
+    lastSeen: QuorumConfig | null = null,
+    changes: Partial<typeof settings> = {},
+  ) {
     this.history = new History(this.log, 0n, 500);
     const { epochs } = this;
     const storage: ZabStorage = {
@@ -134,7 +141,7 @@ export class LeaderStage implements LeaderHost {
       whenReplaceable: (done) => done(),
       truncate: (zxid, _reload, done) => done(zxid),
       installSnapshot: (done) => done(),
-      readAfter: () => null,
+      readLog: (request, done) => void this.reads.push({ request, done }),
       snapshotBytes: 0,
     };
     const state: ZabState = {
@@ -145,7 +152,8 @@ export class LeaderStage implements LeaderHost {
     const { history } = this;
     const warn = (): void => {};
     this.leader = new Leader({
-      ...{ serverId, config, lastSeen, settings, history, storage, state, host: this, warn },
+      ...{ serverId, config, lastSeen, history, storage, state, host: this, warn },
+      settings: { ...settings, ...changes },
       nowMs: 0,
     });
     this.leader.start();

@@ -13,7 +13,7 @@ import { settings } from './leader-stage';
 
 /** A follower without sockets, files or clocks, and a leader whose messages the test scripts. */
 
-const { ACK, ACKEPOCH, COMMIT, DIFF, LEADERINFO, NEWLEADER, PROPOSAL, SNAP, UPTODATE } = packetTypes;
+const { ACK, ACKEPOCH, COMMIT, DIFF, LEADERINFO, NEWLEADER, PING, PROPOSAL, SNAP, UPTODATE } = packetTypes;
 const at = (counter: number): bigint => makeZxid(1n, BigInt(counter));
 
 function payloadOf(zxid: bigint, paths: readonly string[]): Buffer {
@@ -37,6 +37,8 @@ class Follower implements PeerLink {
   /** Its disk shows that transactions are missing. */
   isHoled = false;
   reloads = 0;
+  /** If set, each event ends after one commit, and these are the events that continue it. */
+  resumptions: ((nowMs: number) => void)[] | null = null;
 
   constructor(last: bigint, history?: History) {
     this.history = history ?? new History(this.log, last, 500);
@@ -53,7 +55,7 @@ class Follower implements PeerLink {
         done(this.isHoled ? zxidNone : zxid);
       },
       installSnapshot: (done) => done(),
-      readAfter: () => null,
+      readLog: (_request, done) => done(null),
       snapshotBytes: 0,
     };
     const state: ZabState = {
@@ -77,6 +79,7 @@ class Follower implements PeerLink {
       {
         ...{ serverId: 2, isObserver: false, configVersion: 0n, settings, history: own, storage, state },
         ...{ host, warn, nowMs: 0 },
+        yieldTo: (resume) => this.resumptions?.push(resume) !== undefined,
       },
       this,
     );
@@ -201,4 +204,28 @@ test('a follower accepts a closeSession whose ephemeral paths together exceed ju
   follower.sync();
   follower.hear(COMMIT, at(1));
   expect(follower.reported).toEqual(['serves', 1]);
+});
+
+test('a follower applies its backlog in slices, and answers the leader between them', () => {
+  const follower = new Follower(0n).meet();
+  const resumptions: Follower['resumptions'] = (follower.resumptions = []);
+  follower.hear(DIFF, 0n);
+  follower.hear(NEWLEADER, at(0));
+  for (const counter of [1, 2, 3]) follower.propose(at(counter));
+  follower.hear(COMMIT, at(3));
+  follower.hear(UPTODATE, at(0));
+  expect(follower.reported).toEqual([1]);
+  follower.hear(PING, at(3));
+  expect(follower.sent(PING)).toEqual([at(3)]);
+  follower.propose(at(4));
+  follower.propose(at(5));
+  follower.sync();
+  expect(follower.sent(ACK).slice(-2)).toEqual([at(4), at(5)]);
+  // A further commit does not lengthen the backlog.
+  follower.hear(COMMIT, at(4));
+  expect(follower.reported).toEqual([1, 2]);
+  while (resumptions.length > 0) resumptions.shift()!(0);
+  expect(follower.reported).toEqual([1, 2, 3, 4, 'serves']);
+  follower.hear(COMMIT, at(5));
+  expect(follower.reported.at(-1)).toBe(5);
 });

@@ -101,7 +101,7 @@ class MasterStage {
   constructor({ alwaysSnapshot = false, maxConcurrentDiffSyncs = 100, heldBackBytesMax = 1_000 } = {}) {
     this.upstream = new Upstream(this.out);
     const { history, upstream, log } = this;
-    const storage = { log, snapshotBytes: 0, readAfter: () => null } as unknown as ZabStorage;
+    const storage = { log, snapshotBytes: 0 } as unknown as ZabStorage;
     const state = {
       lastApplied: at(0),
       beginSnapshot: () => ({ zxid: at(0), sessions: [], acls: [], writeNodes: () => false }),

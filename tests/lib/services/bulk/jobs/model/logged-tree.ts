@@ -5,7 +5,7 @@ import { placeholderName } from '@/lib/data/subtree/advance-counter';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
 import { isWithin, nodeName, parentPath } from '@/lib/protocol/path';
-import { readLog } from '@/server/storage/log-reader';
+import { readLog } from '@/server/storage/blocking';
 import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
 
 /** The truth about a member: its transaction log, replayed. It shows who changed what, and in which order. */

@@ -1,0 +1,57 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { syncFolderNow } from '@/lib/store/files/durable-file';
+import { listLogs, listSnapshots } from './blocking';
+import { diskError, StorageError } from './errors';
+import type { Folders } from './files';
+
+/** Prepares the data folders when a server starts. These calls block. */
+
+const versionFolder = 'version-2';
+
+/** Syncs the folders from `above` down to the parent of the new `folder`, so their entries survive a power loss. */
+function syncNames(above: string, folder: string): void {
+  for (let at = folder; at.length > above.length;) {
+    at = path.dirname(at);
+    syncFolderNow(at);
+  }
+}
+
+function makeFolder(root: string, key: string, autocreate: boolean): string {
+  const folder = path.join(root, versionFolder);
+  if (fs.existsSync(folder)) {
+    if (!fs.statSync(folder).isDirectory()) throw new StorageError(`${folder} (${key}) is not a directory.`);
+  } else if (!autocreate) {
+    throw new StorageError(
+      `${folder} (${key}) does not exist and zookeeper.datadir.autocreate is false: create it, or allow the server to.`,
+    );
+  }
+  try {
+    const firstMade = fs.mkdirSync(folder, { recursive: true });
+    if (firstMade !== undefined) syncNames(path.resolve(path.dirname(firstMade)), path.resolve(folder));
+    fs.accessSync(folder, fs.constants.R_OK | fs.constants.W_OK | fs.constants.X_OK);
+  } catch (error) {
+    throw diskError(`Preparing the ${key}`, folder, error);
+  }
+  return folder;
+}
+
+/** Creates or checks the folders. Snapshots in the log folder, or the reverse, indicate a wrong configuration. */
+export function openFolders(dataDir: string, dataLogDir: string, autocreate: boolean): Folders {
+  const snapDir = makeFolder(dataDir, 'dataDir', autocreate);
+  const logDir = makeFolder(dataLogDir, 'dataLogDir', autocreate);
+  if (fs.realpathSync(snapDir) === fs.realpathSync(logDir)) return { snapDir, logDir: snapDir };
+  const strayLog = listLogs(snapDir)[0];
+  const straySnapshot = listSnapshots(logDir)[0];
+  if (strayLog !== undefined) {
+    throw new StorageError(
+      `${strayLog.path} is a transaction log in the snapshot folder: dataDir and dataLogDir are different, so logs belong in ${logDir}. Move it there, or set dataLogDir as it was when it was written.`,
+    );
+  }
+  if (straySnapshot !== undefined) {
+    throw new StorageError(
+      `${straySnapshot.path} is a snapshot in the transaction-log folder: dataDir and dataLogDir are different, so snapshots belong in ${snapDir}. Move it there, or set dataDir as it was when it was written.`,
+    );
+  }
+  return { snapDir, logDir };
+}
