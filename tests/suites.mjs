@@ -218,10 +218,10 @@ export const suites = {
   replication: {
     about: 'Migration, reconfiguration and faults in an ensemble',
     share: 4,
-    needs: ['root'],
+    needs: ['cCompiler', 'root'],
     files: {
       interop: 'join-under-load leader-serves migration observer-masters reconfig',
-      process: 'faults resize-seeds zk-rolling',
+      process: 'faults resize-seeds stalled-disk zk-rolling',
     },
   },
   versions: {

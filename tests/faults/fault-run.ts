@@ -4,11 +4,13 @@ import path from 'node:path';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
 import { openAcl } from '@/lib/protocol/data';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { purge } from '@/server/storage/purge';
+import { systemDisk } from '@/server/storage/disk';
+import { Purger } from '@/server/storage/purger';
 import { Random } from '../sim/random';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
 import type { MemberKind } from '../support/member';
 import { TestRecorder } from '../support/recorder';
+import { StalledCalls } from '../support/stalled-calls';
 import { removeDir, tempDir } from '../support/temp';
 import { treeOf } from '../support/tree-of';
 import { until } from '../support/wait';
@@ -84,6 +86,7 @@ export class FaultRun {
     readonly home: string,
     private readonly network: MemberNetwork,
     readonly ensemble: MixedEnsemble,
+    private readonly calls: StalledCalls,
   ) {
     this.random = new Random(options.seed);
     // These faults occur far more often than the recorder's reconnect budget allows.
@@ -98,16 +101,18 @@ export class FaultRun {
     const disk = path.join(home, `data${smallDiskId}`);
     try {
       mountSmall(disk);
+      const calls = await StalledCalls.create(home);
       const ensemble = await MixedEnsemble.start({
         kinds: options.kinds,
         home,
         hostOf: (id) => network.address(id),
         wrap: (id) => network.wrap(id),
+        env: calls.env,
         tickMs: 300,
         config: { initLimit: 60, syncLimit: 8, snapCount: 300, preAllocSize: 1024 },
         properties: [`-Djute.maxbuffer=${packetBytesMax}`],
       });
-      return new FaultRun(options, home, network, ensemble);
+      return new FaultRun(options, home, network, ensemble, calls);
     } catch (error) {
       unmount(disk);
       network.remove();
@@ -233,7 +238,7 @@ export class FaultRun {
     const client = this.client('nemesis', this.members, ground, entries, 5_000);
     const smallDisk = this.ensemble.member(smallDiskId);
     const { ensemble, network, random } = this;
-    const scene: Scene = { ensemble, network, random, ground, client, smallDisk };
+    const scene: Scene = { ensemble, network, random, ground, client, smallDisk, calls: this.calls };
     try {
       await this.afflict(scene, loadMs, planned, done);
     } finally {
@@ -258,7 +263,7 @@ export class FaultRun {
     const names = planned === undefined ? null : [...planned];
     while (names === null ? performance.now() < endMs : names.length > 0) {
       await pause(this.random.int(200, 2_500));
-      this.purge();
+      await this.purge();
       await inflict(scene, names?.shift() ?? this.random.pick(this.options.faults ?? faultNames), done);
     }
     if (performance.now() < endMs) await pause(endMs - performance.now());
@@ -347,15 +352,11 @@ export class FaultRun {
     return ((await leader.zxid()) ?? 0n) >> 32n;
   }
 
-  private purge(): void {
+  private async purge(): Promise<void> {
     for (const { dataDir } of this.members) {
       const folder = path.join(dataDir, 'version-2');
-      try {
-        purge({ snapDir: folder, logDir: folder }, snapshotsKept);
-      } catch (error) {
-        // A member that is syncing may delete files itself. The next purge finishes the work.
-        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      }
+      // A member that is syncing may delete files itself. The next purge finishes the work.
+      await new Purger(systemDisk, { snapDir: folder, logDir: folder }, snapshotsKept, { warn() {} }).run();
     }
   }
 

@@ -1,8 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { listSnapshots } from '@/server/storage/files';
+import { listSnapshots } from '@/server/storage/blocking';
 import type { Random } from '../sim/random';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
+import type { StalledCalls } from '../support/stalled-calls';
 import { until } from '../support/wait';
 import type { FaultClient } from './client';
 import type { Entry, Fault } from './history';
@@ -24,6 +25,7 @@ export interface Scene {
   readonly client: FaultClient;
   /** The member whose data folder is on its own small disk. */
   readonly smallDisk: EnsembleMember;
+  readonly calls: StalledCalls;
 }
 
 /** Longer than syncLimit, so that the other members drop the absent one. */
@@ -114,6 +116,20 @@ async function fullDisk({ smallDisk: member }: Scene): Promise<string> {
   }
   await member.start();
   return nameOf(member);
+}
+
+/** One kind of file operation waits on one member. In half of the cases, the member is killed while it waits. */
+async function stalledDisk(scene: Scene): Promise<string> {
+  const { ensemble, random, calls } = scene;
+  const member = random.chance(0.5) ? await ensemble.leader() : random.pick(ensemble.members);
+  const operation = random.pick(['open', 'write', 'sync', 'resize', 'rename'] as const);
+  const isKilled = random.chance(0.5);
+  await calls.stall(operation, `${member.dataDir}/version-2`);
+  await away(scene);
+  if (isKilled) await member.kill();
+  await calls.release();
+  if (isKilled) await member.start();
+  return `${operation} on ${nameOf(member)}${calls.isHit ? '' : ', never called'}${isKilled ? ', killed' : ''}`;
 }
 
 async function othersWrite({ ground, client }: Scene): Promise<void> {
@@ -263,6 +279,7 @@ export const faults = {
   'one way': oneWay,
   mute,
   'full disk': fullDisk,
+  'stalled disk': stalledDisk,
   wipe,
   rolling,
   lag,
@@ -310,7 +327,12 @@ export function expectRunning({ members }: MixedEnsemble): void {
 }
 
 /** Undoes any fault, even one that failed halfway: restores the network, and makes sure that every member runs. */
-export async function repair({ ensemble, network }: Pick<Scene, 'ensemble' | 'network'>): Promise<void> {
+export async function repair({
+  ensemble,
+  network,
+  calls,
+}: Pick<Scene, 'ensemble' | 'network' | 'calls'>): Promise<void> {
+  await calls.release();
   network.heal();
   for (const member of ensemble.members) {
     member.resume();

@@ -15,6 +15,7 @@ const ours: readonly FaultName[] = [
   'lag',
   'one way',
   'full disk',
+  'stalled disk',
   'wipe',
   'many ephemerals',
   'storm',

@@ -9,6 +9,7 @@ import { Worker } from 'node:worker_threads';
 import { MixedEnsemble, type EnsembleMember } from '../../support/ensemble-members';
 import { root, type MemberKind } from '../../support/member';
 import { freePorts } from '../../support/ports';
+import { StalledCalls } from '../../support/stalled-calls';
 import { frames, rampUp, rotated, StormSession, type StormAddress } from '../../support/storm-session';
 import { removeDir, tempDir } from '../../support/temp';
 import * as pem from '../../support/tls-certificates';
@@ -100,20 +101,24 @@ export class StormScene {
     private readonly ensemble: MixedEnsemble,
     readonly leader: EnsembleMember,
     private readonly addresses: readonly StormAddress[],
+    /** Null unless the storm slows the disk. */
+    readonly calls: StalledCalls | null,
   ) {
     this.expectedEpoch = this.epoch();
   }
 
-  static async start(kind: MemberKind, usesTls: boolean): Promise<StormScene> {
+  static async start(kind: MemberKind, { usesTls = false, slowsDisk = false }): Promise<StormScene> {
     const home = await tempDir('storm');
     const securePorts = usesTls ? await freePorts(3) : [];
     const tls = usesTls ? await tlsLines(home) : null;
+    const calls = slowsDisk ? await StalledCalls.create(home) : null;
     const server = kind === 'apache' ? 'apache 3.9' : kind;
     const ensemble = await MixedEnsemble.start({
       kinds: [server, server, server],
       home,
       tickMs,
       heapMb,
+      env: calls?.env,
       config: { initLimit: 10, syncLimit: 5, ...tls },
       ...(usesTls && { configOf: (id: number) => ({ secureClientPort: securePorts[id - 1]! }) }),
     });
@@ -122,7 +127,7 @@ export class StormScene {
     const addresses = ensemble.members.map(({ host, port }, index) =>
       usesTls ? { host, port: securePorts[index]!, secureContext } : { host, port },
     );
-    return new StormScene(ensemble, await ensemble.leader(), addresses);
+    return new StormScene(ensemble, await ensemble.leader(), addresses, calls);
   }
 
   get members(): readonly EnsembleMember[] {
@@ -131,6 +136,10 @@ export class StormScene {
 
   get followers(): readonly EnsembleMember[] {
     return this.members.filter((member) => member !== this.leader);
+  }
+
+  async settled(): Promise<void> {
+    await this.ensemble.settled();
   }
 
   /** Opens a session on the first of these members. */

@@ -1,6 +1,7 @@
 import type { MemberKind } from '../../support/member';
 import { releases } from '../../support/releases.mjs';
 import { median } from '../median';
+import { purge, removalMs, returning } from './disk';
 import { expiry } from './expiry';
 import { buildReaders, outstandingReads } from './readers';
 import { move, writer } from './saturation';
@@ -20,23 +21,27 @@ import {
 import { herd, restore } from './watches';
 
 interface Storm {
-  readonly clients: number;
+  /** The number of clients, files or writes. */
+  readonly size: number;
   readonly usesTls?: boolean;
-  run(scene: StormScene, clients: number): Promise<Recovery>;
+  readonly slowsDisk?: boolean;
+  run(scene: StormScene, size: number): Promise<Recovery>;
 }
 
 const storms = {
-  expiry: { clients: 10_000, run: (scene, clients) => expiry(scene, clients, false) },
-  'expiry-leader': { clients: 10_000, run: (scene, clients) => expiry(scene, clients, true) },
-  move: { clients: 3_000, run: move },
+  expiry: { size: 10_000, run: (scene, clients) => expiry(scene, clients, false) },
+  'expiry-leader': { size: 10_000, run: (scene, clients) => expiry(scene, clients, true) },
+  move: { size: 3_000, run: move },
   'move-tls': {
-    clients: 3_000,
+    size: 3_000,
     run: (scene, count) => move(scene, count, 2 * sessionTimeoutMs),
     usesTls: true,
   },
-  writer: { clients: 3_000, run: writer },
-  herd: { clients: 10_000, run: herd },
-  restore: { clients: 1_000, run: restore },
+  writer: { size: 3_000, run: writer },
+  herd: { size: 10_000, run: herd },
+  restore: { size: 1_000, run: restore },
+  purge: { size: 1_000, run: purge, slowsDisk: true },
+  returning: { size: 200_000, run: returning },
 } satisfies Record<string, Storm>;
 export type StormName = keyof typeof storms;
 export const stormNames = Object.keys(storms) as readonly StormName[];
@@ -67,6 +72,10 @@ and syncLimit 5. First, ${warmUpSessions} sessions write, watch and close, as a 
   restore        1,000 clients watch the same 1,000 znodes, and reconnect to the
                  next member. Time: until all have restored their watches and
                  read once. Afterwards, every watch must fire.
+  purge          A follower starts with 1,000 old logs, and needs ${removalMs} ms to remove
+                 each. Time: its slowest read from serving until all are gone.
+  returning      A follower returns after 200,000 small writes to a tree of 60 MB.
+                 Time: the leader's slowest read until the follower serves.
 
 Clients have the Java client's timing, with a session timeout of ${sessionTimeoutMs / 1000} s. They pause
 for up to 1 s before they reconnect, so move and restore take at least that long.
@@ -99,7 +108,7 @@ interface Outcome extends Harm {
 const scaled = (count: number, scale: number): number => Math.max(1, Math.round(count * scale));
 
 async function measure(storm: Storm, kind: MemberKind, scale: number): Promise<Outcome> {
-  const scene = await StormScene.start(kind, storm.usesTls ?? false);
+  const scene = await StormScene.start(kind, storm);
   const failures: string[] = [];
   const fail = (error: Error): null => {
     failures.push(error.message);
@@ -108,7 +117,7 @@ async function measure(storm: Storm, kind: MemberKind, scale: number): Promise<O
   try {
     const run = scene
       .warmUp(scaled(warmUpSessions, scale))
-      .then(() => storm.run(scene, scaled(storm.clients, scale)));
+      .then(() => storm.run(scene, scaled(storm.size, scale)));
     const recovery = await within(stormLimitMs, run, () => 'the storm or its setup has not finished').catch(
       fail,
     );
@@ -137,7 +146,7 @@ function rowOf(name: StormName, kind: MemberKind, scale: number, outcomes: reado
   const all = (key: keyof Harm): number[] => outcomes.map((outcome) => outcome[key]);
   const cells = [
     name,
-    format(scaled(storms[name].clients, scale)),
+    format(scaled(storms[name].size, scale)),
     servers[kind],
     failed.length > 0
       ? `failed ${failed.length} of ${outcomes.length}`
@@ -157,7 +166,7 @@ function rowOf(name: StormName, kind: MemberKind, scale: number, outcomes: reado
 export async function benchStorms({ rounds, scale, kinds, names }: StormOptions): Promise<string> {
   await buildReaders();
   const lines = [
-    '| storm | clients | server | time (ms) | extra elections | expired | lost connections | slowest ruok (ms) | details |',
+    '| storm | size | server | time (ms) | extra elections | expired | lost connections | slowest ruok (ms) | details |',
     '| --- | ---: | --- | ---: | ---: | ---: | ---: | ---: | --- |',
   ];
   console.error(lines[0]);
