@@ -7,7 +7,8 @@ import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
 import { tuneHeapGrowth } from './runtime/heap-growth';
-import { createLog, type Log } from './runtime/log';
+import type { Log } from './runtime/log';
+import { openProcessLog, type ProcessLog } from './runtime/process-log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
 import { portFailureLines } from './tools/port-failure';
@@ -21,16 +22,21 @@ const exitUnexpected = 1;
 const exitConfiguration = 2;
 const exitDataFolder = 3;
 
-async function main(): Promise<void> {
-  const log = createLog((text) => process.stdout.write(text));
+async function main(output: ProcessLog): Promise<void> {
+  const { log } = output;
   const { config, warnings } = loadConfig(process.argv.slice(2), process.env);
   for (const warning of warnings) log.warn(warning);
-  const signals = stopOnSignals(log, exitWith);
+  const signals = stopOnSignals(log, (error) => exitWith(output, error));
   const faults = failureInjector(log);
   tuneHeapGrowth();
   const crcHelper = crcThread(new URL(import.meta.url));
   signals.started(
-    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => exitWith(failure, config) }),
+    await startServer(config, {
+      log,
+      faults,
+      crcHelper,
+      onFailure: (failure) => exitWith(output, failure, config),
+    }),
   );
 }
 
@@ -47,17 +53,20 @@ const isHostUnknown = (systemCode: string | undefined): boolean =>
   systemCode === 'ENOTFOUND' || systemCode === 'EAI_AGAIN';
 
 /** Prints one sentence for an error that an operator can fix, and a stack trace for a bug. */
-function exitWith(error: unknown, config: ServerConfig | null = null): never {
+function exitWith(output: ProcessLog, error: unknown, config: ServerConfig | null = null): never {
   const known =
     error instanceof ConfigError || error instanceof StorageError || error instanceof ServerFailure;
   const systemCode = (error as NodeJS.ErrnoException).code;
   const text =
     known || systemCode !== undefined ? (error as Error).message : ((error as Error).stack ?? String(error));
   const lines = [explain(text, systemCode), ...portFailureLines(error, config, process.env)];
-  process.stderr.write(`${lines.join('\n')}\n`);
-  if (error instanceof ServerFailure) process.exit(error.exitCode);
-  if (error instanceof ConfigError || isHostUnknown(systemCode)) process.exit(exitConfiguration);
-  process.exit(error instanceof StorageError ? exitDataFolder : exitUnexpected);
+  output.exit(exitCodeOf(error, systemCode), lines.join('\n'));
+}
+
+function exitCodeOf(error: unknown, systemCode: string | undefined): number {
+  if (error instanceof ServerFailure) return error.exitCode;
+  if (error instanceof ConfigError || isHostUnknown(systemCode)) return exitConfiguration;
+  return error instanceof StorageError ? exitDataFolder : exitUnexpected;
 }
 
 function explain(text: string, systemCode: string | undefined): string {
@@ -68,5 +77,7 @@ function explain(text: string, systemCode: string | undefined): string {
   return text;
 }
 
-if (isMainThread) main().catch(exitWith);
-else void runCrcThread();
+if (isMainThread) {
+  const output = openProcessLog();
+  main(output).catch((error: unknown) => exitWith(output, error));
+} else void runCrcThread();
