@@ -19,7 +19,7 @@ export class KerberosClient {
   async begin(host: string, address: string | null = null): Promise<GssapiClient> {
     const names = await namesOfHost(host, address);
     const { client } = await this.tickets.granting();
-    const services = serviceNames(this.naming, names, this.tickets.config(), client.realm);
+    const services = serviceNames(this.naming, names, await this.tickets.readConfig(), client.realm);
     let unknown: KerberosError | null = null;
     for (const service of services)
       try {

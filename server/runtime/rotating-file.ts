@@ -1,5 +1,6 @@
 import fs from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { access, rename, rm } from 'node:fs/promises';
+import { promisify } from 'node:util';
 
 /**
  * Appends lines to a file in order, in the background, one write at a time. A full file becomes `.1`, `.1` becomes
@@ -103,7 +104,7 @@ export class RotatingFile {
     try {
       while (written < bytes.length) written += await writeTo(this.fd, bytes.subarray(written));
     } catch (error) {
-      if (written > 0) fs.ftruncateSync(this.fd, this.size);
+      if (written > 0) await promisify(fs.ftruncate)(this.fd, this.size);
       throw error;
     }
     this.size += bytes.length;
@@ -112,16 +113,16 @@ export class RotatingFile {
   private async rotate(): Promise<void> {
     const { path, backups } = this.options;
     let older = 0;
-    while (older < backups && fs.existsSync(`${path}.${older + 1}`)) older += 1;
+    while (older < backups && (await exists(`${path}.${older + 1}`))) older += 1;
     if (older === backups) await rm(`${path}.${backups}`);
     for (let number = Math.min(older, backups - 1); number >= 1; number -= 1)
       await rename(`${path}.${number}`, `${path}.${number + 1}`);
     // Another program may have moved the file.
-    if (fs.existsSync(path)) await rename(path, `${path}.1`);
+    if (await exists(path)) await rename(path, `${path}.1`);
     const before = this.fd;
-    this.fd = fs.openSync(path, 'a');
+    this.fd = await promisify(fs.open)(path, 'a');
     this.size = 0;
-    fs.closeSync(before);
+    await promisify(fs.close)(before);
   }
 
   private reportFailure(error: Error): void {
@@ -155,9 +156,15 @@ export class RotatingFile {
     this.begin();
     this.isClosed = true;
     await new Promise<void>((resolve) => (this.whenIdle = resolve));
-    fs.closeSync(this.fd);
+    await promisify(fs.close)(this.fd);
   }
 }
+
+const exists = (path: string): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
+  );
 
 function writeTo(fd: number, bytes: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {

@@ -2,9 +2,10 @@ import { Acceptor } from '@/lib/sasl/kerberos/acceptor';
 import { KerberosError } from '@/lib/sasl/kerberos/error';
 import type { Krb5Config } from '@/lib/sasl/kerberos/krb5-conf';
 import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
-import { loadKrb5Conf, WatchedKeytab } from '@/lib/sasl/kerberos/sources';
+import { loadKrb5Conf } from '@/lib/sasl/kerberos/sources';
 import { GssapiServer } from '@/lib/sasl/gssapi';
 import { CredentialsError } from './credentials-error';
+import { WatchedKeytab } from './watched-keytab';
 
 /** Accepts Kerberos tickets, using the server's keytab and principal, and the realm and clock skew from krb5.conf. */
 

@@ -2,9 +2,8 @@ import fs from 'node:fs';
 import type { Socket } from 'node:net';
 import tls, { type Server, type TLSSocket } from 'node:tls';
 import type { TlsConfig } from '@/server/config/ensemble-config';
-import { CredentialsError } from './credentials-error';
 import { describeSubject, hostnameError } from './peer-names';
-import { secureContexts, type SecureContexts } from './tls-stores';
+import { reloadContexts, secureContexts, storeFiles, type SecureContexts } from './tls-stores';
 import { remoteOf } from './transport';
 
 /**
@@ -29,6 +28,8 @@ export class PeerTls {
   private contexts: SecureContexts;
   private readonly acceptors = new Set<Server>();
   private readonly files: readonly string[];
+  private isReloading = false;
+  private hasChanged = false;
 
   /** Throws a CredentialsError if the stores are unusable. */
   constructor(
@@ -36,26 +37,39 @@ export class PeerTls {
     private readonly log: { info(sentence: string): void; warn(sentence: string): void },
   ) {
     this.contexts = secureContexts(settings);
-    const { keyStore, trustStore, clientKeyStore, serverTrustStore, reloadCertFiles } = settings;
-    const stores = [keyStore, trustStore, clientKeyStore, serverTrustStore].filter((store) => store !== null);
-    this.files = reloadCertFiles ? stores.map(({ location }) => location) : [];
-    for (const file of this.files) fs.watchFile(file, { interval: reloadMs, persistent: false }, this.reload);
+    this.files = settings.reloadCertFiles ? storeFiles(settings) : [];
+    for (const file of this.files)
+      fs.watchFile(file, { interval: reloadMs, persistent: false }, this.changed);
+  }
+
+  private readonly changed = (): void => {
+    this.hasChanged = true;
+    if (!this.isReloading) void this.catchUp();
+  };
+
+  /** One reload at a time, so that an older one cannot finish last. */
+  private async catchUp(): Promise<void> {
+    this.isReloading = true;
+    while (this.hasChanged) {
+      this.hasChanged = false;
+      await this.reload();
+    }
+    this.isReloading = false;
   }
 
   /** Reloads the stores for new connections. Open connections are not affected. */
-  private readonly reload = (): void => {
+  private async reload(): Promise<void> {
     try {
-      this.contexts = secureContexts(this.settings);
+      this.contexts = await reloadContexts(this.settings);
       for (const acceptor of this.acceptors) {
         acceptor.setSecureContext(this.contexts.accept);
         allowPartialTrustChain(acceptor);
       }
       this.log.info(`The stores of ${this.settings.prefix}keyStore and trustStore were reloaded.`);
     } catch (error) {
-      if (!(error instanceof CredentialsError)) throw error;
-      this.log.warn(`${error.message} The certificates read before stay in use.`);
+      this.log.warn(`${(error as Error).message} The certificates read before stay in use.`);
     }
-  };
+  }
 
   /** Starts TLS on an outgoing connection, and calls one of the two callbacks. */
   dial(socket: Socket, host: string, secured: Secured, refused: Refused): void {
@@ -163,7 +177,7 @@ export class PeerTls {
   }
 
   close(): void {
-    for (const file of this.files) fs.unwatchFile(file, this.reload);
+    for (const file of this.files) fs.unwatchFile(file, this.changed);
   }
 }
 

@@ -1,5 +1,6 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import fs from 'node:fs';
+import { readFile as readInPool } from 'node:fs/promises';
 import path from 'node:path';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import type { StoreConfig, TlsConfig, TlsPrefix } from '@/server/config/ensemble-config';
@@ -15,6 +16,7 @@ import { readPkcs12Store } from './key-stores/pkcs12-store';
  * content, not the name: since Java 9, keytool writes PKCS12 into .jks files, and Java reads both.
  */
 
+type ReadFile = (file: string) => Buffer;
 type Read = (content: Buffer, password: string) => StoreContents;
 
 /** The first byte of an ASN.1 sequence, and so of a PKCS12 file. */
@@ -46,17 +48,20 @@ function withPassword<Result>(password: string, open: (spelling: string) => Resu
 }
 
 /** A TLS Secret of Kubernetes has the certificate and its key in two files with fixed names. */
-function readWithKey(location: string): Buffer {
-  const content = fs.readFileSync(location);
-  if (path.basename(location) !== 'tls.crt' || content.includes('PRIVATE KEY-----')) return content;
-  return Buffer.concat([content, fs.readFileSync(path.join(path.dirname(location), 'tls.key'))]);
+const keyFileOf = (location: string): string | null =>
+  path.basename(location) === 'tls.crt' ? path.join(path.dirname(location), 'tls.key') : null;
+
+function readWithKey(location: string, readFile: ReadFile): Buffer {
+  const [content, keyFile] = [readFile(location), keyFileOf(location)];
+  if (keyFile === null || content.includes('PRIVATE KEY-----')) return content;
+  return Buffer.concat([content, readFile(keyFile)]);
 }
 
 /** `key` is the zoo.cfg key, for messages. Throws a CredentialsError. */
 export function readStore(
   key: string,
   { location, text, password }: StoreConfig,
-  readFile: (file: string) => Buffer = fs.readFileSync,
+  readFile: ReadFile = fs.readFileSync,
 ): StoreContents {
   let content: Buffer;
   try {
@@ -103,9 +108,11 @@ export function keyOptions(
   prefix: TlsPrefix,
   store: StoreConfig,
   name: 'keyStore' | 'client.keyStore' = 'keyStore',
+  readFile: ReadFile = fs.readFileSync,
 ): { readonly key: string[]; readonly cert: string[] } {
   const key = `${prefix}${name}.location`;
-  const complete = readStore(key, store, readWithKey).identities.filter(({ chain }) => chain.length > 0);
+  const contents = readStore(key, store, (file) => readWithKey(file, readFile));
+  const complete = contents.identities.filter(({ chain }) => chain.length > 0);
   if (complete.length === 0)
     throw new CredentialsError(`${key}=${store.location} holds no private key with its certificate.`);
   try {
@@ -125,9 +132,10 @@ export function trusted(
   prefix: TlsPrefix,
   store: StoreConfig,
   name: 'trustStore' | 'server.trustStore' = 'trustStore',
+  readFile: ReadFile = fs.readFileSync,
 ): readonly string[] {
   const key = `${prefix}${name}.location`;
-  const found = readStore(key, store).trusted;
+  const found = readStore(key, store, readFile).trusted;
   if (found.length === 0)
     throw new CredentialsError(
       `${key}=${store.location} holds no certificate of an authority; add one with "keytool -importcert -keystore ${store.location} -file ca.pem".`,
@@ -145,13 +153,29 @@ export interface SecureContexts {
   readonly accept: SecureContextOptions;
 }
 
+export function storeFiles({ keyStore, trustStore, clientKeyStore, serverTrustStore }: TlsConfig): string[] {
+  return [keyStore, trustStore, clientKeyStore, serverTrustStore].flatMap((store) => store?.location ?? []);
+}
+
+/** Like `secureContexts`, without blocking. It reads one file at a time, so a stalled disk holds one thread of the pool. */
+export async function reloadContexts(settings: TlsConfig): Promise<SecureContexts> {
+  const contents = new Map<string, Buffer | Error>();
+  for (const file of storeFiles(settings).flatMap((one) => [one, keyFileOf(one) ?? one]))
+    if (!contents.has(file)) contents.set(file, await readInPool(file).catch((error: Error) => error));
+  return secureContexts(settings, (file) => {
+    const content = contents.get(file)!;
+    if (content instanceof Error) throw content;
+    return content;
+  });
+}
+
 /** Reads all stores; throws a CredentialsError. */
-export function secureContexts(settings: TlsConfig): SecureContexts {
+export function secureContexts(settings: TlsConfig, readFile: ReadFile = fs.readFileSync): SecureContexts {
   const { prefix, keyStore, trustStore, clientKeyStore, serverTrustStore, protocols, ciphers } = settings;
   const common = {
-    ...(keyStore === null ? {} : keyOptions(prefix, keyStore)),
+    ...(keyStore === null ? {} : keyOptions(prefix, keyStore, 'keyStore', readFile)),
     // Without an explicit CA list, Node would trust its default CAs.
-    ca: trustStore === null ? [] : [...trusted(prefix, trustStore)],
+    ca: trustStore === null ? [] : [...trusted(prefix, trustStore, 'trustStore', readFile)],
     // As in Java, every certificate of a trust store is a trust anchor, not only a self-signed root.
     allowPartialTrustChain: true,
     minVersion: protocols[0]!,
@@ -162,10 +186,10 @@ export function secureContexts(settings: TlsConfig): SecureContexts {
     dial:
       clientKeyStore === null
         ? common
-        : { ...common, ...keyOptions(prefix, clientKeyStore, 'client.keyStore') },
+        : { ...common, ...keyOptions(prefix, clientKeyStore, 'client.keyStore', readFile) },
     accept:
       serverTrustStore === null
         ? common
-        : { ...common, ca: [...trusted(prefix, serverTrustStore, 'server.trustStore')] },
+        : { ...common, ca: [...trusted(prefix, serverTrustStore, 'server.trustStore', readFile)] },
   };
 }

@@ -1,7 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
 import { KerberosError } from './error';
+import { blockingFiles, type Files } from './files';
 import { isSamePrincipal, parsePrincipal } from './principal';
 import { loadKrb5Conf, loadTicketCache } from './sources';
 
@@ -45,18 +45,18 @@ function expandParameters(name: string): string {
 }
 
 /** Returns the name, and the setting that it comes from. */
-function defaultName(krb5Conf: string | null): readonly [name: string, origin: string] {
+function defaultName(krb5Conf: string | null, files: Files): readonly [name: string, origin: string] {
   if (process.env.KRB5CCNAME) return [process.env.KRB5CCNAME, ' (from KRB5CCNAME)'];
-  const { defaultCacheName } = loadKrb5Conf(krb5Conf);
+  const { defaultCacheName } = loadKrb5Conf(krb5Conf, process.env, files);
   return [
     expandParameters(defaultCacheName ?? '/tmp/krb5cc_%{uid}'),
     ' (from default_ccache_name in krb5.conf)',
   ];
 }
 
-function belongsTo(file: string, named: string): boolean {
+function belongsTo(file: string, named: string, files: Files): boolean {
   try {
-    const { principal } = loadTicketCache(file);
+    const { principal } = loadTicketCache(file, files);
     const wanted = parsePrincipal(named, principal.realm);
     return wanted !== null && isSamePrincipal(principal, wanted);
   } catch {
@@ -65,14 +65,22 @@ function belongsTo(file: string, named: string): boolean {
 }
 
 /** The file `primary` names the cache that `kinit` or `kswitch` selected last. */
-function cacheInCollection(folder: string, principal: string | null): string {
+function primaryName(folder: string, files: Files): string {
   try {
-    const pointer = path.join(folder, 'primary');
-    const primary = path.join(folder, existsSync(pointer) ? readFileSync(pointer, 'utf8').trim() : 'tkt');
+    return files.read(path.join(folder, 'primary')).toString('utf8').trim();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'tkt';
+    throw error;
+  }
+}
+
+function cacheInCollection(folder: string, principal: string | null, files: Files): string {
+  try {
+    const primary = path.join(folder, primaryName(folder, files));
     if (principal === null) return primary;
-    const others = readdirSync(folder).filter((name) => name.startsWith('tkt'));
+    const others = files.list(folder).filter((name) => name.startsWith('tkt'));
     const found = [primary, ...others.map((name) => path.join(folder, name))].find((file) =>
-      belongsTo(file, principal),
+      belongsTo(file, principal, files),
     );
     if (found !== undefined) return found;
   } catch (error) {
@@ -84,11 +92,14 @@ function cacheInCollection(folder: string, principal: string | null): string {
 }
 
 /** Throws a KerberosError, also for a cache that is not a file. */
-export function cacheFileOf({ name: given, principal, krb5Conf }: CacheRequest): string {
-  const [name, origin] = given === null ? defaultName(krb5Conf) : [given, ''];
+export function cacheFileOf(
+  { name: given, principal, krb5Conf }: CacheRequest,
+  files = blockingFiles,
+): string {
+  const [name, origin] = given === null ? defaultName(krb5Conf, files) : [given, ''];
   const [type, rest] = splitCacheName(name);
   if (type === null || type === 'FILE') return rest;
-  if (type === 'DIR') return rest.startsWith(':') ? rest.slice(1) : cacheInCollection(rest, principal);
+  if (type === 'DIR') return rest.startsWith(':') ? rest.slice(1) : cacheInCollection(rest, principal, files);
   throw fileError(
     `the ticket cache ${name}${origin} cannot be read: ${type} caches are not supported; set KRB5CCNAME=FILE:/path/to/cache for both kinit and this program, or use a keytab`,
   );

@@ -110,9 +110,9 @@ function saysUnavailable(reply: Buffer): boolean {
 }
 
 /** Calls `config` for each request, because the file may change. */
-export function kdcLink(config: () => Krb5Config): KdcTransport {
+export function kdcLink(config: () => Krb5Config | Promise<Krb5Config>): KdcTransport {
   return async (realm, request, needsTcp = false) => {
-    const settings = config();
+    const settings = await config();
     const kdcs = await kdcsOf(realm, settings);
     const failed = (settings.unsupportedKdcs.get(realm) ?? []).map(
       (text) => `kdc = ${text} is not supported, only host:port is`,

@@ -1,5 +1,6 @@
 import { cacheFileOf } from './cache-names';
 import { KerberosError, formatKerberosSpan, formatKerberosTime } from './error';
+import { blockingFiles, withoutBlocking } from './files';
 import { KdcClient, type ClientSecret, type TicketRequestOptions } from './kdc-client';
 import { kdcLink } from './kdc-link';
 import { describeKeys, newestKeys, principalsOf } from './keytab';
@@ -35,8 +36,9 @@ export function keytabSecret(
   path: string,
   named: string | null,
   realm: string | null,
+  files = blockingFiles,
 ): { readonly principal: Principal; readonly secret: ClientSecret } {
-  const entries = loadKeytab(path);
+  const entries = loadKeytab(path, files);
   const all = principalsOf(entries);
   const fileError = (message: string): KerberosError => new KerberosError(message, 'file');
   if (all.length === 0) throw fileError(`the keytab ${path} has no keys`);
@@ -67,7 +69,7 @@ export function keytabSecret(
 }
 
 export class Tickets {
-  private readonly kdc = new KdcClient(kdcLink(() => this.config()));
+  private readonly kdc = new KdcClient(kdcLink(() => this.readConfig()));
   private tgt: Credential | null = null;
   /** By the requested name: after a referral, the ticket has another realm. */
   private readonly byService = new Map<
@@ -85,8 +87,13 @@ export class Tickets {
     return loadKrb5Conf(this.login.krb5Conf);
   }
 
-  private options(): TicketRequestOptions {
-    const { types, ticketSeconds, renewSeconds } = this.config();
+  /** Like `config`, without blocking: a member fetches its tickets while it serves. */
+  readConfig(): Promise<Krb5Config> {
+    return withoutBlocking((files) => loadKrb5Conf(this.login.krb5Conf, process.env, files));
+  }
+
+  private async options(): Promise<TicketRequestOptions> {
+    const { types, ticketSeconds, renewSeconds } = await this.readConfig();
     return { types, seconds: ticketSeconds, renewSeconds };
   }
 
@@ -123,14 +130,17 @@ export class Tickets {
   }
 
   private async fromKeytab(path: string, named: string | null): Promise<Credential> {
-    const { principal, secret } = keytabSecret(path, named, this.config().defaultRealm);
-    return this.kdc.login(principal, secret, this.options());
+    const { defaultRealm } = await this.readConfig();
+    const { principal, secret } = await withoutBlocking((files) =>
+      keytabSecret(path, named, defaultRealm, files),
+    );
+    return this.kdc.login(principal, secret, await this.options());
   }
 
   /** Returns the ticket from `kinit`, and renews it if that is possible and due. */
   private async fromCache(named: string | null): Promise<Credential> {
-    const path = cacheFileOf({ ...this.login, name: named });
-    const { principal, credentials } = loadTicketCache(path);
+    const path = await withoutBlocking((files) => cacheFileOf({ ...this.login, name: named }, files));
+    const { principal, credentials } = await withoutBlocking((files) => loadTicketCache(path, files));
     const granter = ticketGranter(principal.realm);
     const found = credentials.findLast(({ service }) => isSamePrincipal(service, granter));
     if (found === undefined)
@@ -150,7 +160,7 @@ export class Tickets {
     const isRenewable = (found.flags & records.ticketFlags.renewable) !== 0 && (renewTill ?? 0) > endTime;
     if (isFresh(found) || !isRenewable) return found;
     const renewed = this.tgt !== null && this.tgt.endTime > endTime ? this.tgt : found;
-    return isFresh(renewed) ? renewed : this.kdc.renew(renewed, this.options());
+    return isFresh(renewed) ? renewed : this.kdc.renew(renewed, await this.options());
   }
 
   /** Schedules the renewal of the cached tickets. Errors are only reported when a ticket is needed. */
@@ -194,8 +204,8 @@ export class Tickets {
   }
 
   private async fetch(service: Principal, granting: Credential): Promise<Credential> {
-    const config = this.config();
-    const options = { ...this.options(), types: config.serviceTypes };
+    const config = await this.readConfig();
+    const options = { ...(await this.options()), types: config.serviceTypes };
     const ticket = await this.kdc.ticketFor(service, granting, options, (from, to) =>
       realmsBetween(config, from, to),
     );

@@ -1,7 +1,7 @@
-import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { delimiter } from 'node:path';
 import { KerberosError } from './error';
+import { blockingFiles, type Files } from './files';
 import { readKeytab, type KeytabEntry } from './keytab';
 import { readKrb5Conf, type Krb5Config } from './krb5-conf';
 import { Krb5ConfError } from './profile';
@@ -11,48 +11,57 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const fileError = (message: string): KerberosError => new KerberosError(message, 'file');
 
-const disk = {
-  readText: (path: string): string => readFileSync(path, 'utf8'),
-  list: (folder: string): string[] => readdirSync(folder),
-};
-
-function isReadable(path: string): boolean {
+/** A folder counts too. */
+function isReadable(path: string, files: Files): boolean {
   try {
-    accessSync(path, constants.R_OK);
+    files.read(path);
     return true;
-  } catch {
-    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EISDIR';
   }
 }
 
 /** Returns `named`, or else the files in KRB5_CONFIG, or else the system's. Like `kinit`, it skips missing ones. */
-function confFiles(named: string | null, environment: Environment): string[] {
+function confFiles(named: string | null, environment: Environment, files: Files): string[] {
   if (named !== null) return [named];
   const listed = (environment.KRB5_CONFIG ?? '').split(delimiter).filter((path) => path !== '');
-  if (listed.length === 0) return ['/etc/krb5.conf'].filter(isReadable);
-  return listed.some(isReadable) ? listed.filter(isReadable) : listed;
+  const readable = (listed.length === 0 ? ['/etc/krb5.conf'] : listed).filter((path) =>
+    isReadable(path, files),
+  );
+  return readable.length > 0 ? readable : listed;
 }
 
 /** Throws a KerberosError. */
-export function loadKrb5Conf(named: string | null, environment: Environment = process.env): Krb5Config {
+export function loadKrb5Conf(
+  named: string | null,
+  environment: Environment = process.env,
+  files = blockingFiles,
+): Krb5Config {
+  const disk = {
+    readText: (path: string) => files.read(path).toString('utf8'),
+    list: (folder: string) => files.list(folder),
+  };
   try {
-    return readKrb5Conf(confFiles(named, environment), disk);
+    return readKrb5Conf(confFiles(named, environment, files), disk);
   } catch (error) {
     if (error instanceof Krb5ConfError) throw fileError(error.message);
     throw error;
   }
 }
 
-function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => Content | string): Content {
+function readWith<Content>(
+  path: string,
+  what: string,
+  files: Files,
+  read: (bytes: Buffer) => Content | string,
+): Content {
   let bytes: Buffer;
   try {
-    bytes = readFileSync(path);
+    bytes = files.read(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const why = {
-      ENOENT: 'there is no such file',
-      EACCES: `the user ${userInfo().username} may not read it`,
-    }[code ?? ''];
+    const denied = code === 'EACCES' ? `the user ${userInfo().username} may not read it` : null;
+    const why = code === 'ENOENT' ? 'there is no such file' : denied;
     throw fileError(`the ${what} ${path} cannot be read: ${why ?? (error as Error).message}`);
   }
   const content = read(bytes);
@@ -61,35 +70,7 @@ function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => 
 }
 
 /** Throws a KerberosError. */
-export const loadKeytab = (path: string): KeytabEntry[] => readWith(path, 'keytab', readKeytab);
-export const loadTicketCache = (path: string): TicketCache => readWith(path, 'ticket cache', readTicketCache);
-
-/** A keytab that is reloaded when its file changes. */
-export class WatchedKeytab {
-  private entries: readonly KeytabEntry[];
-  private changedAt: number;
-
-  /** Throws a KerberosError. */
-  constructor(readonly path: string) {
-    this.entries = loadKeytab(path);
-    this.changedAt = this.time();
-  }
-
-  private time(): number {
-    return statSync(this.path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  }
-
-  /** `isStale` means that a key was missing. If the reload fails, the previous keys stay. */
-  current(isStale: boolean): readonly KeytabEntry[] {
-    if (!isStale) return this.entries;
-    const time = this.time();
-    if (time === this.changedAt) return this.entries;
-    try {
-      this.entries = loadKeytab(this.path);
-      this.changedAt = time;
-    } catch (error) {
-      if (!(error instanceof KerberosError)) throw error;
-    }
-    return this.entries;
-  }
-}
+export const loadKeytab = (path: string, files = blockingFiles): KeytabEntry[] =>
+  readWith(path, 'keytab', files, readKeytab);
+export const loadTicketCache = (path: string, files = blockingFiles): TicketCache =>
+  readWith(path, 'ticket cache', files, readTicketCache);

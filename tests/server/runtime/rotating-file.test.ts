@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { RotatingFile, type RotatingFileOptions } from '@/server/runtime/rotating-file';
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
@@ -76,6 +76,17 @@ test('keeps only the configured number of backups', async () => {
   await log.close();
   expect(fs.readdirSync(home).sort()).toEqual(['audit.log', 'audit.log.1', 'audit.log.2']);
   expect(parts().join('').match(/\d+/g)).toEqual(['14', '15', '16', '17', '18', '19']);
+});
+
+test('makes no blocking call after it is opened', async () => {
+  const log = open();
+  const calls = (['existsSync', 'openSync', 'closeSync', 'writeSync', 'renameSync', 'rmSync'] as const).map(
+    (name) => vi.spyOn(fs, name),
+  );
+  onTestFinished(() => calls.forEach((call) => call.mockRestore()));
+  for (let number = 0; number < 20; number += 1) log.write(`${'a'.repeat(49)}\n`);
+  await log.close();
+  expect(calls.flatMap((call): unknown[] => call.mock.calls)).toEqual([]);
 });
 
 test('buffers lines during a write failure, counts the dropped ones, and reports both once', async () => {
