@@ -43,8 +43,6 @@ export interface ServerConfig {
   readonly unreadEventBytesMax: number;
   /** The limit on unread data over all clients. Above it, the connections with the most are closed first. */
   readonly unreadBytesMax: number;
-  /** Whether a busy server may poll pipelining clients, which saves CPU time and delays their requests. */
-  readonly readBatching: boolean;
   readonly throttle: ThrottleConfig;
 
   readonly preAllocSizeBytes: number;

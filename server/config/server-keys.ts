@@ -81,6 +81,12 @@ function readCompression(draft: ServerDraft, key: string, value: string, faults:
   else draft.snapshotCompression = method === '' ? 'none' : method;
 }
 
+/** Accepts a setting of earlier releases. It can be both in zoo.cfg and a -D property, and gets one warning. */
+function readBatching(_draft: ServerDraft, _key: string, _value: string, faults: ConfigErrors): void {
+  const warning = 'readBatching has no effect: this server reads every request at once. Remove the setting.';
+  if (!faults.warnings.includes(warning)) faults.warn(warning);
+}
+
 /** System properties with the prefix `zookeeper.`, which zoo.cfg omits. */
 export const serverPropertyKeys: Record<string, KeyReader<ServerDraft>> = {
   snapCount: raised('snapCount', 2),
@@ -99,7 +105,7 @@ export const serverPropertyKeys: Record<string, KeyReader<ServerDraft>> = {
   globalOutstandingLimit: amount('globalOutstandingLimit', 1, int31),
   unreadEventsLimitInKb: amount('unreadEventBytesMax', 256, int31, kib),
   unreadLimitInKb: amount('unreadBytesMax', 4_096, int31, kib),
-  readBatching: property('readBatching'),
+  readBatching,
   maxCnxns: amount('maxCnxns', 0, int31),
   clientTcpKeepAlive: property('clientTcpKeepAlive'),
   'nio.sessionlessCnxnTimeout': duration('sessionlessTimeoutMs', 1, int31),
@@ -157,7 +163,6 @@ export function serverDefaults(file: string | null): ServerDraft {
     globalOutstandingLimit: 1000,
     unreadEventBytesMax: 32_768 * kib,
     unreadBytesMax: 262_144 * kib,
-    readBatching: false,
     throttle: makeThrottle(throttleDefaults()),
     preAllocSizeBytes: 65_536 * kib,
     txnLogSizeLimitBytes: -1,

@@ -14,7 +14,6 @@ import type { Backlogs } from './backlogs';
 import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
 import type { OutputPool } from './output-pool';
-import { Inflow, type ReadBatcher } from './read-batcher';
 import { sendPieces, type Pieces } from './send-pieces';
 
 /**
@@ -42,7 +41,6 @@ export interface ConnectionHost {
   readonly clock: Clock;
   readonly pool: OutputPool;
   readonly backlogs: Backlogs;
-  readonly batcher: ReadBatcher | null;
   /** `sessions` is for pings and handshakes, which must not wait behind other clients' requests. */
   readonly lanes: Readonly<Record<'sessions' | 'requests' | 'cleanup', Lane>>;
   readonly nowMs: number;
@@ -70,9 +68,6 @@ export class ClientConnection implements ClientIo {
   readonly acceptedMs: number;
   private readonly reader: FrameReader;
   private readonly io: SocketIo;
-  private readonly inflow: Inflow;
-  /** The frames handled since the last read was reported to the batcher. */
-  private frames = 0;
   private out: JuteWriter | null = null;
   private isDirty = false;
   /** It waits in a lane. */
@@ -108,7 +103,6 @@ export class ClientConnection implements ClientIo {
     this.client = new Client(this, remoteAddress, eventMeter, pipeline.mayRead, subject);
     listener.pipeline.connected(this.client);
     this.io = new SocketIo(socket);
-    this.inflow = new Inflow(this.io);
     this.io.read((chunk) => this.received(chunk));
     socket.on('drain', () => listener.handle(() => this.drained()));
     // Closing a socket is slow enough to need a budget, and thousands of clients can leave at once.
@@ -128,7 +122,6 @@ export class ClientConnection implements ClientIo {
     this.reader.push(chunk);
     if (this.client.phase === 'new' && this.isFourLetterWord()) return;
     const { listener, client } = this;
-    const overlaps = client.outstanding > 0;
     // This limits the reads, and the buffered input, to two chunks per round of the lane.
     if (this.isQueued) this.io.suspend();
     else
@@ -136,8 +129,6 @@ export class ClientConnection implements ClientIo {
         client.phase === 'new' || isPing(chunk) ? listener.lanes.sessions : listener.lanes.requests,
       );
     if (this.isQueued) listener.pipeline.heardFrom(client, listener.clock.monotonicMs());
-    listener.batcher?.noteRead(this.inflow, this.frames, overlaps, listener.nowMs);
-    this.frames = 0;
   }
 
   /** Answers a four-letter word if the connection starts with one. Returns true if there is nothing to pump. */
@@ -203,7 +194,6 @@ export class ClientConnection implements ClientIo {
         reader.putBack();
         return isLate ? 'deadline' : this.hold();
       }
-      this.frames += 1;
       // Only the wait for a full pipeline can make a request stale.
       if (this.fullSinceMs === null) pipeline.receive(client, bytes, start, end, nowMs);
       else pipeline.receive(client, bytes, start, end, nowMs, nowMs - this.fullSinceMs, !this.isClosed);

@@ -16,7 +16,6 @@ import {
   type PortKind,
 } from './client-port';
 import { OutputPool } from './output-pool';
-import { ReadBatcher } from './read-batcher';
 import type { Pieces } from './send-pieces';
 
 /**
@@ -56,7 +55,6 @@ export class ClientListener implements ConnectionHost {
   readonly clock: Clock;
   readonly pool = new OutputPool();
   readonly backlogs: Backlogs;
-  readonly batcher: ReadBatcher | null;
   readonly dirty: ClientConnection[] = [];
   readonly ending: ClientConnection[] = [];
   readonly woken: ClientConnection[] = [];
@@ -87,7 +85,6 @@ export class ClientListener implements ConnectionHost {
     this.lanes = { replication: lane(), sessions: lane(), output: lane(), requests: lane(), cleanup: lane() };
     this.pipeline.runCleanup = (steps) => this.lanes.cleanup.runSteps(steps);
     this.backlogs = new Backlogs(parts.settings.unreadBytesMax);
-    this.batcher = parts.settings.readBatching ? new ReadBatcher(parts.clock) : null;
     const { watch_bytes: watchBytes } = parts.metrics.counters;
     this.eventMeter = {
       eventSent: (bytes) => {

@@ -1,4 +1,4 @@
-import { readSync, writeSync } from 'node:fs';
+import { writeSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
@@ -28,9 +28,6 @@ const handleOf = (socket: Socket): Handle | null => (socket as { _handle?: Handl
 export class SocketIo {
   /** −1 if only the stream may be used. */
   private readonly fd: number;
-  /** Passes on the first bytes of the shared buffer. Null if only the stream reads. */
-  private take: ((length: number) => boolean) | null = null;
-  private isPolling = false;
   private isSuspended = false;
 
   constructor(private readonly socket: Socket) {
@@ -47,7 +44,7 @@ export class SocketIo {
       symbols.find(({ description }) => description === name),
     );
     if (this.fd < 0 || !handle?.useUserBuffer || !buffer || !callback) return;
-    this.take = (length: number): boolean => {
+    const take = (length: number): boolean => {
       const chunk = Buffer.allocUnsafe(length);
       shared.copy(chunk, 0, 0, length);
       if (!this.isFlowing) return socket.push(chunk);
@@ -56,7 +53,7 @@ export class SocketIo {
     };
     // With these fields set, the socket's own three methods would stop and start reading regardless of buffered data.
     const { pause, resume, read } = Readable.prototype;
-    Object.assign(socket, { [buffer]: shared, [callback]: this.take, pause, resume, read });
+    Object.assign(socket, { [buffer]: shared, [callback]: take, pause, resume, read });
     handle.useUserBuffer(shared);
   }
 
@@ -76,41 +73,8 @@ export class SocketIo {
   unsuspend(): void {
     if (!this.isSuspended) return;
     this.isSuspended = false;
-    this.restart();
-  }
-
-  private restart(): void {
     const handle = handleOf(this.socket);
-    if (handle?.reading && !this.isSuspended && !this.isPolling) handle.readStart();
-  }
-
-  /** Until `stopPolling`, only `poll` reads, and arriving data does not wake the process. Returns false if it cannot. */
-  startPolling(): boolean {
-    const handle = handleOf(this.socket);
-    if (this.take === null || !handle?.reading || !this.isFlowing) return false;
-    // `reading` stays set, so the stream does not start the handle again.
-    handle.readStop();
-    this.isPolling = true;
-    return true;
-  }
-
-  /** Reads once. Returns false if the socket is paused, ended or broken, which the stream must handle. */
-  poll(): boolean {
-    // A destroyed socket has closed its descriptor, and a file may have reused the number.
-    if (this.socket.destroyed || !this.isFlowing) return false;
-    if (this.isSuspended) return true;
-    let length: number;
-    try {
-      length = readSync(this.fd, shared, 0, shared.length, null);
-    } catch (error) {
-      return (error as NodeJS.ErrnoException).code === 'EAGAIN';
-    }
-    return length > 0 && this.take!(length);
-  }
-
-  stopPolling(): void {
-    this.isPolling = false;
-    this.restart();
+    if (handle?.reading) handle.readStart();
   }
 
   /** Sends the first `length` bytes. They must stay unchanged while the socket's `writableLength` is above 0. */

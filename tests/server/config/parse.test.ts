@@ -439,3 +439,9 @@ test('reads read-only mode from its system property, and local sessions and reco
     ensemble: null,
   });
 });
+
+test('readBatching is accepted, and one warning says that it has no effect', () => {
+  const { config, warnings } = parse(`${least}readBatching=true\n`, { 'zookeeper.readBatching': 'false' });
+  expect(warnings).toEqual([expect.stringMatching(/^readBatching has no effect/)]);
+  expect(config).not.toHaveProperty('readBatching');
+});

@@ -6,7 +6,6 @@ import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { SocketIo } from '@/server/runtime/socket-io';
-import { Random } from '../../sim/random';
 import { until } from '../../support/wait';
 import { temporaryFolder } from '../storage/folders';
 
@@ -105,61 +104,4 @@ test('a write after close never reaches a file that reuses the descriptor', asyn
   io.write(Buffer.from('late'));
   for (const fd of descriptors) fs.closeSync(fd);
   expect(fs.readFileSync(file, 'utf8')).toBe('');
-});
-
-test('a polled socket is read only by poll, and hands its end to the stream', async () => {
-  const { near, far, io, chunks } = await pair();
-  const other = await pair();
-  io.read((chunk) => chunks.push(chunk));
-  expect(io.startPolling()).toBe(true);
-  expect(io.poll()).toBe(true);
-  await new Promise<void>((resolve) => far.end('waits', resolve));
-  other.far.write('later');
-  await once(other.near, 'data');
-  expect(chunks).toEqual([]);
-  await until('the end is read', () => !io.poll() || undefined);
-  expect(String(chunks)).toBe('waits');
-  io.stopPolling();
-  await once(near, 'close');
-});
-
-test('bytes arrive in order while polling starts and stops between pauses', async () => {
-  const { near, far, io, chunks } = await pair();
-  const bytes = randomBytes(4 << 20);
-  const random = new Random(1);
-  let isPolled = false;
-  let polledChunks = 0;
-  io.read((chunk) => {
-    expect(near.isPaused()).toBe(false);
-    chunks.push(chunk);
-    if (isPolled) polledChunks += 1;
-    else if (random.chance(0.5)) isPolled = io.startPolling();
-    if (random.chance(0.2)) near.pause();
-  });
-  far.end(bytes);
-  while (!near.destroyed) {
-    await nextTurn();
-    if (random.chance(0.5)) near.resume();
-    if (!isPolled || (io.poll() && random.chance(0.8))) continue;
-    io.stopPolling();
-    isPolled = false;
-  }
-  expect(Buffer.concat(chunks).equals(bytes)).toBe(true);
-  expect(polledChunks).toBeGreaterThan(0);
-});
-
-test('a reset closes a polled socket, and a later poll never reads a file that reuses the descriptor', async () => {
-  const { near, far, io, chunks } = await pair();
-  const file = path.join(temporaryFolder(), 'next');
-  fs.writeFileSync(file, 'not a request');
-  io.read((chunk) => chunks.push(chunk));
-  io.startPolling();
-  far.resetAndDestroy();
-  await until('the reset is read', () => !io.poll() || undefined);
-  io.stopPolling();
-  await once(near, 'close');
-  const descriptors = Array.from({ length: 20 }, () => fs.openSync(file, 'r'));
-  expect([io.poll(), io.startPolling()]).toEqual([false, false]);
-  for (const fd of descriptors) fs.closeSync(fd);
-  expect(chunks).toEqual([]);
 });

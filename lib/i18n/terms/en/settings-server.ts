@@ -234,8 +234,8 @@ export const load: SettingTexts['load'] = {
       'Only the bundled server has this setting. Beyond the limit it closes the connections with the most unread data.',
     ],
     readBatching: [
-      'Whether a busy server reads the requests of fast, pipelining clients only every 4 ms, to save CPU time.',
-      'Only the bundled server has this setting. It also delays the locks and watches of these clients.',
+      'Has no effect. The server reads every request at once.',
+      'The bundled server accepts this setting of its earlier releases, and logs a warning when it starts. You can remove it.',
     ],
   },
 };
