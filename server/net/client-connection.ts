@@ -8,8 +8,10 @@ import { Client, type ClientIo } from '@/server/processors/client';
 import { subjectName } from '@/server/processors/distinguished-names';
 import type { Pipeline } from '@/server/processors/pipeline';
 import type { Clock } from '@/server/runtime/clock';
+import type { PollTimes } from '@/server/runtime/poll-times';
 import { SocketIo } from '@/server/runtime/socket-io';
 import type { Lane, Task } from '@/server/runtime/turn-scheduler';
+import { Arrivals } from './arrivals';
 import type { Backlogs } from './backlogs';
 import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
@@ -41,6 +43,7 @@ export interface ConnectionHost {
   readonly clock: Clock;
   readonly pool: OutputPool;
   readonly backlogs: Backlogs;
+  readonly polls: PollTimes;
   /** `sessions` is for pings and handshakes, which must not wait behind other clients' requests. */
   readonly lanes: Readonly<Record<'sessions' | 'requests' | 'cleanup', Lane>>;
   readonly nowMs: number;
@@ -68,12 +71,17 @@ export class ClientConnection implements ClientIo {
   readonly acceptedMs: number;
   private readonly reader: FrameReader;
   private readonly io: SocketIo;
+  private readonly arrivals: Arrivals;
   private out: JuteWriter | null = null;
   private isDirty = false;
   /** It waits in a lane. */
   private isQueued = false;
   /** Its next frame waits until one of its own requests is answered. */
   private awaitsReply = false;
+  /** Its next frame waits until the client reads its replies. */
+  private awaitsClient = false;
+  /** When that wait last ended. The client caused it, so it is not the server's latency. */
+  private drainedMs = 0;
   private ended = false;
   private isClosed = false;
   private reading = true;
@@ -103,6 +111,7 @@ export class ClientConnection implements ClientIo {
     this.client = new Client(this, remoteAddress, eventMeter, pipeline.mayRead, subject);
     listener.pipeline.connected(this.client);
     this.io = new SocketIo(socket);
+    this.arrivals = new Arrivals(socket, listener.polls, this.client.stats);
     this.io.read((chunk) => this.received(chunk));
     socket.on('drain', () => listener.handle(() => this.drained()));
     // Closing a socket is slow enough to need a budget, and thousands of clients can leave at once.
@@ -117,18 +126,28 @@ export class ClientConnection implements ClientIo {
     return (this.reading && !this.ended ? 1 : 0) | (this.socket.writableLength > 0 ? 4 : 0);
   }
 
+  /** The requests that were read, and wait for the server to accept them. */
+  get waitingRequests(): number {
+    return this.ended || this.awaitsClient ? 0 : this.reader.countFrames();
+  }
+
   private received(chunk: Buffer): void {
     if (this.ended) return;
-    this.reader.push(chunk);
+    this.reader.push(chunk, this.arrivals.of(chunk));
     if (this.client.phase === 'new' && this.isFourLetterWord()) return;
     const { listener, client } = this;
     // This limits the reads, and the buffered input, to two chunks per round of the lane.
-    if (this.isQueued) this.io.suspend();
+    if (this.isQueued) this.suspend();
     else
       this.schedule(
         client.phase === 'new' || isPing(chunk) ? listener.lanes.sessions : listener.lanes.requests,
       );
     if (this.isQueued) listener.pipeline.heardFrom(client, listener.clock.monotonicMs());
+  }
+
+  private suspend(): void {
+    this.io.suspend();
+    this.arrivals.stopped();
   }
 
   /** Answers a four-letter word if the connection starts with one. Returns true if there is nothing to pump. */
@@ -177,6 +196,7 @@ export class ClientConnection implements ClientIo {
     if (stop === 'blocked') return this.stopReading();
     if (this.reader.errorMessage !== null && !this.ended) return this.drop(this.reader.errorMessage);
     this.startReading();
+    if (this.socket.readableLength === 0) this.arrivals.caughtUp();
   }
 
   private handleFrames(deadlineMs: number): 'done' | 'blocked' | 'deadline' {
@@ -186,7 +206,9 @@ export class ClientConnection implements ClientIo {
       if (pipeline.isHeld(client)) return this.hold();
       this.spill();
       if (this.ended) break;
-      if (this.unsent > (listener.backlogs.isHigh ? outputBytesReducedMax : outputBytesMax)) return 'blocked';
+      if (this.awaitsClient) this.drainedMs = nowMs;
+      this.awaitsClient = this.unsent > (listener.backlogs.isHigh ? outputBytesReducedMax : outputBytesMax);
+      if (this.awaitsClient) return 'blocked';
       if (!reader.next()) break;
       const { bytes, start, end } = reader;
       const isLate = !isFirst && listener.clock.monotonicMs() >= deadlineMs;
@@ -195,8 +217,10 @@ export class ClientConnection implements ClientIo {
         return isLate ? 'deadline' : this.hold();
       }
       // Only the wait for a full pipeline can make a request stale.
-      if (this.fullSinceMs === null) pipeline.receive(client, bytes, start, end, nowMs);
-      else pipeline.receive(client, bytes, start, end, nowMs, nowMs - this.fullSinceMs, !this.isClosed);
+      const waitedMs = nowMs - (this.fullSinceMs ?? nowMs);
+      const isConnected = this.fullSinceMs === null || !this.isClosed;
+      const arrivedMs = Math.floor(Math.max(reader.arrivedMs, this.drainedMs));
+      pipeline.receive(client, bytes, start, end, nowMs, waitedMs, isConnected, arrivedMs);
     }
     this.fullSinceMs = null;
     return 'done';

@@ -5,6 +5,7 @@ import type { ServerStats } from '@/server/metrics/server-stats';
 import type { Pipeline } from '@/server/processors/pipeline';
 import type { Clock } from '@/server/runtime/clock';
 import type { Log } from '@/server/runtime/log';
+import { PollTimes } from '@/server/runtime/poll-times';
 import type { Lane, Task, TurnScheduler } from '@/server/runtime/turn-scheduler';
 import { Backlogs } from './backlogs';
 import { ClientConnection, type ConnectionHost } from './client-connection';
@@ -55,6 +56,7 @@ export class ClientListener implements ConnectionHost {
   readonly clock: Clock;
   readonly pool = new OutputPool();
   readonly backlogs: Backlogs;
+  readonly polls: PollTimes;
   readonly dirty: ClientConnection[] = [];
   readonly ending: ClientConnection[] = [];
   readonly woken: ClientConnection[] = [];
@@ -84,6 +86,8 @@ export class ClientListener implements ConnectionHost {
     const lane = (): Lane => parts.scheduler.lane();
     this.lanes = { replication: lane(), sessions: lane(), output: lane(), requests: lane(), cleanup: lane() };
     this.pipeline.runCleanup = (steps) => this.lanes.cleanup.runSteps(steps);
+    this.pipeline.hasBacklog = () => this.lanes.requests.hasWaiting;
+    this.polls = new PollTimes(parts.clock);
     this.backlogs = new Backlogs(parts.settings.unreadBytesMax);
     const { watch_bytes: watchBytes } = parts.metrics.counters;
     this.eventMeter = {
@@ -162,6 +166,13 @@ export class ClientListener implements ConnectionHost {
 
   get size(): number {
     return this.connections.size;
+  }
+
+  /** The requests that wait in the connections. The pipeline's limits apply only to those that it has accepted. */
+  get waitingRequests(): number {
+    let count = 0;
+    for (const connection of this.connections) count += connection.waitingRequests;
+    return count;
   }
 
   all(): Iterable<ClientConnection> {

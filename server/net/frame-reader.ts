@@ -10,25 +10,29 @@ export class FrameReader {
   bytes: Buffer = empty;
   start = 0;
   end = 0;
+  /** When the frame's last byte arrived. */
+  arrivedMs = 0;
   /** The error message, once `next` has found an invalid length. */
   errorMessage: string | null = null;
 
   private chunk: Buffer = empty;
+  private chunkMs = 0;
   private at = 0;
   /** Chunks that arrived before the earlier frames were consumed. */
-  private readonly queued: Buffer[] = [];
+  private readonly queued: { readonly chunk: Buffer; readonly arrivedMs: number }[] = [];
   private gathered: Buffer | null = null;
   private gatheredBytes = 0;
   private isPutBack = false;
 
   constructor(private readonly frameBytesMax: number) {}
 
-  push(chunk: Buffer): void {
+  push(chunk: Buffer, arrivedMs = 0): void {
     if (this.at === this.chunk.length && this.queued.length === 0) {
       this.chunk = chunk;
+      this.chunkMs = arrivedMs;
       this.at = 0;
     } else {
-      this.queued.push(chunk);
+      this.queued.push({ chunk, arrivedMs });
     }
   }
 
@@ -36,7 +40,8 @@ export class FrameReader {
   peekInt(): number | null {
     if (this.chunk.length - this.at >= 4) return this.chunk.readInt32BE(this.at);
     if (this.queued.length === 0) return null;
-    this.chunk = Buffer.concat([this.chunk.subarray(this.at), ...this.queued]);
+    this.chunk = Buffer.concat([this.chunk.subarray(this.at), ...this.queued.map(({ chunk }) => chunk)]);
+    this.chunkMs = this.queued.at(-1)!.arrivedMs;
     this.at = 0;
     this.queued.length = 0;
     return this.chunk.length >= 4 ? this.chunk.readInt32BE(0) : null;
@@ -68,6 +73,7 @@ export class FrameReader {
           this.bytes = this.chunk;
           this.start = this.at + 4;
           this.end = this.at = this.start + length;
+          this.arrivedMs = this.chunkMs;
           return true;
         }
       }
@@ -80,6 +86,27 @@ export class FrameReader {
     }
   }
 
+  /** Counts the complete frames that `next` has yet to find. */
+  countFrames(): number {
+    let count = this.isPutBack ? 1 : 0;
+    if (this.at === this.chunk.length && this.queued.length === 0) return count;
+    const begun = this.gathered?.subarray(0, this.gatheredBytes) ?? empty;
+    // A length field or a body may span chunks. `length` collects the field, and then counts down the body.
+    let [fieldBytes, length] = [0, 0];
+    for (const bytes of [begun, this.rest(), ...this.queued.map(({ chunk }) => chunk)]) {
+      for (let at = 0; at < bytes.length;) {
+        for (; fieldBytes < 4 && at < bytes.length; fieldBytes += 1) length = length * 256 + bytes[at++]!;
+        const taken = Math.min(length, bytes.length - at);
+        at += taken;
+        length -= taken;
+        if (fieldBytes < 4 || length > 0) break;
+        count += 1;
+        fieldBytes = 0;
+      }
+    }
+    return count;
+  }
+
   private isLength(length: number): boolean {
     if (length >= 0 && length <= this.frameBytesMax) return true;
     this.errorMessage = `a frame of ${length} bytes is outside 0 to ${this.frameBytesMax}`;
@@ -89,7 +116,8 @@ export class FrameReader {
   private nextChunk(): boolean {
     const next = this.queued.shift();
     // An idle connection must not keep alive the buffer pool that its last chunk is a slice of.
-    this.bytes = this.chunk = next ?? empty;
+    this.bytes = this.chunk = next?.chunk ?? empty;
+    if (next !== undefined) this.chunkMs = next.arrivedMs;
     this.at = 0;
     return next !== undefined;
   }
@@ -131,6 +159,7 @@ export class FrameReader {
     this.bytes = this.gathered!;
     this.start = 4;
     this.end = size;
+    this.arrivedMs = this.chunkMs;
     this.gathered = null;
     return true;
   }

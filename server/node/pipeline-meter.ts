@@ -4,6 +4,7 @@ import { namespaceOf, type ServerMetrics, type SummarySet } from '@/server/metri
 import type { ServerStats } from '@/server/metrics/server-stats';
 import type { Summary } from '@/server/metrics/summary';
 import type { PipelineMeter } from '@/server/processors/meter';
+import type { Clock } from '@/server/runtime/clock';
 import type { StorageEvents } from '@/server/storage/storage';
 import type { ZabMeter } from '@/server/zab/options';
 import { ops } from '@/lib/protocol/ops';
@@ -15,11 +16,11 @@ export function meterOf(
   stats: ServerStats,
   metrics: ServerMetrics,
   isMember: boolean,
+  clock: Clock,
   log?: SessionLog,
 ): PipelineMeter {
   const {
     bytes_received_count: received,
-    response_bytes: sent,
     stale_sessions_expired: expired,
     stale_requests: stale,
     stale_requests_dropped: staleDropped,
@@ -32,36 +33,19 @@ export function meterOf(
   } = metrics.counters;
   const { connection_token_deficit: deficit } = metrics.summaries;
   const { request_throttle_queue_time_ms: throttled } = metrics.percentiles;
-  const { readlatency, updatelatency, write_commitproc_time_ms: waited } = metrics.percentiles;
-  const { local_write_committed_time_ms: committed, read_commitproc_time_ms: readWaited } =
-    metrics.percentiles;
+  const { read_commitproc_time_ms: readWaited } = metrics.percentiles;
   const { outstanding_changes_queued: changed, outstanding_changes_removed: released } = metrics.counters;
   const { request_commit_queued: commits } = metrics.counters;
   const { ttl_node_created_count: ttlsCreated, ttl_node_deleted_count: ttlsDeleted } = metrics.counters;
   const stages = new StageMeter(metrics, isMember);
   const ages = new TxnAges(metrics.percentiles.propagation_latency);
-  const replied = (latencyMs: number, replyBytes: number): void => {
-    stats.packetsSent.add();
-    stats.requestLatency.add(latencyMs);
-    stats.addResponse(replyBytes);
-    sent.add(replyBytes);
-  };
   return {
+    clockMs: () => Math.floor(clock.monotonicMs()),
     requestRead(bytes) {
       stats.packetsReceived.add();
       received.add(bytes);
     },
-    readDone(latencyMs, replyBytes) {
-      replied(latencyMs, replyBytes);
-      readlatency.add(latencyMs);
-    },
-    writeDone(latencyMs, replyBytes) {
-      replied(latencyMs, replyBytes);
-      updatelatency.add(latencyMs);
-      if (!isMember) return;
-      waited.add(latencyMs);
-      committed.add(latencyMs);
-    },
+    ...replyMeter(stats, metrics, isMember),
     operationDone: operationMeter(metrics),
     ttlNodesChanged: (change) => (change > 0 ? ttlsCreated : ttlsDeleted).add(Math.abs(change)),
     prepBegins: (isClose) => stages.prepBegins(isClose),
@@ -105,6 +89,37 @@ export function meterOf(
     quotaExceeded: (path) => metrics.quotaExceededPerNamespace.of(namespaceOf(path))?.add(),
     nodeRead: byNamespace(metrics, metrics.readPerNamespace),
     nodeWritten: byNamespace(metrics, metrics.writePerNamespace),
+  };
+}
+
+function replyMeter(
+  stats: ServerStats,
+  metrics: ServerMetrics,
+  isMember: boolean,
+): Pick<PipelineMeter, 'readDone' | 'writeDone'> {
+  const { response_bytes: sent } = metrics.counters;
+  const { readlatency, updatelatency, write_commitproc_time_ms: waited } = metrics.percentiles;
+  const { local_write_committed_time_ms: committed } = metrics.percentiles;
+  const replied = (replyBytes: number): void => {
+    stats.packetsSent.add();
+    stats.addResponse(replyBytes);
+    sent.add(replyBytes);
+  };
+  return {
+    readDone(latencyMs, replyBytes) {
+      replied(replyBytes);
+      if (latencyMs === null) return;
+      stats.requestLatency.add(latencyMs);
+      readlatency.add(latencyMs);
+    },
+    writeDone(latencyMs, replyBytes) {
+      replied(replyBytes);
+      stats.requestLatency.add(latencyMs);
+      updatelatency.add(latencyMs);
+      if (!isMember) return;
+      waited.add(latencyMs);
+      committed.add(latencyMs);
+    },
   };
 }
 

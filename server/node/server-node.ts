@@ -171,7 +171,8 @@ export abstract class ServerNode {
         ? new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()))
         : null;
     const sessionIds = new SessionIds(serverId, clock.wallMs());
-    const meter = meterOf(this.stats, this.metrics, config.ensemble !== null, sessionLogOf(options.bursts));
+    const sessionLog = sessionLogOf(options.bursts);
+    const meter = meterOf(this.stats, this.metrics, config.ensemble !== null, clock, sessionLog);
     const userOf = new Access(settings).userOf;
     const audit = auditLog === null ? null : new Audit(auditLog, userOf, auditLog.serverUser);
     this.pipeline = new Pipeline(this.database, sessionIds, settings, meter, locals, sasl, audit);

@@ -86,7 +86,9 @@ export class Request {
     bytes: Buffer,
     start: number,
     end: number,
-    readonly receivedMs: number,
+    /** When the pipeline accepted it, and when it reached the server. */
+    readonly acceptedMs: number,
+    readonly arrivedMs: number,
   ) {
     this.body = new JuteReader(bytes, start + 8, end);
     this.xid = getInt(bytes, start);

@@ -19,8 +19,11 @@ export interface PrepMeter {
 
 /** Metrics of the request pipeline (server/metrics). Frame sizes include the length field. */
 export interface PipelineMeter extends PrepMeter {
+  /** The monotonic time in whole ms. Unlike an event's `nowMs`, it advances while the event works. */
+  clockMs(): number;
   requestRead(bytes: number): void;
-  readDone(latencyMs: number, replyBytes: number): void;
+  /** `latencyMs` is null for a reply that says nothing about the server's latency. */
+  readDone(latencyMs: number | null, replyBytes: number): void;
   writeDone(latencyMs: number, replyBytes: number): void;
   /** A request was answered or a session was created. Failed writes do not count. */
   operationDone(type: number): void;

@@ -48,6 +48,8 @@ export class Pipeline implements WriteFinisher {
   private waitingReads = 0;
   /** Runs work that nothing waits for. The listener replaces this to spread the steps over several events. */
   runCleanup = (steps: IterableIterator<void>): void => void Array.from(steps);
+  /** Whether requests wait for their turn before they reach the pipeline. The listener replaces this. */
+  hasBacklog = (): boolean => false;
 
   constructor(
     private readonly database: Database,
@@ -161,7 +163,7 @@ export class Pipeline implements WriteFinisher {
 
   /**
    * Handles one frame, without its length field. `nowMs` is monotonic. `waitedMs` is how long the frame waited because
-   * the pipeline was full, and `isConnected` is whether its client is still connected.
+   * the pipeline was full, and `isConnected` is whether its client is still connected. Its latency begins at `arrivedMs`.
    */
   receive(
     client: Client,
@@ -171,6 +173,7 @@ export class Pipeline implements WriteFinisher {
     nowMs: number,
     waitedMs = 0,
     isConnected = true,
+    arrivedMs = nowMs,
   ): void {
     this.meter.requestRead(end - start + 4);
     client.stats.packetsReceived += 1;
@@ -179,7 +182,7 @@ export class Pipeline implements WriteFinisher {
     if (client.phase === 'new')
       return this.connections.connect(client, bytes.subarray(start, end), this.path, nowMs);
     if (end - start < 8) return client.io.drop(`a request of ${end - start} bytes has no header`);
-    const request = new Request(client, bytes, start, end, nowMs);
+    const request = new Request(client, bytes, start, end, nowMs, arrivedMs);
     const { xid, type } = request;
     const kind = opKind(type);
     if (kind === opKinds.auth) return this.authentication.auth(client, xid, bytes, start + 8, end);
@@ -220,7 +223,7 @@ export class Pipeline implements WriteFinisher {
 
   private handleRead(request: Request): void {
     const { client } = request;
-    if (client.writesBegun === client.writesDone) return this.answerRead(request, request.receivedMs);
+    if (client.writesBegun === client.writesDone) return this.answerRead(request, request.acceptedMs);
     client.waitingReads.push(request);
     this.waitingReads += 1;
   }
@@ -228,10 +231,10 @@ export class Pipeline implements WriteFinisher {
   /** A sync is ordered like a write: later requests of its session are answered after it. */
   private handleSync(request: Request): void {
     if (!this.path!.canLag) return this.handleRead(request);
-    const { client, xid, receivedMs } = request;
+    const { client, xid, acceptedMs } = request;
     client.writesBegun += 1;
     client.syncs.push(request);
-    this.path!.sync(client, xid, receivedMs);
+    this.path!.sync(client, xid, acceptedMs);
   }
 
   syncDone(client: Client, nowMs: number): void {
@@ -242,17 +245,32 @@ export class Pipeline implements WriteFinisher {
     if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
   }
 
-  private answerRead({ client, type, xid, body, authInfo, receivedMs }: Request, nowMs: number): void {
+  private answerRead({ client, type, xid, body, authInfo, arrivedMs }: Request, nowMs: number): void {
     const sent = this.reads.answer(client, type, xid, body, authInfo);
-    client.stats.packetsSent += 1;
-    client.stats.answered(shortName(type), xid, this.database.tree.lastZxid, nowMs, nowMs - receivedMs);
-    this.meter.readDone(nowMs - receivedMs, sent);
+    const latencyMs = this.answered(client, type, xid, this.database.tree.lastZxid, arrivedMs, nowMs);
+    // Pings overtake waiting requests, so those of many idle clients would hide a backlog in the mean.
+    this.meter.readDone(type === ops.ping.code && this.hasBacklog() ? null : latencyMs, sent);
     this.meter.operationDone(type);
     if (type === ops.closeSession.code) this.endLocal(client, client.session!);
   }
 
+  /** Records a reply in the connection's statistics, and returns its latency. */
+  private answered(
+    { stats }: Client,
+    type: number,
+    xid: number,
+    zxid: bigint,
+    arrivedMs: number,
+    nowMs: number,
+  ): number {
+    const doneMs = Math.max(nowMs, this.meter.clockMs());
+    stats.packetsSent += 1;
+    stats.answered(shortName(type), xid, zxid, doneMs, doneMs - arrivedMs);
+    return doneMs - arrivedMs;
+  }
+
   private handleWrite(request: Request, session: Session): void {
-    const { client, type, xid, body, receivedMs: nowMs } = request;
+    const { client, type, xid, body, acceptedMs: nowMs, arrivedMs } = request;
     // Requests that follow a close are dropped, as they would be after the session has ended.
     if (type === ops.closeSession.code) session.closing = true;
     let ephemeralFault = 0;
@@ -263,7 +281,7 @@ export class Pipeline implements WriteFinisher {
       ephemeralFault = this.upgrade(client, session, type, request.peek(), nowMs);
     }
     client.writesBegun += 1;
-    this.submit(client, nowMs, {
+    this.submit(client, arrivedMs, {
       type,
       xid,
       sessionId: session.sessionId,
@@ -337,10 +355,7 @@ export class Pipeline implements WriteFinisher {
     if (type === ops.createSession.code) return this.connections.created(client, txn.clientId, nowMs);
     if (client.phase !== 'open') return;
     if (txn.err === errorCodes.SESSIONMOVED) return client.io.drop('its session is served by another server');
-    const latencyMs = nowMs - write.receivedMs;
-    client.stats.packetsSent += 1;
-    client.stats.answered(shortName(type), txn.cxid, txn.zxid, nowMs, latencyMs);
-    this.meter.writeDone(latencyMs, sent);
+    this.meter.writeDone(this.answered(client, type, txn.cxid, txn.zxid, write.receivedMs, nowMs), sent);
     if (type === ops.closeSession.code) return endConnection(client);
     if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
   }
@@ -358,7 +373,7 @@ export class Pipeline implements WriteFinisher {
       client.waitingReads.shift();
       this.waitingReads -= 1;
       this.answerRead(read, nowMs);
-      this.meter.readWaited(nowMs - read.receivedMs);
+      this.meter.readWaited(nowMs - read.acceptedMs);
       client.io.spill();
     }
   }

@@ -15,6 +15,7 @@ export interface PendingWrite {
   readonly type: number;
   /** Null for the server's own writes (session expiry, container deletion) and those of other servers' clients. */
   readonly client: Client | null;
+  /** When the request reached this server. Its latency begins there. */
   readonly receivedMs: number;
   readonly asked?: AuditDetails | null | undefined;
   readonly withStat?: ReadonlySet<number> | null | undefined;

@@ -85,7 +85,8 @@ export async function serveFrozen(database: Database, folder: string, token: str
   const settings = { ...config, znodesMax: 0, limitShares: () => 1, random: Math.random };
   const locals = new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()));
   const sessionIds = new SessionIds(0, clock.wallMs());
-  const pipeline = new Pipeline(database, sessionIds, settings, meterOf(stats, metrics, false), locals);
+  const meter = meterOf(stats, metrics, false, clock);
+  const pipeline = new Pipeline(database, sessionIds, settings, meter, locals);
   const { dataDir } = dataFolders(config);
   const common = { stats, metrics, pipeline, clock };
   const view = createView({

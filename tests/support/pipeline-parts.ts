@@ -3,6 +3,7 @@ import type { PipelineSettings } from '@/server/processors/settings';
 
 /** Measures nothing. */
 export const silentMeter: PipelineMeter = {
+  clockMs: () => 0,
   requestRead() {},
   readDone() {},
   writeDone() {},

@@ -100,3 +100,24 @@ test('peeks at the first four bytes without consuming them', () => {
   expect(reader.peekInt()).toBe(Buffer.from('ruok').readInt32BE(0));
   expect(reader.rest().toString()).toBe('ruok\n');
 });
+
+test('counts the waiting frames and dates each by its last byte, however the stream is cut', () => {
+  const ends = payloads.map((_, at) => Buffer.concat(payloads.slice(0, at + 1).map(frame)).length);
+  const steps = fc.array(fc.record({ bytes: fc.oneof(fc.nat(6), fc.nat(900)), reads: fc.nat(2) }));
+  fc.assert(
+    fc.property(steps, fc.boolean(), (all, putsBack) => {
+      const reader = new FrameReader(limit);
+      const cuts: number[] = [];
+      let found = 0;
+      for (const { bytes, reads } of all) {
+        const from = cuts.at(-1) ?? 0;
+        reader.push(stream.subarray(from, from + bytes), cuts.length);
+        cuts.push(from + bytes);
+        for (let read = 0; read < reads && reader.next(); read += 1, found += 1)
+          expect(reader.arrivedMs).toBe(cuts.findIndex((cut) => cut >= ends[found]!));
+        if (putsBack && reader.next()) reader.putBack();
+        expect(found + reader.countFrames()).toBe(ends.filter((end) => end <= from + bytes).length);
+      }
+    }),
+  );
+});
