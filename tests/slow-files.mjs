@@ -20,9 +20,10 @@ export const slowFiles = {
     jobs/released-results jobs/restored-queues jobs/permissions
     jobs/copies jobs/stated-access jobs/shutdown jobs/wide-parent transfer/exports`,
   'lib/services/core': `
-    access/hidden-names journal/broken-changes parser-pool/limits probes/address-watch probes/kept-readings
+    access/hidden-names journal/broken-changes parser-pool/limits probes/address-monitor probes/kept-readings
     probes/member-limits`,
-  'lib/services/ensemble': 'agreement/comparison folders/folder-watch metrics/early-rounds restarts/rolling',
+  'lib/services/ensemble':
+    'agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling',
   'lib/services/entry': `
     assistant-answer assistants login/oidc managed-clusters/connection-test snapshots/upload users/users`,
   'lib/services/health': `

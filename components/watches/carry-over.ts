@@ -5,20 +5,20 @@ import { useTranslations } from 'use-intl';
 import { useStorageOwner } from '@/components/account/visitor';
 import { useToast } from '@/components/ui/toast';
 import { useWatchRequests } from '@/lib/queries/saved-watches';
-import { storedWatches, type StoredWatch } from './stored-watches';
+import { browserWatches, type BrowserWatch } from './browser-watches';
 import { uploadWatches } from './upload-watches';
 
-export interface StoredWatchActions {
+export interface BrowserWatchActions {
   /** Removes each watch from the storage once the console has it. Resolves with the number of failures. */
-  readonly upload: (watches: readonly StoredWatch[]) => Promise<number>;
+  readonly upload: (watches: readonly BrowserWatch[]) => Promise<number>;
   readonly discard: (path: string) => void;
 }
 
-export function useStoredWatchActions(cluster: string): StoredWatchActions {
+export function useBrowserWatchActions(cluster: string): BrowserWatchActions {
   const owner = useStorageOwner(cluster);
   const requests = useWatchRequests(cluster);
-  const update = (change: (watch: StoredWatch) => readonly StoredWatch[]): void =>
-    storedWatches.write(owner, JSON.stringify(storedWatches.read(owner).flatMap(change)));
+  const update = (change: (watch: BrowserWatch) => readonly BrowserWatch[]): void =>
+    browserWatches.write(owner, JSON.stringify(browserWatches.read(owner).flatMap(change)));
   return {
     async upload(watches) {
       const failures = await uploadWatches(cluster, requests, watches);
@@ -38,12 +38,12 @@ export function CarryOver({ cluster }: { readonly cluster: string }): null {
   const t = useTranslations('watches.stored');
   const toast = useToast();
   const owner = useStorageOwner(cluster);
-  const { upload } = useStoredWatchActions(cluster);
+  const { upload } = useBrowserWatchActions(cluster);
   const hasStarted = useRef(false);
   useEffect(() => {
     if (hasStarted.current) return;
     hasStarted.current = true;
-    const due = storedWatches.read(owner).filter(({ failure }) => failure?.isRefusal !== true);
+    const due = browserWatches.read(owner).filter(({ failure }) => failure?.isRefusal !== true);
     if (due.length === 0) return;
     void upload(due).then(
       (count) =>

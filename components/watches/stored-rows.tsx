@@ -13,12 +13,12 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { useVisibility } from '@/lib/queries/permissions';
 import { noEntries, storedLog, visibleEntries, type StoredEntry } from './stored-log';
-import { useStoredWatches } from './stored-watches';
+import { useBrowserWatches } from './browser-watches';
 import type { WatchedScope } from './watch-notes';
 
 export function useStoredEntries({ cluster, watches, selected }: WatchedScope): readonly StoredEntry[] {
   const owner = useStorageOwner(cluster);
-  const notUploaded = useStoredWatches(owner);
+  const notUploaded = useBrowserWatches(owner);
   const entries = useSyncExternalStore(
     storedLog.subscribe,
     () => storedLog.read(owner),

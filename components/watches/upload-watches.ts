@@ -2,7 +2,7 @@ import { ApiError, errorStatus } from '@/lib/api/errors';
 import type { WatchScope } from '@/lib/api/watch-modes';
 import type { WatchRequests, WatchUpdate } from '@/lib/queries/saved-watches';
 import { newWatches } from './new-watches';
-import type { StoredWatch, UploadFailure } from './stored-watches';
+import type { BrowserWatch, UploadFailure } from './browser-watches';
 
 /** Adds watches from a link or from browser storage to those in the console. */
 
@@ -10,7 +10,7 @@ const widerMode = (one: WatchScope, other: WatchScope): WatchScope =>
   one === other ? one : one === 'subtree' || other === 'subtree' ? 'subtree' : 'node';
 
 /** Returns one update for each path that needs one. An existing watch is never narrowed, muted or unmuted. */
-export function updatesFor(existing: readonly StoredWatch[], added: readonly StoredWatch[]): WatchUpdate[] {
+export function updatesFor(existing: readonly BrowserWatch[], added: readonly BrowserWatch[]): WatchUpdate[] {
   const modes = new Map(existing.map(({ path, mode }) => [path, mode]));
   const updates = new Map<string, WatchUpdate>();
   for (const { path, mode: wanted, isMuted } of added) {
@@ -38,7 +38,7 @@ function failureOf(error: unknown): UploadFailure {
 export async function uploadWatches(
   cluster: string,
   requests: WatchRequests,
-  watches: readonly StoredWatch[],
+  watches: readonly BrowserWatch[],
 ): Promise<ReadonlyMap<string, UploadFailure>> {
   const failures = new Map<string, UploadFailure>();
   const fail = (failed: readonly { readonly path: string }[], failure: UploadFailure): void => {

@@ -8,7 +8,7 @@ import { Link } from '@/components/ui/link';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { pagePaths } from '@/lib/queries/paths';
 import { useSavedWatches } from '@/lib/queries/saved-watches';
-import { useStoredWatches } from './stored-watches';
+import { useBrowserWatches } from './browser-watches';
 
 const active = onDemand(() => import('./active-watches'));
 const carryOver = onDemand(() => import('./carry-over'));
@@ -18,7 +18,7 @@ export function WatchIndicator({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches');
   const list = useSavedWatches(cluster).data;
   const hasWatches = list !== undefined && list.watches.length > 0;
-  const hasStored = useStoredWatches(useStorageOwner(cluster)).length > 0 && list !== undefined;
+  const hasStored = useBrowserWatches(useStorageOwner(cluster)).length > 0 && list !== undefined;
   const impl = useOnDemand(active, hasWatches);
   const stored = useOnDemand(carryOver, hasStored);
   return (

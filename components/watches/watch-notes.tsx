@@ -8,8 +8,8 @@ import { Button } from '@/components/ui/button';
 import { ReadablePath } from '@/components/ui/readable-path';
 import { useErrorLine } from '@/components/ui/server-text';
 import type { SavedWatch } from '@/lib/api/saved-watches';
-import { useStoredWatchActions } from './carry-over';
-import { useStoredWatches, type StoredWatch } from './stored-watches';
+import { useBrowserWatchActions } from './carry-over';
+import { useBrowserWatches, type BrowserWatch } from './browser-watches';
 import { useWatchList } from './use-watch-list';
 import { useWatchTexts } from './use-watch-texts';
 
@@ -82,14 +82,14 @@ export function WatchNotes({ cluster, watches }: WatchedScope) {
 }
 
 /** Lists the watches in browser storage that the console has not accepted. */
-export function StoredWatchNotes({ cluster }: { readonly cluster: string }) {
+export function BrowserWatchNotes({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('watches');
   const common = useTranslations('common');
   const errorLine = useErrorLine();
-  const { upload, discard } = useStoredWatchActions(cluster);
-  const failed = useStoredWatches(useStorageOwner(cluster)).filter(({ failure }) => failure !== undefined);
+  const { upload, discard } = useBrowserWatchActions(cluster);
+  const failed = useBrowserWatches(useStorageOwner(cluster)).filter(({ failure }) => failure !== undefined);
   const [busyPath, setBusyPath] = useState<string | null>(null);
-  const retry = async (watch: StoredWatch): Promise<void> => {
+  const retry = async (watch: BrowserWatch): Promise<void> => {
     setBusyPath(watch.path);
     await upload([watch]);
     setBusyPath(null);

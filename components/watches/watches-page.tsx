@@ -14,12 +14,12 @@ import { AddWatchDialog } from './add-watch';
 import { ChangesPane, type ChangesPaneProps } from './changes-pane';
 import { NotificationsMenu } from './notifications-menu';
 import { StoredRows, useStoredEntries } from './stored-rows';
-import { useStoredWatches } from './stored-watches';
+import { useBrowserWatches } from './browser-watches';
 import { useLinkedWatches } from './use-linked-watches';
 import { useWatchView } from './use-watch-view';
 import { useVisit } from './visit';
 import { WatchList } from './watch-list';
-import { StoredWatchNotes } from './watch-notes';
+import { BrowserWatchNotes } from './watch-notes';
 
 export interface WatchesPageProps extends Pick<ChangesPaneProps, 'everyChange'> {
   readonly cluster: string;
@@ -41,7 +41,9 @@ export function WatchesPage({ cluster, everyChange }: WatchesPageProps) {
   const [{ selected }, setView] = useWatchView();
   const [isAdding, setAdding] = useState(false);
   const isLinking = useLinkedWatches(cluster);
-  const isUploading = useStoredWatches(useStorageOwner(cluster)).some(({ failure }) => failure === undefined);
+  const isUploading = useBrowserWatches(useStorageOwner(cluster)).some(
+    ({ failure }) => failure === undefined,
+  );
   const retry = (): void => void refetch();
   const onSelect = (path: string | null): void => setView({ selected: path, znode: null });
   return (
@@ -53,7 +55,7 @@ export function WatchesPage({ cluster, everyChange }: WatchesPageProps) {
           {t('add')}
         </Button>
       </PageHeader>
-      <StoredWatchNotes cluster={cluster} />
+      <BrowserWatchNotes cluster={cluster} />
       {list !== undefined && error !== null && <ErrorNote error={error} onRetry={retry} className="mb-3" />}
       {mayWatch === false ? (
         <EmptyState icon={Eye} title={t('unavailable')} className={box}>

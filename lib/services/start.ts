@@ -16,21 +16,21 @@ import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
 import { settleJobsOnEachSession } from '@/lib/services/bulk/jobs/lifecycle/settle-job';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
-import { startElectionWatches } from '@/lib/services/ensemble/elections/election-watch';
+import { startElectionMonitors } from '@/lib/services/ensemble/elections/election-monitor';
 import { startRecorders } from '@/lib/services/history/recorder/control';
 import { startWatches } from '@/lib/services/history/watches/cluster-watches';
 import { startWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { recoveryBuilds } from '@/lib/services/history/restore/builds';
 import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
-import { startRecoveryWatches } from '@/lib/services/health/recovery/watch';
+import { startRecoveryMonitors } from '@/lib/services/health/recovery/recovery-monitor';
 import { uploads } from '@/lib/services/bulk/transfer/uploads';
 import { auditReloads } from '@/lib/services/core/audit/reloads';
 import { followConnectionSettings } from '@/lib/services/core/clusters/follow-settings';
 import { followProbeSettings } from '@/lib/services/core/latency/cluster-probe';
 import { followSchemaFiles } from '@/lib/services/tree/protobuf/schemas';
 import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
-import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
+import { startDiskMonitor } from '@/lib/services/health/storage/disk-monitor';
 import { Task } from '@/lib/services/core/periodic/tasks';
 import { startCheckingDatabases } from '@/lib/services/health/tasks/database-checks';
 import {
@@ -45,7 +45,7 @@ import { journalSafely } from '@/lib/services/core/journal/journal';
 const starts: readonly (() => unknown)[] = [
   // The first call starts counting the running time.
   retentionNow,
-  startDiskWatch,
+  startDiskMonitor,
   // The others must know whether the console is on standby.
   startArchives,
   followConnectionSettings,
@@ -54,8 +54,8 @@ const starts: readonly (() => unknown)[] = [
   auditReloads,
   startSampler,
   startCollectingLoad,
-  startRecoveryWatches,
-  startElectionWatches,
+  startRecoveryMonitors,
+  startElectionMonitors,
   backupScheduler,
   settleOnEachSession,
   settleJobsOnEachSession,

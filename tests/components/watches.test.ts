@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Announcer } from '@/components/watches/announcer';
 import { NoticePace, promptMax, quietMs } from '@/components/watches/notice-pace';
 import { parseStoredLog, visibleEntries } from '@/components/watches/stored-log';
-import { parseStoredWatches } from '@/components/watches/stored-watches';
+import { parseBrowserWatches } from '@/components/watches/browser-watches';
 import { updatesFor, uploadWatches } from '@/components/watches/upload-watches';
 import { fullList, parseLinkedWatches, parseStoredList } from '@/components/watches/watch-address';
 import { ApiError } from '@/lib/api/errors';
@@ -15,7 +15,7 @@ describe('browser storage', () => {
   test.each([null, '', 'null', '7', '{}', '[null,{"path":"/a","mode":"other"}]', '{"entries":[null]}'])(
     'counts as empty if it is damaged (%s)',
     (text) => {
-      expect(parseStoredWatches(text)).toEqual([]);
+      expect(parseBrowserWatches(text)).toEqual([]);
       expect(parseStoredLog(text)).toEqual([]);
     },
   );

@@ -4,7 +4,7 @@ import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import { readSpans } from '@/lib/data/history/spans';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { firstSettings } from '@/lib/services/ensemble/members/settings-watch';
+import { firstSettings } from '@/lib/services/ensemble/members/settings-monitor';
 import { build } from '@/server/recover/build';
 import { MemberFolder } from '../server/source/histories';
 import { connectTo } from '../support/connect';

@@ -7,7 +7,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { startMember } from '../support/member';
 import { until } from '../support/wait';
 import { checkDisk } from '@/lib/services/core/disk/disk-state';
-import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
+import { startDiskMonitor } from '@/lib/services/health/storage/disk-monitor';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { cluster, startServices } from '../support/console-host';
 import { mountSmallDisk } from '../support/small-disk';
@@ -27,7 +27,7 @@ test('a recorder that a full disk has ended starts again as soon as there is roo
     await Promise.all([member.stop(), removeDir(folder)]);
   });
   client.connect();
-  startDiskWatch();
+  startDiskMonitor();
   const recorder = clusterRecorder(recorded);
   recorder.start();
   await until('it records', () => recorder.isInSync || undefined);

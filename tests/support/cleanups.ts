@@ -6,7 +6,7 @@ import { defaultPace } from '@/lib/data/subtree/pace-control';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isWithin } from '@/lib/protocol/path';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { journal } from '@/lib/services/core/journal/journal';
 import { Random } from '../sim/random';
 import { plan, run } from './import-jobs';
@@ -21,7 +21,7 @@ export const smallLimit = { juteMaxBuffer: 3_500 };
 
 /** Measured sizes follow the machine's load. They decide the order of a plan, and so what each transaction deletes. */
 export function fixBatchSizes(): void {
-  for (const load of consoleHost().settings.clusters.map((one) => loadWatchOf(one))) {
+  for (const load of consoleHost().settings.clusters.map((one) => loadMonitorOf(one))) {
     vi.spyOn(load, 'batchSize').mockResolvedValue(defaultPace.batchSize);
     vi.spyOn(load, 'transactionSize').mockResolvedValue(defaultPace.transactionSize);
   }

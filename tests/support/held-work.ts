@@ -1,6 +1,6 @@
 import { onTestFinished, vi, type MockInstance } from 'vitest';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 
 /**
@@ -30,7 +30,7 @@ async function hold(after: number, start: Start, watch: (pass: Pass) => MockInst
 
 /** Holds a transaction of a job, which is already in the journal. */
 export function holdTransaction(cluster: string, after: number, start: Start): Promise<Release> {
-  const load = loadWatchOf(findCluster(cluster));
+  const load = loadMonitorOf(findCluster(cluster));
   const timeWrite = load.timeWrite.bind(load);
   return hold(after, start, (pass) =>
     vi

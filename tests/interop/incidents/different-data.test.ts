@@ -7,7 +7,7 @@ import type { MembersView } from '@/lib/api/members';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
-import { agreementWatch } from '@/lib/services/ensemble/agreement/agreement-watch';
+import { agreementMonitor } from '@/lib/services/ensemble/agreement/agreement-monitor';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { MixedEnsemble, type EnsembleMember, type EnsembleOptions } from '../../support/ensemble-members';
 import type { ServerKind } from '../../support/member';
@@ -139,8 +139,8 @@ test.each(scenes)(
     // Far more rounds than usual, without digests, and for longer than a proof takes.
     const beganAt = Date.now();
     for (let round = 0; isBusy && (round < 30 || Date.now() - beganAt < 5_000); round += 1) {
-      await agreementWatch(settings).compareWith(new Map());
-      expect(agreementWatch(settings).look(Date.now()).differences).toEqual([]);
+      await agreementMonitor(settings).compareWith(new Map());
+      expect(agreementMonitor(settings).look(Date.now()).differences).toEqual([]);
     }
 
     // A follower that misses many writes gets a snapshot, which would repair it.
@@ -166,7 +166,7 @@ test.each(scenes)(
     await victim.start();
     await victim.serving();
     await until('it is repaired', async () => {
-      await agreementWatch(settings).compareWith(new Map());
+      await agreementMonitor(settings).compareWith(new Map());
       const { body } = await callRoute(members.POST, 'POST', 'shop');
       const { result, withoutDigest } = (body.reading as MembersView).agreement;
       // The repaired member logs its first digest up to 128 transactions later.

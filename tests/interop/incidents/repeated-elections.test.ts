@@ -4,7 +4,7 @@ import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { epochOf } from '@/lib/protocol/zxid';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { electionWatch } from '@/lib/services/ensemble/elections/election-watch';
+import { electionMonitor } from '@/lib/services/ensemble/elections/election-monitor';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 import { MixedEnsemble, type EnsembleOptions } from '../../support/ensemble-members';
 import { until } from '../../support/wait';
@@ -26,7 +26,7 @@ async function startScene(options: EnsembleOptions) {
   );
   let host = startServices([settings]);
   onTestFinished(() => host.stop());
-  const recent = () => electionWatch(settings).recent(Date.now());
+  const recent = () => electionMonitor(settings).recent(Date.now());
   const settled = async (): Promise<void> => {
     await ensemble.allServing();
     await until('the console has seen the leader', async () => {

@@ -3,7 +3,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { defaultPace } from '@/lib/data/subtree/pace-control';
-import { loadWatchOf } from './load-watch';
+import { loadMonitorOf } from './load-monitor';
 
 /** The rate limits of a cluster. All work of one kind shares a limit. */
 export interface Paces {
@@ -17,6 +17,6 @@ export interface Paces {
 
 export const pacesOf = perCluster('paces', (cluster: ClusterSettings): Paces => ({
   reads: new Pacer(defaultPace.readsPerSecond),
-  scans: new Pacer(() => loadWatchOf(cluster).pace.readsPerSecond),
-  writes: new Pacer(() => loadWatchOf(cluster).pace.writesPerSecond),
+  scans: new Pacer(() => loadMonitorOf(cluster).pace.readsPerSecond),
+  writes: new Pacer(() => loadMonitorOf(cluster).pace.writesPerSecond),
 }));

@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { walkTree, type TreeReader, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { clusterSession } from './sessions';
-import { loadWatchOf } from './load-watch';
+import { loadMonitorOf } from './load-monitor';
 import { knownRequestLimit } from './request-limit';
 import { pacesOf } from './paces';
 import { requireCurrent } from './require-current';
@@ -29,7 +29,7 @@ export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): 
   return {
     run: (work) => withReconnectRetry(cluster, cancelled, work),
     reads: pacesOf(cluster).scans,
-    load: loadWatchOf(cluster),
+    load: loadMonitorOf(cluster),
     juteMaxBuffer: cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id),
   };
 }

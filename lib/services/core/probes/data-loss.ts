@@ -45,7 +45,7 @@ function lossBetween(before: Head, after: Head): DataLoss['evidence'] {
   ];
 }
 
-export class DataLossWatch {
+export class DataLossMonitor {
   private newest: Head | null = null;
   private suspected: DataLoss | null = null;
   /** Each member's last reading that showed no loss of its own data. */

@@ -1,7 +1,7 @@
 import type { LeaderTerm } from '@/lib/api/overview';
 import { isInFuture } from '@/lib/base/clock-history';
 import type { TermStore } from '../databases/terms';
-import { DataLossWatch } from './data-loss';
+import { DataLossMonitor } from './data-loss';
 import { type Contact, contactAfter, departureOf, noContact } from './departure';
 import { type LeadershipState, noLeadership, observe } from './leadership';
 import { isShared, type ProbeReading } from './reading';
@@ -30,7 +30,7 @@ const anonymous = (reading: ProbeReading): ProbeReading => ({
 });
 
 export class EnsembleHistory {
-  readonly data = new DataLossWatch();
+  readonly data = new DataLossMonitor();
   private clock = new ZxidClock();
   private readonly trails = new Map<string, Trail>();
   private state: LeadershipState;

@@ -12,7 +12,7 @@ import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import { faultFields, faultMessage } from '../four-letter/fault-codes';
-import type { AddressWatch } from './address-watch';
+import type { AddressMonitor } from './address-monitor';
 import { type AdminTarget, proofOf, unprovenMonitor } from './admin-server';
 import { seriesReader, srvrReader } from './ask-srvr';
 import type { Rejection } from './endpoint-proof';
@@ -54,7 +54,7 @@ export interface ProbeTarget extends AdminTarget {
   readonly onMonitor?: (monitor: Monitor) => void;
   /** The time of the previous probe, if the member answered it. */
   readonly lastMs?: number | undefined;
-  readonly address?: AddressWatch;
+  readonly address?: AddressMonitor;
   readonly sharedStall?: SharedStall;
   readonly own?: {
     readonly traffic: OwnTraffic;

@@ -8,7 +8,7 @@ import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { waitAtMost } from '@/lib/config/wait-at-most';
 import { futureFrom } from '@/lib/config/retention-clock';
-import { loadWatchOf } from '../clusters/load-watch';
+import { loadMonitorOf } from '../clusters/load-monitor';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
@@ -23,11 +23,11 @@ import { every, type Loop } from '../periodic/every';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
-import { AddressWatch } from './address-watch';
+import { AddressMonitor } from './address-monitor';
 import { EnsembleHistory } from './ensemble-history';
 import { settleInheritedOutages } from './inherited-outages';
 import { LastMinute } from './last-minute';
-import { listWatch } from './list-watch';
+import { listMonitor } from './list-monitor';
 import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
 import { latestMonitors, type Monitor } from './monitors';
 import { OwnShare } from './own-share';
@@ -270,7 +270,7 @@ function makeProber(settings: ClusterSettings): Prober {
   );
   // A list of several addresses rarely has a load balancer, so a large fleet waits for a sign of one.
   const checksFirst = settings.members.length === 1 || !isLargeFleet();
-  const addresses = new Map(settings.members.map((member) => [member, new AddressWatch(checksFirst)]));
+  const addresses = new Map(settings.members.map((member) => [member, new AddressMonitor(checksFirst)]));
   const stalls = new Map(
     settings.members.map((one) => [one, new SharedStall(() => session.causeTransactions())]),
   );
@@ -305,8 +305,8 @@ function makeProber(settings: ClusterSettings): Prober {
     }
     if (reading.inconclusive === 'exhausted') noteExhaustion();
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
-    await listWatch(settings).follow(member, reading, prober.list());
-    const scannedBytes = loadWatchOf.made(settings.id)?.bytesFrom(memberName(member)) ?? 0;
+    await listMonitor(settings).follow(member, reading, prober.list());
+    const scannedBytes = loadMonitorOf.made(settings.id)?.bytesFrom(memberName(member)) ?? 0;
     const ownWatches = session.view().member === memberName(member) ? session.cost().watches : 0;
     // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes, ownWatches });

@@ -7,7 +7,7 @@ import { clusterSession } from '../clusters/sessions';
 import { withProgress } from './harm/progress';
 import { harmRecordOf } from './harm/stored-record';
 import { overload } from '../meter/overload';
-import { listWatch } from './list-watch';
+import { listMonitor } from './list-monitor';
 import type { MemberTrail } from './not-serving';
 import { ensembleHistoryOf, clusterProber } from './prober';
 import { type Availability, availabilityOf } from './quorum';
@@ -56,7 +56,7 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
   const rows = clusterProber(cluster).list();
   const config = lastEnsembleConfig(cluster);
   const reports = rows.map(({ name }) => reportedConfigs(cluster).get(name));
-  const lists = rows.map(({ name }) => listWatch(cluster).lists.get(name));
+  const lists = rows.map(({ name }) => listMonitor(cluster).lists.get(name));
   const { state, member, timeoutMs } = clusterSession(cluster).view();
   const session =
     state === 'connected' && member !== null && timeoutMs !== null ? { member, at: now, timeoutMs } : null;

@@ -2,7 +2,7 @@ import 'server-only';
 import { performance } from 'node:perf_hooks';
 import type { WorkSpeed } from '@/lib/api/speed';
 import { singleton } from '@/lib/config/singleton';
-import { loadWatchOf } from '../clusters/load-watch';
+import { loadMonitorOf } from '../clusters/load-monitor';
 import { pacesOf } from '../clusters/paces';
 
 /** Derives the speed of long work from its count. It takes a sample when somebody looks, so the work pays nothing. */
@@ -40,7 +40,7 @@ function sampleOf({ done, clusters }: WorkProgress): Sample {
   for (const id of new Set(clusters)) {
     const paces = pacesOf.made(id);
     heldMs += (paces?.scans.heldMs ?? 0) + (paces?.writes.heldMs ?? 0);
-    waitedMs += loadWatchOf.made(id)?.waitedMs ?? 0;
+    waitedMs += loadMonitorOf.made(id)?.waitedMs ?? 0;
   }
   const activeMs = performance.eventLoopUtilization().active;
   return { atMs: performance.now(), done, heldMs, waitedMs, activeMs };
@@ -49,11 +49,11 @@ function sampleOf({ done, clusters }: WorkProgress): Sample {
 function limitBetween(from: Sample, to: Sample, clusters: readonly string[]): WorkSpeed['limitedBy'] {
   const shareOf = (part: keyof Sample): number => (to[part] - from[part]) / (to.atMs - from.atMs);
   const [held, waited, active] = [shareOf('heldMs'), shareOf('waitedMs'), shareOf('activeMs')];
-  const watches = clusters.flatMap((id) => loadWatchOf.made(id) ?? []);
-  const reasons = watches.map(({ pace }) => pace.reason);
+  const monitors = clusters.flatMap((id) => loadMonitorOf.made(id) ?? []);
+  const reasons = monitors.map(({ pace }) => pace.reason);
   if (reasons.includes('overload')) return 'overload';
   if (held >= limitingShare) return reasons.includes('clients') ? 'clients' : null;
-  const isShortened = watches.some((watch) => watch.isShortened);
+  const isShortened = monitors.some((monitor) => monitor.isShortened);
   if (active > waited && active >= consoleShare[isShortened ? 'shortened' : 'usual']) return 'console';
   if (isShortened && Math.max(waited, active) >= limitingShare) return 'clients';
   return waited >= limitingShare ? 'members' : null;

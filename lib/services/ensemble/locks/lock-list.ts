@@ -19,7 +19,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
-import { longWaits } from './lock-watch';
+import { longWaits } from './lock-monitor';
 import { deadlocksView, ownersAt } from './owners';
 import { shortValue } from './short-value';
 import { readCurrentQueue } from './current-queue';

@@ -12,7 +12,7 @@ import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { clusterSessions } from '../sessions/session-reading';
 import { LockScan } from './lock-scan';
-import { followLock } from './lock-watch';
+import { followLock } from './lock-monitor';
 import { deadlocksView } from './owners';
 
 /** One lock scan runs per cluster at a time. It ends by reading the sessions, to show the holders' clients. */

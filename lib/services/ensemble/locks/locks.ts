@@ -18,13 +18,13 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
-import { followLock, longWaits } from './lock-watch';
+import { followLock, longWaits } from './lock-monitor';
 import { ownersAt } from './owners';
 import { readQueues } from './read-queues';
 import { shortValue } from './short-value';
 import { clusterSessions } from '../sessions/session-reading';
 import { hasAllWatchesOf } from '../sessions/session-state';
-import { clusterWatches } from '../sessions/watch-reading';
+import { clusterWatchReading } from '../sessions/watch-reading';
 
 function queueView(
   cluster: ClusterSettings,
@@ -35,7 +35,7 @@ function queueView(
   const now = clock.now();
   const ownerOf = ownersAt(clusterSessions(cluster).current(), now);
   // Watches are not part of a snapshot.
-  const watched = isFrozen(cluster) ? null : clusterWatches(cluster).current();
+  const watched = isFrozen(cluster) ? null : clusterWatchReading(cluster).current();
   const watches = ({ owner, waitsFor: name, createdAt }: QueueEntry): boolean | null => {
     if (watched === null || owner === null || name === null) return null;
     const seen = watched.byPath.get(fromChroot(cluster, joinPath(path, name)))?.includes(owner) ?? false;
@@ -108,7 +108,7 @@ export function readLocks(cluster: ClusterSettings, path: string): Promise<Locks
       recognised,
       queues: queues.map((queue) => queueView(cluster, path, queue, values)),
       sessionsAt: clusterSessions(cluster).current()?.at ?? null,
-      watchesAt: clusterWatches(cluster).current()?.at ?? null,
+      watchesAt: clusterWatchReading(cluster).current()?.at ?? null,
     };
   });
 }

@@ -12,7 +12,7 @@ import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { agreementWatch } from '../agreement/agreement-watch';
+import { agreementMonitor } from '../agreement/agreement-monitor';
 import { balanceView } from '../members/balance';
 import { compareDigests } from '../members/digests';
 import { driftRows } from '../members/drift';
@@ -51,7 +51,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     };
   });
   const sessions = clusterSessions(cluster).current();
-  const agreement = agreementWatch(cluster).look(clock.now());
+  const agreement = agreementMonitor(cluster).look(clock.now());
   // The digests from an address that leads to several members belong to none of them.
   const shared = clusterProber(cluster)
     .list()
@@ -122,7 +122,7 @@ export async function readMembers(cluster: ClusterSettings): Promise<EnsembleVie
     clusterProber(cluster).listForViewer(),
   ]);
   if (reading !== last)
-    await agreementWatch(cluster).compareWith(
+    await agreementMonitor(cluster).compareWith(
       new Map(reading.members.map(({ name, digests }) => [name, digests])),
     );
   return view(cluster, reading);

@@ -17,7 +17,7 @@ import { withEarlyRounds, type EarlyRound } from './early-rounds';
 import { earlySampler } from './early-sampler';
 import { folderSeriesOf } from './folder-series';
 import { FolderStore, readingGapMs } from '../folders/folder-store';
-import { folderStates } from '../folders/folder-watch';
+import { folderStates } from '../folders/folder-monitor';
 import { KeyStore } from './key-store';
 import { readKeys, viewKeyHistory } from './keys';
 import { PrometheusHistoryError, prometheusHistory } from './prometheus-history';

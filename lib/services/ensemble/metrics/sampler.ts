@@ -6,7 +6,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { harmWatch } from '@/lib/services/core/probes/harm/harm-watch';
+import { harmMonitor } from '@/lib/services/core/probes/harm/harm-monitor';
 import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
@@ -205,7 +205,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   // The prober reads stored rows, so it is created only when those of a reused id have been moved.
   prober: {
     refresh(ageMaxMs) {
-      harmWatch(cluster);
+      harmMonitor(cluster);
       earlySampler(cluster).allow();
       return clusterProber(cluster).refresh(ageMaxMs);
     },
@@ -214,8 +214,8 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   async timeRequests(readings, turn) {
     await clusterProbe(cluster).run(readings, {
       ...turn,
-      onOverdue: () => harmWatch(cluster).lookClosely(),
-      onLost: (member, what) => harmWatch.made(cluster.id)?.noteLoss(member, what),
+      onOverdue: () => harmMonitor(cluster).lookClosely(),
+      onLost: (member, what) => harmMonitor.made(cluster.id)?.noteLoss(member, what),
     });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);

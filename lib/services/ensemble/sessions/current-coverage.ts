@@ -7,7 +7,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import type { MemberAnswer } from '@/lib/services/core/probes/query-member';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { hasTreeCopy } from '@/lib/services/core/trees/source';
-import { firstSettings } from '../members/settings-watch';
+import { firstSettings } from '../members/settings-monitor';
 import { coverageOf, type MemberList } from './coverage';
 
 /** The sampler probes more often than this, so a reading rarely causes a probe. */

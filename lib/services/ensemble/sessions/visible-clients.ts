@@ -3,7 +3,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSessions, type SessionReading } from './session-reading';
-import { clusterWatches, type WatchReading } from './watch-reading';
+import { clusterWatchReading, type WatchReading } from './watch-reading';
 
 /**
  * Filters the last readings for the caller. A client is visible if one of its watches or ephemerals is. A caller who
@@ -41,7 +41,7 @@ function watchesWithin(reading: WatchReading, sees: PathFilter): WatchReading {
 }
 
 export function visibleWatches(cluster: ClusterSettings): WatchReading | null {
-  const reading = clusterWatches(cluster).current();
+  const reading = clusterWatchReading(cluster).current();
   const sees = pathFilter(cluster);
   return reading === null || sees === null ? reading : watchesWithin(reading, sees);
 }

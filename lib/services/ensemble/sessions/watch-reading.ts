@@ -83,7 +83,7 @@ async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
   return { at, sources, coverage, sessions: sum('sessions'), paths: sum('paths'), watches: sum('watches') };
 }
 
-export function clusterWatches(cluster: ClusterSettings): SharedReading<WatchReading> {
+export function clusterWatchReading(cluster: ClusterSettings): SharedReading<WatchReading> {
   return clusterReading('watches', cluster, () => readWatches(cluster));
 }
 

@@ -12,7 +12,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { headOf } from './session-state';
 import { visibleSessions, visibleWatches } from './visible-clients';
-import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
+import { clusterWatchCounts, clusterWatchReading, type WatchReading } from './watch-reading';
 
 function connectionLookup(
   cluster: ClusterSettings,
@@ -82,7 +82,7 @@ export async function readWatches(
   filter: string,
   namesOf?: NamesOf,
 ): Promise<WatchListResponse> {
-  await clusterWatches(cluster).fresh(clock.now());
+  await clusterWatchReading(cluster).fresh(clock.now());
   return lastWatches(cluster, filter, namesOf);
 }
 

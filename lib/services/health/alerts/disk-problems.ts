@@ -3,7 +3,7 @@ import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { consoleHost } from '@/lib/config/host';
 import { heldAuditLines } from '@/lib/services/core/audit/held-lines';
 import { fullDisk } from '@/lib/services/core/disk/disk-state';
-import { diskReading } from '@/lib/services/health/storage/disk-watch';
+import { diskReading } from '@/lib/services/health/storage/disk-monitor';
 
 /** The problems of the console's own disk. The value is the free space, against the volume's size. */
 

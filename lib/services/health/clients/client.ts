@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
-import { withKnownOwnerless } from '@/lib/services/ensemble/locks/lock-watch';
+import { withKnownOwnerless } from '@/lib/services/ensemble/locks/lock-monitor';
 import { locksAmong } from '@/lib/services/ensemble/locks/model/ephemerals';
 import { lockUseOf } from '@/lib/services/ensemble/locks/model/long-waits';
 import { waitingIn } from '@/lib/services/ensemble/locks/model/uses';

@@ -22,7 +22,7 @@ import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
 import { activeJobs } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
-import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-watch';
+import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-monitor';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { roleOf } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';

@@ -11,7 +11,7 @@ import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
-import { firstSettings } from '@/lib/services/ensemble/members/settings-watch';
+import { firstSettings } from '@/lib/services/ensemble/members/settings-monitor';
 import { findingsOf } from '../diagnosis/diagnosis';
 import { ruleOf } from '../diagnosis/problem-rules';
 import type { EnsembleLayout } from '../recovery/layout';
@@ -25,7 +25,7 @@ import {
   type OutageRecord,
 } from '../recovery/record';
 import { isStandalone } from '../recovery/start-advice';
-import { recoveryWatch } from '../recovery/watch';
+import { recoveryMonitor } from '../recovery/recovery-monitor';
 
 /** How long a stop or an outage without consequences is shown after its end. */
 const recentMs = 3_600_000;
@@ -103,11 +103,11 @@ function kindOf(cluster: ClusterSettings, layout: EnsembleLayout, record: Outage
 }
 
 export async function visibleRecovery(cluster: ClusterSettings): Promise<RecoveryResponse> {
-  const watch = recoveryWatch(cluster);
+  const monitor = recoveryMonitor(cluster);
   await overview(cluster, 0, () => firstSettings(cluster, clock.now()));
   const now = clock.now();
-  watch.update(now);
-  const { layout, record } = watch;
+  monitor.update(now);
+  const { layout, record } = monitor;
   const viewer = currentViewer(cluster.id);
   const { reach } = viewer;
   const problems = findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
@@ -142,7 +142,7 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
   });
   const kind = kindOf(cluster, layout, record);
   const unlisted = kind === 'standalone' ? [] : unlistedMembers(layout);
-  const advice = watch.startAdvice(
+  const advice = monitor.startAdvice(
     now,
     unlisted.map(({ name }) => name),
   );
@@ -150,7 +150,7 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
   const members = [...current, ...unlisted].map((one) => ({
     ...one,
     advice: advice[one.name] ?? null,
-    isUnseen: one.state !== 'serving' && watch.continuity.inHistory?.has(one.name) === false,
+    isUnseen: one.state !== 'serving' && monitor.continuity.inHistory?.has(one.name) === false,
   }));
   return {
     at: now,

@@ -14,7 +14,7 @@ import { consoleCost } from '@/lib/services/tree/live/feeds';
 import { overview } from '@/lib/services/core/probes/overview';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { readLogsFor } from '@/lib/services/ensemble/logs/member-logs';
-import { firstSettings } from '@/lib/services/ensemble/members/settings-watch';
+import { firstSettings } from '@/lib/services/ensemble/members/settings-monitor';
 import { runningRestart } from './running-restart';
 
 /** The zxid would reveal to a user who sees only part of the tree when others write. */

@@ -2,11 +2,11 @@ import 'server-only';
 import { shortMemberNames } from '@/lib/base/member-names';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
-import { recoveryWatch } from './watch';
+import { recoveryMonitor } from './recovery-monitor';
 
 /** A member keeps its name while it is down, also after a restart of the console, because the layout stores its id. */
 export function shortNamesOf(cluster: ClusterSettings): Record<string, string> {
-  const stored = recoveryWatch(cluster).layout.members;
+  const stored = recoveryMonitor(cluster).layout.members;
   return shortMemberNames(
     availabilityNow(cluster).members.map(({ name, member, id, row }) => ({
       ...member,

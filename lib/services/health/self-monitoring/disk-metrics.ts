@@ -1,7 +1,7 @@
 import 'server-only';
 import { heldAuditLines } from '@/lib/services/core/audit/held-lines';
 import { fullDisk } from '@/lib/services/core/disk/disk-state';
-import { diskReading } from '@/lib/services/health/storage/disk-watch';
+import { diskReading } from '@/lib/services/health/storage/disk-monitor';
 import { lastBudget } from '../storage/budget';
 import { family, type Sample } from './text-format';
 

@@ -19,7 +19,7 @@ import type { Db } from '@/lib/store/sqlite/driver';
 import { canShrink, emptyLog, pagesOf } from '@/lib/store/sqlite/pages';
 import { allocate, budgetOf, toleratedBytes, type Consumer } from './allocation';
 import { logDeletion, logExcess, logRecorderLimit } from './deletion-log';
-import { diskReading } from './disk-watch';
+import { diskReading } from './disk-monitor';
 import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
 import {

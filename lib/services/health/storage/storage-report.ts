@@ -26,7 +26,7 @@ import type { Db } from '@/lib/store/sqlite/driver';
 import { pagesOf } from '@/lib/store/sqlite/pages';
 import { measureBudget } from './budget';
 import { ownedTables, visitRows } from './cluster-rows';
-import { diskReading } from './disk-watch';
+import { diskReading } from './disk-monitor';
 import { bytesOf, recorderFolders } from './recorder-folders';
 import { deleteRemovedData, removalTest } from './removed-clusters';
 

@@ -17,7 +17,7 @@ import { clusterConnections, type ConnectionReading } from '@/lib/services/ensem
 import { headOf } from '@/lib/services/ensemble/sessions/session-state';
 import {
   clusterWatchCounts,
-  clusterWatches,
+  clusterWatchReading,
   type WatchReading,
 } from '@/lib/services/ensemble/sessions/watch-reading';
 import { clientOf } from './session-clients';
@@ -31,7 +31,7 @@ const recentReadings = perCluster('watchLooks', (_: ClusterSettings) => new Arra
 
 function keep(cluster: ClusterSettings): readonly WatchReading[] {
   const kept = recentReadings(cluster);
-  const newest = clusterWatches(cluster).current();
+  const newest = clusterWatchReading(cluster).current();
   if (newest !== null && newest.at !== kept.at(-1)?.at) kept.push(newest);
   kept.splice(0, kept.length - keptMax);
   return kept;
@@ -107,7 +107,7 @@ export async function readReaders(cluster: ClusterSettings, query: ReadersQuery)
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   if (watchesBytes(counts) <= ownReadBytesMax)
     await Promise.all([
-      clusterWatches(cluster).fresh(clock.now()),
+      clusterWatchReading(cluster).fresh(clock.now()),
       clusterConnections(cluster).fresh(clock.now()),
     ]);
   return readersOf(cluster, query);

@@ -15,7 +15,7 @@ import { journalSafely } from '@/lib/services/core/journal/journal';
 import { every } from '@/lib/services/core/periodic/every';
 import { failureCauseOf } from '@/lib/services/core/periodic/failure-cause';
 import { Task, taskStates, taskTroubles } from '@/lib/services/core/periodic/tasks';
-import { startDiskWatch } from '@/lib/services/health/storage/disk-watch';
+import { startDiskMonitor } from '@/lib/services/health/storage/disk-monitor';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startServices, type ServicesHost } from '../../../support/console-host';
 
@@ -99,7 +99,7 @@ test.each([
 });
 
 test('a write that keeps waiting although the disk has room is a task in trouble', async () => {
-  startDiskWatch();
+  startDiskMonitor();
   const db = journalDatabase();
   db.exec('PRAGMA query_only = true');
   writeOrCatchUp('note', () => db.exec("INSERT INTO notes (cluster, at, text) VALUES ('main', 1, 'text')"));

@@ -8,7 +8,7 @@ import type { ErrorName } from '@/lib/protocol/errors';
 import { failureOf } from '@/lib/protocol/multi';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { alwaysAcceptedBytes, requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -83,12 +83,12 @@ export class CleanupWriter {
 
   /** Returns how many deletes fit into one transaction at the current pace. */
   async transactionZnodes(): Promise<number> {
-    return Math.min(batchZnodesMax, await loadWatchOf(this.cluster).transactionSize(this.left));
+    return Math.min(batchZnodesMax, await loadMonitorOf(this.cluster).transactionSize(this.left));
   }
 
   /** Each batch of reads begins with a sync, so it has more znodes than a scan's batch. */
   async batchZnodes(): Promise<number> {
-    return Math.min(batchZnodesMax, 4 * (await loadWatchOf(this.cluster).batchSize(this.left)));
+    return Math.min(batchZnodesMax, 4 * (await loadMonitorOf(this.cluster).batchSize(this.left)));
   }
 
   private get left(): number {
@@ -154,7 +154,7 @@ export class CleanupWriter {
       const client = clusterSession(cluster).use();
       store.update({ sending: items.map(({ seq }) => seq) });
       journal.begin(sending);
-      const { value, zxid } = await loadWatchOf(cluster)
+      const { value, zxid } = await loadMonitorOf(cluster)
         .timeWrite(items.length, () =>
           client.tryMulti(
             items.map(({ path, args }) => ({ op: 'delete', path, version: args.version ?? 0 })),

@@ -11,7 +11,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
-import { clusterWatchCounts, clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
+import { clusterWatchCounts, clusterWatchReading } from '@/lib/services/ensemble/sessions/watch-reading';
 import { plannedOf } from '../lifecycle/read-jobs';
 import { findJob } from '../lifecycle/registry';
 import { subtreeClientsOf } from './subtree-clients';
@@ -37,7 +37,7 @@ async function readAclEffects(
   const at = clock.now();
   const isRead = !ifCheap || (await hasFewWatches(cluster));
   const [watches, sessions] = await Promise.all([
-    isRead ? clusterWatches(cluster).fresh(at) : null,
+    isRead ? clusterWatchReading(cluster).fresh(at) : null,
     // Without a request from the user, the size of the list of ephemerals is unknown.
     ifCheap ? null : clusterSessions(cluster).fresh(at),
   ]);
@@ -80,7 +80,7 @@ export async function readEffects(
       continue;
     }
     const [watches, sessions] = await Promise.all([
-      clusterWatches(settings).fresh(now),
+      clusterWatchReading(settings).fresh(now),
       ephemerals.length > 0 ? clusterSessions(settings).fresh(now) : null,
     ]);
     sources.push(...watches.sources, ...(sessions?.sources ?? []));

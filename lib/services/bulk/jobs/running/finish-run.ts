@@ -10,7 +10,7 @@ import { backgroundActor } from '@/lib/services/core/access/actor';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
@@ -116,7 +116,7 @@ export class FinishRun {
     if (next - counter > 2 * counterLimits.needed.each)
       return { code: 'COUNTER', message: `Its sequence counter is too far behind ${next}. ${lowCounter}` };
     const entry = this.openEntry(step);
-    const load = loadWatchOf(cluster);
+    const load = loadMonitorOf(cluster);
     let left = next;
     const wait = async (count: number): Promise<void> => {
       // The pace follows the members' load only while it is asked for batches.

@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isDescendant } from '@/lib/protocol/path';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { alwaysAcceptedBytes, knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import {
   beforeOf,
@@ -150,7 +150,7 @@ export class ItemSender {
   ): Promise<AppliedItem[]> {
     log.begin(items.map((one) => ({ item: one.item, before: beforeOf(one) })));
     try {
-      const results = await loadWatchOf(this.cluster).timeWrite(items.length, send);
+      const results = await loadMonitorOf(this.cluster).timeWrite(items.length, send);
       this.losses = 0;
       return results;
     } catch (error) {

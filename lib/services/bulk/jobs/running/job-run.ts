@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { restorerIn } from '@/lib/services/core/acls/identities';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { AddedItems } from './added-items';
@@ -123,7 +123,7 @@ export class JobRun {
   private async nextChunk({ cluster, op }: JobItem): Promise<readonly JobItem[]> {
     const { job, store, clusterOf } = this.context;
     const { items, done, faults } = store.counts(job.id);
-    const load = loadWatchOf(clusterOf(cluster));
+    const load = loadMonitorOf(clusterOf(cluster));
     const size = await load.transactionSize(items - done - faults);
     // Each ACL is a request of its own.
     return this.upcoming.take(op === 'acl' ? Math.min(size, load.pace.batchSize) : size);

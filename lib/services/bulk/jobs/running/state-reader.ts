@@ -6,7 +6,7 @@ import { BatchReader, unreadZnode, type ZnodeRead } from '@/lib/data/subtree/rea
 import { createdStat, type Stat } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import type { ImageParts } from '@/lib/services/core/journal/image';
 import { largeReadBytes, type JobItem } from '../items/item';
@@ -38,7 +38,7 @@ export class StateReader {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.batches = new BatchReader(cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id), (burst) =>
-      loadWatchOf(cluster).noteBurst(burst),
+      loadMonitorOf(cluster).noteBurst(burst),
     );
   }
 
@@ -126,7 +126,7 @@ export class StateReader {
     reads: readonly ZnodeRead[],
     read: (batch: readonly ZnodeRead[]) => Promise<void>,
   ): Promise<void> {
-    const load = loadWatchOf(this.cluster);
+    const load = loadMonitorOf(this.cluster);
     for (let from = 0; from < reads.length;) {
       const batch = reads.slice(from, from + (await load.batchSize(reads.length - from)));
       await read(batch);

@@ -20,7 +20,7 @@ import { sessionsIfCheap, growthTreeReader } from '../origins/find-origin';
 import { clientHints, keysOf, type ClientHints } from '../analysis/client-hints';
 import type { ClientsSnapshot } from '../analysis/client-hosts';
 import { largeAnswers, type LargeAnswer } from '../analysis/limits';
-import { sessionWatchOf, type SessionFacts } from './session-facts';
+import { sessionMonitorOf, type SessionFacts } from './session-facts';
 import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } from '../origins/heavy-reads';
 
 /**
@@ -54,7 +54,7 @@ const readsQuery: MemberQuery<NamespaceReads> = {
   admin: { command: 'monitor', read: namespaceReadsFromJson },
 };
 
-class ClientWatch {
+class ClientMonitor {
   private snapshots: readonly ClientsSnapshot[] = [];
   private namespaces: readonly NamespaceSnapshot[] = [];
   private readonly large = new Map<string, LargeBelow>();
@@ -159,7 +159,7 @@ class ClientWatch {
   }
 }
 
-const watchOf = perCluster('clientWatch', (cluster: ClusterSettings) => new ClientWatch(cluster));
+const monitorOf = perCluster('clientMonitor', (cluster: ClusterSettings) => new ClientMonitor(cluster));
 
 export function clientFacts(
   cluster: ClusterSettings,
@@ -167,8 +167,8 @@ export function clientFacts(
   answerLimit: number,
   now: number,
 ): ClientFacts {
-  const watch = watchOf(cluster);
-  watch.findLargest(largeAnswers(trails, answerLimit), answerLimit);
-  watch.follow(clientHints(trails, now), now);
-  return { ...watch.facts(), ...sessionWatchOf(cluster).facts(trails, answerLimit, now) };
+  const monitor = monitorOf(cluster);
+  monitor.findLargest(largeAnswers(trails, answerLimit), answerLimit);
+  monitor.follow(clientHints(trails, now), now);
+  return { ...monitor.facts(), ...sessionMonitorOf(cluster).facts(trails, answerLimit, now) };
 }

@@ -15,18 +15,18 @@ import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import type { Availability } from '@/lib/services/core/probes/quorum';
 import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
-import { agreementWatch } from '@/lib/services/ensemble/agreement/agreement-watch';
-import { electionWatch } from '@/lib/services/ensemble/elections/election-watch';
-import { growingFolders } from '@/lib/services/ensemble/folders/folder-watch';
-import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
+import { agreementMonitor } from '@/lib/services/ensemble/agreement/agreement-monitor';
+import { electionMonitor } from '@/lib/services/ensemble/elections/election-monitor';
+import { growingFolders } from '@/lib/services/ensemble/folders/folder-monitor';
+import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-monitor';
 import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
-import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
+import { settingsSeen } from '@/lib/services/ensemble/members/settings-monitor';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { clusterChecks } from '../../checks/rounds';
 import { seesCheck } from '../../checks/sources';
 import { systemFindings } from '../../lenses/problems';
 import { trackedAbsences } from '../../periods/tracked-periods';
-import { recoveryWatch } from '../../recovery/watch';
+import { recoveryMonitor } from '../../recovery/recovery-monitor';
 import { baselinesOf } from '../evidence/baselines';
 import { logsWithin, type LogFinding } from '../evidence/candidates';
 import { clientFacts } from './client-facts';
@@ -35,7 +35,7 @@ import { busiestHostsOf, harmOf } from './harm-facts';
 import { currentLoss } from './intended-loss';
 import { limitFacts } from './limit-facts';
 import { ownSessionsOf, waitingProbes } from './probe-facts';
-import { growingQueues } from './queue-watch';
+import { growingQueues } from './queue-monitor';
 import { recentRestarts } from './restart-facts';
 import { taskFacts, taskFactsWithin } from './task-facts';
 
@@ -125,8 +125,8 @@ const sources = {
   }),
   openIdentity: fact({ read: openIdentityOf, within: everybody }),
   /** The comparison of the members' data. `problemWithin` removes zxids from the evidence. */
-  agreement: fact({ read: (cluster, now) => agreementWatch(cluster).look(now), within: everybody }),
-  elections: fact({ read: (cluster, now) => electionWatch(cluster).recent(now), within: everybody }),
+  agreement: fact({ read: (cluster, now) => agreementMonitor(cluster).look(now), within: everybody }),
+  elections: fact({ read: (cluster, now) => electionMonitor(cluster).recent(now), within: everybody }),
   /** Since when members have been missing, and when that becomes critical. */
   absences: fact({
     read: ({ id, memberCriticalAfterSeconds }, now) => ({
@@ -136,7 +136,7 @@ const sources = {
     within: everybody,
   }),
   /** What must happen before each member that does not serve is started. */
-  starts: fact({ read: (cluster, now) => recoveryWatch(cluster).startAdvice(now), within: everybody }),
+  starts: fact({ read: (cluster, now) => recoveryMonitor(cluster).startAdvice(now), within: everybody }),
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
   logs: fact<readonly LogFinding[]>({
     read: logFindings,

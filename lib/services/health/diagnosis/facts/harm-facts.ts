@@ -3,7 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { harmWatch } from '@/lib/services/core/probes/harm/harm-watch';
+import { harmMonitor } from '@/lib/services/core/probes/harm/harm-monitor';
 import type { Harm } from '@/lib/services/core/probes/harm/record';
 import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
@@ -11,7 +11,7 @@ import { clusterConnections } from '@/lib/services/ensemble/sessions/session-rea
 /** Reads what clients have experienced. It queries no member. */
 
 export function harmOf(cluster: ClusterSettings): Harm {
-  harmWatch(cluster);
+  harmMonitor(cluster);
   const { episodes, observed } = harmRecordOf(cluster);
   return { episodes, observed };
 }

@@ -13,7 +13,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { DataLoss } from '@/lib/services/core/probes/data-loss';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
-import { recoveryWatch } from '../../recovery/watch';
+import { recoveryMonitor } from '../../recovery/recovery-monitor';
 import {
   type Acknowledgement,
   acknowledgementAfter,
@@ -68,7 +68,7 @@ export function currentLoss(cluster: ClusterSettings): DataLoss | null {
       consoleHost().log.warn(fields, 'the acknowledgement of a loss of data could not be updated');
     }
   }
-  const rebuilt = recoveryWatch.made(cluster.id)?.record.rebuilt ?? null;
+  const rebuilt = recoveryMonitor.made(cluster.id)?.record.rebuilt ?? null;
   return lossAfterRebuild(latestLoss(watch, setBack, acknowledgement?.until), rebuilt);
 }
 

@@ -1,5 +1,5 @@
 import type { ZxidRegression } from '@/lib/api/overview';
-import type { DataLoss, DataLossWatch } from '@/lib/services/core/probes/data-loss';
+import type { DataLoss, DataLossMonitor } from '@/lib/services/core/probes/data-loss';
 import { observed } from '@/lib/services/core/probes/observations';
 import type { OutageRecord } from '../../recovery/record';
 
@@ -40,15 +40,15 @@ export function acknowledgementAfter(
 
 /** Returns the newer of the losses that the probes and the console's session found. */
 export function latestLoss(
-  watch: DataLossWatch,
+  monitor: DataLossMonitor,
   setBack: ZxidRegression | null,
   acknowledgedUntil = -Infinity,
 ): DataLoss | null {
-  const probed = watch.loss;
+  const probed = monitor.loss;
   const isSame = (earlier: DataLoss, { at }: ZxidRegression): boolean =>
     at - earlier.at < sameLossMs && !(earlier.at <= acknowledgedUntil && acknowledgedUntil < at);
   const isProbed =
-    setBack === null || watch.wasMixedAt(setBack.at) || (probed !== null && isSame(probed, setBack));
+    setBack === null || monitor.wasMixedAt(setBack.at) || (probed !== null && isSame(probed, setBack));
   const loss = isProbed ? probed : lossOf(setBack);
   return loss !== null && loss.at <= acknowledgedUntil ? { ...loss, isAcknowledged: true } : loss;
 }

@@ -68,7 +68,7 @@ function sightingOf(cluster: ClusterSettings, reading: SessionReading): SessionS
   };
 }
 
-class SessionWatch {
+class SessionMonitor {
   private readonly endings = new SessionEndings();
   private readonly reads: BackgroundReads;
   private followedSince: number | null = null;
@@ -144,7 +144,7 @@ class SessionWatch {
   }
 }
 
-export const sessionWatchOf = perCluster(
-  'sessionWatch',
-  (cluster: ClusterSettings) => new SessionWatch(cluster),
+export const sessionMonitorOf = perCluster(
+  'sessionMonitor',
+  (cluster: ClusterSettings) => new SessionMonitor(cluster),
 );

@@ -22,7 +22,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import {
   clusterWatchCounts,
-  clusterWatches,
+  clusterWatchReading,
   type WatchReading,
 } from '@/lib/services/ensemble/sessions/watch-reading';
 import { topLoadOf } from '../../load/load';
@@ -55,7 +55,7 @@ export async function sessionsIfCheap(cluster: ClusterSettings): Promise<Session
 
 async function watchesIfCheap(cluster: ClusterSettings): Promise<WatchReading | null> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
-  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatches(cluster).fresh(clock.now());
+  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatchReading(cluster).fresh(clock.now());
 }
 
 async function readStats(cluster: ClusterSettings, paths: readonly string[]): Promise<(Stat | null)[]> {

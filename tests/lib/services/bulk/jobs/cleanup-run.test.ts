@@ -7,7 +7,7 @@ import { JobRun } from '@/lib/services/bulk/jobs/running/job-run';
 import { readJob, reportOf } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import {
   cleanupOf,
@@ -112,7 +112,7 @@ async function beginAsEarlierRelease({ id }: JobView): Promise<void> {
     )
     .run(id);
   const record = store.get(id)!;
-  const size = vi.spyOn(loadWatchOf(findCluster(record.cluster)), 'transactionSize').mockResolvedValue(100);
+  const size = vi.spyOn(loadMonitorOf(findCluster(record.cluster)), 'transactionSize').mockResolvedValue(100);
   await new JobRun({
     job: record,
     store,

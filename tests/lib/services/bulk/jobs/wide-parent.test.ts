@@ -5,7 +5,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { ops } from '@/lib/protocol/ops';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withTree } from '@/lib/services/core/trees/source';
 import { runCheck } from '@/lib/services/health/checks/rounds';
@@ -66,7 +66,7 @@ async function startRecorder(): Promise<void> {
 }
 
 test('bulk work adapts to the load that a real member reports, excluding its own requests', async () => {
-  const load = loadWatchOf(findCluster('direct'));
+  const load = loadMonitorOf(findCluster('direct'));
   const beside = (from: ZooKeeperClient) => async () => {
     await from.readEach('exists', Array<string>(1_000).fill(wide));
     await load.batchSize(nodes);

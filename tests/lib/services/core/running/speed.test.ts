@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
+import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { speedOf } from '@/lib/services/core/running/speed';
 import { cluster, startServices, type ServicesHost } from '@/tests/support/console-host';
@@ -52,7 +52,7 @@ test('the rate follows a change within seconds, and stays above zero between rar
 });
 
 test('names the limit that took most of the time', async () => {
-  const load = loadWatchOf(settings);
+  const load = loadMonitorOf(settings);
   await load.batchSize(1_000_000);
   const limitAfter = (spend: () => void) => {
     const look = watch(null);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterPermissions } from '@/lib/access/roles';
-import { DataLossWatch } from '@/lib/services/core/probes/data-loss';
+import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
 import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
@@ -68,14 +68,14 @@ test('showing a log line requires the members permission', () => {
 });
 
 function lossAfter(...leaders: [member: string, zxid: string, znodes: number, ephemerals?: number][]) {
-  const watch = new DataLossWatch();
+  const monitor = new DataLossMonitor();
   for (const [index, [member, zxid, znodes, ephemerals = 0]] of leaders.entries()) {
     for (const other of ['zk1', 'zk2'])
       if (other !== member)
-        watch.add(other, reading(now + index * 5_000, index === 0 ? { zxid, znodes, ephemerals } : {}));
-    watch.add(member, reading(now + index * 5_000, { role: 'leader', zxid, znodes, ephemerals }));
+        monitor.add(other, reading(now + index * 5_000, index === 0 ? { zxid, znodes, ephemerals } : {}));
+    monitor.add(member, reading(now + index * 5_000, { role: 'leader', zxid, znodes, ephemerals }));
   }
-  return watch.loss;
+  return monitor.loss;
 }
 const kindsOf = (...leaders: Parameters<typeof lossAfter>) =>
   lossAfter(...leaders)?.evidence.map(({ kind }) => kind);
@@ -97,31 +97,31 @@ test('deletes, expired sessions and a deposed leader do not count as data loss',
 });
 
 test('does not report data loss when only the leader of another ensemble remains', () => {
-  const watch = new DataLossWatch();
+  const monitor = new DataLossMonitor();
   for (const at of [now, now + 5_000, now + 10_000, now + 15_000]) {
-    watch.add(
+    monitor.add(
       'a',
       reading(
         at,
         at === now ? { role: 'leader', zxid: '0x200000009', znodes: 90, ephemerals: 0 } : { role: 'looking' },
       ),
     );
-    watch.add('b', reading(at, { role: 'leader', zxid: '0x100000002', znodes: 5, ephemerals: 0 }));
+    monitor.add('b', reading(at, { role: 'leader', zxid: '0x100000002', znodes: 5, ephemerals: 0 }));
   }
-  expect(watch.loss).toBeNull();
+  expect(monitor.loss).toBeNull();
 });
 
 test('does not report data loss when the session reaches a standalone member instead of the leader', () => {
-  const watch = new DataLossWatch();
+  const monitor = new DataLossMonitor();
   for (const at of [now, now + 5_000]) {
-    watch.add('zk1', reading(at, { role: 'leader', zxid: '0x200000009' }));
-    watch.add('zk2', reading(at, { role: 'standalone', zxid: '0x200000001' }));
+    monitor.add('zk1', reading(at, { role: 'leader', zxid: '0x200000009' }));
+    monitor.add('zk2', reading(at, { role: 'standalone', zxid: '0x200000001' }));
   }
-  expect(latestLoss(watch, { at: now + 2_000, from: '0x200000009', to: '0x200000002' })).toBeNull();
+  expect(latestLoss(monitor, { at: now + 2_000, from: '0x200000009', to: '0x200000002' })).toBeNull();
 });
 
 test('lost data is critical for a day and a note for a week, and its zxids need the read permission', () => {
-  const dataLoss = latestLoss(new DataLossWatch(), { at: now, from: '0x1000007d1', to: '0x100000000' });
+  const dataLoss = latestLoss(new DataLossMonitor(), { at: now, from: '0x1000007d1', to: '0x100000000' });
   const after = (days: number) =>
     diagnose(factsWith({ now: now + days * 86_400_000, trails: [trail('zk1', {})], dataLoss }));
   expect([0.9, 1.1, 7.1].map((days) => after(days)[0]?.tone)).toEqual(['danger', 'note', undefined]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import type { WaitedLock } from '@/lib/services/ensemble/locks/lock-monitor';
 import { factsWith } from '../../../../support/facts';
 
 const now = 10_000_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RecoveryOutcome } from '@/lib/api/recovery';
 import { formatZxid, makeZxid } from '@/lib/protocol/zxid';
-import { DataLossWatch } from '@/lib/services/core/probes/data-loss';
+import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { latestLoss, lossAfterRebuild } from '@/lib/services/health/diagnosis/facts/loss-facts';
 import { lostData } from '@/lib/services/health/diagnosis/detectors/members/lost-data';
@@ -144,7 +144,7 @@ test('reports possibly older data if the new leader had stopped before the last 
 
 test('a rebuild clears an earlier data loss, but hides neither a later loss nor a different ensemble', () => {
   const problems = (at: number, to: string, wasStopped: boolean) => {
-    const loss = latestLoss(new DataLossWatch(), { at, from: '0x200000009', to });
+    const loss = latestLoss(new DataLossMonitor(), { at, from: '0x200000009', to });
     const dataLoss = lossAfterRebuild(loss, { at: 5_000, wasStopped });
     return lostData(factsWith({ now: 9_000, trails: [], dataLoss }));
   };

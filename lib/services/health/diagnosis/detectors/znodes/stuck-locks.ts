@@ -2,7 +2,7 @@ import { hostOf } from '@/lib/services/core/command-output/connections';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-monitor';
 import type { ProblemDetector } from '../../facts/facts';
 
 /** Locks for which clients wait longer than usual, and those that nobody will ever release. Pure. */

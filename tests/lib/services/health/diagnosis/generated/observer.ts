@@ -3,7 +3,7 @@ import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { DialFault } from '@/lib/client/dial-fault';
 import type { Dialer } from '@/lib/client/dialer';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
-import { DataLossWatch } from '@/lib/services/core/probes/data-loss';
+import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
 import { type EnsembleConfig, parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
 import {
   advanceMemberRow,
@@ -100,7 +100,7 @@ export type Statements = Pick<
 
 export class Observer {
   protected readonly watched: Watched[];
-  private readonly data = new DataLossWatch();
+  private readonly data = new DataLossMonitor();
   private config: EnsembleConfig | null = null;
   private session: { readonly member: Member; readonly joinedAt: number; heardAt: number } | null = null;
 

@@ -79,7 +79,7 @@ export interface StuckDeadlock {
   readonly clients: readonly string[];
 }
 
-class LockWatch {
+class LockMonitor {
   private uses = new Map<string, LockUse>();
   private deadlocks: readonly TrackedDeadlock[] = [];
   private readonly values = new Map<string, string | null>();
@@ -282,19 +282,19 @@ async function createdAt(client: ZooKeeperClient, path: string): Promise<number 
   return stat === null || stat === 'hidden' ? null : Number(stat.ctime);
 }
 
-const watchOf = perCluster('lockWatches', (cluster: ClusterSettings) => new LockWatch(cluster));
+const monitorOf = perCluster('lockMonitors', (cluster: ClusterSettings) => new LockMonitor(cluster));
 
 /** Monitors a lock that a user viewed, even if the cluster has too many locks to read them all. */
-export const followLock = (cluster: ClusterSettings, path: string): void => watchOf(cluster).note(path);
+export const followLock = (cluster: ClusterSettings, path: string): void => monitorOf(cluster).note(path);
 
 /** Adds the persistent znodes that were seen in the lock's queue, which a reading of sessions lacks. */
 export const withKnownOwnerless = (cluster: ClusterSettings, lock: HeldLock): HeldLock =>
-  watchOf(cluster).withOwnerless(lock);
+  monitorOf(cluster).withOwnerless(lock);
 
 /** Returns a lookup for the start of a lock's unusually long wait, or null. */
 export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLock) => number | null {
   const since = new Map(
-    watchOf(cluster)
+    monitorOf(cluster)
       .list(now)
       .map(({ key, wait }) => [key, wait.since]),
   );
@@ -303,11 +303,11 @@ export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLoc
 
 /** Returns the locks with unusually long waits as last read, and starts any background reads that are due. */
 export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[] {
-  const watch = watchOf(cluster);
-  watch.look(now);
-  return watch.list(now);
+  const monitor = monitorOf(cluster);
+  monitor.look(now);
+  return monitor.list(now);
 }
 
 /** Relies on `waitedLocks` to start the reads. */
 export const stuckDeadlocks = (cluster: ClusterSettings, now: number): StuckDeadlock[] =>
-  watchOf(cluster).listDeadlocks(now);
+  monitorOf(cluster).listDeadlocks(now);

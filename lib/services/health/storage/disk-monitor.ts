@@ -26,15 +26,15 @@ const everyMs = 10_000;
 const checksPerReading = 6;
 const readingsMax = 61;
 
-interface Watch {
+interface DiskReading {
   volume: Volume | null;
   filling: (Filling & { readonly since: number }) | null;
 }
 
-const watch = singleton<Watch>('diskWatch', () => ({ volume: null, filling: null }));
+const lastReading = singleton<DiskReading>('diskMonitor', () => ({ volume: null, filling: null }));
 
 /** The result of the last check. */
-export const diskReading = (): Readonly<Watch> => watch();
+export const diskReading = (): Readonly<DiskReading> => lastReading();
 
 /** The two lines enclose the time in which a restart may have lost lines of the audit log. */
 function report(full: FullDisk | null): void {
@@ -51,8 +51,8 @@ function report(full: FullDisk | null): void {
   );
 }
 
-export function startDiskWatch(): void {
-  const own = watch();
+export function startDiskMonitor(): void {
+  const own = lastReading();
   const wasPartial = journalAccess() === 'partial';
   onDiskChange((full) => {
     // The journal has counted its entries without the large tables.
@@ -79,6 +79,6 @@ export function startDiskWatch(): void {
     loop.stop();
     // There may be room by now for what waits in memory.
     checkDiskIfInDoubt();
-    watch.drop();
+    lastReading.drop();
   });
 }

@@ -15,15 +15,15 @@ import type { FolderSizes, reportedSizes } from './reported-sizes';
 
 export type FolderReport = NonNullable<ReturnType<typeof reportedSizes>>;
 
-interface Watch {
+interface FolderReadings {
   readonly states: Map<string, FolderState>;
   /** Null if the rows have changed since they were judged. */
   growing: readonly FolderGrowth[] | null;
 }
 
-const watches = perCluster(
-  'folderWatches',
-  (_: ClusterSettings): Watch => ({ states: new Map(), growing: null }),
+const readingsOf = perCluster(
+  'folderMonitors',
+  (_: ClusterSettings): FolderReadings => ({ states: new Map(), growing: null }),
   'forget',
 );
 
@@ -50,13 +50,16 @@ export function noteFolders(
   reports: ReadonlyMap<string, FolderReport>,
 ): void {
   if (hasEnded(cluster)) return;
-  const watch = watches(cluster);
+  const readings = readingsOf(cluster);
   const sizes = new Map<string, FolderSizes>();
   for (const [member, report] of reports) {
     if (typeof report !== 'string') sizes.set(member, report);
-    watch.states.set(member, typeof report === 'string' ? report : report.isShared ? 'shared' : 'separate');
+    readings.states.set(
+      member,
+      typeof report === 'string' ? report : report.isShared ? 'shared' : 'separate',
+    );
   }
-  watch.growing = null;
+  readings.growing = null;
   try {
     new FolderStore(metricsDatabase()).add(cluster.id, at, sizes);
   } catch (error) {
@@ -88,10 +91,10 @@ function judge(cluster: ClusterSettings, now: number): FolderGrowth[] | null {
 export function growingFolders(cluster: ClusterSettings, now: number): FolderGrowth[] {
   // It purges hourly. But each start of the console adds a preallocated log, which stays until snapshots follow.
   if (cluster.bundled) return [];
-  const watch = watches(cluster);
-  watch.growing ??= judge(cluster, now);
-  return watch.growing?.filter(({ seen }) => now - seen <= evidenceGapMs) ?? [];
+  const readings = readingsOf(cluster);
+  readings.growing ??= judge(cluster, now);
+  return readings.growing?.filter(({ seen }) => now - seen <= evidenceGapMs) ?? [];
 }
 
 export const folderStates = (cluster: ClusterSettings): Record<string, FolderState> =>
-  Object.fromEntries(watches(cluster).states);
+  Object.fromEntries(readingsOf(cluster).states);

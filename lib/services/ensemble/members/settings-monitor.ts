@@ -7,7 +7,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { reportedConfigs } from '@/lib/services/core/probes/read-config';
-import { noteFolders, type FolderReport } from '../folders/folder-watch';
+import { noteFolders, type FolderReport } from '../folders/folder-monitor';
 import { reportedSizes } from '../folders/reported-sizes';
 import { driftRows } from './drift';
 import type { MemberFacts } from './member-facts';
@@ -76,7 +76,7 @@ export const reportedFolders = perCluster(
   'forget',
 );
 
-class SettingsWatch {
+class SettingsMonitor {
   private before: SettingsRound | undefined;
   private last: SettingsRound | undefined;
   private seen = nothingSeen;
@@ -129,11 +129,11 @@ class SettingsWatch {
   }
 }
 
-const watches = perCluster('settingsWatch', (cluster: ClusterSettings) => new SettingsWatch(cluster));
+const monitorOf = perCluster('settingsMonitor', (cluster: ClusterSettings) => new SettingsMonitor(cluster));
 
 export const settingsSeen = (cluster: ClusterSettings, now: number): SettingsSeen =>
-  watches(cluster).look(now);
+  monitorOf(cluster).look(now);
 
 /** The first verdict needs the members' ids, so that it does not count one id twice. */
 export const firstSettings = (cluster: ClusterSettings, now: number, waitMs = firstWaitMs): Promise<void> =>
-  watches(cluster).first(now, waitMs);
+  monitorOf(cluster).first(now, waitMs);

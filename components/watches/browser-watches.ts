@@ -4,7 +4,7 @@ import { browserStore } from '@/lib/queries/browser-store';
 
 /** The watches that earlier releases stored in the browser, until the console has accepted them. */
 
-export interface StoredWatch extends WatchFilter {
+export interface BrowserWatch extends WatchFilter {
   readonly isMuted?: boolean;
   /** Why the last upload failed. After a refusal, only the user starts another one. */
   readonly failure?: UploadFailure;
@@ -16,25 +16,25 @@ export interface UploadFailure {
   readonly isRefusal: boolean;
 }
 
-const none: readonly StoredWatch[] = [];
+const none: readonly BrowserWatch[] = [];
 
-export function parseStoredWatches(text: string | null): readonly StoredWatch[] {
+export function parseBrowserWatches(text: string | null): readonly BrowserWatch[] {
   try {
-    const stored = JSON.parse(text ?? '') as (StoredWatch | null)[];
+    const stored = JSON.parse(text ?? '') as (BrowserWatch | null)[];
     return stored.filter(
-      (watch): watch is StoredWatch => typeof watch?.path === 'string' && watchScopes.includes(watch.mode),
+      (watch): watch is BrowserWatch => typeof watch?.path === 'string' && watchScopes.includes(watch.mode),
     );
   } catch {
     return none;
   }
 }
 
-export const storedWatches = browserStore('watched', parseStoredWatches);
+export const browserWatches = browserStore('watched', parseBrowserWatches);
 
-export function useStoredWatches(owner: string): readonly StoredWatch[] {
+export function useBrowserWatches(owner: string): readonly BrowserWatch[] {
   return useSyncExternalStore(
-    storedWatches.subscribe,
-    () => storedWatches.read(owner),
+    browserWatches.subscribe,
+    () => browserWatches.read(owner),
     () => none,
   );
 }

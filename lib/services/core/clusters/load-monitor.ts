@@ -44,7 +44,7 @@ function readsWaitForWrites(version: string | null, mode: string | null): boolea
   return mode === 'standalone' || !isAtLeast(kind.release, [3, 6, 0]);
 }
 
-class LoadWatch implements LoadGauge {
+class LoadMonitor implements LoadGauge {
   /** How long the console had nothing to do but wait for the replies to bulk work, in total. */
   waitedMs = 0;
   /** Whether the latest burst was kept short for the sake of other clients. */
@@ -141,7 +141,7 @@ class LoadWatch implements LoadGauge {
     if (performance.now() < (this.askableAt.get(name) ?? 0)) return;
     this.askableAt.set(name, performance.now() + retryMs);
     const traffic = ownTraffic(this.cluster).get(name)!;
-    const least = traffic.requests - LoadWatch.pendingAt(name);
+    const least = traffic.requests - LoadMonitor.pendingAt(name);
     const options = { dialer: clusterDialer(this.cluster), timeoutMs, bytesMax: 4_096 };
     const reply = await sendFourLetterWord(member, 'srvr', options).catch((error: unknown) => {
       if (error instanceof WordError) return null;
@@ -168,11 +168,14 @@ class LoadWatch implements LoadGauge {
   private static pendingAt(member: string): number {
     let count = 0;
     for (const { id } of consoleHost().settings.clusters) {
-      const client = loadWatchOf.made(id)?.client;
+      const client = loadMonitorOf.made(id)?.client;
       if (client?.status.member === member) count += client.connectionManager.pendingQueue.size;
     }
     return count;
   }
 }
 
-export const loadWatchOf = perCluster('loadWatches', (cluster: ClusterSettings) => new LoadWatch(cluster));
+export const loadMonitorOf = perCluster(
+  'loadMonitors',
+  (cluster: ClusterSettings) => new LoadMonitor(cluster),
+);

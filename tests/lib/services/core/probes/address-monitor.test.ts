@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { clock } from '@/lib/config/clock';
-import { AddressWatch } from '@/lib/services/core/probes/address-watch';
+import { AddressMonitor } from '@/lib/services/core/probes/address-monitor';
 import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
 import { OwnShare } from '@/lib/services/core/probes/own-share';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
@@ -28,7 +28,7 @@ function observe(seed: number) {
   vi.spyOn(performance, 'now').mockReturnValue(0);
   const share = new OwnShare();
   const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
-  const address = new AddressWatch(true);
+  const address = new AddressMonitor(true);
   const trail = new Trail();
   const seen = {
     row: firstRow('zk:2181', world.now),

@@ -86,7 +86,7 @@ const mayHaveMoved = (before: Sighting, after: Sighting): boolean =>
 const dropsWhileRunning = ({ reading: before }: Sighting, { reading: after }: Sighting): boolean =>
   isLower(before.packetsReceived, after.packetsReceived) && isLower(after.uptimeMs, before.uptimeMs);
 
-export class AddressWatch {
+export class AddressMonitor {
   /** The last probe that a serving member answered. */
   private last: Sighting | null = null;
   /** Whether the probe after `last` found no serving member. */

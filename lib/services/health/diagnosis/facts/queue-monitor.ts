@@ -33,7 +33,7 @@ const keptMs = 900_000;
 
 const isFollowed = ({ isEmptied, at, addedAt }: QueueUse): boolean => !isEmptied && at - addedAt < keptMs;
 
-class QueueWatch {
+class QueueMonitor {
   private uses: readonly QueueUse[] = [];
   private followedAt = -Infinity;
   private followedVersion = NaN;
@@ -106,11 +106,11 @@ class QueueWatch {
   }
 }
 
-const watchOf = perCluster('queueWatches', (cluster: ClusterSettings) => new QueueWatch(cluster));
+const monitorOf = perCluster('queueMonitors', (cluster: ClusterSettings) => new QueueMonitor(cluster));
 
 /** Returns the cached queues that grew recently, and refreshes them in the background when due. */
 export const growingQueues = (
   cluster: ClusterSettings,
   trails: readonly MemberTrail[],
   now: number,
-): readonly QueueUse[] => watchOf(cluster).look(trails, now);
+): readonly QueueUse[] => monitorOf(cluster).look(trails, now);

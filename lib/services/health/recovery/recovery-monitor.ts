@@ -13,7 +13,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { lastEnsembleConfig, reportedConfigs } from '@/lib/services/core/probes/read-config';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
-import { reportedFolders } from '@/lib/services/ensemble/members/settings-watch';
+import { reportedFolders } from '@/lib/services/ensemble/members/settings-monitor';
 import { advanceContinuity, noContinuity, type Continuity } from './continuity';
 import { ensembleLayout, layoutAfter, noLayout, type EnsembleLayout } from './layout';
 import { advanceRecord, isServing, noRecord, outageRecord, type OutageRecord } from './record';
@@ -26,7 +26,7 @@ const storedState = z.object({ layout: ensembleLayout, record: outageRecord });
 /** How often a large fleet stores zxids that only grow. Stops and outages are stored immediately. */
 const largeFleetEveryMs = 600_000;
 
-class RecoveryWatch {
+class RecoveryMonitor {
   layout: EnsembleLayout = noLayout;
   record: OutageRecord = noRecord;
   continuity: Continuity = noContinuity;
@@ -117,10 +117,10 @@ class RecoveryWatch {
   }
 }
 
-export const recoveryWatch = perCluster(
-  'recoveryWatches',
-  (cluster: ClusterSettings) => new RecoveryWatch(cluster),
+export const recoveryMonitor = perCluster(
+  'recoveryMonitors',
+  (cluster: ClusterSettings) => new RecoveryMonitor(cluster),
   'forget',
 );
 
-export const startRecoveryWatches = (): void => forEachCluster(recoveryWatch);
+export const startRecoveryMonitors = (): void => forEachCluster(recoveryMonitor);

@@ -40,7 +40,7 @@ const isComparable = ({ reading, sharedAt }: MemberRow): boolean =>
   reading !== null && reading.zxid !== null && servesInEnsemble(reading) && sharedAt === null;
 
 /** Reads a member's metrics from the source of its last probe. */
-async function monitorOf(
+async function metricsOf(
   cluster: ClusterSettings,
   member: Member,
   { source }: ProbeReading,
@@ -62,7 +62,7 @@ function portsOf(cluster: ClusterSettings, serving: ServingMembers): RoundPorts 
       return zxid === null ? null : { zxid, znodes: nodeCount };
     },
     async monitor(name) {
-      const answer = await monitorOf(cluster, memberOf(name), serving.get(name)!);
+      const answer = await metricsOf(cluster, memberOf(name), serving.get(name)!);
       return {
         ephemerals: numberOf(answer?.get('ephemerals_count')),
         dataBytes: numberOf(answer?.get('approximate_data_size')),
@@ -78,7 +78,7 @@ function portsOf(cluster: ClusterSettings, serving: ServingMembers): RoundPorts 
   };
 }
 
-class AgreementWatch {
+class AgreementMonitor {
   private readonly comparison: DataComparison;
   private pauseMs: number | null = null;
   private readonly loop = every(
@@ -157,8 +157,8 @@ class AgreementWatch {
   }
 }
 
-export const agreementWatch = perCluster(
-  'agreementWatches',
-  (cluster: ClusterSettings) => new AgreementWatch(cluster),
-  (watch) => watch.stop(),
+export const agreementMonitor = perCluster(
+  'agreementMonitors',
+  (cluster: ClusterSettings) => new AgreementMonitor(cluster),
+  (monitor) => monitor.stop(),
 );

@@ -18,7 +18,7 @@ const waitMs = 1_000;
 const failuresMax = 2;
 const retryMs = 60_000;
 
-class ListWatch {
+class ListMonitor {
   readonly lists = new Map<string, OwnList>();
   private readonly reading = new Set<string>();
   private readonly failures = new Map<string, number>();
@@ -79,8 +79,8 @@ class ListWatch {
   }
 }
 
-export const listWatch = perCluster(
-  'listWatch',
-  (cluster: ClusterSettings) => new ListWatch(cluster),
+export const listMonitor = perCluster(
+  'listMonitor',
+  (cluster: ClusterSettings) => new ListMonitor(cluster),
   'forget',
 );

@@ -33,7 +33,7 @@ const storeEveryMs = 60_000;
 const askAgainMs = 150;
 const answerBytesMax = 16_384;
 
-class ElectionWatch {
+class ElectionMonitor {
   private record = noElections;
   private updatedAt = -Infinity;
   private storedAt = 0;
@@ -136,10 +136,10 @@ class ElectionWatch {
   }
 }
 
-export const electionWatch = perCluster(
-  'electionWatches',
-  (cluster: ClusterSettings) => new ElectionWatch(cluster),
+export const electionMonitor = perCluster(
+  'electionMonitors',
+  (cluster: ClusterSettings) => new ElectionMonitor(cluster),
   'forget',
 );
 
-export const startElectionWatches = (): void => forEachCluster(electionWatch);
+export const startElectionMonitors = (): void => forEachCluster(electionMonitor);

@@ -28,7 +28,7 @@ const lookEveryMs = { usual: 1_000, largeFleet: 2_000 };
 /** The time between two readings counts as observed for this many samples. */
 const gapMax = { samples: 3, leastMs: 30_000 };
 
-class HarmWatch {
+class HarmMonitor {
   private readonly record: HarmRecord;
   private loop: Loop | null = null;
   private isStopped = false;
@@ -108,10 +108,10 @@ class HarmWatch {
   }
 }
 
-export const harmWatch = perCluster(
-  'harmWatches',
-  (cluster: ClusterSettings) => new HarmWatch(cluster),
-  (watch) => watch.stop(),
+export const harmMonitor = perCluster(
+  'harmMonitors',
+  (cluster: ClusterSettings) => new HarmMonitor(cluster),
+  (monitor) => monitor.stop(),
 );
 
 /** Returns the availability of the last seven days. A snapshot has none, and neither has a cluster before its first probe. */
