@@ -19,17 +19,20 @@ import { saslTarget } from './sasl-login';
 import type { ConnectionOptions, SessionStatus, WatchNotification } from './session-status';
 
 /**
- * Extends the connection manager of node-zookeeper-client ("the package"). The package still provides the states, the
- * packet queue with back-pressure, the queue of requests in flight, xids, the session's id and password, and closing.
- * These parts are replaced:
+ * Keeps a client's session on one member after another. `status.state` is one of the states below. For the parts that
+ * node-zookeeper-client ("the package") provides, see package-connection.ts.
  *
- * - framing: the package copies its whole buffer for every chunk, and recurses once per frame;
- * - dialling: it retries without backoff, waits a share of the session timeout for a hung member, and supports neither
- *   TLS nor IPv6;
- * - liveness: it sends pings, but never notices missing replies;
- * - sessions: it closes the client on expiry. This class opens a new session, and sends no old request in it;
- * - order: it can deliver an event before a reply that arrived earlier;
- * - zxids: it stores the zxid of an error reply (-1) as the last one seen.
+ * - `connecting`: it dials a member, or runs the handshake. An expired session is replaced by a new one.
+ * - `disconnected`: the same, once every member has been tried since the last stable connection.
+ * - `connected`, `readOnly`: the session is attached. It leaves a read-only member after `readOnlyPeriodMs`.
+ * - `authFailed`: a member refused the login. It dials again after the longest backoff.
+ * - `closed`: final. Only `close` leads here.
+ *
+ * Invariants:
+ * 1. There is one link at a time. `drop` only ends it, and `onSocketClosed` cleans up and starts the next attempt.
+ * 2. A reply answers the oldest request in flight, or the connection is dropped. Only UNIMPLEMENTED may come early.
+ * 3. `lastZxid` never decreases, except to 0 when the ensemble's data may have been replaced.
+ * 4. Each unanswered `ProtocolRequest` fails with its connection, unless a trial ended that connection (trials.ts).
  */
 
 const { STATES } = ConnectionManager;

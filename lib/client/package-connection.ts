@@ -12,6 +12,20 @@ import { callSafely, safelyBy, type FaultReport } from './listeners';
 import { ProtocolRequest } from './protocol-request';
 import { type TrialEnd, Trials } from './trials';
 
+/**
+ * Extends the connection manager of node-zookeeper-client ("the package"). The package still provides the states, the
+ * packet queue with back-pressure, the queue of requests in flight, xids, the session's id and password, and closing.
+ * This class and its subclass `Connection` replace these parts:
+ *
+ * - framing: the package copies its whole buffer for every chunk, and recurses once per frame;
+ * - dialling: it retries without backoff, waits a share of the session timeout for a hung member, and supports neither
+ *   TLS nor IPv6;
+ * - liveness: it sends pings, but never notices missing replies;
+ * - sessions: it closes the client on expiry. `Connection` opens a new session, and sends no old request in it;
+ * - order: it can deliver an event before a reply that arrived earlier;
+ * - zxids: it stores the zxid of an error reply (-1) as the last one seen.
+ */
+
 /** The error codes that the package knows. It throws for any other. */
 const packageCodes: ReadonlySet<unknown> = new Set([0, ...Object.values(Exception)]);
 /** The offset of the error code in a frame, after the length, the xid and the zxid. */

@@ -18,7 +18,6 @@ import {
   recorderFolder,
 } from '@/lib/services/core/journal/recorded-history';
 import { changeFeed } from '@/lib/services/tree/live/change-feed';
-import { recorderAllowance } from '@/lib/services/core/disk/allowances';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { Task } from '@/lib/services/core/periodic/tasks';
@@ -32,6 +31,7 @@ import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
 import { processSettings } from './process-settings';
+import { recorderView } from './recorder-view';
 import { limitsOf } from './retention';
 import { noteSessions } from './session-clients';
 import { chosenSubtrees } from './wanted';
@@ -42,22 +42,33 @@ import { statusOfRecorder, type WatchStatus } from './watching/watch-status';
 import { speakTls, findQuorumAddresses, type QuorumAddresses } from './quorum-addresses';
 
 /**
- * Manages the recorder of a cluster. The recorder gets all quorum addresses. Only the leader listens on its address, so
- * the recorder finds it by itself. If no leader can be followed, a recursive watch is used instead.
+ * Manages the recorder of a cluster, and chooses its source in `checkSource`. It is in one of these states:
+ *
+ * - Off (not `isOn`).
+ * - Without a source: `starting`, or `failed` if it has a `fault`. The next check tries again.
+ * - Following (`process`): an observer gets the quorum addresses, and finds the leader, because only it listens.
+ * - Fallback (`watcher`): recursive watches record, because the members offer no quorum address, or all stay closed.
+ *
+ * With a source, the state is the phase that the source reports. Invariants:
+ *
+ * 1. There is at most one source, because both write the same history. A switch only ends the old one. The next check
+ *    waits for that (`ending`), and starts the new one.
+ * 2. The live stream gets a feed, and bulk reads get a copy of the tree, only from a `process` that is in sync.
+ * 3. `stop` leaves users' watches running. `steerWatches` derives from the state whether they need their own source.
  */
 
 const checkEveryMs = 10_000;
 /** The interval while the quorum addresses are unknown. */
 const checkSoonMs = 1_000;
-/** How old the members' roles may be in a search for the leader, and while a watch records. */
+/** How old the members' roles may be in a search for the leader, and while the fallback records. */
 const readingsMs = 2_000;
 const idleReadingsMs = 30_000;
 /** A restart costs the leader nothing: the process connects only when its budget allows it. */
 const restartMs = 5_000;
-/** How long to try a closed port before falling back to a watch, and when to try it again. */
+/** How long to try a closed port before using the fallback, and when to try it again. */
 const closedMs = 10_000;
 const closedRetryMs = 600_000;
-/** The most znodes that a watch may cover, because all their Stats are compared after each connection. */
+/** The most znodes that the fallback may cover, because all their Stats are compared after each connection. */
 const watchedMax = 100_000;
 
 interface Fault {
@@ -67,7 +78,6 @@ interface Fault {
 
 export class ClusterRecorder {
   private isOn = false;
-  /** At most one of these two runs, because both write the same history. */
   private process: RecorderProcess | null = null;
   private watcher: WatchRecorder | null = null;
   /** What the watcher records. */
@@ -81,7 +91,7 @@ export class ClusterRecorder {
   private task: Task | null = null;
   private auditLogs: AuditLogs | null = null;
   private explained: string | null = null;
-  /** Since when no quorum address has answered, and until when a watch is used instead. */
+  /** Since when no quorum address has answered, and until when the fallback is used. */
   private closedSince: number | null = null;
   private watchUntil = -Infinity;
   private ownId: number | null = null;
@@ -102,7 +112,7 @@ export class ClusterRecorder {
   /** Calls the listener when the history has new changes, or its writer a new state. */
   readonly onChange = this.listeners.subscribe;
 
-  /** Whether any watch records, also if it is only for users' watches. */
+  /** Whether a WatchRecorder runs, as the fallback or for users' watches. */
   get hasWatcher(): boolean {
     return (this.watcher ?? this.users.recorder) !== null;
   }
@@ -148,7 +158,7 @@ export class ClusterRecorder {
     return statusOfRecorder(this.reading, this.status, isOffline);
   }
 
-  /** Whether a watch is used, which reports only changes of znodes and not every transaction. */
+  /** Whether the fallback records. It sees only changes of znodes, and not every transaction. */
   get isWatching(): boolean {
     return this.watcher !== null;
   }
@@ -157,12 +167,12 @@ export class ClusterRecorder {
     return this.status?.phase === 'level';
   }
 
-  /** The socket of the recorder's copy of the tree. A watch has no copy. */
+  /** The socket of the recorder's copy of the tree. The fallback has no copy. */
   get copySocket(): string | null {
     return this.isInSync ? (this.process?.copySocket.path ?? null) : null;
   }
 
-  /** Makes the watch record everything up to now: the recorder's if it has one. Returns false if it cannot. */
+  /** Makes the fallback, or else users' watches, record everything up to now. Returns false if that fails. */
   async catchUp(checked: HistoryScope): Promise<boolean> {
     return (await (this.watcher ?? this.users.recorder)?.settle(checked)) ?? false;
   }
@@ -287,7 +297,7 @@ export class ClusterRecorder {
     const history = inSync ? recordedHistoryOf(cluster) : recordedHistoryOf.made(cluster.id);
     if (history !== undefined) history.isRecorderLevel = inSync;
     changeFeed(cluster.id).set(inSync && process !== null ? feedOf(cluster, process) : null);
-    // Sessions that already exist were opened unobserved.
+    // The recorder did not see existing sessions open, so their clients are looked up.
     if (inSync) noteSessions(cluster);
     if (inSync) this.interruptions.reset();
   }
@@ -315,7 +325,7 @@ export class ClusterRecorder {
     this.scheduleCheck(0);
   }
 
-  /** No address answers during an election either, but not for this long. */
+  /** Whether to use the fallback. All quorum ports are also closed during an election, so it waits for `closedMs`. */
   private isClosed(now: number): boolean {
     if (this.closedSince !== null && now - this.closedSince >= closedMs) {
       this.closedSince = null;
@@ -338,7 +348,7 @@ export class ClusterRecorder {
     this.scheduleCheck(restartMs);
   }
 
-  // --- a watch ----------------------------------------------------------------------------------------------------
+  // --- the fallback -----------------------------------------------------------------------------------------------
 
   private watch(): void {
     if (this.watcher !== null) return;
@@ -364,7 +374,7 @@ export class ClusterRecorder {
       status: (status) => this.handleStatus(status),
       failed: (fault, reason) => {
         this.endSources();
-        // Members without recursive watches can still be followed, so that is what the user must fix.
+        // If members lack recursive watches, keep the fault of the quorum address, because the user can fix that one.
         const isFixable = this.fault?.fault === 'unnamed' || this.fault?.fault === 'closed';
         if (fault !== 'noWatches' || !isFixable) this.fault = { fault, reason };
         this.steerWatches();
@@ -419,27 +429,9 @@ export class ClusterRecorder {
   }
 
   view(): RecorderView {
-    const { history } = this.cluster;
-    const kept = recordedHistoryOf(this.cluster).kept();
-    const pause = this.status?.pause;
-    return {
-      ...this.reading,
-      source: this.watcher === null ? 'leader' : 'watch',
-      pause: pause === undefined ? null : { cause: pause.cause, until: pause.untilMs },
-      isConfigured: history.recorder !== null,
-      addresses: this.addresses.map(memberName),
-      serverId: this.serverId,
-      subtrees: [...chosenSubtrees(this.cluster)],
-      cost: costOf(this.cluster),
-      kept: kept && {
-        since: kept.sinceMs,
-        changes: kept.changes,
-        bytes: kept.bytes,
-        bytesMax: history.bytes,
-        days: history.days,
-        ...(recorderAllowance(this.cluster.id).changes.isLimiting && { isLimitedByBudget: true }),
-      },
-    };
+    const source = this.watcher === null ? 'leader' : 'watch';
+    const { addresses, serverId, status } = this;
+    return recorderView(this.cluster, this.reading, { source, addresses, serverId, pause: status?.pause });
   }
 }
 

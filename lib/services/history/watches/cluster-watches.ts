@@ -39,7 +39,24 @@ import {
   type StoredWatch,
 } from './watch-store';
 
-/** Runs the watches of one cluster: it has the history cover what their owners may read, and follows their states and changes. */
+/**
+ * Runs the watches of users and scripts on one cluster. It sets no ZooKeeper watch itself: it has the history cover what
+ * their owners may read, and notifies them of new states and changes. Each watch is in one of these states:
+ *
+ * - New (`started` is null): it has not yet been `active` or `denied`. Gaps from this time do not concern it.
+ * - Started: `started` is the history's newest id at that point. The recorder's status of its roots is its status.
+ * - Paused (`isPaused`): nobody has opened it for `idleDays`, so it has no roots. Saving it again resumes it.
+ * - Removed: on request, with its owner's account, or after its script has been away for `resumableMs`.
+ *
+ * Invariants:
+ *
+ * 1. Only `cover` computes roots, from the running watches and their owners' present roles. It runs after each `save`,
+ *    pause and change of the settings, and every minute.
+ * 2. `save` changes `byKey` only after the database has the change. `note` does so even if the write fails, and the
+ *    next `reload` then undoes it.
+ * 3. One `follow` runs at a time, as the background actor. A change during a pass causes another pass.
+ * 4. A script's stream is closed when one of its watches is removed.
+ */
 
 /** How long a script can be away before its paths are no longer recorded. */
 const resumableMs = hourMs;
@@ -81,7 +98,7 @@ export class ClusterWatches {
     return this.byKey.get(keyOf({ owner, path }));
   }
 
-  /** Rows also arrive when two ensembles turn out to be one. */
+  /** Reads the stored watches again. The database gains rows when two ensembles turn out to be one. */
   reload(): void {
     this.byKey = new Map(storedWatches(this.cluster.id).map((watch) => [keyOf(watch), watch]));
     this.cover();
@@ -217,7 +234,7 @@ export class ClusterWatches {
 
   private followSoon(): void {
     this.isBehind = true;
-    // The recorder is in the middle of its own work, and the caller may be any user.
+    // Deferred, because the recorder calls this during its own work. It must not run with the caller's permissions.
     this.following ??= asActor(backgroundActor, () => Promise.resolve().then(() => this.follow()));
   }
 
@@ -250,7 +267,8 @@ export class ClusterWatches {
     const starting = running.filter((watch) => watch.started === null && isLive(watch));
     const started = starting.length === 0 ? 0 : recordedHistoryOf(this.cluster).newestId;
     const now = clock.now();
-    // Its user has stopped waiting, and must learn that it did not run from the start. A leader sends what was missed.
+    // A watch that starts after its request has returned shows the delay as a pause, because it may have missed changes.
+    // It misses none if the recorder follows the leader, and already had a history when the watch was added.
     const { followsLeader } = clusterRecorder(this.cluster);
     const delayOf = ({ since, pausedAt, added }: StoredWatch) =>
       pausedAt === null &&
@@ -287,7 +305,7 @@ export class ClusterWatches {
     this.listSoon(true);
   }
 
-  /** After the clock was ahead, the history gives its changes lower ids. */
+  /** Ids derive from the time. After the clock is set back, positions in the future would hide new changes. */
   private returnToPresent(): void {
     const future = firstIdAt(futureFrom());
     const ahead = this.all.filter(({ seen, sent, started }) => Math.max(seen, sent, started ?? 0) > future);

@@ -16,7 +16,24 @@ import { eventsBetween, isNewer, newUpstream, targetsOf, type Upstream } from '.
 /**
  * Tracks the znodes that streams subscribe to, each once. Changes come from a recorder if one is in sync with the
  * leader, and otherwise from watches on the members. Subscriptions are reference-counted. Unused ones remain for a
- * grace period, because users navigate back and forth.
+ * grace period, because users navigate back and forth. The `watchKind` of each path is its state:
+ *
+ * - null: nothing reports it. Its watch is being set, has failed (`reason`), or was lost with the session. A new
+ *   subscription, a reconnect or a recorder tries again.
+ * - `persistent`, `persistentRecursive`: it has its own watch on the member. A subtree or a cover needs the second kind.
+ * - `oneTime`: the member has no usable persistent watches. Each event sets the watch again. Subtrees are not reported.
+ * - `covered`: the console has too many watches, so the recursive watch of an ancestor (a cover) reports it.
+ * - `recorded`: the recorder reports it. A lost connection or session does not change this state.
+ *
+ * Invariants:
+ *
+ * 1. `arm` waits for the path's running attempt (`arming`), and starts another only if the state does not serve all its
+ *    subscribers, or a recorder has become available.
+ * 2. Only `settle` removes a path: when it has no subscriber, is not a cover, and no attempt is running.
+ * 3. A switch to the recorder removes the member's watch only after the recorder reports the path. So a change in between
+ *    may be reported twice, but is not lost.
+ * 4. After a reconnect, each znode that still has a watch is compared with its last Stat. `onGap` reports what that
+ *    cannot find: changes below a recursive watch, and changes while a watch was missing.
  */
 
 /** The limit if recursive watches or a recorder are available. */
@@ -259,7 +276,7 @@ export class UpstreamWatches {
       await this.arm(upstream);
     }
     upstream.settingAgain = false;
-    // By then the event has been sent with its Stat. If the watch was set at a newer Stat, a change was missed.
+    // After `windowMs`, the event has been sent with a Stat. If the watch was set at a newer one, a change was missed.
     setTimeout(() => {
       const { stat, armed } = upstream;
       if (stat !== undefined && armed !== undefined && isNewer(armed, stat))

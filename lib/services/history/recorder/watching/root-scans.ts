@@ -13,7 +13,7 @@ import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import type { ScannedZnode } from './one-time-watches';
 import type { Gap, Root } from './roots';
-import type { ScanParts } from './scan-parts';
+import type { ScanParts } from './parts';
 import { StatSweep } from './stat-sweep';
 import { readBatchSize } from './watch-reads';
 

@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
-import type { ScanParts } from './scan-parts';
+import type { ScanParts } from './parts';
 import { readBatchSize } from './watch-reads';
 
 /**

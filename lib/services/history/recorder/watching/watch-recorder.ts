@@ -1,14 +1,12 @@
 import 'server-only';
-import type { RecorderFailure } from '@/lib/api/recorder';
 import { minuteMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { roundTrip } from '@/lib/client/presence';
 import { clock } from '@/lib/config/clock';
-import type { ClusterSettings } from '@/lib/config/settings';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 import type { HistoryRoot } from '@/lib/data/history/reader';
-import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
+import type { RecorderPhase } from '@/lib/data/history/recorder-messages';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { isWithin } from '@/lib/protocol/path';
@@ -19,6 +17,7 @@ import { ownAclListeners } from '@/lib/services/tree/live/feeds';
 import { authorsEveryMs } from './authors';
 import { deniedRoot } from './denied-root';
 import { checkScope, type HistoryScope } from './history-scope';
+import type { WatchRecorderParts } from './parts';
 import { RootScans } from './root-scans';
 import { Roots, type Root } from './roots';
 import { WatchHistory } from './watch-history';
@@ -27,7 +26,16 @@ import { plainStatus, statusOfRoot, type WatchStatus } from './watch-status';
 
 /**
  * Records changes if no leader is followed: a watch reports which znode changed, and the console reads it. It has its own
- * session, because the live stream adds and removes watches in the shared one. Each root is in one of these states:
+ * session, because the live stream adds and removes watches in the shared one. It is in one of these states:
+ *
+ * - Disconnected (no `scans`): it starts no reads and no writes.
+ * - Preparing (`scans`, not `isReady`): each connection sets the watches again, and gives each loaded root a gap.
+ * - First walk (`isFirstWalk`): the known tree does not continue the history, so it is filled from scratch. Nothing is
+ *   written until a user's root is loaded, or all subtrees of the recorder are.
+ * - Running (`isReady`, after any first walk): it reads, scans and writes. If a read times out, it prepares again.
+ * - Stopped (`isStopped`): final.
+ *
+ * A root is a watched path with its depth. Each root is in one of these states:
  *
  * - Starting (not `isLoaded`): its first scan fills the known tree. Only events are changes. Then it is live.
  * - Live (no `gap`): each event waits in its queue until the znode is read.
@@ -53,17 +61,6 @@ const tidyEveryMs = 10_000;
 const busyEveryMs = 50;
 /** A root above a limit is read again at every tenth check, if it has room to double by then. */
 const checksPerRetry = 10;
-
-export interface WatchRecorderParts {
-  readonly cluster: ClusterSettings;
-  readonly folder: string;
-  /** The recorder's subtrees. None if it runs only for users' watches. */
-  readonly subtrees: readonly string[];
-  readonly watched: readonly HistoryRoot[];
-  /** Called when it has new changes or a new state. */
-  readonly status: (status: RecorderStatus) => void;
-  readonly failed: (fault: RecorderFailure, reason: string) => void;
-}
 
 export class WatchRecorder {
   private readonly session: ClusterSession;
@@ -129,7 +126,7 @@ export class WatchRecorder {
     this.session.renew();
   }
 
-  /** The disk may be full, or the history damaged. */
+  /** Reports a failure, such as a full disk. A lost connection is not one, because the next connection catches up. */
   private fail(error: unknown): void {
     if (this.isStopped || isConnectionFault(error)) return;
     this.parts.failed(
@@ -166,7 +163,7 @@ export class WatchRecorder {
 
   // --- roots ------------------------------------------------------------------------------------------------------
 
-  /** Replaces the roots of users' watches. The others are recorded without a gap. */
+  /** Replaces the roots of users' watches. A root that stays keeps its state. */
   setWatched(watched: readonly HistoryRoot[]): void {
     for (const root of this.roots.all) root.isWanted = false;
     for (const path of this.parts.subtrees)
@@ -182,7 +179,7 @@ export class WatchRecorder {
     return statusOfRoot(this.roots, this.roots.find({ ...root, isUnlimited: false }), clock.now());
   }
 
-  /** Never rejects. The failures of an earlier connection do not count. */
+  /** Never rejects. It ignores a failure if the connection of `scans` has ended. */
   private async run(scans: RootScans, work: () => Promise<void>): Promise<void> {
     await asPurpose(this.parts.cluster.id, 'live', work).catch(
       (error: unknown) => scans.isOver() || this.fail(error),
@@ -199,9 +196,9 @@ export class WatchRecorder {
       if (root.needsScan) void this.run(scans, () => this.scan(scans, root));
     }
     const starting = roots.all.filter(({ isWanted, isLoaded }) => isWanted && !isLoaded);
-    const isRelieved = ({ path }: Root): boolean =>
+    const isRemovable = ({ path }: Root): boolean =>
       !starting.some((one) => isWithin(one.path, path) || isWithin(path, one.path));
-    const unwanted = roots.all.find((root) => !root.isWanted && !root.isScanning && isRelieved(root));
+    const unwanted = roots.all.find((root) => !root.isWanted && !root.isScanning && isRemovable(root));
     if (unwanted !== undefined && !this.isRemoving) void this.run(scans, () => this.remove(scans, unwanted));
   }
 
@@ -209,7 +206,7 @@ export class WatchRecorder {
     let isDone = false;
     root.isScanning = true;
     try {
-      // The recorder's subtrees keep no list of their znodes.
+      // To find deletions, list the known znodes first. Only users' roots keep such a list, in `sizes`.
       if (root.isUnlimited && root.isActive && root.gap !== null)
         await this.write().then(() => scans.recall());
       isDone = !scans.isOver() && (await scans.scan(root));
@@ -371,7 +368,7 @@ export class WatchRecorder {
     if (!isOn() || !(await checkScope(this.parts.cluster, this.session, this.reads, checked, isOn)))
       return false;
     this.urgent += 1;
-    // Do not wait for an empty queue: under constant writes, it never is. A list leads to more reads.
+    // Under constant writes the queue never empties. So read what waits now, and the children that its lists reveal.
     const isWaiting = this.reads.mark();
     for (let left = 3; left > 0 && isOn(); left -= Number(!isWaiting())) {
       this.readSoon();
