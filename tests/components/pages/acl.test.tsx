@@ -64,6 +64,16 @@ test('a removed identity keeps its marked row, and is not saved', async () => {
   await waitFor(async () => expect(await storedPermissions('/removed')).toEqual([31]));
 });
 
+test('the checkboxes of an ACL that the console may not change start no draft', async () => {
+  const user = await openAclTab('/fixed', [{ ...openAcl[0]!, perms: 1 }, alice]);
+  await screen.findByText('The console lacks the Admin permission on this znode.');
+  await user.click(await cell('Everyone: Write'));
+  await user.click(await cell('Everyone: Read'));
+  expect((await cell('Everyone: Write')).checked).toBe(false);
+  expect((await cell('Everyone: Read')).checked).toBe(true);
+  expect(document.querySelector('[data-changed]')).toBeNull();
+});
+
 test('a znode that the console can only read says why it cannot be edited', async () => {
   const user = await openAclTab('/hers', [{ ...openAcl[0]!, perms: 1 }, alice]);
   await screen.findByText('The console lacks the Admin permission on this znode.');
