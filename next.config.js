@@ -48,7 +48,7 @@ const config = {
     optimizePackageImports: ['lucide-react', '@base-ui/react'],
     // Load each route on its first request, because loading all of them would delay the first page.
     preloadEntriesOnStart: false,
-    // Each of these would slow down the first start (docs/reference/performance.md). Development keeps its source maps.
+    // Each of these would slow down the build at the first start. Development keeps its source maps.
     turbopackSourceMaps: isDevelopment || listsInputs,
     turbopackInputSourceMaps: isDevelopment,
     turbopackFileSystemCacheForBuild: false,
