@@ -1,4 +1,4 @@
-import { runAfter } from './run-after';
+import { pause } from './run-after';
 import { isConnectionFault, isPassing } from './faults';
 
 /** The failed attempts so far, which a retry policy uses to decide on the next one. */
@@ -73,18 +73,4 @@ export async function retry<Result>(
       await pause(pauseMs, signal);
     }
   }
-}
-
-/** Resolves after the time, or as soon as the signal is aborted. */
-export function pause(forMs: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      cancel();
-      signal?.removeEventListener('abort', done);
-      resolve();
-    };
-    const cancel = runAfter(forMs, done);
-    signal?.addEventListener('abort', done);
-    if (signal?.aborted === true) done();
-  });
 }

@@ -13,3 +13,17 @@ export function runAfter(forMs: number, work: () => void): () => void {
   wait(forMs);
   return () => clearTimeout(timer);
 }
+
+/** Resolves after the time, or as soon as the signal is aborted. */
+export function pause(forMs: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      cancel();
+      signal?.removeEventListener('abort', done);
+      resolve();
+    };
+    const cancel = runAfter(forMs, done);
+    signal?.addEventListener('abort', done);
+    if (signal?.aborted === true) done();
+  });
+}

@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { backoffMs } from '@/lib/client/backoff';
 import { isConnectionFault } from '@/lib/client/faults';
 import { callSafely } from '@/lib/client/listeners';
-import { pause } from '@/lib/client/retry';
+import { pause } from '@/lib/client/run-after';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { Lock, type Held } from './lock';

@@ -1,4 +1,5 @@
 import { isConnectionFault } from '@/lib/client/faults';
+import { pause } from '@/lib/client/run-after';
 
 /** How long to wait for a lost connection to come back. */
 const reconnectWaitMs = 30_000;
@@ -13,7 +14,7 @@ export async function retryOnConnectionLoss<T>(work: () => Promise<T>, cancelled
     } catch (error) {
       if (!isConnectionFault(error) || error.kind === 'tooLarge' || Date.now() > deadline || cancelled())
         throw error;
-      await new Promise((resolve) => setTimeout(resolve, retryEveryMs));
+      await pause(retryEveryMs);
     }
   }
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import { write } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Audit } from '@/lib/access/accounts/audit';
+import { pause } from '@/lib/client/run-after';
 import type { AuditTarget } from '@/lib/config/audit-schema';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { Log } from '@/lib/config/log';
@@ -31,7 +32,7 @@ const toStdout: Send = async (line) => {
       at += (await writeSome(process.stdout.fd, bytes, at, bytes.length - at, null)).bytesWritten;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
-      await new Promise((resolve) => setTimeout(resolve, pipeFullMs));
+      await pause(pipeFullMs);
     }
   }
 };

@@ -1,4 +1,5 @@
 import 'server-only';
+import { pause } from '@/lib/client/run-after';
 import { consoleHost } from '@/lib/config/host';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
@@ -35,7 +36,7 @@ export function downloadOf(
     .catch(async (error: unknown) => {
       if (gone) return;
       consoleHost().log.warn({ event: 'downloadCut', name, err: error }, 'a download was cut off');
-      await new Promise((resolve) => setTimeout(resolve, lastBytesMs));
+      await pause(lastBytesMs);
       return writer.abort(error);
     })
     .catch(() => undefined);

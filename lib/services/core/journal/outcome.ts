@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { OutcomeEvidence, OutcomeCheck } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
+import { pause } from '@/lib/client/run-after';
 import { currentVisibility } from '../access/visibility';
 import type { ClusterSession } from '../clusters/sessions';
 import { observeChange, type ObservedNodeWithStat } from './observe';
@@ -82,7 +83,7 @@ async function look(
       return outcomeOf(change, await (options.look?.(client) ?? observeChange(client, change)));
     } catch (error) {
       if (!isConnectionFault(error) || performance.now() + retryEveryMs > deadline) return error as Error;
-      await new Promise((resolve) => setTimeout(resolve, retryEveryMs));
+      await pause(retryEveryMs);
     }
   }
 }

@@ -4,6 +4,7 @@ import { isApiError } from '@/lib/api/errors';
 import { hourMs } from '@/lib/base/duration';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { isConnectionFault } from '@/lib/client/faults';
+import { pause } from '@/lib/client/run-after';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -142,8 +143,7 @@ export class ClusterLenses {
 
   private async waitUntil(isDone: () => boolean, ms: number): Promise<void> {
     const deadline = performance.now() + ms;
-    while (!isDone() && performance.now() < deadline && !this.isStopped)
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    while (!isDone() && performance.now() < deadline && !this.isStopped) await pause(50);
   }
 
   list(): readonly SeenRoot[] {

@@ -1,5 +1,6 @@
 import 'server-only';
 import { isConnectionFault } from '@/lib/client/faults';
+import { pause } from '@/lib/client/run-after';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -28,7 +29,7 @@ const isFirstOfEpoch = (zxid: bigint): boolean => BigInt.asUintN(32, zxid) === 0
 export async function eventually(isDone: () => Promise<boolean>): Promise<boolean> {
   for (const until = performance.now() + catchUpMs; !(await isDone());) {
     if (performance.now() > until) return false;
-    await new Promise((resolve) => setTimeout(resolve, pollEveryMs));
+    await pause(pollEveryMs);
   }
   return true;
 }

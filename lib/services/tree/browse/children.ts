@@ -4,6 +4,7 @@ import type { Visibility } from '@/lib/access/visibility';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { nameHas } from '@/lib/base/readable-names';
 import { isConnectionFault } from '@/lib/client/faults';
+import { pause } from '@/lib/client/run-after';
 import type { Answered } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -158,7 +159,7 @@ async function currentList(
   }
   const read = await pending;
   if (read !== undefined && sameList(read.value.stat, found.value)) return read;
-  if (read === undefined) await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  if (read === undefined) await pause(pauseMs);
   return currentList(session, path, since);
 }
 

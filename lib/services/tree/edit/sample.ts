@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { samplePath, type SampleResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { pause } from '@/lib/client/run-after';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
@@ -106,7 +107,7 @@ async function removeAll(cluster: ClusterSettings, client: ZooKeeperClient): Pro
         const { path = samplePath } = error.context;
         throw new ApiError('NOT_EMPTY', `${path} could not be removed: ${error.code}.`, { path });
       }
-      await new Promise((resolve) => setTimeout(resolve, passEveryMs));
+      await pause(passEveryMs);
     }
   }
 }
