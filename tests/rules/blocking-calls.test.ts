@@ -5,9 +5,22 @@ import { expect, test } from 'vitest';
 /** The `Disk` of a server has no blocking method. This rule covers the calls that do not go through it. */
 
 const blockingCall =
-  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\(|from '[^']*\/(blocking|durable-file|text-file)'/;
+  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\(|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile)\(|\/blocking'/;
 
-const allowed: Readonly<Record<string, string>> = {};
+/** The files that may block, by the reason. */
+const allowed: Readonly<Record<string, string>> = {
+  'define helpers for others':
+    'lib/store/files/durable-file lib/store/files/text-file server/storage/blocking',
+  'read the configuration at the start': `
+    server/admin/version server/config/data-folder server/config/ensemble server/config/load server/config/myid
+    server/config/password-file server/transport/jaas lib/sasl/kerberos/files`,
+  'open files at the start, or release them at the end': `
+    server/node/node server/runtime/log-output server/runtime/rotating-file server/storage/lock
+    server/storage/open-folders`,
+  'explain a failed start': `
+    server/runtime/process-age server/runtime/processes server/tools/running-servers server/tools/server-process`,
+  'use /proc or a socket, not a disk': 'server/runtime/file-descriptors server/runtime/socket-io',
+};
 
 test('in the server’s program, only the start and the end use calls that block', async () => {
   const { metafile } = await build({
@@ -18,5 +31,6 @@ test('in the server’s program, only the start and the end use calls that block
   const blocking = Object.keys(metafile.inputs).filter((file) =>
     blockingCall.test(readFileSync(file, 'utf8')),
   );
-  expect(blocking.sort()).toEqual(Object.keys(allowed).sort());
+  const expected = Object.values(allowed).flatMap((files) => files.trim().split(/\s+/));
+  expect(blocking.sort()).toEqual(expected.map((file) => `${file}.ts`).sort());
 });
