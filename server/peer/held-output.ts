@@ -1,6 +1,6 @@
 import { Fifo } from '@/lib/base/fifo';
-import type { LinkHandler, PeerLink } from '@/server/zab/contract';
-import type { PeerPorts, SaveState } from './ports';
+import type { LinkHandler, PeerLink, SaveState } from '@/server/zab/contract';
+import type { PeerPorts } from './ports';
 
 /**
  * Holds everything that a member sends to other members while it saves an epoch, its voters or a config. So nobody

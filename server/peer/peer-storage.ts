@@ -1,6 +1,5 @@
 import type { Storage } from '@/server/storage/storage';
-import type { EpochStore, LoggedTxn, LogRequest, ZabStorage } from '@/server/zab/contract';
-import type { SaveState } from './ports';
+import type { EpochStore, LoggedTxn, LogRequest, SaveState, ZabStorage } from '@/server/zab/contract';
 
 /** Adapts a member's storage to server/zab. Each completion is delivered as a separate event. */
 export class PeerStorage implements ZabStorage, SaveState {

@@ -1,4 +1,11 @@
-import type { LinkHandler, PeerLink, VoterStore, YieldTo, ZabStorage } from '@/server/zab/contract';
+import type {
+  LinkHandler,
+  PeerLink,
+  SaveState,
+  VoterStore,
+  YieldTo,
+  ZabStorage,
+} from '@/server/zab/contract';
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
@@ -56,13 +63,6 @@ export interface ConfigStore {
   /** Writes `<file>.dynamic.next`, the proposed but uncommitted config. */
   setNext(config: QuorumConfig): void;
   clearNext(): void;
-}
-
-/** Epochs, voters and configs are saved in the background, in the order of the calls (server/storage/save-queue). */
-export interface SaveState {
-  readonly isSaving: boolean;
-  /** Calls `done` in a later event, once the saves that were begun so far are on disk. */
-  whenSaved(done: () => void): void;
 }
 
 export interface PeerPorts {

@@ -104,6 +104,13 @@ export interface EpochStore {
   setCurrentEpoch(epoch: number): void;
 }
 
+/** Epochs, voters and configs are saved in the background, in the order of the calls (server/storage/save-queue). */
+export interface SaveState {
+  readonly isSaving: boolean;
+  /** Calls `done` in a later event, once the saves that were begun so far are on disk. */
+  whenSaved(done: () => void): void;
+}
+
 export interface VoterRecord {
   /** The latest epoch that the lists cover. */
   readonly epoch: number;

@@ -229,6 +229,9 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   private tryEstablish(): void {
     if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.syncedServers)) return;
+    // A leader that is a quorum by itself gets here before its epochs are on disk.
+    const { storage } = this.options;
+    if (storage.isSaving) return storage.whenSaved(() => this.tryEstablish());
     this.options.succession?.established(this.epoch!, true);
     this.phase = 'BROADCAST';
     const { history, host, serverId } = this.options;

@@ -1,5 +1,5 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
-import type { LeaderHost, Succession, YieldTo, ZabState, ZabStorage } from './contract';
+import type { LeaderHost, SaveState, Succession, YieldTo, ZabState, ZabStorage } from './contract';
 import type { History } from './history';
 
 export interface ZabSettings {
@@ -67,6 +67,7 @@ export interface MasterOptions {
 }
 
 export interface LeaderOptions extends MasterOptions {
+  readonly storage: ZabStorage & SaveState;
   /** The committed config, and the last seen one if it is newer. */
   readonly config: QuorumConfig;
   readonly lastSeen: QuorumConfig | null;

@@ -4,7 +4,14 @@ import { parseQuorumText } from '@/server/quorum/quorum-config';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { specialPaths } from '@/server/tree/data-tree';
 import { Txn, writeTxn } from '@/server/tree/txn';
-import type { LeaderHost, LogRequest, PeerLink, ZabState, ZabStorage } from '@/server/zab/contract';
+import type {
+  LeaderHost,
+  LogRequest,
+  PeerLink,
+  SaveState,
+  ZabState,
+  ZabStorage,
+} from '@/server/zab/contract';
 import { History } from '@/server/zab/history';
 import { Leader } from '@/server/zab/leader';
 import type { LearnerHandler } from '@/server/zab/learner-handler';
@@ -125,7 +132,9 @@ export class LeaderStage implements LeaderHost {
   ) {
     this.history = new History(this.log, 0n, 500);
     const { epochs } = this;
-    const storage: ZabStorage = {
+    const storage: ZabStorage & SaveState = {
+      isSaving: false,
+      whenSaved: (done) => done(),
       log: this.log,
       epochs: {
         get acceptedEpoch() {
