@@ -133,6 +133,7 @@ export class EnsembleNode extends ServerNode {
     before.stop();
     database.beginRestore().finish(0n);
     await storage.installSnapshot();
+    if (this.isClosing) return;
     database.recovered();
     const history = new History(storage.log, 0n, ensemble.commitLogCount);
     const peer = await this.newPeer(history, before.config, before.lastSeen);

@@ -148,7 +148,9 @@ export class Storage {
     }
     this.trigger.add(commit.entries, commit.bytes);
     // Wait for the end of this turn, so that the synced transactions are applied before the snapshot's zxid is read.
-    if (this.trigger.isDue && this.snapshotting === null) this.disk.after(0, () => void this.beginSnapshot());
+    if (!this.trigger.isDue || this.snapshotting !== null) return;
+    this.isCancelled = false;
+    this.disk.after(0, () => void (this.isCancelled || this.beginSnapshot()));
   }
 
   /** Starts a snapshot unless one is being written. Resolves when that snapshot is on disk or has failed. */
@@ -201,7 +203,7 @@ export class Storage {
     return VoterFile.open(this.smallFiles);
   }
 
-  /** Cancels the current snapshot, because the state is about to be changed by something other than transactions. */
+  /** Cancels the current or due snapshot, because the state is about to be changed by something other than transactions. */
   async stopSnapshot(): Promise<void> {
     this.isCancelled = true;
     await this.snapshotting;

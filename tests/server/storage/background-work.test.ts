@@ -20,7 +20,7 @@ function gate() {
   return { open, reached, pass };
 }
 
-async function opened(changes: Partial<Disk> = {}) {
+async function opened(changes: Partial<Disk> = {}, snapCount = 100_000) {
   const dataDir = temporaryFolder();
   const folder = path.join(dataDir, 'version-2');
   fs.mkdirSync(folder);
@@ -28,7 +28,7 @@ async function opened(changes: Partial<Disk> = {}) {
     ...{ warn: expect.unreachable, onSnapshotFailure: () => expect.unreachable() },
     ...{ onCommit() {}, onSlowCommit() {}, onSnapshot() {} },
   };
-  const settings = storageSettings(dataDir, { fsyncWarningThresholdMs: Infinity });
+  const settings = storageSettings(dataDir, { fsyncWarningThresholdMs: Infinity, snapCount });
   const folders = { snapDir: folder, logDir: folder };
   const storage = new Storage(settings, events, folders, [], Math.random, { ...systemDisk, ...changes });
   const state = new MemoryState();
@@ -95,6 +95,14 @@ test('a purge removes one file at a time beside the log, and pauses for a trunca
   expect(removed).toEqual(['log.1', 'log.6', 'log.2', 'snapshot.0', 'snapshot.1', 'snapshot.2']);
   expect(files()).toEqual(['log.3', 'log.4', 'log.5', 'snapshot.3', 'snapshot.4', 'snapshot.5']);
   await storage.close();
+});
+
+test('a snapshot that the last write made due does not outlive a truncation', async () => {
+  const { storage, write, files } = await opened({}, 2);
+  await Promise.all([write(1n), write(2n), write(3n)]);
+  expect(await storage.truncate(1n, true)).toBe(1n);
+  await storage.close();
+  expect(files()).toEqual(['log.1', 'snapshot.0']);
 });
 
 test('the log files provide a range only if they have both ends on disk, within the limits', async () => {
