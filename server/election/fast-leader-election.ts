@@ -240,6 +240,8 @@ export class FastLeaderElection {
     if (theirs.electionEpoch > this.electionEpoch) {
       this.electionEpoch = theirs.electionEpoch;
       this.received.clear();
+      // As in a round that this server begins. A server that is gone must not hide why no leader is elected.
+      if (this.host.electorate) this.settled.clear();
       const own = this.ownVote(candidacy);
       this.adopt(this.isBetter(theirs, own) ? theirs : own);
     } else if (this.isBetter(theirs, this.vote)) {

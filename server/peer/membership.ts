@@ -109,6 +109,14 @@ export class Membership {
     return slot !== noSlot && nodes.getLong(slot, column.mzxid) === this.config.version;
   }
 
+  /** A sync that ended early may have replaced the tree, and with it this znode. A proposed config is published later. */
+  republish(): void {
+    const { nodes } = this.options.database.tree;
+    const slot = nodes.find(specialPaths.config);
+    const text = slot === noSlot ? null : nodes.data(slot)?.toString('utf8');
+    if (this.lastSeen === null && text !== this.config.toText()) this.publish();
+  }
+
   /** Writes the active config to `/zookeeper/config`, for the cases in which no transaction does. */
   publish(): void {
     const { database, ports } = this.options;

@@ -214,6 +214,7 @@ export class QuorumPeer implements ElectionHost {
       {
         established: (epoch) => {
           this.markExact();
+          this.membership.republish();
           this.election.setState('LEADING', epoch);
           this.recordAvailable();
         },

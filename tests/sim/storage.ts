@@ -143,7 +143,7 @@ export class SimStorage {
   checkSaved(): void {
     const { platter, name, peer } = this.member;
     for (const file of ['acceptedEpoch', 'currentEpoch'] as const)
-      if (platter.durableText(file) !== String(this.epochFiles[file]))
+      if ((platter.durableText(file) ?? '-1') !== String(this.epochFiles[file]))
         this.world.fail(`${name} sends with ${file} ${this.epochFiles[file]}, which is not on its disk`);
     if (peer === null || (peer.config.version === 0n && peer.lastSeen === null)) return;
     const { config, lastSeen } = platter.readConfigs();
