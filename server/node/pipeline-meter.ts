@@ -1,4 +1,3 @@
-import type { SessionLog } from './session-log';
 import { AwaitedAge, StageMeter, TxnAges, txnTimeMs } from './stage-meter';
 import { namespaceOf, type ServerMetrics, type SummarySet } from '@/server/metrics/registry';
 import type { ServerStats } from '@/server/metrics/server-stats';
@@ -17,7 +16,6 @@ export function meterOf(
   metrics: ServerMetrics,
   isMember: boolean,
   clock: Clock,
-  log?: SessionLog,
 ): PipelineMeter {
   const {
     bytes_received_count: received,
@@ -81,11 +79,7 @@ export function meterOf(
     largeRequestRejected: () => tooLarge.add(),
     authFailed: () => stats.authFailed.add(),
     ensembleChecked: (result) => metrics.counters[`ensemble_auth_${result}`].add(),
-    sessionExpired(session) {
-      expired.add();
-      log?.sessionExpired(session);
-    },
-    clientAhead: (client, request, lastZxid) => log?.clientAhead(client, request, lastZxid),
+    sessionExpired: () => expired.add(),
     quotaExceeded: (path) => metrics.quotaExceededPerNamespace.of(namespaceOf(path))?.add(),
     nodeRead: byNamespace(metrics, metrics.readPerNamespace),
     nodeWritten: byNamespace(metrics, metrics.writePerNamespace),

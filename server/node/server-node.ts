@@ -38,7 +38,7 @@ import { purgeLogOf } from './purge-log';
 import { openTlsGates, type TlsGates } from './tls-gates';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
-import { sessionLogOf } from './session-log';
+import { withSessionLog } from './session-log';
 import type { FailureInjector } from './failure-injector';
 
 /**
@@ -171,8 +171,8 @@ export abstract class ServerNode {
         ? new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()))
         : null;
     const sessionIds = new SessionIds(serverId, clock.wallMs());
-    const sessionLog = sessionLogOf(options.bursts);
-    const meter = meterOf(this.stats, this.metrics, config.ensemble !== null, clock, sessionLog);
+    const counting = meterOf(this.stats, this.metrics, config.ensemble !== null, clock);
+    const meter = withSessionLog(counting, options.bursts);
     const userOf = new Access(settings).userOf;
     const audit = auditLog === null ? null : new Audit(auditLog, userOf, auditLog.serverUser);
     this.pipeline = new Pipeline(this.database, sessionIds, settings, meter, locals, sasl, audit);

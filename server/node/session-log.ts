@@ -3,16 +3,17 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import type { PipelineMeter } from '@/server/processors/meter';
 import type { BurstLog } from '@/server/runtime/burst-log';
 
-export type SessionLog = Pick<PipelineMeter, 'sessionExpired' | 'clientAhead'>;
-
-/** The lines have the wording of Apache's ZooKeeperServer, because operators and their alerts search for it. */
-export function sessionLogOf(log: BurstLog): SessionLog {
+/** Adds log lines in the wording of Apache's ZooKeeperServer, because operators and their alerts search for it. */
+export function withSessionLog(meter: PipelineMeter, log: BurstLog): PipelineMeter {
   return {
-    sessionExpired: ({ sessionId, timeoutMs }) =>
+    ...meter,
+    sessionExpired(session) {
+      meter.sessionExpired(session);
       log.info(
         'Expiring session',
-        `Expiring session ${formatSessionId(sessionId)}, timeout of ${timeoutMs}ms exceeded`,
-      ),
+        `Expiring session ${formatSessionId(session.sessionId)}, timeout of ${session.timeoutMs}ms exceeded`,
+      );
+    },
     clientAhead: ({ remoteAddress, io }, { sessionId, lastZxidSeen }, lastZxid) =>
       log.info(
         'Refusing session',

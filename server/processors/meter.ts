@@ -49,8 +49,8 @@ export interface PipelineMeter extends PrepMeter {
   /** A client sent the name of the ensemble that it expects. */
   ensembleChecked(result: 'success' | 'fail' | 'skip'): void;
   sessionExpired(session: Session): void;
-  /** A client is refused, because it has seen a later zxid than `lastZxid`. */
-  clientAhead(client: RemoteClient, request: ConnectRequest, lastZxid: bigint): void;
+  /** A client is refused, because it has seen a later zxid than `lastZxid`. Only the log reports this. */
+  clientAhead?(client: RemoteClient, request: ConnectRequest, lastZxid: bigint): void;
   /** A write to `path` exceeded a quota. */
   quotaExceeded(path: string): void;
   /** A znode was read or written. `bytes` is the size of its data or child names, counted per top-level znode. */

@@ -66,7 +66,7 @@ export class SessionConnections {
     if (!this.passesThrottle(client, handshake.sessionId !== 0n, nowMs)) return;
     const { tree } = this.database;
     if (handshake.lastZxidSeen > tree.lastZxid) {
-      this.meter.clientAhead(client, handshake, tree.lastZxid);
+      this.meter.clientAhead?.(client, handshake, tree.lastZxid);
       return client.io.drop('the client has seen a later zxid than this server', true);
     }
     client.sessionTimeoutMs = negotiateTimeout(handshake.timeOut, this.settings);

@@ -26,7 +26,6 @@ export const silentMeter: PipelineMeter = {
   authFailed() {},
   ensembleChecked() {},
   sessionExpired() {},
-  clientAhead() {},
   quotaExceeded() {},
   nodeRead() {},
   nodeWritten() {},
