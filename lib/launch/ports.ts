@@ -88,15 +88,17 @@ export async function requireFreePorts(
   else await requireFreeMemberPorts(plan, start);
 }
 
-function connectHint(port: number, start: string): string {
-  return `To connect to a ZooKeeper on that port: ${start} --connect ${bundledHost}:${port}.`;
+function connectHint(ports: readonly number[], start: string): string {
+  const members = ports.map((port) => `${bundledHost}:${port}`).join(',');
+  const what = ports.length === 1 ? 'a ZooKeeper on that port' : 'an ensemble on those ports';
+  return `To connect to ${what}: ${start} --connect ${members}.`;
 }
 
 async function requireFreeServerPort(port: number, start: string): Promise<void> {
   const fault = await portErrorOf(bundledHost, port);
   if (fault === null) return;
   throw new StartupError(
-    `${fault} ${connectHint(port, start)} ` +
+    `${fault} ${connectHint([port], start)} ` +
       `To run the bundled server elsewhere: ${start} --single --server-port ${port + 1}`,
   );
 }
@@ -110,21 +112,21 @@ async function requireFreeMemberPorts(plan: BundledPlan, start: string): Promise
     { port: quorumPort, use: `${name}'s for its peers` },
     { port: electionPort, use: `${name}'s for elections` },
   ]);
-  const faults: string[] = [];
+  const faults = new Map<number, string>();
   for (const { port, use } of uses) {
     const fault = await portErrorOf(bundledHost, port);
-    if (fault !== null) faults.push(`${fault} It would be ${use}.`);
+    if (fault !== null) faults.set(port, `${fault} It would be ${use}.`);
   }
-  if (faults.length === 0) return;
+  if (faults.size === 0) return;
   const peers =
     plan.peerPort === plan.serverPort + peerPortOffset
       ? ''
       : ` --peer-port ${plan.peerPort + suggestedPortOffset}`;
-  const clientTaken = (await portErrorOf(bundledHost, plan.serverPort)) !== null;
-  const hint = clientTaken ? `${connectHint(plan.serverPort, start)} ` : '';
+  const taken = ensembleMembers(plan).flatMap(({ clientPort }) => (faults.has(clientPort) ? clientPort : []));
+  const hint = faults.has(plan.serverPort) ? `${connectHint(taken, start)} ` : '';
   throw new StartupError(
     [
-      ...faults,
+      ...faults.values(),
       `${hint}To run the bundled ensemble elsewhere: ${start} --server-port ${plan.serverPort + suggestedPortOffset}${peers}`,
     ].join('\n'),
   );

@@ -167,6 +167,21 @@ describe('startup checks', () => {
     expect(said).toContain(`npm start -- --server-port ${serverPort + 100} --peer-port ${port + 99}`);
     expect(said).not.toContain('--connect');
   });
+
+  test('suggests all taken client ports for connecting to a running ensemble', async () => {
+    const serverPort = await ensemblePorts();
+    const ports = [serverPort, serverPort + 1, serverPort + 2];
+    for (const port of ports) {
+      const holder = createServer();
+      await new Promise<void>((resolve) => holder.listen(port, '127.0.0.1', resolve));
+      cleanups.push(() => new Promise((resolve) => holder.close(resolve)));
+    }
+    const free = { host: '127.0.0.1', port: await freePort() };
+    const plan = { kind: 'ensemble', serverPort, peerPort: serverPort + 7 } as const;
+    await expect(requireFreePorts(free, plan)).rejects.toThrow(
+      `npm start -- --connect ${ports.map((port) => `127.0.0.1:${port}`).join(',')}. `,
+    );
+  });
 });
 
 test('formats a JSON log line for a terminal', () => {
