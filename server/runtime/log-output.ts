@@ -29,17 +29,17 @@ function statsOf(fd: number): fs.Stats | null {
 
 /** Blocks, so it is only for a process that exits. Returns false if the output fails or nothing reads it. */
 export function writeAtExit(fd: number, bytes: Buffer): boolean {
-  for (let written = 0, waitedMs = 0; written < bytes.length;) {
+  let [written, progressMs] = [0, performance.now()];
+  while (written < bytes.length && performance.now() - progressMs < readerPatienceMs) {
     try {
       written += fs.writeSync(fd, bytes, written);
-      waitedMs = 0;
+      progressMs = performance.now();
     } catch (error) {
-      if (!isFull(error) || waitedMs >= readerPatienceMs) return false;
+      if (!isFull(error)) return false;
       block(fullRetryMs);
-      waitedMs += fullRetryMs;
     }
   }
-  return true;
+  return written === bytes.length;
 }
 
 export class LogOutput {

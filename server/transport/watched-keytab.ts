@@ -12,17 +12,11 @@ export class WatchedKeytab {
   /** Throws a KerberosError. */
   constructor(private readonly path: string) {
     this.inUse = this.newest = loadKeytab(path);
-    WatchedKeytab.poll(new WeakRef(this));
-  }
-
-  /** The polling ends when nothing uses the keytab any more. */
-  private static poll(keytab: WeakRef<WatchedKeytab>): void {
-    const next = (): void => WatchedKeytab.poll(keytab);
-    setTimeout(() => void keytab.deref()?.reload().then(next), pollMs).unref();
+    poll(new WeakRef(this));
   }
 
   /** If the file is unusable, the previous keys stay. */
-  private async reload(): Promise<void> {
+  async reload(): Promise<void> {
     this.newest = await withoutBlocking((files) => loadKeytab(this.path, files)).catch(() => this.newest);
   }
 
@@ -31,4 +25,12 @@ export class WatchedKeytab {
     if (isStale) this.inUse = this.newest;
     return this.inUse;
   }
+}
+
+/** The polling ends when nothing uses the keytab any more. */
+function poll(reference: WeakRef<WatchedKeytab>): void {
+  setTimeout(() => {
+    const reloading = reference.deref()?.reload();
+    void reloading?.then(() => poll(reference));
+  }, pollMs).unref();
 }

@@ -5,6 +5,7 @@ import { openProcessLog } from '@/server/runtime/process-log';
 const [how, count] = process.argv.slice(2);
 const output = openProcessLog();
 for (let number = 0; number < Number(count); number += 1) output.log.info(`Line ${number}`);
+process.send?.('logged');
 if (how === 'exit') process.exit(0);
 if (how === 'fatal') output.exit(3, 'The reason.');
 if (how === 'rejected') await Promise.reject(new Error('The reason.'));

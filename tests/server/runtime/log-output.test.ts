@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
+import { text as readAll } from 'node:stream/consumers';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { LogOutput, waitingCharsMax } from '@/server/runtime/log-output';
@@ -83,6 +84,15 @@ describe.each([
     expect(numbersIn(text)).toEqual(range(lines));
     expect(text.split('\n')[lines]).toBe(reason);
   });
+});
+
+test('a process continues while nothing reads its standard output', async () => {
+  const child = spawn(process.execPath, [program, 'exit', String(lines)], {
+    stdio: ['ignore', 'pipe', 'ignore', 'ipc'],
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await once(child, 'message');
+  expect(numbersIn(await readAll(child.stdout!))).toEqual(range(lines));
 });
 
 test.each([
