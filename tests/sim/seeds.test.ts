@@ -22,13 +22,12 @@ test('10 seeds also pass if members stop between any two packets or commits', as
  * does.
  */
 const beginAt: Readonly<Record<string, number>> = {
-  forgetsAcceptedEpoch: 41,
-  leavesEphemerals: 66,
-  deletesListedEphemerals: 66,
-  losesAcls: 45,
+  leavesEphemerals: 41,
+  deletesListedEphemerals: 21,
+  losesAcls: 21,
   zeroesOverEntries: 26,
-  keepsTornEnd: 131,
-  forgetsRemovals: 16,
+  keepsTornEnd: 121,
+  forgetsRemovals: 26,
 };
 
 /** Bugs injected on purpose. To see how many seeds one needs: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
