@@ -22,17 +22,22 @@ export interface PlotLine {
   readonly dash?: string | undefined;
   readonly values: Values;
   readonly band?: readonly [low: Values, high: Values] | undefined;
+  /** Whether each value is the console's probe, in a chart of the members' own means. */
+  readonly isProbe?: readonly boolean[] | undefined;
   /** A member's second line, which the chart's figure leaves out. */
   readonly isSecond?: boolean;
   /** Shades the area below the line. */
   readonly isFilled?: boolean;
 }
 
-/** A chart point: the time `t`, each line's value as `l<index>`, and its band as a pair in `b<index>`. */
+/** A chart point: the time `t`, each line's value as `l<index>`, its band as a pair in `b<index>`, and `p<index>` for a probe. */
 export type ChartRow = { readonly t: number } & Readonly<Record<string, number | null | [number, number]>>;
 
 export function lineKey(line: number): string {
   return `l${line}`;
+}
+export function probeKey(line: number): string {
+  return `p${line}`;
 }
 export function bandKey(line: number): string {
   return `b${line}`;
@@ -40,12 +45,13 @@ export function bandKey(line: number): string {
 
 export function chartRows(
   times: readonly number[],
-  lines: readonly Pick<PlotLine, 'values' | 'band'>[],
+  lines: readonly Pick<PlotLine, 'values' | 'band' | 'isProbe'>[],
 ): ChartRow[] {
   return times.map((t, at) => {
     const row: Record<string, number | null | [number, number]> = { t };
-    lines.forEach(({ values, band }, index) => {
+    lines.forEach(({ values, band, isProbe }, index) => {
       row[lineKey(index)] = values[at] ?? null;
+      if (isProbe?.[at] === true) row[probeKey(index)] = 1;
       if (band === undefined) return;
       const [low = null, high = null] = [band[0][at], band[1][at]];
       row[bandKey(index)] = low === null || high === null ? null : [low, high];

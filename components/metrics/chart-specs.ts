@@ -19,7 +19,7 @@ export interface ChartSpec {
   /** The first is the main series. A second one is drawn dotted. */
   readonly lines: readonly SeriesName[];
   readonly band?: readonly [low: SeriesName, high: SeriesName];
-  /** Fills the main series' gaps. Its note is for a chart that has nothing else. */
+  /** Fills the main series' gaps, and replaces the values that it contradicts. Its note is for a chart that has nothing else. */
   readonly probe?: { readonly kind: LatencySlot; readonly series: SeriesName; readonly note: Note };
   /** The console's share, which the main series leaves out at the points where it is known. */
   readonly own?: SeriesName;
@@ -223,8 +223,15 @@ export function linesOf(
 ): Omit<PlotLine, 'label'>[] {
   const { lines, band } = spec;
   const of = (name: SeriesName) => member.series[name] ?? [];
+  const values = mainValues(member, spec);
+  // A stall replaces the value of either source.
+  const isProbe =
+    spec.probe &&
+    latencyPoints(member.series, spec.probe.kind).map(
+      (point, index) => point?.source === 'probe' && point.ms === values[index],
+    );
   return [
-    { color, dash, values: mainValues(member, spec), band: band && [of(band[0]), of(band[1])] },
+    { color, dash, isProbe, values, band: band && [of(band[0]), of(band[1])] },
     ...lines.slice(1).map((name) => ({ color, dash: '1 3', isSecond: true, values: of(name) })),
   ];
 }
@@ -236,14 +243,25 @@ export function hasData(members: Members, { lines, probe }: ChartSpec): boolean 
   );
 }
 
-/** Returns the source of the values that are drawn, and the members with values of the probe in place of their own. */
+/** Returns the members with a point of the probe where they have a mean of their own, or where they have none. */
+function probedMembers(members: Members, { probe, lines }: ChartSpec, hasMean: boolean): string[] {
+  if (probe === undefined) return [];
+  const isProbed = ({ series }: Members[number]): boolean =>
+    latencyPoints(series, probe.kind).some(
+      (point, index) =>
+        point?.source === 'probe' && ((series[lines[0]!]?.[index] ?? null) !== null) === hasMean,
+    );
+  return members.filter(isProbed).map(({ name }) => name);
+}
+
+/** Returns the members whose own mean is replaced somewhere, because the probe contradicts it. */
+export const contradictedMembers = (members: Members, spec: ChartSpec): string[] =>
+  probedMembers(members, spec, true);
+
+/** Returns the source of the values that are drawn, and the members whose gaps the probe fills. */
 export function sourceOf(members: Members, spec: ChartSpec): { source: Source; probed: string[] } {
-  const { probe, lines } = spec;
-  const probed = members
-    .filter(
-      ({ series }) => probe && latencyPoints(series, probe.kind).some((point) => point?.source === 'probe'),
-    )
-    .map(({ name }) => name);
+  const { lines } = spec;
+  const probed = probedMembers(members, spec, false);
   if (probed.length === 0) return { source: spec.source, probed };
   return { source: members.some(({ series }) => hasValue(series[lines[0]!])) ? 'both' : 'probe', probed };
 }

@@ -7,7 +7,7 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { useNow } from '@/components/ui/now';
 import { useStore } from '@/components/ui/use-store';
 import { formatList, formatTime } from '@/lib/base/format';
-import { bandKey, lineKey, pointIndex } from './chart-data';
+import { bandKey, lineKey, pointIndex, probeKey } from './chart-data';
 import type { Drawing } from './chart-overlay';
 import type { CursorStore } from './chart-view';
 import { valueText } from './value-axis';
@@ -21,7 +21,7 @@ export function PlotTooltip({
   stalls,
   cursor,
 }: Drawing & { readonly cursor: CursorStore }) {
-  const t = useTranslations('metrics.stall');
+  const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
   const { nameOf } = useMemberNames();
   const now = useNow();
@@ -51,13 +51,14 @@ export function PlotTooltip({
               {edges[0] !== edges[1] && (
                 <span className="text-ink-3 max-sm:hidden">{edges.join(' – ')} </span>
               )}
+              {probeKey(index) in row && <span className="text-ink-3">{t('probeMark')} </span>}
               <span className="font-semibold">{text(row[lineKey(index)])}</span>
             </p>
           );
         })}
         {stall && (
           <p className={stall.outage === 'noneAnswers' ? 'pt-0.5 text-ink-2' : 'pt-0.5 text-danger-text'}>
-            {t(stall.outage ?? 'of', { members: formatList(stall.members.map(nameOf), locale) })}
+            {t(`stall.${stall.outage ?? 'of'}`, { members: formatList(stall.members.map(nameOf), locale) })}
           </p>
         )}
       </div>

@@ -7,7 +7,15 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { formatDuration, formatList, formatTime } from '@/lib/base/format';
 import { valueAt } from './chart-data';
 import { ChartPanel, type ChartPanelProps } from './chart-panel';
-import { hasData, headingFigure, linesOf, ownShareOf, sourceOf, type ChartSpec } from './chart-specs';
+import {
+  contradictedMembers,
+  hasData,
+  headingFigure,
+  linesOf,
+  ownShareOf,
+  sourceOf,
+  type ChartSpec,
+} from './chart-specs';
 import { valueText } from './value-axis';
 
 export interface SpecChartProps extends Pick<ChartPanelProps, 'view' | 'tabs'> {
@@ -26,6 +34,7 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
   const { members, times } = metrics;
   const { figures, held } = view;
   const { source, probed } = sourceOf(members, spec);
+  const contradicted = contradictedMembers(members, spec);
   const own = spec.own && ownShareOf(members, spec.lines[0]!, spec.own);
   const ownValues = spec.own && ownShareOf(figures.members, spec.lines[0]!, spec.own).values;
   const ownValue = valueAt(figures.times, ownValues, held);
@@ -35,6 +44,10 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
     scope: probed.length < members.length ? 'some' : 'all',
     members: formatList(probed.map(nameOf), locale),
   });
+  const remarks = [
+    includedUntil !== undefined && t('withConsole', { time: formatTime(includedUntil, metrics.to, zone) }),
+    contradicted.length > 0 && t('contradicted', { members: formatList(contradicted.map(nameOf), locale) }),
+  ].filter((text) => text !== false);
   const isScraped = metrics.source === 'prometheus' && inPrometheus.includes(source);
   const hasStalls = view.stalls.length > 0;
   const lines = members.flatMap((member) =>
@@ -63,13 +76,11 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
       figure={headingFigure(view, spec)}
       isSummed={spec.isSummed}
       tabs={tabs}
-      controls={
-        includedUntil !== undefined && (
-          <p className="text-xs text-ink-3">
-            {t('withConsole', { time: formatTime(includedUntil, metrics.to, zone) })}
-          </p>
-        )
-      }
+      controls={remarks.map((text) => (
+        <p key={text} className="text-xs text-ink-3">
+          {text}
+        </p>
+      ))}
       empty={hasData(members, spec) || hasStalls ? undefined : t('keys.noValues')}
     />
   );

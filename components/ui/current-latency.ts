@@ -1,6 +1,7 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { contradictsMean } from '@/lib/base/contradicted-mean';
 
 /** Chooses the latency figures that the Overview, Members and the list of clusters show. */
 
@@ -28,24 +29,30 @@ export function shownLatency(latency: CurrentLatency | undefined, slot: LatencyS
 type Series = MetricsResponse['members'][number]['series'];
 
 const seriesOfKind = {
-  read: { member: 'readMean', probe: 'readProbeMs' },
-  write: { member: 'updateMean', probe: 'writeProbeMs' },
+  read: { mean: 'readMean', worst: 'readWorst', probe: 'readProbeMs' },
+  write: { mean: 'updateMean', worst: 'updateWorst', probe: 'writeProbeMs' },
   sync: { probe: 'syncProbeMs' },
-} as const satisfies Record<LatencyKind, Partial<Record<LatencyFigure['source'], SeriesName>>>;
+} as const satisfies Record<LatencyKind, Record<string, SeriesName>>;
 
-export const latencySeries: readonly SeriesName[] = Object.values(seriesOfKind).flatMap((names) =>
-  Object.values(names),
-);
+export const latencySeries: readonly SeriesName[] = [
+  ...Object.values(seriesOfKind).flatMap((names) => Object.values(names)),
+  'networkMs',
+];
 
 export type LatencyPoint = Pick<LatencyFigure, 'ms' | 'source'>;
 
-/** A member's latency at each point: the mean of its own requests where it has one, and otherwise the probe's time. */
+/** A member's latency at each point: the mean of its own requests, or the probe's time if that mean is absent or contradicted. */
 export function latencyPoints(series: Series, kind: LatencyKind): (LatencyPoint | null)[] {
-  const means = (kind === 'sync' ? undefined : series[seriesOfKind[kind].member]) ?? [];
+  const own = kind === 'sync' ? undefined : seriesOfKind[kind];
+  const [means = [], worst = []] = own === undefined ? [] : [series[own.mean], series[own.worst]];
   const probes = series[seriesOfKind[kind].probe] ?? [];
   return Array.from({ length: Math.max(means.length, probes.length) }, (_, index) => {
     const [mean, probe] = [means[index] ?? null, probes[index] ?? null];
-    if (mean !== null) return { ms: mean, source: 'member' };
-    return probe === null ? null : { ms: probe, source: 'probe' };
+    if (probe === null) return mean === null ? null : { ms: mean, source: 'member' };
+    // A point of a long range has its slowest probe, so that is compared with the member's worst interval.
+    const isKept =
+      mean !== null &&
+      !contradictsMean(probe, Math.max(mean, worst[index] ?? 0), series.networkMs?.[index] ?? null);
+    return isKept ? { ms: mean, source: 'member' } : { ms: probe, source: 'probe' };
   });
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  contradictedMembers,
   firstLatencySpec,
   latencySpecs,
   linesOf,
@@ -29,6 +30,30 @@ describe('latency', () => {
     const valuesOf = (one: Member) => linesOf(one, { color: '', dash: undefined }, writes)[0]!.values;
     const partly = member('partly', { updateMean: [0, null], writeProbeMs: [9, 400] });
     expect([counting, probed, partly, onlySrvr].map(valuesOf)).toEqual([[10, 310], [11, 320], [0, 400], []]);
+  });
+
+  test.each([
+    ['a distant member with jitter', { writeProbeMs: [120, 300], networkMs: [150, 150] }],
+    ['a short pause', { writeProbeMs: [9, 50] }],
+    ['a probe that waited for another write', { updateMean: [2, 300], writeProbeMs: [2, 610] }],
+    ['a slow interval that the member reported too', { updateWorst: [2, 700], writeProbeMs: [2, 900] }],
+  ])('the mean is kept for %s', (_, series) => {
+    const one = member('one', { updateMean: [2, 2], ...series });
+    expect(linesOf(one, { color: '' }, writes)[0]).toMatchObject({
+      values: one.series.updateMean,
+      isProbe: [false, false],
+    });
+    expect(contradictedMembers([one], writes)).toEqual([]);
+  });
+
+  test.each([0.2, 150])('a probe that contradicts the mean replaces it, %d ms away', (ms) => {
+    const busy = member('busy', { updateMean: [0, 0], writeProbeMs: [1, 1_150], networkMs: [ms, ms] });
+    expect(linesOf(busy, { color: '' }, writes)[0]).toMatchObject({
+      values: [0, 1_150],
+      isProbe: [false, true],
+    });
+    expect(contradictedMembers([counting, probed, busy], writes)).toEqual(['busy']);
+    expect(sourceOf([busy], writes)).toEqual({ source: 'counters', probed: [] });
   });
 
   test.each([

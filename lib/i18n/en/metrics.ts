@@ -159,6 +159,9 @@ export const metrics = {
     dataDirSize: 'dataDirSize',
     dataLogSize: 'dataLogSize · includes preallocated space',
   },
+  contradicted:
+    '{members}: some points show the console’s probe, because it was much slower than the reported mean.',
+  probeMark: '(probe)',
   sources: {
     counters: 'Members’ counters · mean per {step}',
     probe: 'Console’s probe · slowest per {step}',

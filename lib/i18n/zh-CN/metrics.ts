@@ -153,6 +153,8 @@ export const metrics: Translation<typeof source> = {
     dataDirSize: 'dataDirSize',
     dataLogSize: 'dataLogSize · 含预分配空间',
   },
+  contradicted: '{members}：控制台探测到的延迟远高于服务器上报的平均值，这些数据点改为显示探测值。',
+  probeMark: '（探测值）',
   sources: {
     counters: '服务器计数器 · 每 {step}取平均值',
     probe: '控制台探测 · 每 {step}取最慢的一次',

@@ -20,6 +20,7 @@ export function currentLatencyOf(cluster: ClusterSettings, member: string): Memb
   const timing = {
     now: clock.now(),
     everyMs: consoleHost().settings.sampleEveryMs,
+    networkMs: probe?.roundTrip.ms ?? null,
     precedesSetUp: (at: number) => clusterProbe.made(cluster.id)?.precedesSetUp(at) === true,
   };
   // The write probes of another cluster with this member are not shown, because this one may be read-only.

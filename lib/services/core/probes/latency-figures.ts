@@ -1,13 +1,16 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import { spans } from '@/lib/api/measures';
+import { contradictsMean } from '@/lib/base/contradicted-mean';
 import { isSwitchBetween, type ProbeReading } from './reading';
 import type { Measurement, ProbeKind } from '../latency/measurements';
 
-/** Chooses the figures of current latency: a member's own sums and counts if it counted requests, or else the probe. Pure. */
+/** Chooses the figures of current latency: a member's own mean if it has one that the probe does not contradict, or else the probe. Pure. */
 
 interface Timing {
   readonly now: number;
   readonly everyMs: number;
+  /** The round trip between the console and the member. */
+  readonly networkMs?: number | null;
   /** Whether the writes after a reading of this time include the console's first logins. */
   readonly precedesSetUp?: (at: number) => boolean;
 }
@@ -69,7 +72,11 @@ export function latencyOf(
   // A member counts a request when it ends, so its mean does not show those that hang.
   const best = (kind: ProbeKind, span: 'read' | 'update'): LatencyFigure | null => {
     const [mean, probe] = [meanOf(readings, span, timing), probed(kind)];
-    return mean === null || (probe?.atLeast === true && probe.ms > mean.ms) ? probe : mean;
+    if (mean === null || probe === null) return mean ?? probe;
+    const isWorse = probe.atLeast
+      ? probe.ms > mean.ms
+      : contradictsMean(probe.ms, mean.ms, timing.networkMs ?? null);
+    return isWorse ? probe : mean;
   };
   const sync = probed('sync');
   // Nothing can be timed behind a sync that hangs, and a quicker write from before it is no longer true.

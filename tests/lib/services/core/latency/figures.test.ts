@@ -194,6 +194,15 @@ test('the probe is used if the member counted no request, and old figures are dr
   expect(write(restarted, undefined)).toBeNull();
 });
 
+test('the probe replaces a mean that it contradicts, unless the network explains its time', () => {
+  const readings = [1, 2].map((n) => reading(n * 10_000, { readCount: n * 500, readSumMs: 0 }));
+  const read = (probeMs: number, networkMs: number) =>
+    latencyOf(readings, () => [measured(20_100, probeMs)], { now: 21_000, everyMs: 10_000, networkMs }).read;
+  expect(read(250, 150)).toMatchObject({ ms: 0, source: 'member' });
+  expect(read(250, 0.2)).toMatchObject({ ms: 250, source: 'probe' });
+  expect(read(1_150, 150)).toMatchObject({ ms: 1_150, source: 'probe' });
+});
+
 test('a first write that an overestimated round trip swallows is not shown as 0 ms', () => {
   const roundTrip = new RoundTrip();
   roundTrip.beginSample(16);
