@@ -25,8 +25,8 @@ import { benchPace } from './tree-harm';
 import { benchTrees } from './trees';
 
 /**
- * Runs the same load against our server and Apache 3.8.0, and measures the console. Progress goes to standard error,
- * the Markdown table to standard output.
+ * Runs the same load against our server and Apache's (3.8.0, or `APACHE_RELEASE`), and measures the console. Progress
+ * goes to standard error, the Markdown table to standard output.
  */
 const parts = [
   'server',

@@ -1,5 +1,5 @@
 import { median } from './median';
-import type { MemberKind } from '../support/member';
+import { apacheVersion, type MemberKind } from '../support/member';
 
 /** One measured quantity: each round's value for both servers. */
 export interface Measure {
@@ -32,7 +32,11 @@ export class Results {
       const good = measure.higherIsBetter ? ratio >= 1 : ratio <= 1;
       return `| ${measure.what} (${measure.unit}) | ${format(median(ours))} | ${format(median(apache))} | ${ratio.toFixed(2)}${good ? '' : ' ✗'} |`;
     });
-    return ['| | Zoodeck | Apache 3.8.0 | ratio |', '| --- | ---: | ---: | ---: |', ...rows].join('\n');
+    return [
+      `| | Zoodeck | Apache ${apacheVersion()} | ratio |`,
+      '| --- | ---: | ---: | ---: |',
+      ...rows,
+    ].join('\n');
   }
 }
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { startChild, type Child } from './child';
 import { fourLetter } from './four-letter';
 import { freePorts } from './ports';
-import { releaseFolder } from './releases.mjs';
+import { releaseFolder, releases } from './releases.mjs';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
@@ -94,6 +94,12 @@ const archivesOf: Readonly<Record<Release, () => readonly string[]>> = {
 
 /** The release that `apache` refers to. */
 const usual = () => (process.env.APACHE_RELEASE ?? 'apache 3.8.0') as Release;
+
+/** The version of that release, such as 3.9.7. */
+export function apacheVersion(): string {
+  const line = usual().slice('apache '.length);
+  return (releases as Record<string, string>)[`ZooKeeper ${line}`] ?? line;
+}
 
 /** In the calling file, `apache` is the newest release instead of Debian's. */
 export function useNewestApache(): void {
