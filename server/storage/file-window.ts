@@ -28,6 +28,8 @@ export async function readFile<Result>(disk: Disk, file: string, work: FileWork<
 }
 
 const windowBytesMin = 4096;
+/** A log ends in many megabytes of zeros. They are quick to compare, so they are read in larger steps. */
+const zeroRunBytes = 2 << 20;
 
 /** A sliding window over a file that is read sequentially: one buffer, refilled in large reads. */
 export class FileWindow {
@@ -94,7 +96,7 @@ export class FileWindow {
 
   /** The file offset of the first non-zero byte at or after `offset`; −1 when only zeros follow. */
   *nonZeroFrom(offset: number): FileWork<number> {
-    const zeros = Buffer.alloc(this.bytes.length);
+    let zeros = Buffer.alloc(this.bytes.length);
     this.base = offset;
     this.filled = 0;
     for (;;) {
@@ -105,6 +107,8 @@ export class FileWindow {
         return this.base + this.bytes.subarray(0, read).findIndex((byte) => byte !== 0);
       }
       this.base += read;
+      if (read === zeros.length && this.base - offset > read && read < zeroRunBytes)
+        [this.bytes, zeros] = [Buffer.allocUnsafe(zeroRunBytes), Buffer.alloc(zeroRunBytes)];
     }
   }
 }

@@ -22,7 +22,7 @@ import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './l
  */
 
 /** A server handles other events between two reads, so this limits how long it parses at a time. */
-const windowBytes = 256 << 10;
+const windowBytes = 64 << 10;
 /** The unit that a disk writes atomically. */
 const sectorBytes = 512;
 /** Larger than one batch (see log-writer). It limits how far back an entry can be considered torn. */

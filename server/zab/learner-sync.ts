@@ -60,7 +60,7 @@ export function endOfSync(handler: LearnerHandler, source: SyncOffer, options: M
   return rest.view();
 }
 
-const sliceBytes = 256 << 10;
+const sliceBytes = 64 << 10;
 
 /**
  * Sends DIFF or TRUNC and the transactions ahead of the handler's backlog, and then releases that. As with a snapshot,

@@ -50,7 +50,7 @@ test('the leader commits while it reads its log, and those commits follow the mi
 test('each slice of the transactions waits until the link has drained', () => {
   const { returning, read } = scene();
   const drained = vi.spyOn(returning, 'whenDrained').mockImplementation(() => {});
-  read.done(logged(10, 200_000));
+  read.done(logged(10, 50_000));
   expect(returning.heard()).toEqual(['DIFF 510', 'PROPOSAL 2', 'COMMIT 2', 'PROPOSAL 3', 'COMMIT 3']);
   drained.mock.calls[0]![0]();
   expect(returning.heard()).toEqual(['PROPOSAL 4', 'COMMIT 4', 'PROPOSAL 5', 'COMMIT 5']);
