@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 /** The `Disk` of a server has no blocking method. This rule covers the calls that do not go through it. */
 
 const blockingCall =
-  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\(|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile)\(|\/blocking'/;
+  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\b|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile)\(|\/blocking'/;
 
 /** The files that may block, by the reason. */
 const allowed: Readonly<Record<string, string>> = {
@@ -13,7 +13,7 @@ const allowed: Readonly<Record<string, string>> = {
     'lib/store/files/durable-file lib/store/files/text-file server/storage/blocking',
   'read the configuration at the start': `
     server/admin/version server/config/data-folder server/config/ensemble server/config/load server/config/myid
-    server/config/password-file server/transport/jaas lib/sasl/kerberos/files`,
+    server/config/password-file server/transport/jaas server/transport/tls-stores lib/sasl/kerberos/files`,
   'open files at the start, or release them at the end': `
     server/node/node server/runtime/log-output server/runtime/rotating-file server/storage/lock
     server/storage/open-folders`,
