@@ -41,18 +41,23 @@ export const latencySeries: readonly SeriesName[] = [
 
 export type LatencyPoint = Pick<LatencyFigure, 'ms' | 'source'>;
 
+/** Slow probes miss samples. These stay gaps, because a mean that was just contradicted would look like a recovery. */
+const unprobedPointsMax = 2;
+
 /** A member's latency at each point: the mean of its own requests, or the probe's time if that mean is absent or contradicted. */
 export function latencyPoints(series: Series, kind: LatencyKind): (LatencyPoint | null)[] {
   const own = kind === 'sync' ? undefined : seriesOfKind[kind];
   const [means = [], worst = []] = own === undefined ? [] : [series[own.mean], series[own.worst]];
   const probes = series[seriesOfKind[kind].probe] ?? [];
+  const isContradicted = (mean: number, index: number): boolean =>
+    // A point of a long range has its slowest probe, so that is compared with the member's worst interval.
+    contradictsMean(probes[index] ?? 0, Math.max(mean, worst[index] ?? 0), series.networkMs?.[index] ?? null);
+  let probedAt = -Infinity;
   return Array.from({ length: Math.max(means.length, probes.length) }, (_, index) => {
     const [mean, probe] = [means[index] ?? null, probes[index] ?? null];
-    if (probe === null) return mean === null ? null : { ms: mean, source: 'member' };
-    // A point of a long range has its slowest probe, so that is compared with the member's worst interval.
-    const isKept =
-      mean !== null &&
-      !contradictsMean(probe, Math.max(mean, worst[index] ?? 0), series.networkMs?.[index] ?? null);
-    return isKept ? { ms: mean, source: 'member' } : { ms: probe, source: 'probe' };
+    if (probe !== null) probedAt = index;
+    const isDoubted = index - probedAt <= unprobedPointsMax && isContradicted(mean ?? 0, probedAt);
+    if (mean !== null && !isDoubted) return { ms: mean, source: 'member' };
+    return probe === null ? null : { ms: probe, source: 'probe' };
   });
 }

@@ -56,6 +56,23 @@ describe('latency', () => {
     expect(sourceOf([busy], writes)).toEqual({ source: 'counters', probed: [] });
   });
 
+  test('a sample that a slow probe missed is a gap, and the mean returns if the probe ends', () => {
+    const busy = member('busy', {
+      updateMean: [0, 0, 0, 800, 0, 0, 0, 0],
+      writeProbeMs: [900, null, 900, null, 900, null, null, null],
+    });
+    expect(linesOf(busy, { color: '' }, writes)[0]!.values).toEqual([
+      900,
+      null,
+      900,
+      800,
+      900,
+      null,
+      null,
+      0,
+    ]);
+  });
+
   test.each([
     [[counting, onlySrvr], 'counters', []],
     [[probed, idle], 'probe', ['probed']],
