@@ -48,16 +48,19 @@ const unprobedPointsMax = 2;
 export function latencyPoints(series: Series, kind: LatencyKind): (LatencyPoint | null)[] {
   const own = kind === 'sync' ? undefined : seriesOfKind[kind];
   const [means = [], worst = []] = own === undefined ? [] : [series[own.mean], series[own.worst]];
-  const probes = series[seriesOfKind[kind].probe] ?? [];
+  const ownProbes = series[seriesOfKind[kind].probe] ?? [];
+  // The write probe is optional. A write waits at least as long as a read, so a slow read contradicts its mean too.
+  const usesReads = kind === 'write' && ownProbes.every((ms) => ms === null);
+  const probes = usesReads ? (series.readProbeMs ?? []) : ownProbes;
   const isContradicted = (mean: number, index: number): boolean =>
     // A point of a long range has its slowest probe, so that is compared with the member's worst interval.
     contradictsMean(probes[index] ?? 0, Math.max(mean, worst[index] ?? 0), series.networkMs?.[index] ?? null);
   let probedAt = -Infinity;
-  return Array.from({ length: Math.max(means.length, probes.length) }, (_, index) => {
+  return Array.from({ length: Math.max(means.length, ownProbes.length) }, (_, index) => {
     const [mean, probe] = [means[index] ?? null, probes[index] ?? null];
     if (probe !== null) probedAt = index;
     const isDoubted = index - probedAt <= unprobedPointsMax && isContradicted(mean ?? 0, probedAt);
     if (mean !== null && !isDoubted) return { ms: mean, source: 'member' };
-    return probe === null ? null : { ms: probe, source: 'probe' };
+    return probe === null || (usesReads && mean === null) ? null : { ms: probe, source: 'probe' };
   });
 }

@@ -56,6 +56,13 @@ describe('latency', () => {
     expect(sourceOf([busy], writes)).toEqual({ source: 'counters', probed: [] });
   });
 
+  test('without the write probe, a slow read replaces the writes’ mean, but fills no gap', () => {
+    const busy = member('busy', { updateMean: [1, 2, null, 700], readProbeMs: [30, 800, 800, 800] });
+    expect(linesOf(busy, { color: '' }, writes)[0]!.values).toEqual([1, 800, null, 700]);
+    expect(contradictedMembers([busy], writes)).toEqual(['busy']);
+    expect(sourceOf([busy], writes)).toEqual({ source: 'counters', probed: [] });
+  });
+
   test('a sample that a slow probe missed is a gap, and the mean returns if the probe ends', () => {
     const busy = member('busy', {
       updateMean: [0, 0, 0, 800, 0, 0, 0, 0],
