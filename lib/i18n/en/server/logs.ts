@@ -122,8 +122,16 @@ export const logs = {
         'This is normal for a member that is new or far behind. If it repeats, initLimit may be too short.',
     },
     purge: {
-      title: 'It ran a purge of old snapshots and logs',
-      meaning: 'This is normal with autopurge.purgeInterval. The log names each file that was removed.',
+      title: 'It began to purge old snapshots and logs',
+      meaning: 'This is normal with autopurge.purgeInterval.',
+    },
+    purgedFile: {
+      title: 'It removed an old snapshot or log',
+      meaning: 'A purge logs each file that it removes.',
+    },
+    purgeCompleted: {
+      title: 'It completed a purge',
+      meaning: 'A purge that began but did not complete was interrupted, or is still running.',
     },
     linesLeftOut: {
       title: 'The log is incomplete',

@@ -98,8 +98,13 @@ export const logs: Translation<typeof source> = {
       meaning: '对方刚加入或落后较多时属于正常现象。如果反复出现，可能是 initLimit 太短。',
     },
     purge: {
-      title: '执行了旧快照和旧日志的清理',
-      meaning: '设置 autopurge.purgeInterval 后会定期清理，日志会列出删除的文件。',
+      title: '开始清理旧快照和旧日志',
+      meaning: '设置 autopurge.purgeInterval 后会定期清理，属于正常现象。',
+    },
+    purgedFile: { title: '删除了旧快照或旧日志', meaning: '清理时，每删除一个文件就会输出一行。' },
+    purgeCompleted: {
+      title: '完成了清理',
+      meaning: '如果只有开始而没有完成的记录，说明清理被中断或仍在进行。',
     },
     linesLeftOut: {
       title: '日志不完整',

@@ -18,11 +18,8 @@ export const routineMessages: readonly KnownMessage[] = [
     message: /^Sending (DIFF|TRUNC)( zxid=| to follower |$)/,
   },
   { kind: 'sentSnapshot', tone: 'note', whileServing: true, message: /^Sending snapshot last zxid of peer / },
-  {
-    kind: 'purge',
-    tone: 'note',
-    whileServing: true,
-    message: /^(Purge task (started|completed)\.|Removing file: )/,
-  },
+  { kind: 'purge', tone: 'note', whileServing: true, message: /^Purge task started\./ },
+  { kind: 'purgedFile', tone: 'note', whileServing: true, message: /^Removing file: / },
+  { kind: 'purgeCompleted', tone: 'note', whileServing: true, message: /^Purge task completed\./ },
   { kind: 'linesLeftOut', tone: 'note', whileServing: true, message: /^Lines were left out, because / },
 ];

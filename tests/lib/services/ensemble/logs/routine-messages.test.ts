@@ -24,8 +24,8 @@ test.each([
   ['fullSync', 'Getting a snapshot from leader 0x5'],
   ['truncated', 'Truncating log to get in sync with the leader 0x5'],
   ['purge', 'Purge task started.'],
-  ['purge', 'Removing file: /data/version-2/log.1'],
-  ['purge', 'Purge task completed.'],
+  ['purgedFile', 'Removing file: /data/version-2/log.1'],
+  ['purgeCompleted', 'Purge task completed.'],
 ])('recognises %s in both formats: %s', (kind, message) => {
   expect([kindsIn(ours(message)), kindsIn(apaches(message))]).toEqual([[kind], [kind]]);
 });
