@@ -211,7 +211,8 @@ export const suites = {
     share: 6,
     files: {
       interop: 'admin-server audit differences local-sessions read-only stale-requests',
-      process: 'default-config hostile-peers many-connections slow-readers zk-server local-ensemble',
+      process:
+        'default-config hostile-peers log-output many-connections slow-readers zk-server local-ensemble',
       field: 'own-network server-requests server-semantics',
     },
   },

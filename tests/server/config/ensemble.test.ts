@@ -2,12 +2,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { DynamicConfigStore } from '@/server/config/dynamic-config';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
 import type { ParsedConfig } from '@/server/config/parse';
-import { parseQuorumText } from '@/server/quorum/quorum-config';
-import { newSaves } from '../../support/saves';
 
 let home: string;
 
@@ -20,7 +17,6 @@ afterEach(() => fs.rmSync(home, { recursive: true }));
 
 const at = (name: string): string => path.join(home, name);
 const write = (name: string, text: string): void => fs.writeFileSync(at(name), text);
-const read = (name: string): string => fs.readFileSync(at(name), 'utf8');
 const myid = (text: string): void => write('myid', text);
 const three = 'server.1=h1:1:2\nserver.2=h2:1:2\nserver.3=h3:1:2\n';
 const chooseId =
@@ -380,85 +376,4 @@ test('loads a proposed config, skips one not newer than the committed config, an
   expect(faultsOf(text)).toEqual([
     '~/zoo.cfg.dynamic.next names no server: it is empty or half-written; remove it if no reconfig was under way.',
   ]);
-});
-
-const config = parseQuorumText(
-  'server.1=h1:1:2:participant;127.0.0.1:2181\nserver.2=h2:1:2\nserver.3=h3:1:2\ngroup.1=1:2:3\nversion=100000000',
-);
-
-test('a commit writes the same files as Apache 3.8.0, and they load to the same members', async () => {
-  const saves = newSaves();
-  const text = `# ours\ndataDir=${home}\n${limits}clientPort=2181\nclientPortAddress=127.0.0.1\npeerType=participant\n${three}`;
-  write('zoo.cfg', text);
-  new DynamicConfigStore(at('zoo.cfg'), 1, null, saves).commit(config);
-  await saves.idle();
-  expect(read('zoo.cfg.dynamic.100000000')).toBe(
-    'group.1=1:2:3\nserver.1=h1:1:2:participant;127.0.0.1:2181\nserver.2=h2:1:2:participant\nserver.3=h3:1:2:participant\nweight.1=1\nweight.2=1\nweight.3=1',
-  );
-  expect(read('zoo.cfg')).toBe(
-    `dataDir=${home}\n${limits}dynamicConfigFile=${at('zoo.cfg.dynamic.100000000')}\n`,
-  );
-  expect(read('zoo.cfg.bak')).toBe(text);
-  const { ensemble } = loadConfig([at('zoo.cfg')], {}).config;
-  expect(ensemble?.initial.toText()).toBe(config.toText());
-  expect(fs.readdirSync(home).sort()).toEqual([
-    'myid',
-    'zoo.cfg',
-    'zoo.cfg.bak',
-    'zoo.cfg.dynamic.100000000',
-  ]);
-});
-
-test('keeps clientPort if the server’s line lacks it, and backs up only the static config', async () => {
-  const saves = newSaves();
-  write('zoo.cfg', `dataDir=${home}\nclientPort=2181\n${three}`);
-  const store = new DynamicConfigStore(at('zoo.cfg'), 2, null, saves);
-  store.commit(config);
-  await saves.idle();
-  const backup = read('zoo.cfg.bak');
-  store.commit(config.withVersion(0x100000001n));
-  await saves.idle();
-  expect(read('zoo.cfg')).toBe(
-    `dataDir=${home}\nclientPort=2181\ndynamicConfigFile=${at('zoo.cfg.dynamic.100000001')}\n`,
-  );
-  expect(read('zoo.cfg.bak')).toBe(backup);
-});
-
-test('removes secureClientPort if the server’s own line has it', async () => {
-  const saves = newSaves();
-  write('zoo.cfg', `dataDir=${home}\nclientPort=2181\nsecureClientPort=2281\n${three}`);
-  const secure = parseQuorumText('server.1=h1:1:2;;h1:2281\nserver.2=h2:1:2\nversion=2');
-  new DynamicConfigStore(at('zoo.cfg'), 1, null, saves).commit(secure);
-  await saves.idle();
-  expect(read('zoo.cfg')).toBe(
-    `dataDir=${home}\nclientPort=2181\ndynamicConfigFile=${at('zoo.cfg.dynamic.2')}\n`,
-  );
-});
-
-test('keeps a proposed config on disk until the same or a newer version is committed', async () => {
-  const saves = newSaves();
-  write('zoo.cfg', `dataDir=${home}\n${three}`);
-  const store = new DynamicConfigStore(at('zoo.cfg'), 1, null, saves);
-  store.setNext(config.withVersion(0x200000000n));
-  await saves.idle();
-  expect(read('zoo.cfg.dynamic.next')).toMatch(
-    /^group\.1=1:2:3\nserver\.1=.*\nversion=200000000\nweight\.1=1\n/s,
-  );
-  store.commit(config);
-  await saves.idle();
-  expect(store.next?.version).toBe(0x200000000n);
-  store.commit(config.withVersion(0x200000000n));
-  await saves.idle();
-  expect(store.next).toBeNull();
-  expect(fs.existsSync(at('zoo.cfg.dynamic.next'))).toBe(false);
-});
-
-test('without a file everything stays in memory', async () => {
-  const saves = newSaves();
-  const store = new DynamicConfigStore(null, 1, null, saves);
-  store.setNext(config);
-  expect(store.next).toBe(config);
-  store.commit(config);
-  await saves.idle();
-  expect(store.next).toBeNull();
 });

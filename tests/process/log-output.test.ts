@@ -15,7 +15,7 @@ let program: string;
 beforeAll(async () => {
   home = await tempDir('log-output');
   program = path.join(home, 'main.mjs');
-  const entryPoints = [path.resolve(import.meta.dirname, '../../support/process-log-main.ts')];
+  const entryPoints = [path.resolve(import.meta.dirname, '../support/process-log-main.ts')];
   await build({ entryPoints, outfile: program, bundle: true, platform: 'node', format: 'esm' });
 });
 afterAll(() => removeDir(home));
