@@ -9,8 +9,8 @@ import { until } from '../support/wait';
 
 /** Requests whose client disconnects while request_throttle_max_requests delays them, on both servers. */
 
-/** Few enough to be read at once, but too many to finish before the client disconnects. */
-const count = 900;
+/** Few enough for one TCP segment of 32 KB, and so for one read, but too many to finish before the client disconnects. */
+const count = 550;
 
 /** Builds `count` create requests under /s in one buffer. */
 function creates(): Buffer {
