@@ -139,7 +139,7 @@ export class SimStorage {
     return this.storage.saves;
   }
 
-  /** Whatever a member tells another may rest on its epochs and its config, so they must be on disk. */
+  /** A message to another member may depend on the sender's epochs and config, so they must be on disk. */
   checkSaved(): void {
     const { platter, name, peer } = this.member;
     for (const file of ['acceptedEpoch', 'currentEpoch'] as const)
