@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { copyFile, open } from 'node:fs/promises';
 import path from 'node:path';
 import { epochOf } from '@/lib/protocol/zxid';
-import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
+import { syncFile, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import type { Database } from '@/server/processors/database';
 import { loadBase } from '@/server/source/base-tree';
 import { membersIn } from '@/server/source/members';
@@ -27,11 +27,6 @@ const unsyncedDisk: Disk = {
 
 const failed = (file: string, reason: string): RecoverError =>
   new RecoverError('verification', `The verification of ${file} failed: ${reason}. Check the disk.`);
-
-async function syncFile(file: string): Promise<void> {
-  const handle = await open(file, 'r+');
-  await handle.sync().finally(() => handle.close());
-}
 
 async function copyAndCompare(original: string, copy: string): Promise<void> {
   await copyFile(original, copy);
