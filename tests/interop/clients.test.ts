@@ -85,17 +85,15 @@ function nextId(lines: readonly string[], index: number): string {
 
 /** Ids and dates differ between two servers; everything else the shell prints must not. */
 function comparable(output: string): string {
-  return (
-    output
-      .replace(/0x[0-9a-f]+/g, '0xN')
-      .replace(/time = .*/g, 'time = DATE')
-      .replace(/127\.0\.0\.1:\d+/g, 'HOST')
-      .split('\n')
-      .filter((line) => !/^(\d{4}-\d\d-\d\d |SLF4J|JLine)/.test(line))
-      // whoami lists a connection's ids in no defined order.
-      .map((line, index, all) => (isIdLine(line) ? nextId(all, index) : line))
-      .join('\n')
-  );
+  return output
+    .replace(/0x[0-9a-f]+/g, '0xN')
+    .replace(/time = .*/g, 'time = DATE')
+    .replace(/127\.0\.0\.1:\d+/g, 'HOST')
+    .split('\n')
+    .filter((line) => !/^(\d{4}-\d\d-\d\d |SLF4J|JLine)/.test(line))
+    // whoami lists a connection's ids in no defined order.
+    .map((line, index, all) => (isIdLine(line) ? nextId(all, index) : line))
+    .join('\n');
 }
 
 /**

@@ -3,15 +3,13 @@ const invisible = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
 /** Escapes text so that it cannot produce markup, a link, a mention or an extra column. */
 export function escapeMarkdown(text: string): string {
-  return (
-    text
-      .replace(/[\\`*_[\]<>&~|$@#!]/g, '\\$&')
-      // Only the colon of a URL or an emoji code, so that a time of day stays readable.
-      .replace(/:(?=\/\/|[a-z+-][\w+-]*:)/gi, '\\:')
-      .replace(/www\./gi, (found) => found.replace('.', '\\.'))
-      .replace(/\s*\r?\n\s*/g, '<br>')
-      .replace(invisible, (found) => `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`)
-  );
+  return text
+    .replace(/[\\`*_[\]<>&~|$@#!]/g, '\\$&')
+    // Only the colon of a URL or an emoji code, so that a time of day stays readable.
+    .replace(/:(?=\/\/|[a-z+-][\w+-]*:)/gi, '\\:')
+    .replace(/www\./gi, (found) => found.replace('.', '\\.'))
+    .replace(/\s*\r?\n\s*/g, '<br>')
+    .replace(invisible, (found) => `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`);
 }
 
 export function markdownTable(heads: readonly string[], rows: readonly (readonly string[])[]): string {

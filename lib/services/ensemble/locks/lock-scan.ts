@@ -76,12 +76,10 @@ export class LockScan {
       for (const queue of queues) this.progress.found.push({ path, queue });
       const queued = new Set(queues.flatMap(({ entries }) => entries.map(({ name }) => name)));
       const plain = children.filter((name) => !queued.has(name) && !/\d{10}$/.test(name));
-      return (
-        [...new Set([...plain, ...parents])]
-          .map((name) => joinPath(path, name))
-          // System znodes contain no locks.
-          .filter((child) => !this.client.isSystem(child))
-      );
+      return [...new Set([...plain, ...parents])]
+        .map((name) => joinPath(path, name))
+        // System znodes contain no locks.
+        .filter((child) => !this.client.isSystem(child));
     } catch (error) {
       if (isKeeperError(error, 'NONODE')) return [];
       if (!isKeeperError(error, 'NOAUTH') && !isTooLongList(error)) throw error;
