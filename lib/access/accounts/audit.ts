@@ -184,7 +184,7 @@ export class Audit {
   }
 
   private dropped(): ChainLink {
-    return this.db.prepare('SELECT seq, hash FROM auditDropped').get() as ChainLink;
+    return this.db.prepare<ChainLink>('SELECT seq, hash FROM auditDropped').get()!;
   }
 
   /** Removes only a prefix of the log, even if the clock has jumped. A line with a future date expires with the next one. */
@@ -201,16 +201,18 @@ export class Audit {
           far.get(dropped.seq + pruneAtOnce, now - ageMs) === undefined ? last : dropped.seq + pruneAtOnce;
         // `+at` avoids the time index, which would sort all recent lines. A scan by `seq` finds the first one at once.
         const oldestKept = this.db
-          .prepare('SELECT seq FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ? ORDER BY seq LIMIT 1')
-          .get(now - ageMs, this.futureFrom(), upTo) as Pick<ChainLink, 'seq'> | undefined;
+          .prepare<Pick<ChainLink, 'seq'>>(
+            'SELECT seq FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ? ORDER BY seq LIMIT 1',
+          )
+          .get(now - ageMs, this.futureFrom(), upTo);
         const expired = this.db
-          .prepare('SELECT seq FROM audit WHERE seq < ? AND +at < ? ORDER BY seq DESC LIMIT 1')
-          .get(oldestKept?.seq ?? upTo + 1, now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
+          .prepare<Pick<ChainLink, 'seq'>>(
+            'SELECT seq FROM audit WHERE seq < ? AND +at < ? ORDER BY seq DESC LIMIT 1',
+          )
+          .get(oldestKept?.seq ?? upTo + 1, now - ageMs);
         const end = Math.max(expired?.seq ?? 0, last - lines);
         const seq = Math.min(end, dropped.seq + pruneAtOnce);
-        const row = this.db.prepare('SELECT seq, hash FROM audit WHERE seq = ?').get(seq) as
-          | ChainLink
-          | undefined;
+        const row = this.db.prepare<ChainLink>('SELECT seq, hash FROM audit WHERE seq = ?').get(seq);
         if (row === undefined) return;
         this.db.prepare('UPDATE auditDropped SET seq = ?, hash = ?').run(row.seq, row.hash);
         this.db.prepare('DELETE FROM audit WHERE seq <= ?').run(row.seq);
@@ -226,9 +228,7 @@ export class Audit {
   /** Returns the line's sequence number, or null if the line is unknown or was pruned. */
   find(id: string): number | null {
     const [time = '', hash = ''] = id.split('-');
-    const rows = this.db
-      .prepare('SELECT seq, at, hash FROM audit WHERE at = ?')
-      .all(parseInt(time, 36)) as Row[];
+    const rows = this.db.prepare<Row>('SELECT seq, at, hash FROM audit WHERE at = ?').all(parseInt(time, 36));
     return rows.find((row) => row.hash.slice(0, hashPartLength) === hash)?.seq ?? null;
   }
 
@@ -236,16 +236,16 @@ export class Audit {
   between(after: number, upTo: number, filter: AuditFilter): AuditLine[] {
     const { sql, values } = conditionsOf(filter);
     const rows = this.db
-      .prepare(`SELECT * FROM audit WHERE seq > ? AND seq <= ?${sql} ORDER BY seq`)
-      .all(after, upTo, ...values) as Row[];
+      .prepare<Row>(`SELECT * FROM audit WHERE seq > ? AND seq <= ?${sql} ORDER BY seq`)
+      .all(after, upTo, ...values);
     return rows.map(lineOf);
   }
 
   /** Returns the last sequence number forwarded to a target. A new target starts with the next line. */
   sent(target: string): number {
-    const row = this.db.prepare('SELECT seq FROM auditSent WHERE target = ?').get(target) as
-      | Pick<ChainLink, 'seq'>
-      | undefined;
+    const row = this.db
+      .prepare<Pick<ChainLink, 'seq'>>('SELECT seq FROM auditSent WHERE target = ?')
+      .get(target);
     return this.unstoredSent.get(target) ?? row?.seq ?? this.markSent(target, this.last().seq);
   }
 
@@ -271,7 +271,7 @@ export class Audit {
       last,
       fault,
     });
-    for (const row of this.db.prepare('SELECT * FROM audit ORDER BY seq').iterate() as Iterable<Row>) {
+    for (const row of this.db.prepare<Row>('SELECT * FROM audit ORDER BY seq').iterate()) {
       const previous: string = last ?? 'the beginning';
       if (row.seq !== before.seq + 1)
         return result(`${row.seq - before.seq - 1} lines are missing after ${previous}`);
@@ -282,9 +282,9 @@ export class Audit {
       first ??= last;
       missing.delete(last);
     }
-    const { seq } = (this.db.prepare(`SELECT seq FROM sqlite_sequence WHERE name = 'audit'`).get() ?? {
-      seq: 0,
-    }) as { seq: number };
+    const { seq } = this.db
+      .prepare<{ seq: number }>(`SELECT seq FROM sqlite_sequence WHERE name = 'audit'`)
+      .get() ?? { seq: 0 };
     if (seq > before.seq) return result(`${seq - before.seq} lines are missing at the end`);
     const [lost] = missing;
     return result(lost === undefined ? null : `There is no line ${lost}`);

@@ -141,7 +141,7 @@ export class Logins {
   private active(hash: string, now: number): Row | null {
     const found =
       this.inMemory(hash)?.row ??
-      (this.db.prepare('SELECT * FROM logins WHERE hash = ? AND ended IS NULL').get(hash) as Row | undefined);
+      this.db.prepare<Row>('SELECT * FROM logins WHERE hash = ? AND ended IS NULL').get(hash);
     if (found === undefined || this.unstoredEnds.has(hash)) return null;
     const seen = this.unstoredSeen.get(hash) ?? found.seen;
     // It began while the clock was ahead, so it would not expire in time.
@@ -167,8 +167,10 @@ export class Logins {
   /** Returns the user's newest active login. */
   latestOf(name: string, now = Date.now()): Login | null {
     const stored = this.db
-      .prepare('SELECT hash FROM logins WHERE name = ? AND ended IS NULL AND began >= ? ORDER BY began DESC')
-      .all(name, now - lifetimeMs) as { readonly hash: string }[];
+      .prepare<{ readonly hash: string }>(
+        'SELECT hash FROM logins WHERE name = ? AND ended IS NULL AND began >= ? ORDER BY began DESC',
+      )
+      .all(name, now - lifetimeMs);
     const unstored = [...this.unstored].flatMap(([hash, { row }]) => (row.name === name ? [{ hash }] : []));
     for (const { hash } of [...unstored.reverse(), ...stored]) {
       const row = this.active(hash, now);
@@ -180,15 +182,16 @@ export class Logins {
   /** Returns when each user last used a login of this method. */
   lastSeen(way: LoginMethod): Map<string, number> {
     const rows = this.db
-      .prepare('SELECT name, max(seen) AS seen FROM logins WHERE way = ? GROUP BY name')
-      .all(way) as Pick<Row, 'name' | 'seen'>[];
+      .prepare<Pick<Row, 'name' | 'seen'>>(
+        'SELECT name, max(seen) AS seen FROM logins WHERE way = ? GROUP BY name',
+      )
+      .all(way);
     return new Map(rows.map(({ name, seen }) => [name, seen]));
   }
 
   idToken(id: string): string | null {
-    const stored = this.db.prepare('SELECT idToken FROM logins WHERE hash = ?');
-    const row =
-      this.inMemory(hashOf(id)) ?? (stored.get(hashOf(id)) as Pick<Unstored, 'idToken'> | undefined);
+    const stored = this.db.prepare<Pick<Unstored, 'idToken'>>('SELECT idToken FROM logins WHERE hash = ?');
+    const row = this.inMemory(hashOf(id)) ?? stored.get(hashOf(id));
     return row === undefined || row.idToken === null ? null : decryptWithSecret(row.idToken, id);
   }
 
@@ -222,9 +225,8 @@ export class Logins {
 
   /** Returns a key for the browser with this id if this user has logged in there, otherwise null. */
   browserOf(id: string, name: string): string | null {
-    const stored = this.db.prepare('SELECT name FROM logins WHERE hash = ?');
-    const row =
-      this.unstored.get(hashOf(id))?.row ?? (stored.get(hashOf(id)) as Pick<Row, 'name'> | undefined);
+    const stored = this.db.prepare<Pick<Row, 'name'>>('SELECT name FROM logins WHERE hash = ?');
+    const row = this.unstored.get(hashOf(id))?.row ?? stored.get(hashOf(id));
     return row?.name === name ? hashOf(id) : null;
   }
 }

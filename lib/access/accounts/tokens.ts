@@ -86,9 +86,10 @@ export class Tokens {
   }
 
   list(): TokenRecord[] {
-    return (this.db.prepare('SELECT * FROM tokens ORDER BY owner, name').all() as Row[]).map((row) =>
-      this.recordOf(row),
-    );
+    return this.db
+      .prepare<Row>('SELECT * FROM tokens ORDER BY owner, name')
+      .all()
+      .map((row) => this.recordOf(row));
   }
 
   /** Returns the token's text, which is available only now, or null if the owner already has a token of this name. */
@@ -126,7 +127,7 @@ export class Tokens {
 
   /** Also returns an expired token, so that the error can say that it has expired. */
   find(text: string, address: string | null, now = Date.now()): TokenRecord | null {
-    const row = this.db.prepare('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text)) as Row | undefined;
+    const row = this.db.prepare<Row>('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text));
     if (row === undefined) return null;
     if (Math.abs(now - (row.used ?? 0)) > usedEveryMs || row.usedFrom !== address)
       tryWrite(() =>

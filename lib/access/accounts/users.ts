@@ -32,7 +32,7 @@ export class Users {
   constructor(private readonly db: Db) {}
 
   list(): LocalUser[] {
-    return (this.db.prepare('SELECT * FROM users ORDER BY name').all() as Row[]).map(userOf);
+    return this.db.prepare<Row>('SELECT * FROM users ORDER BY name').all().map(userOf);
   }
 
   find(name: string): LocalUser | null {
@@ -41,7 +41,7 @@ export class Users {
   }
 
   private row(name: string): Row | undefined {
-    return this.db.prepare('SELECT * FROM users WHERE name = ?').get(name) as Row | undefined;
+    return this.db.prepare<Row>('SELECT * FROM users WHERE name = ?').get(name);
   }
 
   /** Returns false if the name is taken. */

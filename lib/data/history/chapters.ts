@@ -59,13 +59,15 @@ export interface ChangeIdRange {
 /** Returns the id ranges below `before`, newest first, that may have a key of each list. Omits chapters that cannot. */
 export function spansToRead(db: Db, keys: readonly (readonly number[])[], before: number): ChangeIdRange[] {
   const queried = keys.filter((list) => list.length <= queryKeysMax);
-  const rows = db.prepare('SELECT first, last, places FROM chapters WHERE part = ? AND first < ?');
+  const rows = db.prepare<ChapterRow>(
+    'SELECT first, last, places FROM chapters WHERE part = ? AND first < ?',
+  );
   const skipped = new Map<number, number>();
   for (const list of queried) {
     const possible = new Set<number>();
     const known = new Map<number, number>();
     for (const lookupKey of list)
-      for (const row of rows.all(partOf(lookupKey), before) as ChapterRow[]) {
+      for (const row of rows.all(partOf(lookupKey), before)) {
         known.set(row.first, row.last);
         if (bloomFilterMayHave(Buffer.from(row.places), lookupKey)) possible.add(row.first);
       }

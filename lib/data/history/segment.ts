@@ -183,7 +183,7 @@ export class Segment {
   takePeriodsAfter(ms: number): Period[] {
     const sql =
       'DELETE FROM periods WHERE fromMs > ?1 OR toMs > ?1 RETURNING kind, key, fromMs, toMs, detail';
-    return this.db.prepare(sql).all([ms]) as Period[];
+    return this.db.prepare<Period>(sql).all([ms]);
   }
 
   dropState(name: string): void {
@@ -193,9 +193,7 @@ export class Segment {
   // --- reading ----------------------------------------------------------------------------------------------------
 
   state(name: string): string | null {
-    const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
-      | { value: string }
-      | undefined;
+    const row = this.db.prepare<{ value: string }>('SELECT value FROM state WHERE name = ?').get(name);
     return row?.value ?? null;
   }
 
@@ -206,11 +204,11 @@ export class Segment {
   /** Returns the ids and times of the oldest and the newest change, or null if there are none. */
   span(): { first: number; last: number; fromMs: number; toMs: number; count: number } | null {
     const row = this.db
-      .prepare(
+      .prepare<{ first: number; last: number; fromMs: number; toMs: number; count: number }>(
         `SELECT min(first) AS first, max(last) AS last, min(fromMs) AS fromMs, max(toMs) AS toMs,
            coalesce(sum(count), 0) AS count FROM blocks`,
       )
-      .get() as { first: number; last: number; fromMs: number; toMs: number; count: number };
+      .get()!;
     return row.count === 0 ? null : row;
   }
 
@@ -218,7 +216,7 @@ export class Segment {
   committedId(): number | null {
     const sql = `SELECT coalesce((SELECT CAST(value AS INTEGER) FROM state WHERE name = 'tentative'),
       (SELECT last FROM blocks ORDER BY first DESC LIMIT 1)) AS id`;
-    return (this.db.prepare(sql).get() as { id: number | null }).id;
+    return this.db.prepare<{ id: number | null }>(sql).get()!.id;
   }
 
   /** Yields blocks newest first. The changes in each block are oldest first. */
@@ -231,25 +229,27 @@ export class Segment {
 
   private *findWithin({ from, to }: ChangeIdRange, query: BlockQuery): Generator<FoundInBlock> {
     const { after, fromMs, untilMs, kinds, places, isWanted } = query;
-    const rows = this.db.prepare(
+    const rows = this.db.prepare<FilterRow>(
       `SELECT first, last, open, places FROM blocks WHERE first IN (
          SELECT first FROM blocks
          WHERE first < ? AND first >= max(?, coalesce((${startOfBlock}), 0))
            AND last > ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
          ORDER BY first DESC LIMIT ${blocksPerQuery}) ORDER BY first DESC`,
     );
-    const head = this.db.prepare('SELECT last, open, head FROM blocks WHERE first = ?');
+    const head = this.db.prepare<HeadRow & { last: number }>(
+      'SELECT last, open, head FROM blocks WHERE first = ?',
+    );
     const fits = (row: FilterRow): boolean => {
       const filter = Buffer.from(row.places);
       return row.open === 1 || places.every((some) => some.some((key) => bloomFilterMayHave(filter, key)));
     };
     // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
-      const some = rows.all(below, from, after, after, fromMs, untilMs, kinds) as FilterRow[];
+      const some = rows.all(below, from, after, after, fromMs, untilMs, kinds);
       let isCurrent = true;
       for (const one of some) {
         if (this.isClosed) return;
-        const row = fits(one) ? (head.get(one.first) as (HeadRow & { last: number }) | undefined) : null;
+        const row = fits(one) ? head.get(one.first) : null;
         isCurrent = row === null || row?.last === one.last;
         if (!isCurrent) break;
         const unread = below;
@@ -269,10 +269,10 @@ export class Segment {
   /** Returns the block with this change, or null if it is deleted or damaged. */
   blockWith(id: number): WholeBlock | null {
     const row = this.db
-      .prepare(
+      .prepare<HeadRow & { body: Buffer }>(
         'SELECT open, head, body FROM blocks WHERE first = (SELECT max(first) FROM blocks WHERE first <= ?) AND last >= ?',
       )
-      .get(id, id) as (HeadRow & { body: Buffer }) | undefined;
+      .get(id, id);
     if (row === undefined) return null;
     const packed = row.open === 0;
     return unlessDamaged(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
@@ -282,7 +282,7 @@ export class Segment {
   blocksFrom(id: number, ms: number): { first: number; count: number }[] {
     const sql = `SELECT first, count FROM blocks
       WHERE first >= (SELECT min(first) FROM blocks WHERE last > ? OR toMs > ?) ORDER BY first`;
-    return this.db.prepare(sql).all(id, ms) as { first: number; count: number }[];
+    return this.db.prepare<{ first: number; count: number }>(sql).all(id, ms);
   }
 
   /** Returns the changes of a block so that they can be written again, or none if they are damaged. */

@@ -5,14 +5,14 @@ import Database from 'libsql';
  * also have the name of SQLite's result code, such as `SQLITE_BUSY`, in `code`.
  */
 
-export interface Statement {
+export interface Statement<Row = unknown> {
   run(...parameters: unknown[]): { readonly changes: number };
   /** Outside a transaction it hides a failed commit, so use `all` for a write with `RETURNING`. */
-  get(...parameters: unknown[]): unknown;
-  all(...parameters: unknown[]): unknown[];
-  iterate(...parameters: unknown[]): IterableIterator<unknown>;
-  /** Makes the statement return each row as an array. */
-  raw(): Statement;
+  get(...parameters: unknown[]): Row | undefined;
+  all(...parameters: unknown[]): Row[];
+  iterate(...parameters: unknown[]): IterableIterator<Row>;
+  /** Makes the statement return each row as an array, so `Row` must be a tuple. */
+  raw(): Statement<Row>;
 }
 
 /** Runs a function in a transaction, and rolls back if it throws. */
@@ -25,7 +25,8 @@ export interface Transaction<Result> {
 export interface Db {
   readonly open: boolean;
   readonly inTransaction: boolean;
-  prepare(sql: string): Statement;
+  /** `Row` declares the columns that the statement returns. Nothing checks it against the SQL. */
+  prepare<Row = unknown>(sql: string): Statement<Row>;
   exec(sql: string): void;
   transaction<Result>(work: () => Result): Transaction<Result>;
   close(): void;
@@ -46,7 +47,7 @@ export function connectDatabase(file: string, options?: { readonly timeout: numb
 
 function connect(file: string, options?: { readonly timeout: number }): Db {
   try {
-    return new Database(file, options);
+    return new Database(file, options) as Db;
   } catch (error) {
     // The driver names this result only by its number, in the message.
     throw String(error).endsWith(': 14")')

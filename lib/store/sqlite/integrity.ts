@@ -17,7 +17,7 @@ export function checkIntegrity(file: string): Integrity {
   try {
     const db = connectDatabase(`${pathToFileURL(file).href}?mode=ro`, { timeout: 2_000 });
     try {
-      const [row] = db.prepare('PRAGMA quick_check(1)').raw().all() as [string][];
+      const [row] = db.prepare<[string]>('PRAGMA quick_check(1)').raw().all();
       return row?.[0] === 'ok' ? 'sound' : 'damaged';
     } finally {
       db.close();

@@ -117,15 +117,16 @@ class WaitingDatabase implements Db {
     return this.current.inTransaction;
   }
 
-  prepare(sql: string): Statement {
-    let prepared: { readonly db: Db; readonly statement: Statement } | null = null;
+  prepare<Row>(sql: string): Statement<Row> {
+    let prepared: { readonly db: Db; readonly statement: Statement<Row> } | null = null;
     let isRaw = false;
-    const get = (): Statement => {
+    const get = (): Statement<Row> => {
       const db = this.connection();
-      if (prepared?.db !== db) prepared = { db, statement: isRaw ? db.prepare(sql).raw() : db.prepare(sql) };
+      if (prepared?.db !== db)
+        prepared = { db, statement: isRaw ? db.prepare<Row>(sql).raw() : db.prepare<Row>(sql) };
       return prepared.statement;
     };
-    const statement: Statement = {
+    const statement: Statement<Row> = {
       run: (...parameters) => get().run(...parameters),
       get: (...parameters) => get().get(...parameters),
       all: (...parameters) => get().all(...parameters),

@@ -26,7 +26,7 @@ export function openDatabase(file: string, migrations: readonly string[], canShr
 }
 
 export function versionOf(db: Db): number {
-  const [row] = db.prepare('PRAGMA user_version').all() as { user_version: number }[];
+  const [row] = db.prepare<{ user_version: number }>('PRAGMA user_version').all();
   return row?.user_version ?? 0;
 }
 

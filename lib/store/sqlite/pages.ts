@@ -3,7 +3,7 @@ import type { Db } from './driver';
 /** The size of a database, and the return of its free pages to the file system. New rows reuse free pages in any case. */
 
 function pragma(db: Db, name: 'page_size' | 'page_count' | 'freelist_count' | 'auto_vacuum'): number {
-  const [row] = db.prepare(`PRAGMA ${name}`).raw().all() as [number][];
+  const [row] = db.prepare<[number]>(`PRAGMA ${name}`).raw().all();
   return row![0];
 }
 

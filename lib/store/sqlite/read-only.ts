@@ -44,9 +44,7 @@ function copyOf(uri: string | null, version: number, schema: Schema): Db {
   db.exec(exclusive);
   migrate(db, migrations.slice(0, version));
   if (uri !== null) {
-    const tables = db.prepare(`SELECT name FROM sqlite_schema WHERE type = 'table'`).all() as {
-      name: string;
-    }[];
+    const tables = db.prepare<{ name: string }>(`SELECT name FROM sqlite_schema WHERE type = 'table'`).all();
     db.exec(`ATTACH ${sqlText(uri)} AS stored`);
     for (const { name } of tables.filter((table) => !largeTables.includes(table.name)))
       db.exec(`DELETE FROM main.${name}; INSERT INTO main.${name} SELECT * FROM stored.${name}`);

@@ -11,8 +11,8 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 
 export function dataMarks(): DataMarks {
   const changes = journalDatabase()
-    .prepare("SELECT seq FROM sqlite_sequence WHERE name = 'changes'")
-    .get() as { readonly seq: number } | undefined;
+    .prepare<{ readonly seq: number }>("SELECT seq FROM sqlite_sequence WHERE name = 'changes'")
+    .get();
   const keyFile = path.join(consoleHost().settings.dataDir, 'console', 'clusters.key');
   return {
     changes: changes?.seq ?? 0,

@@ -82,8 +82,10 @@ export class BackupStore {
 
   schedules(cluster: string, unusable: Error[] = []): StoredSchedule[] {
     const rows = this.db
-      .prepare('SELECT settings, changed FROM backupSchedules WHERE cluster = ? ORDER BY name')
-      .all(cluster) as { settings: string; changed: number }[];
+      .prepare<{ settings: string; changed: number }>(
+        'SELECT settings, changed FROM backupSchedules WHERE cluster = ? ORDER BY name',
+      )
+      .all(cluster);
     return usableRows(rows, unusable, ({ settings, changed }) => ({
       settings: parseStored(storedSettings, settings, 'backup schedule'),
       changedAt: changed,
@@ -139,17 +141,17 @@ export class BackupStore {
   history(cluster: string, name: string): BackupRunHistory {
     const newest = (which: string): RunRow | undefined =>
       this.db
-        .prepare(
+        .prepare<RunRow>(
           `SELECT at, ended, file, nodes, unread, bytes, fault, paths FROM backupRuns WHERE cluster = ? AND name = ? ${which} ORDER BY id DESC LIMIT 1`,
         )
-        .get(cluster, name) as RunRow | undefined;
+        .get(cluster, name);
     const [last, good] = [newest(''), newest('AND fault IS NULL')];
     const { failures } = this.db
-      .prepare(
+      .prepare<{ failures: number }>(
         `SELECT count(*) AS failures FROM backupRuns WHERE cluster = ? AND name = ? AND id > coalesce(
            (SELECT max(id) FROM backupRuns WHERE cluster = ? AND name = ? AND fault IS NULL), 0)`,
       )
-      .get(cluster, name, cluster, name) as { failures: number };
+      .get(cluster, name, cluster, name)!;
     return {
       last: last === undefined ? null : runOf(last),
       lastGood: good === undefined ? null : runOf(good),
@@ -160,10 +162,10 @@ export class BackupStore {
   /** In the order in which the files were written. */
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
-      .prepare(
+      .prepare<ContentRow>(
         'SELECT file, nodes, paths, zxid, missing FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL ORDER BY id',
       )
-      .all(cluster, name) as ContentRow[];
+      .all(cluster, name);
     return new Map(
       rows.map(({ file, nodes, paths, zxid, missing }) => [
         file,
@@ -200,8 +202,10 @@ export class BackupStore {
 
   /** Returns the mark that identifies a schedule's files, and when it was first seen. Both outlive the schedule. */
   markOf(cluster: string, name: string, now: number): { readonly mark: string; readonly since: number } {
-    const find = this.db.prepare('SELECT mark, since FROM backupMarks WHERE cluster = ? AND name = ?');
-    const found = find.get(cluster, name) as { mark: string; since: number } | undefined;
+    const find = this.db.prepare<{ mark: string; since: number }>(
+      'SELECT mark, since FROM backupMarks WHERE cluster = ? AND name = ?',
+    );
+    const found = find.get(cluster, name);
     if (found !== undefined) return found;
     const key = `backupMark ${cluster} ${name}`;
     const made = unstoredMarks().get(key) ?? { mark: randomBytes(4).toString('hex'), since: now };

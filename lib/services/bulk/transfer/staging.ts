@@ -88,7 +88,7 @@ export class Staging {
     } catch (error) {
       if (!String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT')) throw error;
       // The rows before the duplicate were stored.
-      const { last } = this.db.prepare('SELECT max(rowid) AS last FROM nodes').get() as { last: number };
+      const { last } = this.db.prepare<{ last: number }>('SELECT max(rowid) AS last FROM nodes').get()!;
       const { node, line } = nodes[last - this.count]!;
       throw importError(`${JSON.stringify(node.path.slice(0, 200))} appears twice`, line);
     }
@@ -119,10 +119,12 @@ export class Staging {
   }
 
   *unread(): Generator<string> {
-    const query = this.db.prepare(`SELECT key FROM unread WHERE key > ? ORDER BY key LIMIT ${pathsPage}`);
+    const query = this.db.prepare<{ key: string }>(
+      `SELECT key FROM unread WHERE key > ? ORDER BY key LIMIT ${pathsPage}`,
+    );
     if (this.isNamedUnread('')) yield '';
     for (let after = ''; ;) {
-      const rows = query.all(after) as { key: string }[];
+      const rows = query.all(after);
       for (const { key } of rows) yield pathOf(key);
       if (rows.length < pathsPage) return;
       after = rows.at(-1)!.key;
@@ -134,9 +136,9 @@ export class Staging {
     const sizes = this.db.prepare(
       `SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`,
     );
-    const values = this.db.prepare(`SELECT key, data, acl, more ${from}`);
+    const values = this.db.prepare<Row>(`SELECT key, data, acl, more ${from}`);
     for (let first = ''; ;) {
-      const rows = values.all(first, countOfSizesWithin(sizes.get(first, pageNodes), pageBytes)) as Row[];
+      const rows = values.all(first, countOfSizesWithin(sizes.get(first, pageNodes), pageBytes));
       if (rows.length === 0) return;
       yield rows.map(nodeOf);
       // No key lies between a path and the beginning of its children's keys.

@@ -27,10 +27,10 @@ export interface SummaryHead extends TreeOrigin {
 export function listSummaries({ id, snapshot }: ClusterSettings): SummaryHead[] {
   if (snapshot !== undefined) return [];
   return metricsDatabase()
-    .prepare(
+    .prepare<SummaryHead>(
       'SELECT path, at, source, zxid FROM usageSummaries WHERE cluster = ? AND at <= ? ORDER BY at DESC',
     )
-    .all(id, futureFrom()) as SummaryHead[];
+    .all(id, futureFrom());
 }
 
 const oneRow = 'FROM usageSummaries WHERE cluster = ? AND path = ? AND at = ?';

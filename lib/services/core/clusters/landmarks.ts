@@ -88,8 +88,8 @@ export class Landmarks {
   /** True if several landmarks exist and none is the original. Picks new landmarks if no original remains. */
   async wereReplaced(client: ZooKeeperClient): Promise<boolean> {
     const known = this.db
-      .prepare('SELECT path, made FROM landmarks WHERE cluster = ?')
-      .all(this.cluster) as Landmark[];
+      .prepare<Landmark>('SELECT path, made FROM landmarks WHERE cluster = ?')
+      .all(this.cluster);
     const now = await Promise.all(known.map(({ path }) => visibleStat(client, path)));
     const isSame = known.some(({ made }, index) => {
       const stat = now[index] ?? null;

@@ -85,7 +85,7 @@ export class Lineage {
     private readonly onRollback: (setBack: ZxidRegression, isLoss: boolean) => void,
   ) {
     this.landmarks = new Landmarks(db, cluster);
-    const row = db.prepare('SELECT * FROM lineages WHERE cluster = ?').get(cluster) as Row | undefined;
+    const row = db.prepare<Row>('SELECT * FROM lineages WHERE cluster = ?').get(cluster);
     if (row === undefined) return;
     this.newest = this.stored = parseZxid(row.newest) ?? 0n;
     const { setBackAt: at, setBackFrom: from, setBackTo: to } = row;

@@ -33,8 +33,8 @@ interface RunRow {
 
 export function savedComparisons(cluster: string, unusable: Error[] = []): StoredComparison[] {
   const rows = journalDatabase()
-    .prepare('SELECT id, settings, actor, changed FROM comparisons WHERE cluster = ?')
-    .all(cluster) as Row[];
+    .prepare<Row>('SELECT id, settings, actor, changed FROM comparisons WHERE cluster = ?')
+    .all(cluster);
   return usableRows(rows, unusable, ({ id, settings, actor, changed }) => ({
     id,
     settings: parseStored(storedSettings, settings, `comparison ${id}`),
@@ -83,10 +83,10 @@ export function addRun(cluster: string, id: string, { at, endedAt, counts, fault
 /** Newest first. A run with a future date is left out, because it would hide the latest one. */
 export function comparisonRuns(cluster: string, id: string): SavedRun[] {
   const rows = journalDatabase()
-    .prepare(
+    .prepare<RunRow>(
       'SELECT at, ended, counts, fault FROM comparisonRuns WHERE cluster = ? AND comparison = ? ORDER BY at DESC',
     )
-    .all(cluster, id) as RunRow[];
+    .all(cluster, id);
   const now = clock.now();
   return rows
     .filter(({ at }) => !isInFuture(at, now))

@@ -43,9 +43,11 @@ function stateOf({
 
 /** Returns what `lineage.ts` has stored, or null if the console never had a session. */
 function lineageEvidence(db: Db, { key, chroot }: Pick<Ensemble, 'key' | 'chroot'>): Evidence | null {
-  const lineage = db.prepare('SELECT newest, config FROM lineages WHERE cluster = ?').get(key) as
-    | { newest: string; config: string | null }
-    | undefined;
+  const lineage = db
+    .prepare<{ newest: string; config: string | null }>(
+      'SELECT newest, config FROM lineages WHERE cluster = ?',
+    )
+    .get(key);
   if (lineage === undefined) return null;
   // Those below a chroot are no top-level znodes.
   const rows = chroot === '' ? db.prepare('SELECT path, made FROM landmarks WHERE cluster = ?').all(key) : [];
@@ -114,7 +116,9 @@ const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma
 
 /** Returns the tables whose rows move when an id changes. */
 export const tablesWithIds = (db: Db): string[] =>
-  (db.prepare(tablesByCluster).all() as { name: string }[])
+  db
+    .prepare<{ name: string }>(tablesByCluster)
+    .all()
     .map(({ name }) => name)
     .filter((name) => !tablesWithJournalKeys.includes(name));
 

@@ -104,7 +104,7 @@ export class EventStore {
 
   private select<Row>(sql: string, values: readonly (string | number)[]): Row[] {
     try {
-      return this.db.prepare(sql).all(...values) as Row[];
+      return this.db.prepare<Row>(sql).all(...values);
     } catch (error) {
       this.onError(error);
       return [];

@@ -24,11 +24,11 @@ const logBytesMax = 10 * 2 ** 20;
 const logPollMs = 200;
 
 function isLogHeldBack(db: Db): boolean {
-  const [main] = db.prepare('PRAGMA database_list').all() as { file: string }[];
+  const [main] = db.prepare<{ file: string }>('PRAGMA database_list').all();
   if (main!.file === '') return false;
   const log = statSync(/*turbopackIgnore: true*/ `${main!.file}-wal`, { throwIfNoEntry: false });
   if ((log?.size ?? 0) <= logBytesMax) return false;
-  const [row] = db.prepare('PRAGMA wal_checkpoint(PASSIVE)').all() as { log: number; checkpointed: number }[];
+  const [row] = db.prepare<{ log: number; checkpointed: number }>('PRAGMA wal_checkpoint(PASSIVE)').all();
   return row!.checkpointed < row!.log;
 }
 

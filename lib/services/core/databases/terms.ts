@@ -67,11 +67,11 @@ export class TermStore {
   list(cluster: string, limit: number, until = Number.MAX_SAFE_INTEGER): StoredTerm[] {
     try {
       const rows = this.db
-        .prepare(
+        .prepare<TermRow>(
           `SELECT leader, epoch, started, startedExact, ended, seen, gap, gapExact, departure FROM terms
            WHERE cluster = ? AND started <= ? ORDER BY started DESC LIMIT ?`,
         )
-        .all(cluster, until, limit) as TermRow[];
+        .all(cluster, until, limit);
       return rows.map(storedTermOf);
     } catch (error) {
       this.onError(error);
@@ -82,8 +82,8 @@ export class TermStore {
   prune(now: number): void {
     this.db.prepare('DELETE FROM terms WHERE seen < ?').run(now - termRetentionMs);
     const clusters = this.db
-      .prepare('SELECT cluster FROM terms GROUP BY cluster HAVING COUNT(*) > ?')
-      .all(termsKeptMax) as { cluster: string }[];
+      .prepare<{ cluster: string }>('SELECT cluster FROM terms GROUP BY cluster HAVING COUNT(*) > ?')
+      .all(termsKeptMax);
     const surplus = this.db.prepare(
       `DELETE FROM terms WHERE cluster = ? AND started <= (
          SELECT started FROM terms WHERE cluster = ? ORDER BY started DESC LIMIT 1 OFFSET ?)`,

@@ -40,7 +40,7 @@ export class WithheldRows {
     return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, this.hidden(one)]));
   }
 
-  private guarded(inner: Statement, sql: string): Statement {
+  private guarded<Row>(inner: Statement<Row>, sql: string): Statement<Row> {
     const isOff = (): boolean => this.keys.size === 0;
     const checked = (parameters: unknown[]): unknown[] => {
       if (isOff() || !this.isNamedIn(parameters)) return parameters;
@@ -51,7 +51,7 @@ export class WithheldRows {
       isOff() ||
       !isRecord(row) ||
       !(this.isNamedIn(row.cluster) || this.isReferredTo(row.facts ?? row.settings));
-    const statement: Statement = {
+    const statement: Statement<Row> = {
       run: (...parameters) => inner.run(...checked(parameters)),
       get: (...parameters) => [inner.get(...checked(parameters))].find(isShown),
       all(...parameters) {

@@ -9,8 +9,8 @@ import { columns, rowOf, type StoredRow } from './journal-store';
 /** Reads facts about journal entries without loading their values. */
 
 function rowWhere(where: string, ...values: readonly (string | number)[]): ChangeRow | null {
-  const select = journalDatabase().prepare(`SELECT ${columns} FROM changes c WHERE ${where}`);
-  const row = select.get(...values) as StoredRow | undefined;
+  const select = journalDatabase().prepare<StoredRow>(`SELECT ${columns} FROM changes c WHERE ${where}`);
+  const row = select.get(...values);
   return row === undefined ? null : rowOf(row);
 }
 
@@ -28,8 +28,10 @@ export function isOfEphemeral(id: number): boolean {
   const owner = (image: string): string =>
     `CASE typeof(${image}) WHEN 'text' THEN json_extract(${image}, '$.ephemeralOwner') END`;
   const row = journalDatabase()
-    .prepare(`SELECT coalesce(${owner('after')}, ${owner('before')}) AS owner FROM changes WHERE id = ?`)
-    .get(id) as { owner: string | null } | undefined;
+    .prepare<{ owner: string | null }>(
+      `SELECT coalesce(${owner('after')}, ${owner('before')}) AS owner FROM changes WHERE id = ?`,
+    )
+    .get(id);
   return isEphemeral(BigInt(row?.owner ?? '0x0'));
 }
 

@@ -156,10 +156,10 @@ export class EntryWriter {
       return [];
     }
     // Counted in the table, because the disk budget may have deleted entries since they were opened.
-    const total = this.db.prepare(
+    const total = this.db.prepare<Growth>(
       'SELECT total(bytes) AS bytes FROM changes WHERE head = 0 AND id BETWEEN ? AND ?',
     );
-    const bytesNow = (): number => (total.get(Math.min(...ids), Math.max(...ids)) as Growth).bytes;
+    const bytesNow = (): number => total.get(Math.min(...ids), Math.max(...ids))!.bytes;
     const before = bytesNow();
     const rows = entries.map(({ id, after }) => {
       const stored = storedImage(after);
@@ -173,11 +173,11 @@ export class EntryWriter {
     const among = 'id IN (SELECT value FROM json_each(?))';
     // The index avoids reading the images, which come before the size in a row.
     const growths = this.db
-      .prepare(
+      .prepare<Growth>(
         `SELECT head, -sum(bytes) AS bytes, -count(*) AS entries FROM changes INDEXED BY changesByAge
          WHERE head IN (0, 1) AND ${among} GROUP BY head`,
       )
-      .all([JSON.stringify(ids)]) as Growth[];
+      .all([JSON.stringify(ids)]);
     this.db.prepare(`DELETE FROM changes WHERE ${among}`).run([JSON.stringify(ids)]);
     return growths;
   }

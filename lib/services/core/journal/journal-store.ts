@@ -102,16 +102,16 @@ export class JournalStore {
     private readonly futureFrom: () => number = () => Infinity,
   ) {
     this.writer = new EntryWriter(db);
-    const totals = db.prepare(
+    const totals = db.prepare<Size>(
       'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
     );
-    this.heads = totals.get(1) as Size;
-    this.items = totals.get(0) as Size;
-    const { last } = db.prepare('SELECT coalesce(max(id), 0) AS last FROM changes').get() as { last: number };
+    this.heads = totals.get(1)!;
+    this.items = totals.get(0)!;
+    const { last } = db.prepare<{ last: number }>('SELECT coalesce(max(id), 0) AS last FROM changes').get()!;
     this.lastId = last;
-    this.dropped = (
-      db.prepare(`SELECT value FROM journal WHERE name = 'dropped'`).get() as { value: number }
-    ).value;
+    this.dropped = db
+      .prepare<{ value: number }>(`SELECT value FROM journal WHERE name = 'dropped'`)
+      .get()!.value;
   }
 
   add(change: NewChange): number {
@@ -134,17 +134,19 @@ export class JournalStore {
   private leaveFutureIds(): void {
     const limit = firstIdAt(this.futureFrom());
     if (this.lastId <= limit) return;
-    const present = this.db.prepare('SELECT coalesce(max(id), 0) AS last FROM changes WHERE id <= ?');
-    this.lastId = (present.get(limit) as { last: number }).last;
+    const present = this.db.prepare<{ last: number }>(
+      'SELECT coalesce(max(id), 0) AS last FROM changes WHERE id <= ?',
+    );
+    this.lastId = present.get(limit)!.last;
   }
 
   private emitEvent(id: number, isStart: boolean): void {
     const row = this.db
-      .prepare(
+      .prepare<Omit<JournalEvent, 'isStart'>>(
         `SELECT id, cluster, path, kind, address, name, reason, outcome, code, message, items, undoes, restoredTo
          FROM changes WHERE id = ?`,
       )
-      .get(id) as Omit<JournalEvent, 'isStart'> | undefined;
+      .get(id);
     if (row !== undefined) this.onEvent({ ...withClusterId(this.db, row), isStart });
   }
 
@@ -185,8 +187,10 @@ export class JournalStore {
 
   get(cluster: string, id: number): JournalEntry | null {
     const row = this.db
-      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
-      .get(id, journalKey(this.db, cluster)) as (StoredRow & StoredImages) | undefined;
+      .prepare<StoredRow & StoredImages>(
+        `SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`,
+      )
+      .get(id, journalKey(this.db, cluster));
     return row === undefined ? null : entryOf(this.db, row);
   }
 
@@ -201,13 +205,13 @@ export class JournalStore {
     const head = job !== null ? 0 : path === null || below === '1' ? 1 : null;
     // Unlike LIKE, a range treats no character as a wildcard.
     const rows = this.db
-      .prepare(
+      .prepare<StoredRow>(
         `SELECT ${columns} FROM changes c NOT INDEXED WHERE c.id IN (SELECT value FROM json_each(?1))
            AND c.cluster = ?2 AND +c.id < ?3 AND (?4 IS NULL OR c.job = ?4) AND (?5 IS NULL OR c.head = ?5)
            AND (?6 IS NULL OR c.path = ?6 OR (c.path >= ?6 || '/' AND c.path < ?6 || '0'))
          ORDER BY c.id DESC LIMIT ?7`,
       )
-      .all([ids, key, before, job, head, path === '/' ? null : path, limit + 1]) as StoredRow[];
+      .all([ids, key, before, job, head, path === '/' ? null : path, limit + 1]);
     const changes = rows.slice(0, limit).map(rowOf);
     return { changes, next: rows.length > limit ? changes.at(-1)!.id : next };
   }
@@ -215,22 +219,28 @@ export class JournalStore {
   /** Returns the id of the change that undid this one. Also works for a recorder's changes. */
   undoneBy(cluster: string, id: number): number | null {
     const row = this.db
-      .prepare(`SELECT max(id) AS id FROM changes WHERE undoes = ? AND cluster = ? AND outcome = 'done'`)
-      .get(id, journalKey(this.db, cluster)) as { id: number | null };
+      .prepare<{ id: number | null }>(
+        `SELECT max(id) AS id FROM changes WHERE undoes = ? AND cluster = ? AND outcome = 'done'`,
+      )
+      .get(id, journalKey(this.db, cluster))!;
     return row.id;
   }
 
   transactionOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
-    const row = this.db.prepare('SELECT session, zxid FROM changes WHERE id = ?').get(id) as
-      | { session: string | null; zxid: string | null }
-      | undefined;
+    const row = this.db
+      .prepare<{ session: string | null; zxid: string | null }>(
+        'SELECT session, zxid FROM changes WHERE id = ?',
+      )
+      .get(id);
     return { session: row?.session ?? null, zxid: row?.zxid ?? null };
   }
 
   head(job: string): JournalEntry | null {
     const row = this.db
-      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
-      .get(job) as (StoredRow & StoredImages) | undefined;
+      .prepare<StoredRow & StoredImages>(
+        `SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`,
+      )
+      .get(job);
     return row === undefined ? null : entryOf(this.db, row);
   }
 
@@ -241,8 +251,10 @@ export class JournalStore {
       .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT bytes ${from})`)
       .get(job, before, limit);
     const rows = this.db
-      .prepare(`SELECT id, cluster, at, path, kind, outcome, code, undoes, before, after ${from}`)
-      .all(job, before, countOfSizesWithin(sizes, batchBytesMax)) as (StoredRow & StoredImages)[];
+      .prepare<StoredRow & StoredImages>(
+        `SELECT id, cluster, at, path, kind, outcome, code, undoes, before, after ${from}`,
+      )
+      .all(job, before, countOfSizesWithin(sizes, batchBytesMax));
     return rows.map(({ id, cluster, at, path, kind, outcome, code, undoes, before: was, after }) => ({
       cluster: clusterOfKey(this.db, cluster),
       row: { id, at, path, kind, outcome, code, undoes },
@@ -256,24 +268,24 @@ export class JournalStore {
     { cluster, op, path }: { cluster: string; op: string; path: string },
   ): JournalEntry | null {
     const row = this.db
-      .prepare(
+      .prepare<StoredRow & StoredImages>(
         `SELECT ${columns}, c.before, c.after FROM changes c INDEXED BY changesByPath
          WHERE c.cluster = ? AND c.path = ? AND c.job = ?3 AND c.kind = ? AND c.head = 0
            AND c.id BETWEEN (SELECT min(id) FROM changes WHERE job = ?3) AND (SELECT max(id) FROM changes WHERE job = ?3)
          ORDER BY c.id DESC LIMIT 1`,
       )
-      .get(journalKey(this.db, cluster), path, job, op) as (StoredRow & StoredImages) | undefined;
+      .get(journalKey(this.db, cluster), path, job, op);
     return row === undefined ? null : entryOf(this.db, row);
   }
 
   /** Returns the single changes whose outcome is unknown, newest first. */
   unsettledChanges(cluster: string): UnsettledChange[] {
     const rows = this.db
-      .prepare(
+      .prepare<StoredRow & StoredImages & { intended: string }>(
         `SELECT ${columns}, c.before, c.after, c.intended FROM changes c
          WHERE c.cluster = ? AND c.outcome = 'unknown' AND c.intended IS NOT NULL ORDER BY c.id DESC LIMIT ?`,
       )
-      .all(journalKey(this.db, cluster), unsettledMax) as (StoredRow & StoredImages & { intended: string })[];
+      .all(journalKey(this.db, cluster), unsettledMax);
     return rows.map(({ intended, ...row }) => ({
       ...entryOf(this.db, row),
       intended: intendedFrom(intended),
@@ -283,11 +295,11 @@ export class JournalStore {
   /** Returns the entries of a job that were never settled because its run was interrupted. */
   openItems(job: string): UnsettledItem[] {
     const rows = this.db
-      .prepare(
+      .prepare<UnsettledItem>(
         `SELECT id, cluster, kind, path FROM changes INDEXED BY changesUnsettled
          WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
       )
-      .all(job) as UnsettledItem[];
+      .all(job);
     return rows.map((row) => withClusterId(this.db, row));
   }
 

@@ -21,9 +21,9 @@ export function oldestListed(
   db: Db,
   wanted: { readonly bytes: number; readonly entries: number },
 ): SizedEntry[] {
-  const select = db.prepare('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id LIMIT ?');
+  const select = db.prepare<SizedEntry>('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id LIMIT ?');
   // Always keep the newest entry, because its change is in progress.
-  const rows = withinBatch((select.all(batchEntriesMax + 1) as SizedEntry[]).slice(0, -1));
+  const rows = withinBatch(select.all(batchEntriesMax + 1).slice(0, -1));
   let bytes = 0;
   const last = rows.findIndex(
     (row, index) => (bytes += row.bytes) >= wanted.bytes && index + 1 >= wanted.entries,
@@ -33,15 +33,19 @@ export function oldestListed(
 
 /** Returns the ids of a batch of a job's per-znode entries. */
 export function oldestOfJob(db: Db, job: string): number[] {
-  const select = db.prepare('SELECT id, bytes FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
-  return withinBatch(select.all(job, batchItemsMax) as SizedEntry[]).map(({ id }) => id);
+  const select = db.prepare<SizedEntry>(
+    'SELECT id, bytes FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?',
+  );
+  return withinBatch(select.all(job, batchItemsMax)).map(({ id }) => id);
 }
 
 /** Returns the oldest other job with per-znode entries. A resumed job may be the oldest itself, with too many to step over. */
 export function oldestJobBut(db: Db, job: string): string | undefined {
-  const first = db.prepare('SELECT job FROM changes WHERE head = 0 AND id > ? ORDER BY id LIMIT 1');
-  const jobAfter = (id: number): string | undefined => (first.get(id) as { job: string } | undefined)?.job;
+  const first = db.prepare<{ job: string }>(
+    'SELECT job FROM changes WHERE head = 0 AND id > ? ORDER BY id LIMIT 1',
+  );
+  const jobAfter = (id: number): string | undefined => first.get(id)?.job;
   const oldest = jobAfter(0);
   if (oldest !== job) return oldest;
-  return jobAfter((db.prepare('SELECT max(id) AS id FROM changes WHERE job = ?').get(job) as SizedEntry).id);
+  return jobAfter(db.prepare<SizedEntry>('SELECT max(id) AS id FROM changes WHERE job = ?').get(job)!.id);
 }

@@ -18,11 +18,11 @@ interface Candidates {
 
 function select(db: Db, from: string, values: readonly (string | number)[]): Candidates {
   const [row] = db
-    .prepare(
+    .prepare<Candidates>(
       `SELECT json_group_array(id) AS ids, CASE count(*) WHEN ${candidatesMax} THEN min(id) END AS next
        FROM (SELECT id FROM ${from} LIMIT ${candidatesMax})`,
     )
-    .all(values) as Candidates[];
+    .all(values);
   return row!;
 }
 

@@ -17,9 +17,7 @@ const noFolder = '.none';
 function folderName(id: string): string {
   const db = journalDatabase();
   if (awaitsItsRows(id)) return noFolder;
-  const row = db.prepare('SELECT folder FROM recorderFolders WHERE cluster = ?').get(id) as
-    | { folder: string }
-    | undefined;
+  const row = db.prepare<{ folder: string }>('SELECT folder FROM recorderFolders WHERE cluster = ?').get(id);
   if (row !== undefined) return row.folder;
   const owners = recorderOwners();
   let folder = [...owners].find(([, key]) => key === id)?.[0] ?? id;

@@ -19,8 +19,8 @@ type StoredMatch = StoredRow & { readonly head: 0 | 1 };
 /** The first parameter of `where` is the cluster. */
 function select(where: string, cluster: string, ...values: readonly (string | number)[]): MatchedChange[] {
   const rows = journalDatabase()
-    .prepare(`SELECT ${columns}, c.session, c.zxid, c.head FROM changes c WHERE ${where}`)
-    .all(journalKey(journalDatabase(), cluster), ...values) as StoredMatch[];
+    .prepare<StoredMatch>(`SELECT ${columns}, c.session, c.zxid, c.head FROM changes c WHERE ${where}`)
+    .all(journalKey(journalDatabase(), cluster), ...values);
   return rows.map(({ head, ...row }) => ({ row: rowOf(row), isHead: head === 1 }));
 }
 
@@ -63,8 +63,8 @@ export function setChangeTransaction(id: number, session: string | null, zxid: s
 }
 
 export function oldestRetainedChangeId(): number {
-  const row = journalDatabase().prepare('SELECT min(id) AS id FROM changes WHERE head = 1').get() as {
-    id: number | null;
-  };
+  const row = journalDatabase()
+    .prepare<{ id: number | null }>('SELECT min(id) AS id FROM changes WHERE head = 1')
+    .get()!;
   return row.id ?? Infinity;
 }

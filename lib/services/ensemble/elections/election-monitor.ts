@@ -46,9 +46,9 @@ class ElectionMonitor {
   constructor(private readonly cluster: ClusterSettings) {
     this.key = `${cluster.id} ${cluster.members.map(memberName).sort().join()}`;
     this.safely(() => {
-      const row = this.db.prepare('SELECT record FROM electionRecords WHERE cluster = ?').get(this.key) as
-        | { record: string }
-        | undefined;
+      const row = this.db
+        .prepare<{ record: string }>('SELECT record FROM electionRecords WHERE cluster = ?')
+        .get(this.key);
       if (row !== undefined) this.record = parseStored(electionRecord, row.record, 'record of elections');
     });
     readingListeners(cluster.id).subscribe((at) => this.update(at));

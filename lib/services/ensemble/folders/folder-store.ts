@@ -48,12 +48,12 @@ export class FolderStore {
   /** Returns the rows that overlap a range, in time order. `beganFrom` spares reading the older ones. */
   list(cluster: string, from: number, to: number, beganFrom = 0): FolderRow[] {
     const [row] = this.db
-      .prepare(
+      .prepare<[string]>(
         `SELECT json_group_array(json_array(member, at, seen, dataDirSize, dataLogSize, isShared))
          FROM (SELECT * FROM folderSizes WHERE cluster = ? AND seen >= ? AND at <= ? AND at >= ? ORDER BY at)`,
       )
       .raw()
-      .all([cluster, from, to, beganFrom]) as [string][];
+      .all([cluster, from, to, beganFrom]);
     // SQLite has just built this text from the query's columns. It passes much faster than thousands of rows.
     const rows = JSON.parse(row![0]) as unknown as Stored[];
     return rows.map(([member, at, seen, dataDirSize, dataLogSize, isShared]) => ({

@@ -29,8 +29,8 @@ export class KeyStore {
 
   keys(cluster: string): StoredKey[] {
     return this.db
-      .prepare('SELECT id, name, viewed FROM chartedKeys WHERE cluster = ?')
-      .all([cluster]) as StoredKey[];
+      .prepare<StoredKey>('SELECT id, name, viewed FROM chartedKeys WHERE cluster = ?')
+      .all([cluster]);
   }
 
   /**
@@ -63,7 +63,7 @@ export class KeyStore {
     const isFull = own.length >= storedKeysMax.cluster;
     const rivals = isFull
       ? own
-      : (this.db.prepare('SELECT id, name, viewed FROM chartedKeys').all() as StoredKey[]);
+      : this.db.prepare<StoredKey>('SELECT id, name, viewed FROM chartedKeys').all();
     if (!isFull && rivals.length < storedKeysMax.all) return true;
     const oldest = rivals.reduce((least, key) => (key.viewed < least.viewed ? key : least));
     if (now - oldest.viewed < protectedMs) return false;
@@ -86,12 +86,12 @@ export class KeyStore {
   /** Returns the points in time order. One JSON text passes from SQLite much faster than thousands of rows. */
   points(id: number, from: number, to: number): KeyPoint[] {
     const [row] = this.db
-      .prepare(
+      .prepare<[string]>(
         `SELECT json_group_array(json_object('at', at, 'readings', json(readings)))
          FROM (SELECT at, readings FROM keyPoints WHERE chart = ? AND at >= ? AND at <= ? ORDER BY at)`,
       )
       .raw()
-      .all([id, from, to]) as [string][];
+      .all([id, from, to]);
     // SQLite has just built this text from the query's columns.
     return JSON.parse(row![0]) as unknown as KeyPoint[];
   }
@@ -99,15 +99,15 @@ export class KeyStore {
   /** Returns the time of the oldest point that has a value. */
   since(id: number): number | null {
     const sql = "SELECT at FROM keyPoints WHERE chart = ? AND readings != '[]' ORDER BY at LIMIT 1";
-    const [row] = this.db.prepare(sql).all([id]) as { at: number }[];
+    const [row] = this.db.prepare<{ at: number }>(sql).all([id]);
     return row?.at ?? null;
   }
 
   /** Returns whether more rows may have expired. Naming the keys lets SQLite visit only their oldest and newest rows. */
   prune(now: number, end = now): boolean {
     if (Math.abs(now - this.prunedAt) < hourMs) return false;
-    const unviewed = this.db.prepare('SELECT id FROM chartedKeys WHERE viewed < ? LIMIT 1');
-    const [key] = unviewed.all([now - unviewedKeptMs]) as { id: number }[];
+    const unviewed = this.db.prepare<{ id: number }>('SELECT id FROM chartedKeys WHERE viewed < ? LIMIT 1');
+    const [key] = unviewed.all([now - unviewedKeptMs]);
     if (key !== undefined) this.db.transaction(() => this.remove(key.id))();
     const hasMore =
       key !== undefined ||

@@ -14,8 +14,8 @@ export function dropOldestSamples(
 ): { table: 'samples' | 'minutes'; rows: number } | null {
   for (const table of ['samples', 'minutes'] as const) {
     const [row] = db
-      .prepare(`SELECT period FROM ${table} ORDER BY period LIMIT 1 OFFSET ${stepRows}`)
-      .all() as { period: number }[];
+      .prepare<{ period: number }>(`SELECT period FROM ${table} ORDER BY period LIMIT 1 OFFSET ${stepRows}`)
+      .all();
     const last = Math.min(row?.period ?? Infinity, Math.floor(keptFrom / periodMs[table]) - 1);
     const rows = db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run([last]).changes;
     if (rows > 0) return { table, rows };
@@ -25,7 +25,7 @@ export function dropOldestSamples(
 
 /** Whether the budget has deleted raw samples after this time, so that only the minutes have all of it. */
 export function lacksSamplesAfter(db: Db, from: number): boolean {
-  const { first } = db.prepare('SELECT MIN(period) AS first FROM samples').get() as { first: number | null };
+  const { first } = db.prepare<{ first: number | null }>('SELECT MIN(period) AS first FROM samples').get()!;
   if (first === null) return false;
   const minutes = db.prepare('SELECT 1 FROM minutes WHERE period >= ? AND period < ? LIMIT 1');
   return (

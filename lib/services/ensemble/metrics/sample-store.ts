@@ -136,7 +136,7 @@ export class SampleStore {
   }
 
   private json<Item>(sql: string, ...values: (string | number)[]): Item[] {
-    const [row] = this.db.prepare(sql).raw().all(values) as [string][];
+    const [row] = this.db.prepare<[string]>(sql).raw().all(values);
     // SQLite has just built this text from the query's columns.
     return JSON.parse(row![0]) as unknown as Item[];
   }
@@ -191,13 +191,13 @@ export class SampleStore {
   /** Returns the start of the first period with rows, from the one that contains `from`. */
   private firstAt(table: Table, from: number): number | null {
     const sql = `SELECT MIN(period) * ${periodMs[table]} AS at FROM ${table} WHERE period >= ?`;
-    return (this.db.prepare(sql).get(periodOf(table, from)) as { at: number | null }).at;
+    return this.db.prepare<{ at: number | null }>(sql).get(periodOf(table, from))!.at;
   }
 
   /** Samples before this time have been rolled up into `minutes`. Rows after `until` may be from a clock that was ahead. */
   private rolledUpTo(until: number): number {
     const sql = 'SELECT MAX(period) AS period FROM minutes WHERE period <= ?';
-    const row = this.db.prepare(sql).get(periodOf('minutes', until)) as { period: number | null };
+    const row = this.db.prepare<{ period: number | null }>(sql).get(periodOf('minutes', until))!;
     return row.period === null ? 0 : (row.period + 1) * minuteMs;
   }
 
@@ -230,8 +230,10 @@ export class SampleStore {
   /** Coarse rows are at multiples of `coarseMs`, so the first other row is where merging continues. */
   private firstFine(): number {
     const [row] = this.db
-      .prepare(`${periodsOf('minutes')} SELECT number FROM periods WHERE number % ?3 != 0 LIMIT 1`)
-      .all([0, Infinity, coarseMs / minuteMs]) as { number: number }[];
+      .prepare<{ number: number }>(
+        `${periodsOf('minutes')} SELECT number FROM periods WHERE number % ?3 != 0 LIMIT 1`,
+      )
+      .all([0, Infinity, coarseMs / minuteMs]);
     return Math.floor(((row?.number ?? 0) * minuteMs) / coarseMs) * coarseMs;
   }
 
@@ -255,18 +257,18 @@ export class SampleStore {
   }
 
   oldest(cluster: string): number | null {
-    const source = this.db.prepare('SELECT id, first FROM sources WHERE cluster = ?').get(cluster) as
-      | { id: number; first: number }
-      | undefined;
+    const source = this.db
+      .prepare<{ id: number; first: number }>('SELECT id, first FROM sources WHERE cluster = ?')
+      .get(cluster);
     const times = this.queued(cluster).map(([, at]) => at);
     for (const table of source === undefined ? [] : (['samples', 'minutes'] as const)) {
       const from = Math.floor(source!.first / coarseMs) * coarseMs;
       const rows = this.db
-        .prepare(
+        .prepare<{ at: number }>(
           `${periodsOf(table)} SELECT (SELECT MIN(at) FROM ${table} WHERE period = number AND source = ?3) AS at
            FROM periods WHERE EXISTS (SELECT 1 FROM ${table} WHERE period = number AND source = ?3) LIMIT 1`,
         )
-        .all([periodOf(table, from), Infinity, source!.id]) as { at: number }[];
+        .all([periodOf(table, from), Infinity, source!.id]);
       times.push(...rows.map(({ at }) => at));
     }
     return times.length === 0 ? null : Math.min(...times);

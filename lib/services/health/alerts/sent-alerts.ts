@@ -74,8 +74,8 @@ function withCannotRun(alert: SentAlert): SentAlert {
 export function loadSentAlerts(target: string): SentAlert[] {
   try {
     const rows = journalDatabase()
-      .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
-      .all(target) as Row[];
+      .prepare<Row>('SELECT cluster, condition FROM alertsTold WHERE target = ?')
+      .all(target);
     return rows.map(({ cluster, condition }) =>
       withCannotRun({ ...parseStored(storedCondition, condition, 'alert'), cluster }),
     );
@@ -109,7 +109,7 @@ export function migrateSentAlerts(receivers: readonly Receiver[]): void {
       copy.run(key, '');
       if (!keys.has(formerKey)) copy.run(key, formerKey);
     }
-    const known = db.prepare('SELECT DISTINCT target FROM alertsTold').all() as { target: string }[];
+    const known = db.prepare<{ target: string }>('SELECT DISTINCT target FROM alertsTold').all();
     for (const { target } of known)
       if (!keys.has(target)) db.prepare('DELETE FROM alertsTold WHERE target = ?').run(target);
   })();

@@ -30,10 +30,10 @@ const latestEnd = Date.UTC(2200, 0);
 /** Returns the silences of all clusters, and of the console's own problems. */
 export function activeSilences(now: number): ClusterSilence[] {
   const rows = journalDatabase()
-    .prepare(
+    .prepare<ClusterSilence & { expiredByUser: number }>(
       "SELECT cluster, kind, nullif(member, '') AS member, min(until, ?) AS until, expiredByUser FROM silences WHERE until > ?",
     )
-    .all(latestEnd, now) as (ClusterSilence & { expiredByUser: number })[];
+    .all(latestEnd, now);
   return rows.map(({ expiredByUser, ...one }) => ({ ...one, isExpiredByUser: expiredByUser === 1 }));
 }
 

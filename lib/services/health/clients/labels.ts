@@ -14,8 +14,10 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 
 export function listLabels(cluster: string): ClientLabel[] {
   const rows = journalDatabase()
-    .prepare('SELECT network, label, at, author FROM clientLabels WHERE cluster = ? ORDER BY label, network')
-    .all(cluster) as { network: string; label: string; at: number; author: string | null }[];
+    .prepare<{ network: string; label: string; at: number; author: string | null }>(
+      'SELECT network, label, at, author FROM clientLabels WHERE cluster = ? ORDER BY label, network',
+    )
+    .all(cluster);
   return rows.map(({ network, label, at, author }) => ({ range: network, label, at, by: author }));
 }
 

@@ -50,7 +50,7 @@ export function storeClients(cluster: string, clients: readonly SeenClient[]): v
 export async function pruneClients(cluster: string, before: number): Promise<void> {
   const db = journalDatabase();
   const key = journalKey(db, cluster);
-  const skip = db.prepare(
+  const skip = db.prepare<Pick<SeenClient, 'at' | 'session'>>(
     `SELECT at, session FROM seenClients WHERE cluster = ? AND (at, session) < (?, ?)
      ORDER BY at DESC, session DESC LIMIT 1 OFFSET ?`,
   );
@@ -60,7 +60,7 @@ export async function pruneClients(cluster: string, before: number): Promise<voi
   };
   let counted = 0;
   await inSteps(db, () => {
-    oldestKept = skip.get(key, oldestKept!.at, oldestKept!.session, countedRows - 1) as typeof oldestKept;
+    oldestKept = skip.get(key, oldestKept!.at, oldestKept!.session, countedRows - 1);
     counted += countedRows;
     return oldestKept !== undefined && counted < clientsKeptMax;
   });
@@ -98,15 +98,13 @@ export interface StoredClient extends SeenClient {
 export function storedClients(cluster: string): (session: string) => StoredClient | null {
   const db = journalDatabase();
   const key = journalKey(db, cluster);
-  const ofSeen = db.prepare('SELECT * FROM seenClients WHERE cluster = ? AND session = ?');
-  const ofRecorded = db.prepare(
+  const ofSeen = db.prepare<Row>('SELECT * FROM seenClients WHERE cluster = ? AND session = ?');
+  const ofRecorded = db.prepare<Pick<StoredClient, 'at' | 'address' | 'user'>>(
     'SELECT at, address, user FROM sessionClients WHERE cluster = ? AND session = ?',
   );
   return (session) => {
-    const seen = ofSeen.get(key, session) as Row | undefined;
-    const recorded = ofRecorded.get(key, session) as
-      | Pick<StoredClient, 'at' | 'address' | 'user'>
-      | undefined;
+    const seen = ofSeen.get(key, session);
+    const recorded = ofRecorded.get(key, session);
     if (seen === undefined && recorded === undefined) return null;
     return {
       session,
@@ -134,11 +132,15 @@ export async function storedSessionsAt(cluster: string, spellings: readonly stri
   const key = journalKey(db, cluster);
   const times = new Map<string, number>();
   for (const table of clientTables) {
-    const page = db.prepare(`${atAddress(table)} AND session > ? ORDER BY session LIMIT ${stepRows}`).raw();
+    const page = db
+      .prepare<[session: string, at: number]>(
+        `${atAddress(table)} AND session > ? ORDER BY session LIMIT ${stepRows}`,
+      )
+      .raw();
     for (const address of spellings) {
       let after = '';
       await inSteps(db, () => {
-        const rows = page.all([key, address, after]) as [session: string, at: number][];
+        const rows = page.all([key, address, after]);
         for (const [session, at] of rows) times.set(session, Math.max(at, times.get(session) ?? 0));
         after = rows.at(-1)?.[0] ?? after;
         return rows.length === stepRows;

@@ -49,12 +49,12 @@ export class LoadStore {
 
   private rows(cluster: string, kind: LoadKind, { from, to }: TimeRange, limit = -1): Row[] {
     return this.db
-      .prepare(
+      .prepare<Row>(
         `SELECT began, ended, summary FROM loadPeriods
          WHERE cluster = ? AND kind = ? AND ended > ? AND began < ? ORDER BY ended LIMIT ?`,
       )
       .raw()
-      .all([cluster, kind, from, to, limit]) as Row[];
+      .all([cluster, kind, from, to, limit]);
   }
 
   /** Returns the periods that overlap a range, in time order. */
@@ -89,7 +89,7 @@ export class LoadStore {
   /** The end of a cluster's newest period, or null. */
   newest(cluster: string): number | null {
     const sql = "SELECT MAX(ended) FROM loadPeriods WHERE cluster = ? AND kind = 'clients'";
-    return (this.db.prepare(sql).raw().all([cluster]) as [number | null][])[0]![0];
+    return this.db.prepare<[number | null]>(sql).raw().all([cluster])[0]![0];
   }
 
   /** Returns whether more rows may have expired. Naming the clusters lets SQLite visit only their oldest rows. */

@@ -59,25 +59,25 @@ export class PeriodStore {
 
   /** Returns the periods that have not ended, including those from before a restart. */
   open(cluster: string): Period[] {
-    const rows = this.db.prepare(
+    const rows = this.db.prepare<PeriodRow>(
       `SELECT ${columns} FROM problems INDEXED BY problemsOpen WHERE cluster = ? AND ended IS NULL`,
     );
-    return (rows.all(cluster) as PeriodRow[]).map(periodOf);
+    return rows.all(cluster).map(periodOf);
   }
 
   /** Returns the periods that overlap the range, newest first. */
   list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Period[] {
     const rows = this.db
-      .prepare(
+      .prepare<PeriodRow>(
         `SELECT ${columns} FROM problems WHERE cluster = ? AND began <= ? AND seen >= ? ORDER BY began DESC LIMIT ?`,
       )
-      .all(cluster, to, from, limit) as PeriodRow[];
+      .all(cluster, to, from, limit);
     return rows.map(periodOf);
   }
 
   /** Prunes one cluster in each step. */
   prune(now: number): Promise<void> {
-    const clusters = this.db.prepare(clustersIn('problems')).all() as { name: string }[];
+    const clusters = this.db.prepare<{ name: string }>(clustersIn('problems')).all();
     const expired = this.db.prepare('DELETE FROM problems WHERE cluster = ?1 AND began < ?2 AND seen < ?2');
     const surplus = this.db.prepare(
       `DELETE FROM problems WHERE cluster = ? AND began <= (

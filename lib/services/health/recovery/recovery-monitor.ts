@@ -36,9 +36,9 @@ class RecoveryMonitor {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.safely(() => {
-      const row = this.db.prepare('SELECT state FROM recoveryStates WHERE cluster = ?').get(cluster.id) as
-        | { state: string }
-        | undefined;
+      const row = this.db
+        .prepare<{ state: string }>('SELECT state FROM recoveryStates WHERE cluster = ?')
+        .get(cluster.id);
       if (row !== undefined) Object.assign(this, parseStored(storedState, row.state, 'state of the members'));
     });
     readingListeners(cluster.id).subscribe((at) => this.update(at));

@@ -41,12 +41,14 @@ const rowsMax = 2_000;
 
 /** The tables that depend on others come first. */
 export function ownedTables(db: Db): OwnedTable[] {
-  const tables = db.prepare(
+  const tables = db.prepare<{ name: string; wr: number }>(
     `SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND type = 'table'`,
   );
-  const columnsOf = db.prepare('SELECT name, pk FROM pragma_table_info(?) ORDER BY pk');
-  const owned = (tables.all() as { name: string; wr: number }[]).flatMap(({ name, wr }): OwnedTable[] => {
-    const columns = columnsOf.all(name) as { name: string; pk: number }[];
+  const columnsOf = db.prepare<{ name: string; pk: number }>(
+    'SELECT name, pk FROM pragma_table_info(?) ORDER BY pk',
+  );
+  const owned = tables.all().flatMap(({ name, wr }): OwnedTable[] => {
+    const columns = columnsOf.all(name);
     const owner = indirectOwners[name] ?? columns.find((column) => column.name === 'cluster')?.name;
     if (owner === undefined) return [];
     const key =
@@ -82,16 +84,18 @@ export async function visitRows(
   for (let rows = rowsMax; ; await setImmediate()) {
     const rest = rangeOf(key, after, null);
     const [last = null] = db
-      .prepare(`SELECT ${key} FROM ${name} WHERE ${rest.where} ORDER BY ${key} LIMIT 1 OFFSET ${rows - 1}`)
+      .prepare<unknown[]>(
+        `SELECT ${key} FROM ${name} WHERE ${rest.where} ORDER BY ${key} LIMIT 1 OFFSET ${rows - 1}`,
+      )
       .raw()
-      .all(rest.values) as unknown[][];
+      .all(rest.values);
     const range = rangeOf(key, after, last);
     const sums = db
-      .prepare(
+      .prepare<[string | null, number]>(
         `SELECT ${owner}, sum(${size}) FROM ${name} NOT INDEXED WHERE ${range.where} GROUP BY +${owner}`,
       )
       .raw()
-      .all(range.values) as [string | null, number][];
+      .all(range.values);
     if (!(await visit(new Map(sums), range, rows === 1))) rows = Math.ceil(rows / 4);
     else if (last === null) return;
     else [after, rows] = [last, Math.min(2 * rows, rowsMax)];

@@ -55,11 +55,11 @@ const within = <Row extends { readonly bytes: number | null }>(rows: readonly Ro
 function* dropJob(db: Db, id: string, deleted: DeletedHistory): Generator<void> {
   db.prepare('DELETE FROM jobs WHERE id = ?').run(id);
   yield void deleted.jobs.push(id);
-  const sizes = db.prepare(
+  const sizes = db.prepare<{ seq: number; bytes: number | null }>(
     'SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?',
   );
   for (;;) {
-    const last = within(sizes.all(id, stepRowsMax) as { seq: number; bytes: number | null }[]).at(-1);
+    const last = within(sizes.all(id, stepRowsMax)).at(-1);
     if (last === undefined) return;
     yield void db.prepare('DELETE FROM jobItems WHERE job = ? AND seq <= ?').run(id, last.seq);
   }
@@ -67,9 +67,9 @@ function* dropJob(db: Db, id: string, deleted: DeletedHistory): Generator<void> 
 
 /** The job's summary goes first, so that half a job is never undone. */
 function* dropEntriesOf(db: Db, job: string, deleted: DeletedHistory): Generator<void> {
-  const entries = db.prepare('SELECT id, bytes FROM changes WHERE job = ? ORDER BY id LIMIT ?');
+  const entries = db.prepare<Entry>('SELECT id, bytes FROM changes WHERE job = ? ORDER BY id LIMIT ?');
   for (;;) {
-    const rows = within(entries.all(job, stepRowsMax) as Entry[]);
+    const rows = within(entries.all(job, stepRowsMax));
     if (rows.length === 0) return;
     yield evict(
       rows.map(({ id }) => id),
@@ -80,7 +80,7 @@ function* dropEntriesOf(db: Db, job: string, deleted: DeletedHistory): Generator
 
 /** A job can be resumed between two steps. */
 function isUnfinished(db: Db, job: string): boolean {
-  const row = db.prepare('SELECT state FROM jobs WHERE id = ?').get(job) as Job | undefined;
+  const row = db.prepare<Job>('SELECT state FROM jobs WHERE id = ?').get(job);
   return jobs().busy.has(job) || (row !== undefined && underWay.some((state) => state === row.state));
 }
 
@@ -96,7 +96,7 @@ function* clientsBefore(at: number, deleted: DeletedHistory): Generator<Iterable
 /** Each inner generator deletes something that must go as a whole, in short steps, and adds it to `deleted`. */
 export function* oldestHistory(deleted: DeletedHistory): Generator<Iterable<void>> {
   const db = journalDatabase();
-  const all = db.prepare('SELECT id, state, at, head FROM jobs ORDER BY coalesce(ended, at)').all() as Job[];
+  const all = db.prepare<Job>('SELECT id, state, at, head FROM jobs ORDER BY coalesce(ended, at)').all();
   const lastRun = all.findLast(({ head }) => head !== null)?.id;
   const isPlan = db.prepare('SELECT 1 FROM jobs WHERE id = ? AND head IS NULL');
   for (const { id, at, head } of all)
@@ -107,14 +107,14 @@ export function* oldestHistory(deleted: DeletedHistory): Generator<Iterable<void
       !isUnfinished(db, id)
     )
       yield dropJob(db, id, deleted);
-  const { newest } = db.prepare('SELECT coalesce(max(id), 0) AS newest FROM changes').get() as {
-    newest: number;
-  };
-  const next = db.prepare(
+  const { newest } = db
+    .prepare<{ newest: number }>('SELECT coalesce(max(id), 0) AS newest FROM changes')
+    .get()!;
+  const next = db.prepare<Entry>(
     'SELECT id, at, job, bytes FROM changes WHERE id > ? AND id < ? ORDER BY id LIMIT ?',
   );
   for (let after = 0; ;) {
-    const rows = within(next.all(after, newest, stepRowsMax) as Entry[]);
+    const rows = within(next.all(after, newest, stepRowsMax));
     const [first] = rows;
     yield* clientsBefore(first?.at ?? Infinity, deleted);
     if (first === undefined) return;

@@ -12,26 +12,26 @@ export class NoteStore {
 
   add(cluster: string, { at, text }: NoteInput, { name, address }: Pick<Actor, 'name' | 'address'>): Note {
     return this.db
-      .prepare(
+      .prepare<Note>(
         `INSERT INTO notes (cluster, at, text, name, address) VALUES (?, ?, ?, ?, ?) RETURNING ${columns}`,
       )
-      .all(cluster, at, text, name, address)[0] as Note;
+      .all(cluster, at, text, name, address)[0]!;
   }
 
   change(cluster: string, id: number, { at, text }: NoteInput, now: number): Note | null {
     const row = this.db
-      .prepare(
+      .prepare<Note>(
         `UPDATE notes SET at = ?, text = ?, changed = ? WHERE cluster = ? AND id = ? AND removed IS NULL RETURNING ${columns}`,
       )
-      .all(at, text, now, cluster, id)[0] as Note | undefined;
+      .all(at, text, now, cluster, id)[0];
     return row ?? null;
   }
 
   /** Sets the time of removal. Null restores the note. */
   mark(cluster: string, id: number, removed: number | null): Note | null {
     const row = this.db
-      .prepare(`UPDATE notes SET removed = ? WHERE cluster = ? AND id = ? RETURNING ${columns}`)
-      .all(removed, cluster, id)[0] as Note | undefined;
+      .prepare<Note>(`UPDATE notes SET removed = ? WHERE cluster = ? AND id = ? RETURNING ${columns}`)
+      .all(removed, cluster, id)[0];
     return row ?? null;
   }
 
@@ -46,10 +46,10 @@ export class NoteStore {
 
   list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Note[] {
     return this.db
-      .prepare(
+      .prepare<Note>(
         `SELECT ${columns} FROM notes WHERE cluster = ? AND removed IS NULL AND at >= ? AND at <= ?
          ORDER BY at DESC, id DESC LIMIT ?`,
       )
-      .all(cluster, from, to, limit) as Note[];
+      .all(cluster, from, to, limit);
   }
 }

@@ -61,7 +61,7 @@ const changeOf = ({ copy, restoredTo, ...row }: StoredChange): ChangeRow => ({
 
 /** Reads until it has enough visible changes, so that hidden ones neither fill the list nor affect truncation. */
 function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterPermissions): TimelineEntry[] {
-  const page = db.prepare(
+  const page = db.prepare<StoredChange>(
     `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy, restoredTo,
        (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy FROM changes c
      WHERE cluster = ? AND head = 1 AND at >= ? AND at <= ? ORDER BY at DESC LIMIT ? OFFSET ?`,
@@ -69,7 +69,7 @@ function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterP
   const isWhole = reach.hasAll('read');
   const seen: ChangeRow[] = [];
   for (let read = 0; read < changesReadMax && seen.length <= perKindMax; read += perKindMax + 1) {
-    const rows = page.all(journalKey(db, cluster), from, to, perKindMax + 1, read) as StoredChange[];
+    const rows = page.all(journalKey(db, cluster), from, to, perKindMax + 1, read);
     seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (visibleChange(cluster, row) ?? []))));
     if (rows.length <= perKindMax) break;
   }
@@ -87,16 +87,11 @@ function failedBackupsIn(
   reach: ClusterPermissions,
 ): TimelineEntry[] {
   const rows = db
-    .prepare(
+    .prepare<{ at: number; name: string; fault: string; paths: string | null }>(
       `SELECT ended AS at, name, fault, paths FROM backupRuns
        WHERE cluster = ? AND fault IS NOT NULL AND ended >= ? AND ended <= ? ORDER BY ended DESC LIMIT ?`,
     )
-    .all(cluster, from, to, perKindMax + 1) as {
-    at: number;
-    name: string;
-    fault: string;
-    paths: string | null;
-  }[];
+    .all(cluster, from, to, perKindMax + 1);
   return rows.flatMap(({ at, paths, ...run }): TimelineEntry[] =>
     mayAccessBackup(reach, parseStoredOrNull(storedStrings, paths, 'backup run'))
       ? [{ ...instant(at), kind: 'backup', ...run }]

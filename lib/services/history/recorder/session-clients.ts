@@ -146,8 +146,8 @@ export const noteSessions = (cluster: ClusterSettings): void => trackerOf(cluste
 export function clientOf(cluster: string, session: string): SessionClient | null {
   const db = journalDatabase();
   const row = db
-    .prepare('SELECT address, user FROM sessionClients WHERE cluster = ? AND session = ?')
-    .get(journalKey(db, cluster), session) as SessionClient | undefined;
+    .prepare<SessionClient>('SELECT address, user FROM sessionClients WHERE cluster = ? AND session = ?')
+    .get(journalKey(db, cluster), session);
   return row === undefined ? null : { address: row.address, user: row.user };
 }
 
@@ -163,8 +163,10 @@ export function sessionsOf(cluster: string, client: string): string[] {
   const db = journalDatabase();
   // One text passes from SQLite much faster than thousands of rows.
   const [row] = db
-    .prepare('SELECT group_concat(session) AS sessions FROM sessionClients WHERE cluster = ? AND address = ?')
-    .all(journalKey(db, cluster), withoutPort(client)) as { sessions: string | null }[];
+    .prepare<{ sessions: string | null }>(
+      'SELECT group_concat(session) AS sessions FROM sessionClients WHERE cluster = ? AND address = ?',
+    )
+    .all(journalKey(db, cluster), withoutPort(client));
   return row?.sessions?.split(',') ?? [];
 }
 

@@ -14,9 +14,7 @@ interface Row {
 }
 
 function chosen({ id }: ClusterSettings): Row | undefined {
-  return journalDatabase().prepare('SELECT wanted, subtrees FROM recorders WHERE cluster = ?').get(id) as
-    | Row
-    | undefined;
+  return journalDatabase().prepare<Row>('SELECT wanted, subtrees FROM recorders WHERE cluster = ?').get(id);
 }
 
 /** Recording is on by default for the bundled members, and off for others. */

@@ -61,10 +61,10 @@ export function countedAfter<Change extends StoredChange>(
 ): Change {
   if (change.kind !== 'set' || change.thinned === 0 || change.after === null) return change;
   const last = journalDatabase()
-    .prepare(
+    .prepare<{ zxid: string; version: number }>(
       'SELECT zxid, version FROM sentWrites WHERE cluster = ? AND path = ? AND id <= ? ORDER BY id DESC LIMIT 1',
     )
-    .get(cluster.id, change.path, after) as { zxid: string; version: number } | undefined;
+    .get(cluster.id, change.path, after);
   const { czxid, version } = change.after.stat;
   // An earlier znode of this path had its own versions.
   if (last === undefined || BigInt(last.zxid) <= czxid || last.version >= version) return change;

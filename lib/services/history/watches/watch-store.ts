@@ -75,7 +75,7 @@ const lists = z.record(z.string(), paths);
 export function storedWatches(cluster: string): StoredWatch[] {
   if (awaitsItsRows(cluster)) return [];
   const select = `SELECT *, rowid AS seq FROM watches WHERE cluster = ?`;
-  const rows = journalDatabase().prepare(select).all(cluster) as Row[];
+  const rows = journalDatabase().prepare<Row>(select).all(cluster);
   return rows
     .sort((one, other) => one.seq - other.seq)
     .map((row) => ({

@@ -11,8 +11,10 @@ export interface StoredFile {
 
 export function storedFiles(cluster: string): StoredFile[] {
   return journalDatabase()
-    .prepare('SELECT name, bytes, at, addedBy AS by FROM protobufFiles WHERE cluster = ? ORDER BY at, name')
-    .all(cluster) as StoredFile[];
+    .prepare<StoredFile>(
+      'SELECT name, bytes, at, addedBy AS by FROM protobufFiles WHERE cluster = ? ORDER BY at, name',
+    )
+    .all(cluster);
 }
 
 export function storeFiles(cluster: string, files: readonly StoredFile[]): void {
@@ -31,8 +33,8 @@ export function forgetFile(cluster: string, name: string): void {
 
 export function storedRules(cluster: string): Rule[] {
   return journalDatabase()
-    .prepare('SELECT path, message FROM protobufPaths WHERE cluster = ? ORDER BY path')
-    .all(cluster) as Rule[];
+    .prepare<Rule>('SELECT path, message FROM protobufPaths WHERE cluster = ? ORDER BY path')
+    .all(cluster);
 }
 
 export function storeRule(cluster: string, path: string, message: string | null): void {

@@ -65,9 +65,7 @@ export class CleanupStore {
     private readonly db: Db,
     private readonly job: string,
   ) {
-    const row = db.prepare('SELECT cleanup FROM jobs WHERE id = ?').get(job) as
-      | { cleanup: string | null }
-      | undefined;
+    const row = db.prepare<{ cleanup: string | null }>('SELECT cleanup FROM jobs WHERE id = ?').get(job);
     this.current = parseStored(storedProgress, row?.cleanup ?? '{}', `job ${job}`);
   }
 
@@ -78,11 +76,11 @@ export class CleanupStore {
   /** Returns the next page of pending items, in execution order. */
   pendingAfter(seq: number): ItemOutline[] {
     return this.db
-      .prepare(
+      .prepare<ItemOutline>(
         `SELECT ${outline} FROM jobItems INDEXED BY jobItemsByState
          WHERE job = ? AND state = ${itemStates.pending} AND seq > ? ORDER BY seq LIMIT ${pageRows}`,
       )
-      .all(this.job, seq) as ItemOutline[];
+      .all(this.job, seq);
   }
 
   isPending(seq: number): boolean {
@@ -92,11 +90,11 @@ export class CleanupStore {
 
   /** Yields the items of a child in any state, parents first. */
   *pagesOf({ path, first, last }: PartialChild): Generator<ItemOutline[]> {
-    const query = this.db.prepare(
+    const query = this.db.prepare<ItemOutline>(
       `SELECT ${outline} FROM jobItems WHERE job = ? AND seq BETWEEN ? AND ? ORDER BY seq DESC LIMIT ${pageRows}`,
     );
     for (let from = last; ;) {
-      const rows = query.all(this.job, first, from) as ItemOutline[];
+      const rows = query.all(this.job, first, from);
       if (rows.length === 0) return;
       // The items of several children can be interleaved.
       yield rows.filter((row) => row.path === path || row.path.startsWith(`${path}/`));
@@ -107,8 +105,10 @@ export class CleanupStore {
   /** Returns the items in the order of `seqs`. */
   items(seqs: readonly number[]): JobItem[] {
     const rows = this.db
-      .prepare(`SELECT seq, cluster, op, path, args FROM jobItems WHERE ${amongSeqs}`)
-      .all(this.job, JSON.stringify(seqs)) as (Omit<JobItem, 'args'> & { args: string })[];
+      .prepare<Omit<JobItem, 'args'> & { args: string }>(
+        `SELECT seq, cluster, op, path, args FROM jobItems WHERE ${amongSeqs}`,
+      )
+      .all(this.job, JSON.stringify(seqs));
     const bySeq = new Map(rows.map((row) => [row.seq, row]));
     return seqs.map((seq) => {
       const row = bySeq.get(seq)!;

@@ -56,6 +56,13 @@ export interface ItemsQuery {
   readonly limit: number;
 }
 
+interface FailedItem {
+  readonly op: ItemOp;
+  readonly path: string;
+  readonly code: string;
+  readonly message: string;
+}
+
 export class JobItems {
   private sweeping: Promise<void> | null = null;
   /** The sweep has passed the jobs up to this id. Null once it has passed all. */
@@ -95,13 +102,13 @@ export class JobItems {
 
   /** Numbers the items from `first` to `last` consecutively, in their order. The job must not have run. */
   async renumber(job: string, first: number, last: number): Promise<void> {
-    const page = this.db.prepare(
+    const page = this.db.prepare<{ seq: number }>(
       `SELECT seq FROM jobItems WHERE job = ? AND seq >= ? AND seq <= ? ORDER BY seq LIMIT ${pageRows}`,
     );
     const update = this.db.prepare('UPDATE OR FAIL jobItems SET seq = ? WHERE job = ? AND seq = ?');
     let next = first;
     const step = this.db.transaction(() => {
-      const rows = page.all(job, next, last) as { seq: number }[];
+      const rows = page.all(job, next, last);
       for (const [index, { seq }] of rows.entries()) update.run(next + index, job, seq);
       next += rows.length;
       return rows.length === pageRows;
@@ -119,21 +126,21 @@ export class JobItems {
   /** Returns the next pending items if they are steps of one kind. */
   nextSteps(job: string, limit: number): FinishStep[] {
     const rows = this.db
-      .prepare(
+      .prepare<StoredItem<ItemOp>>(
         `SELECT ${stepColumns} FROM ${byState} WHERE job = ? AND state = ${pending} ORDER BY seq LIMIT ?`,
       )
-      .all(job, limit) as StoredItem<ItemOp>[];
+      .all(job, limit);
     const end = rows.findIndex(({ op }) => op !== rows[0]!.op);
     return (end < 0 ? rows : rows.slice(0, end)).filter(isStep).map((row) => itemOf(this.db, row));
   }
 
   *pendingSteps(job: string): Generator<FinishStep> {
-    const query = this.db.prepare(
+    const query = this.db.prepare<StoredItem<FinishOp>>(
       `SELECT ${stepColumns} FROM jobItems INDEXED BY jobSteps WHERE job = ? AND state = ${pending} AND seq > ?
        AND op IN ('counter', 'finalAcl') ORDER BY seq LIMIT ${pageRows}`,
     );
     for (let after = beforeAllItems; ;) {
-      const rows = query.all(job, after) as StoredItem<FinishOp>[];
+      const rows = query.all(job, after);
       yield* rows.map((row) => itemOf(this.db, row));
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
@@ -147,8 +154,8 @@ export class JobItems {
       .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`)
       .get(job, after, limit);
     const rows = this.db
-      .prepare(`SELECT seq, cluster, op, path, args, data ${from}`)
-      .all(job, after, countOfSizesWithin(sizes, bytes)) as StoredItem[];
+      .prepare<StoredItem>(`SELECT seq, cluster, op, path, args, data ${from}`)
+      .all(job, after, countOfSizesWithin(sizes, bytes));
     const end = rows.findIndex(isStep);
     return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
   }
@@ -183,7 +190,7 @@ export class JobItems {
 
   /** Makes the failed items of a copy pending again, except those that may have been applied. Other items have lost their values. */
   async retryFailed(job: string): Promise<void> {
-    const failed = this.db.prepare(
+    const failed = this.db.prepare<{ seq: number }>(
       `SELECT seq FROM ${byState} WHERE job = ? AND state = ${failedState} AND seq > ? ORDER BY seq LIMIT ${scatteredStepRows}`,
     );
     const retry = this.db.prepare(
@@ -192,7 +199,7 @@ export class JobItems {
     );
     let after = beforeAllItems;
     const step = this.db.transaction(() => {
-      const seqs = (failed.all(job, after) as { seq: number }[]).map(({ seq }) => seq);
+      const seqs = failed.all(job, after).map(({ seq }) => seq);
       const { changes } = retry.run(job, JSON.stringify(seqs));
       this.db.prepare('UPDATE jobs SET faults = faults - ? WHERE id = ?').run(changes, job);
       after = seqs.at(-1) ?? after;
@@ -204,34 +211,36 @@ export class JobItems {
   /** Returns null for a step. */
   get(job: string, seq: number): JobItem | null {
     const row = this.db
-      .prepare('SELECT seq, cluster, op, path, args, data FROM jobItems WHERE job = ? AND seq = ?')
-      .get(job, seq) as StoredItem | undefined;
+      .prepare<StoredItem>(
+        'SELECT seq, cluster, op, path, args, data FROM jobItems WHERE job = ? AND seq = ?',
+      )
+      .get(job, seq);
     return row === undefined || isStep(row) ? null : itemOf(this.db, row);
   }
 
   page(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
     return this.db
-      .prepare(`SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`)
-      .all(job, after, limit) as JobItemRow[];
+      .prepare<JobItemRow>(
+        `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT ?`,
+      )
+      .all(job, after, limit);
   }
 
   /** Like `page`, for the items that are not done. */
   pageOfRest(job: string, { after = beforeAllItems, limit }: ItemsQuery): JobItemRow[] {
-    const query = this.db.prepare(
+    const query = this.db.prepare<JobItemRow>(
       `SELECT ${rowColumns} FROM ${byState} WHERE job = ? AND jobItems.state = ? AND seq > ? ORDER BY seq LIMIT ?`,
     );
-    const rows = [pending, failedState, skipped].flatMap(
-      (state) => query.all(job, state, after, limit) as JobItemRow[],
-    );
+    const rows = [pending, failedState, skipped].flatMap((state) => query.all(job, state, after, limit));
     return rows.sort((one, other) => one.seq - other.seq).slice(0, limit);
   }
 
   /** Returns the last number in the stage of the creates and their steps. */
   lastOfCreates(job: string): number {
-    const query = this.db.prepare(
+    const query = this.db.prepare<{ seq: number }>(
       'SELECT coalesce(max(seq), -1) AS seq FROM jobItems WHERE job = ? AND seq < ?',
     );
-    return (query.get(job, stageSize) as { seq: number }).seq;
+    return query.get(job, stageSize)!.seq;
   }
 
   /** Like `page`, for one operation. It may be rare among the items of its stage. */
@@ -240,7 +249,7 @@ export class JobItems {
     op: ItemOp,
     { after = beforeAllItems, limit }: ItemsQuery,
   ): Promise<JobItemRow[]> {
-    const query = this.db.prepare(
+    const query = this.db.prepare<JobItemRow>(
       `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ? AND seq <= ? AND op = ? ORDER BY seq LIMIT ?`,
     );
     const rows: JobItemRow[] = [];
@@ -250,7 +259,7 @@ export class JobItems {
         start === 0 ? after : Math.max(after, start - 1),
         start + stageSize - 1,
         (from, to) => {
-          rows.push(...(query.all(job, from, to, op, limit - rows.length) as JobItemRow[]));
+          rows.push(...query.all(job, from, to, op, limit - rows.length));
           return rows.length === limit;
         },
       );
@@ -264,12 +273,12 @@ export class JobItems {
     last: number,
     isFoundIn: (after: number, last: number) => boolean,
   ): Promise<boolean> {
-    const end = this.db.prepare(
+    const end = this.db.prepare<{ seq: number }>(
       `SELECT seq FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT 1 OFFSET ${stepRows}`,
     );
     let [from, isFound] = [after, false];
     await inSteps(this.db, () => {
-      const to = Math.min(last, (end.get(job, from) as { seq: number } | undefined)?.seq ?? last);
+      const to = Math.min(last, end.get(job, from)?.seq ?? last);
       isFound = isFoundIn(from, to);
       from = to;
       return !isFound && to < last;
@@ -329,12 +338,12 @@ export class JobItems {
     job: string,
     withAcls = false,
   ): Generator<{ seq: number; cluster: string; op: ItemOp; path: string }> {
-    const query = this.db.prepare(
+    const query = this.db.prepare<{ seq: number; cluster: string; op: JobOp; path: string }>(
       `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
        ORDER BY seq LIMIT ${pageRows}`,
     );
     for (let after = beforeAllItems; ;) {
-      const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
+      const rows = query.all(job, after);
       for (const { seq, cluster, op, path } of rows)
         if (withAcls || (op !== 'acl' && !isStep({ op })))
           yield { seq, cluster: clusterOfKey(this.db, cluster), op, path };
@@ -353,18 +362,20 @@ export class JobItems {
     ];
   }
 
-  faults(job: string, limit: number): { op: ItemOp; path: string; code: string; message: string }[] {
+  faults(job: string, limit: number): FailedItem[] {
     return this.db
-      .prepare(
+      .prepare<FailedItem>(
         `SELECT op, path, code, message FROM ${byState} WHERE job = ? AND state = ${failedState} ORDER BY seq LIMIT ?`,
       )
-      .all(job, limit) as ReturnType<JobItems['faults']>;
+      .all(job, limit);
   }
 
   sample(job: string, limit: number): { op: ItemOp; path: string }[] {
     return this.db
-      .prepare('SELECT op, path FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?')
-      .all(job, limit) as { op: ItemOp; path: string }[];
+      .prepare<{ op: ItemOp; path: string }>(
+        'SELECT op, path FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?',
+      )
+      .all(job, limit);
   }
 
   /**
@@ -395,14 +406,14 @@ export class JobItems {
   /** Skips from job to job in the index, and deletes a batch if one was pruned. Returns false after the last job. */
   private sweepStep(): boolean {
     const [row] = this.db
-      .prepare(
+      .prepare<{ job: string | null; isKept: number }>(
         `WITH RECURSIVE held (job, number) AS (
            SELECT min(job), 1 FROM jobItems WHERE job > ?
            UNION ALL SELECT (SELECT min(job) FROM jobItems WHERE job > held.job), number + 1 FROM held
            WHERE held.job IN (SELECT id FROM jobs) AND number < ${pageRows})
          SELECT job, job IN (SELECT id FROM jobs) AS isKept FROM held ORDER BY number DESC LIMIT 1`,
       )
-      .all([this.sweptTo]) as { job: string | null; isKept: number }[];
+      .all([this.sweptTo]);
     const { job, isKept } = row!;
     if (job === null || isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
     return job !== null;
@@ -411,8 +422,10 @@ export class JobItems {
   /** Returns whether the job may have more items. */
   private dropBatch(job: string): boolean {
     const rows = this.db
-      .prepare(`SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ${pageRows}`)
-      .all(job) as { seq: number; bytes: number | null }[];
+      .prepare<{ seq: number; bytes: number | null }>(
+        `SELECT seq, length(data) AS bytes FROM jobItems WHERE job = ? ORDER BY seq LIMIT ${pageRows}`,
+      )
+      .all(job);
     const count = countWithin(rows, dropBytesMax);
     this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq <= ?').run(job, rows[count - 1]!.seq);
     return count < rows.length || count === pageRows;

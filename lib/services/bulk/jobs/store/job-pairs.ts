@@ -29,9 +29,9 @@ export function storePairs(head: number, pairs: Pairs): void {
 
 function pairsOfHead({ row }: JournalEntry): Pairs | null {
   const db = journalDatabase();
-  const { pairs } = db.prepare('SELECT pairs FROM changes WHERE id = ?').get(row.id) as {
-    pairs: string | null;
-  };
+  const { pairs } = db
+    .prepare<{ pairs: string | null }>('SELECT pairs FROM changes WHERE id = ?')
+    .get(row.id)!;
   const stored = parseStoredOrNull(storedPairs, pairs, 'move');
   return stored && withClusters(stored, (key) => clusterOfKey(db, key));
 }

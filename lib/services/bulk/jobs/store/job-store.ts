@@ -151,9 +151,7 @@ export class JobStore {
   }
 
   get(id: string): JobRecord | null {
-    const row = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE id = ?`).get(id) as
-      | StoredJob
-      | undefined;
+    const row = this.db.prepare<StoredJob>(`SELECT ${jobColumns} FROM jobs WHERE id = ?`).get(id);
     return row === undefined ? null : this.recordOf(row);
   }
 
@@ -165,46 +163,48 @@ export class JobStore {
   /** Lists jobs newest first, without those that were cancelled before they ran. */
   list(cluster: string, limit: number): JobRecord[] {
     const rows = this.db
-      .prepare(
+      .prepare<StoredJob>(
         `SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND (state <> 'cancelled' OR head IS NOT NULL)
          ORDER BY at DESC LIMIT ?`,
       )
-      .all(cluster, limit) as StoredJob[];
+      .all(cluster, limit);
     return rows.map((row) => this.recordOf(row));
   }
 
   /** Lists the jobs that have an approval request, newest first. */
   withApproval(cluster: string): JobRecord[] {
     const rows = this.db
-      .prepare(
+      .prepare<StoredJob>(
         `SELECT ${jobColumns} FROM jobs INDEXED BY jobsWithApproval WHERE cluster = ? AND instr(facts, '"approval":{') > 0
            AND (state <> 'cancelled' OR head IS NOT NULL) ORDER BY at DESC LIMIT ${approvalsMax}`,
       )
-      .all(cluster) as StoredJob[];
+      .all(cluster);
     return rows.map((row) => this.recordOf(row));
   }
 
   /** Returns the ids of the jobs that ran to undo a history entry, oldest first. */
   undosOf(cluster: string, entry: number): string[] {
-    const select = this.db.prepare(
+    const select = this.db.prepare<{ id: string }>(
       `SELECT id FROM jobs WHERE cluster = ? AND head IS NOT NULL AND json_extract(facts, '$.undoes.entry.id') = ? ORDER BY head`,
     );
-    return (select.all(cluster, entry) as { id: string }[]).map(({ id }) => id);
+    return select.all(cluster, entry).map(({ id }) => id);
   }
 
   listActive(cluster: string): JobRecord[] {
-    const select = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isInProgress}`);
-    return (select.all(cluster) as StoredJob[]).map((row) => this.recordOf(row));
+    const select = this.db.prepare<StoredJob>(
+      `SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isInProgress}`,
+    );
+    return select.all(cluster).map((row) => this.recordOf(row));
   }
 
   underWay(cluster: string): { running: number; interrupted: number; waiting: number } {
     return this.db
-      .prepare(
+      .prepare<{ running: number; interrupted: number; waiting: number }>(
         `SELECT coalesce(sum(state = 'running'), 0) AS running, coalesce(sum(state = 'interrupted'), 0) AS interrupted,
            coalesce(sum(state = 'waiting'), 0) AS waiting
          FROM jobs WHERE cluster = ?`,
       )
-      .get(cluster) as { running: number; interrupted: number; waiting: number };
+      .get(cluster)!;
   }
 
   /** The counts are stored with the job, because it can have millions of items and lists are polled. */
@@ -225,9 +225,7 @@ export class JobStore {
   }
 
   sentOf(job: string): SentItems {
-    const row = this.db.prepare('SELECT sent FROM jobs WHERE id = ?').get(job) as
-      | { sent: string | null }
-      | undefined;
+    const row = this.db.prepare<{ sent: string | null }>('SELECT sent FROM jobs WHERE id = ?').get(job);
     return parseStored(storedSent, row?.sent ?? '{}', `job ${job}`);
   }
 

@@ -64,8 +64,10 @@ export class SavedParents {
 
   get(path: string): SavedParent | null {
     const [row] = this.db
-      .prepare('SELECT state, data FROM savedParents WHERE job = ? AND path = ?')
-      .all(this.job, path) as { state: string; data: Buffer | null }[];
+      .prepare<{ state: string; data: Buffer | null }>(
+        'SELECT state, data FROM savedParents WHERE job = ? AND path = ?',
+      )
+      .all(this.job, path);
     if (row === undefined) return null;
     const { acl, kind, counter } = parseStored(storedState, row.state, 'saved parent');
     return { path, acl, kind, counter, data: row.data && Buffer.from(row.data) };
@@ -74,10 +76,10 @@ export class SavedParents {
   /** Returns the reserved item numbers by path. */
   reserved(): Map<string, number> {
     const rows = this.db
-      .prepare(
+      .prepare<{ path: string; seq: number }>(
         `SELECT path, seq FROM savedParents INDEXED BY reservedParents WHERE job = ? AND seq IS NOT NULL ORDER BY seq LIMIT ?`,
       )
-      .all(this.job, reservedMax) as { path: string; seq: number }[];
+      .all(this.job, reservedMax);
     return new Map(rows.map(({ path, seq }) => [path, seq]));
   }
 }

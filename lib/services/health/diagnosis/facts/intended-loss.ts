@@ -30,8 +30,8 @@ const acknowledgements = perCluster(
   'lossAcknowledgements',
   (cluster: string): { last: Acknowledgement | null } => {
     const row = journalDatabase()
-      .prepare('SELECT state FROM acknowledgedLosses WHERE cluster = ?')
-      .get(cluster) as { state: string } | undefined;
+      .prepare<{ state: string }>('SELECT state FROM acknowledgedLosses WHERE cluster = ?')
+      .get(cluster);
     return {
       last: row === undefined ? null : parseStored(storedAcknowledgement, row.state, 'acknowledged loss'),
     };

@@ -59,14 +59,12 @@ export class KnownTree {
 
   /** Takes the values off the disk that were stored before they had to be withheld, also from free pages and the log. */
   withholdStored(): void {
-    const rows = this.db.prepare('SELECT path FROM znodes WHERE length(data) > 0').all() as {
-      path: string;
-    }[];
+    const rows = this.db.prepare<{ path: string }>('SELECT path FROM znodes WHERE length(data) > 0').all();
     const paths = rows.map(({ path }) => path).filter((path) => this.withholds(path));
     if (paths.length === 0) return;
     this.inTransaction(() => {
       for (const path of paths) {
-        const { data } = this.db.prepare('SELECT data FROM znodes WHERE path = ?').get(path) as Row;
+        const { data } = this.db.prepare<Row>('SELECT data FROM znodes WHERE path = ?').get(path)!;
         this.memory.set(path, Buffer.from(data!));
         this.db.prepare('UPDATE znodes SET data = NULL WHERE path = ?').run(path);
       }
@@ -76,9 +74,7 @@ export class KnownTree {
   }
 
   state(name: string): string | null {
-    const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
-      | { value: string }
-      | undefined;
+    const row = this.db.prepare<{ value: string }>('SELECT value FROM state WHERE name = ?').get(name);
     return row?.value ?? null;
   }
 
@@ -118,7 +114,7 @@ export class KnownTree {
   }
 
   get size(): number {
-    this.count ??= (this.db.prepare('SELECT count(*) AS count FROM znodes').get() as { count: number }).count;
+    this.count ??= this.db.prepare<{ count: number }>('SELECT count(*) AS count FROM znodes').get()!.count;
     return this.count;
   }
 
@@ -139,9 +135,11 @@ export class KnownTree {
 
   /** Marks a znode as seen in this walk, and returns its known Stat. Null if it must be read. */
   markSeen(path: string): Stat | null {
-    const row = this.db.prepare('SELECT stat, length(data) AS bytes FROM znodes WHERE path = ?').get(path) as
-      | (Pick<Row, 'stat'> & { readonly bytes: number | null })
-      | undefined;
+    const row = this.db
+      .prepare<Pick<Row, 'stat'> & { readonly bytes: number | null }>(
+        'SELECT stat, length(data) AS bytes FROM znodes WHERE path = ?',
+      )
+      .get(path);
     if (row !== undefined) this.db.prepare('UPDATE znodes SET walk = ? WHERE path = ?').run(this.walk, path);
     if (this.staged.has(path)) return this.staged.get(path)?.stat ?? null;
     if (row === undefined) return null;
@@ -156,9 +154,7 @@ export class KnownTree {
 
   get(path: string): ZnodeImage | null {
     if (this.staged.has(path)) return this.staged.get(path)!;
-    const row = this.db.prepare('SELECT stat, acl, data FROM znodes WHERE path = ?').get(path) as
-      | Row
-      | undefined;
+    const row = this.db.prepare<Row>('SELECT stat, acl, data FROM znodes WHERE path = ?').get(path);
     if (row === undefined) return null;
     return {
       stat: readStat(row.stat),
