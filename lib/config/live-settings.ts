@@ -5,6 +5,7 @@ import { isSameSetting } from './same-setting';
 import type { ClusterSettings, ConsoleSettings } from './settings';
 import { singleton } from './singleton';
 import { withSnapshotMasks } from './snapshot-masks';
+import { waitAtMost } from './wait-at-most';
 
 /** Replaces the settings of the running console, and notifies the services. */
 
@@ -152,8 +153,7 @@ function update(cluster: ClusterSettings, next: ClusterSettings): ClusterUpdate 
 
 /** Their last writes to the databases must come before their ids get a new meaning. */
 async function endAll(clusters: readonly ClusterSettings[]): Promise<void> {
-  const timeout = new Promise((resolve) => setTimeout(resolve, endWaitMs).unref());
-  await Promise.race([Promise.all(clusters.map(endCluster)), timeout]);
+  await waitAtMost(endWaitMs, Promise.all(clusters.map(endCluster)));
   for (const { id } of clusters) forgetCluster(id);
 }
 

@@ -1,5 +1,6 @@
 import type { BundledStatus } from '@/lib/api/start';
 import { type Member, memberName } from '@/lib/base/connection-string';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { bundledAddresses, type BundledPlan, ensembleMembers, localPortsOf } from '@/lib/config/bundled';
 import { installBundledControl } from '@/lib/config/bundled-control';
 import type { BundledSwitch } from '@/lib/config/bundled-switch';
@@ -59,7 +60,7 @@ export class BundledRunner implements BundledSwitch {
   private takenPort: number | null = null;
   /** Null if they have never run. */
   private lastPort: number | null;
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   constructor(private readonly options: RunnerOptions) {
     this.stored = readBundledState(options.dataDir, options.printLine);
@@ -183,11 +184,5 @@ export class BundledRunner implements BundledSwitch {
   private store(state: BundledState): void {
     writeBundledState(this.options.dataDir, state);
     this.stored = state;
-  }
-
-  private enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
-    const done = this.queue.then(work);
-    this.queue = done.catch(() => undefined);
-    return done;
   }
 }

@@ -1,6 +1,7 @@
 import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Check } from '@/lib/api/checks';
 import { api, apiKey, apiQuery, invalidate } from './api';
+import { pause } from './pause';
 import { useRefreshEvery } from './refresh';
 
 /** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
@@ -26,7 +27,7 @@ export function useCheckPreview(cluster: string, check: Check | null, locale: st
       body === null
         ? skipToken
         : async ({ signal }) => {
-            await new Promise((resolve) => setTimeout(resolve, debounceMs));
+            await pause(debounceMs);
             signal.throwIfAborted();
             return api('POST clusters/[cluster]/checks/preview', { cluster, body });
           },

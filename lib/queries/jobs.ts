@@ -8,6 +8,7 @@ import {
 } from '@tanstack/react-query';
 import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
+import { pause } from './pause';
 import { pollBackoffMs } from './poll-backoff';
 import { useRefreshEvery } from './refresh';
 import { jobCountKey, listsKey, nodesKey } from './tree-keys';
@@ -36,7 +37,7 @@ export async function followJob(first: JobView): Promise<JobView> {
   let view = first;
   for (let polls = 1; isInProgress(view); polls += 1) {
     const waitMs = pollBackoffMs(pollMaxMs, { dataUpdateCount: polls });
-    await new Promise((resolve) => setTimeout(resolve, waitMs));
+    await pause(waitMs);
     view = await api('GET clusters/[cluster]/jobs/[id]', { cluster: view.cluster, id: view.id });
   }
   return view;

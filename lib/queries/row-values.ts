@@ -2,6 +2,7 @@ import type { StatView } from '@/lib/api/common';
 import { listedValueBytesMax, listedValuesMax } from '@/lib/api/limits';
 import type { ListedValue } from '@/lib/api/znodes';
 import { Store } from '@/lib/base/store';
+import { pause } from './pause';
 import type { RowStats } from './row-stats';
 
 /**
@@ -52,7 +53,7 @@ export class RowValues {
       if (stale.length === 0) break;
       const isCurrent = await this.read(stale);
       pauseMs = isCurrent ? pauseFirstMs : Math.min(2 * pauseMs, pauseMaxMs);
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
+      await pause(pauseMs);
     }
     this.isBusy = false;
     if (this.error !== null) this.settle(null);

@@ -3,6 +3,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
 import { api } from './api';
+import { pause } from './pause';
 
 /** Uploads import files of any size in parts. A part is small enough for proxies, and is retried on network errors. */
 
@@ -61,7 +62,7 @@ export async function uploadInParts<View extends { readonly bytes: number }>(
       tries += 1;
       if (!isTransient(error) || tries >= triesMax) throw error;
       size = Math.min(size, nextPartBytes(size, performance.now() - began, largest));
-      await new Promise((resolve) => setTimeout(resolve, retryMs * tries));
+      await pause(retryMs * tries);
     }
   }
   return view;

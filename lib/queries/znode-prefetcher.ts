@@ -1,6 +1,7 @@
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import { childrenQuery, firstRows } from './children';
 import { knownNode } from './known-node';
+import { pause } from './pause';
 import type { RowStats } from './row-stats';
 import { nodeQuery } from './znodes';
 
@@ -37,7 +38,7 @@ export class ZnodePrefetcher {
         const request = read(path!);
         if (request === null) continue;
         await request;
-        await new Promise((resolve) => setTimeout(resolve, prefetchPauseMs));
+        await pause(prefetchPauseMs);
       }
     }
     this.isBusy = false;

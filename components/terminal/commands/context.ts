@@ -3,6 +3,7 @@ import type { ClusterInfo } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
 import type { ClusterApi } from '@/lib/queries/api';
+import { pause } from '@/lib/queries/pause';
 import type { Arguments } from '@/lib/shell/words';
 
 /** The context of a terminal command. It uses only the pages' own routes, so it can do nothing that a page cannot. */
@@ -73,7 +74,7 @@ export async function pollUntilDone<View extends { readonly id: string; readonly
     ms = Math.min(2 * ms, pauseMaxMs)
   ) {
     onProgress?.(view);
-    await new Promise((resolve) => setTimeout(resolve, ms));
+    await pause(ms);
     view = await send(signal.aborted ? 'DELETE' : 'GET', view.id);
   }
   onProgress?.(view);

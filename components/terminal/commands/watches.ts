@@ -1,6 +1,7 @@
 import type { WatchTarget, ZnodeEvent, ZnodeEventKind } from '@/lib/api/live';
 import { watchKey, type LiveClient } from '@/lib/queries/live-client';
 import { coveredBy } from '@/lib/queries/live-feed';
+import { pause } from '@/lib/queries/pause';
 import { TerminalRefusal, type Output, type WatchKind } from './context';
 import { linkTo } from './output';
 
@@ -73,7 +74,7 @@ export class Watches {
       const { active = false, reason = null } = this.live.getState().watches.get(watchKey(target)) ?? {};
       if (active) return;
       if (reason !== null) throw new TerminalRefusal({ note: 'notWatched', values: { reason } });
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await pause(50);
     }
     throw new TerminalRefusal({ note: 'noStream' });
   }

@@ -1,3 +1,4 @@
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { isSystem } from '@/lib/protocol/path';
@@ -78,7 +79,7 @@ export class KeptZnodes {
   private ahead: { readonly version: number; readonly paths: Iterator<string, undefined> } | null = null;
   /** The paths that wait for the next comparison. */
   private batch: { readonly paths: Set<string>; readonly done: Promise<void> } | null = null;
-  private comparing: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   /** `isKept` is false for paths that must always be read. */
   constructor(private readonly isKept: (path: string) => boolean = () => true) {}
@@ -205,14 +206,12 @@ export class KeptZnodes {
     if (doubted.length === 0) return;
     if (this.batch === null) {
       const waiting = new Set<string>();
-      const done = this.comparing.then(async () => {
+      const done = this.enqueue(async () => {
         await new Promise((resolve) => setImmediate(resolve));
         this.batch = null;
         await this.compareNow(at, waiting);
       });
       this.batch = { paths: waiting, done };
-      // The reads that wait for it get its error.
-      this.comparing = done.catch(() => undefined);
     }
     for (const path of doubted) this.batch.paths.add(path);
     await this.batch.done;

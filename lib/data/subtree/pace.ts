@@ -1,3 +1,5 @@
+import { pause } from '@/lib/client/run-after';
+
 /** A limit on requests per second, shared by all jobs on a cluster. The clock is injected. */
 export interface PaceClock {
   readonly now: () => number;
@@ -11,7 +13,7 @@ const sliceMs = 200;
 
 const realClock: PaceClock = {
   now: () => performance.now(),
-  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  sleep: pause,
 };
 
 export class Pacer {

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import pMap from 'p-map';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -35,7 +36,7 @@ interface WatchedZnode {
 export class WatchedStats {
   private readonly znodes: LRUCache<string, WatchedZnode>;
   /** Reads take turns, so that none of them sets a watch that makes another one's older Stat look current. */
-  private reading: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   constructor(
     private readonly client: ZooKeeperClient,
@@ -50,9 +51,7 @@ export class WatchedStats {
 
   /** Returns the present Stats, and watches the znodes that have not changed. Leaves out those that the caller must read. */
   read(known: KnownStats): Promise<KnownStats> {
-    const read = this.reading.then(() => this.readNow(known));
-    this.reading = read.catch(() => undefined);
-    return read;
+    return this.enqueue(() => this.readNow(known));
   }
 
   private async readNow(known: KnownStats): Promise<KnownStats> {

@@ -1,3 +1,4 @@
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { cacheFileOf } from './cache-names';
 import { KerberosError, formatKerberosSpan, formatKerberosTime } from './error';
 import { blockingFiles, withoutBlocking } from './files';
@@ -78,7 +79,7 @@ export class Tickets {
   >();
   private timer: NodeJS.Timeout | null = null;
   private isClosed = false;
-  private work: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   constructor(readonly login: KerberosLogin) {}
 
@@ -187,9 +188,7 @@ export class Tickets {
 
   /** Returns a service ticket. Exchanges with the KDC run one at a time. Throws a KerberosError. */
   ticketFor(service: Principal): Promise<Credential> {
-    const found = this.work.then(() => this.find(service));
-    this.work = found.catch(() => {});
-    return found;
+    return this.enqueue(() => this.find(service));
   }
 
   private async find(service: Principal): Promise<Credential> {

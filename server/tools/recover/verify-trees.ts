@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ReadReplies, Unread } from '@/lib/client/batch-reads';
+import { pause } from '@/lib/client/run-after';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -80,7 +81,7 @@ async function catchUp(readers: readonly TreeReader[]): Promise<bigint> {
         `The members do not receive the same transactions, so they are not one ensemble: ${each}.`,
       );
     }
-    if (attempt > 0) await new Promise((resolve) => setTimeout(resolve, catchUpPauseMs));
+    if (attempt > 0) await pause(catchUpPauseMs);
     zxids = await syncAll();
   }
   return target;

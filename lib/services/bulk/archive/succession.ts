@@ -11,6 +11,7 @@ import {
   type StateHolder,
 } from '@/lib/archive/state';
 import { archiveStoreOf, type ArchiveStore } from '@/lib/archive/store';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -46,7 +47,7 @@ class Succession implements StateHolder {
   /** From the last check that succeeded. */
   listing: (Listing & { readonly location: string }) | null = null;
   failure: { readonly since: number; readonly message: string } | null = null;
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
   isStopped = false;
 
   constructor() {
@@ -107,7 +108,7 @@ class Succession implements StateHolder {
   ): Promise<Listing> {
     const store = storeOf(settings);
     const self = () => ({ console: ownAddress(), at: clock.now() });
-    const result = this.queue.then(async () => {
+    return this.enqueue(async () => {
       try {
         const listing = await step(new Generations(store, this, self));
         [this.listing, this.failure] = [{ ...listing, location: store.location }, null];
@@ -118,8 +119,6 @@ class Succession implements StateHolder {
         throw error;
       }
     });
-    this.queue = result.catch(() => undefined);
-    return result;
   }
 
   /** Rejects if the location cannot be read. A rehearsal never looks there, because it would take over. */

@@ -4,6 +4,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isActive, standbyState } from '@/lib/config/standby';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { checkDiskIfInDoubt, fullDisk } from '@/lib/services/core/disk/disk-state';
@@ -228,8 +229,7 @@ class Scheduler {
     this.backups.keep([]);
     for (const { stopper } of this.runningBySchedule.values()) stopper.abort();
     // A file that is still being verified is abandoned. A later backup removes it.
-    const timeout = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());
-    await Promise.race([Promise.all(this.working), timeout]);
+    await waitAtMost(stopWaitMs, Promise.all(this.working));
   }
 }
 

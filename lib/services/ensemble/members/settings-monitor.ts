@@ -3,6 +3,7 @@ import type { DriftRow } from '@/lib/api/members';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -96,7 +97,7 @@ class SettingsMonitor {
   async first(now: number, waitMs: number): Promise<void> {
     this.look(now);
     if (this.last !== undefined || this.reading === null) return;
-    await Promise.race([this.reading, new Promise((resolve) => setTimeout(resolve, waitMs).unref())]);
+    await waitAtMost(waitMs, this.reading);
   }
 
   private async read(rows: readonly MemberRow[], at: number): Promise<void> {

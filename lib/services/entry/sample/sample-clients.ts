@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { SampleActor, SampleClientsResponse } from '@/lib/api/sample';
 import { samplePath, type SampleResponse } from '@/lib/api/znodes';
 import { memberName } from '@/lib/base/connection-string';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requireBundled } from '@/lib/services/core/access/bundled';
@@ -21,7 +22,7 @@ const crashWaitMs = 2_000;
 class SampleClients {
   private clients: ClientsProcess | null = null;
   /** Serializes starting and removing. */
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -73,12 +74,6 @@ class SampleClients {
     const crashed = await clients?.until(isCrashed, crashWaitMs);
     if (crashed) return crashed;
     throw new ApiError('BAD_REQUEST', `No sample client named "${name.slice(0, 100)}" is running.`);
-  }
-
-  private enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.queue.then(work);
-    this.queue = done.catch(() => undefined);
-    return done;
   }
 }
 

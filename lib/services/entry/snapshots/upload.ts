@@ -7,6 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { snapshotUploadBytesMax } from '@/lib/api/limits';
 import { snapshotClusterId, type SnapshotUploadQuery, type SnapshotUploadView } from '@/lib/api/snapshots';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -64,7 +65,7 @@ class Upload {
   opening: Promise<void> | null = null;
   private readonly file: string;
   private readonly cancelled = new AbortController();
-  private writing: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
   private cancelTimer = (): void => {};
 
   constructor(
@@ -106,7 +107,7 @@ class Upload {
 
   /** A retry may arrive before the first attempt has failed, so parts are written one after the other. */
   write(body: AsyncIterable<Uint8Array>, { at, size }: SnapshotUploadQuery): Promise<void> {
-    const written = this.writing.then(async () => {
+    return this.enqueue(async () => {
       if (at > this.bytes)
         throw new ApiError('BAD_REQUEST', `The part begins at ${at}, and the file has ${this.bytes} bytes.`);
       const out = createWriteStream(this.file, at === 0 ? { mode: 0o600 } : { flags: 'r+', start: at });
@@ -120,8 +121,6 @@ class Upload {
       }
       this.bytes = at + out.bytesWritten;
     });
-    this.writing = written.catch(() => undefined);
-    return written;
   }
 
   async open(): Promise<void> {

@@ -6,6 +6,7 @@ import type { BackupDestination } from '@/lib/config/backup-destinations';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
+import { waitAtMost } from '@/lib/config/wait-at-most';
 import { newestFirst, parseBackupName, type StoredBackup } from '@/lib/data/backup/folder';
 import type { BackupHead } from '@/lib/data/backup/format';
 import { backupHeadOf } from '@/lib/data/backup/read';
@@ -28,7 +29,10 @@ export const headBytes = 65_536;
 const headsAtOnce = 50;
 
 const briefly = (work: Promise<unknown>): Promise<unknown> =>
-  Promise.race([work.catch(() => undefined), new Promise((done) => setTimeout(done, waitMs).unref())]);
+  waitAtMost(
+    waitMs,
+    work.catch(() => undefined),
+  );
 
 export class BucketFolder {
   /** Why the last listing failed. */

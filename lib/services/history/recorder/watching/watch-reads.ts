@@ -1,6 +1,7 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { minuteMs } from '@/lib/base/duration';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { WatchEvent } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
@@ -36,16 +37,6 @@ const queueMax = { watched: 8_000, recorded: 10_000 };
 const rest = { firstMs: 2_000, laterMs: minuteMs, lastingMs: 5 * minuteMs };
 /** A root whose queue is this old says that it is behind. */
 const behindMs = 5_000;
-
-/** Returns a function that runs its works one at a time, in the order of the calls. */
-function oneAtATime(): <T>(work: () => Promise<T> | T) => Promise<T> {
-  let last: Promise<unknown> = Promise.resolve();
-  return (work) => {
-    const result = last.then(work);
-    last = result.catch(() => undefined);
-    return result;
-  };
-}
 
 type Found = ZnodeImage | null | 'hidden';
 

@@ -2,6 +2,7 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { minuteMs } from '@/lib/base/duration';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { pathHas } from '@/lib/base/readable-names';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -28,7 +29,7 @@ export class Comparison {
   /** The changes above `from`, up to and including `position`, are in `net`. */
   private from: number;
   private readonly verdicts = new WeakMap<NetZnode, Verdict>();
-  private turn: Promise<unknown> = Promise.resolve();
+  private readonly enqueue = oneAtATime();
 
   /** `wanted` is in lower case, and empty without a search. */
   constructor(
@@ -62,13 +63,11 @@ export class Comparison {
 
   /** Brings it up to date, and calls `read` before anything else changes it. `read` gets false if time ran out. */
   update<T>(read: (isComplete: boolean) => Promise<T>): Promise<T> {
-    const result = this.turn.then(async () => {
+    return this.enqueue(async () => {
       const endMs = performance.now() + workMs;
       await this.addNewer();
       return read((await this.addOlder(endMs)) && (await this.judge(endMs)));
     });
-    this.turn = result.catch(() => undefined);
-    return result;
   }
 
   /** Returns the id above which it has added all changes. */
