@@ -30,6 +30,14 @@ export async function sendMail(
   const { hostname, port, protocol } = new URL(smtp);
   // The package is large, and many consoles send no mail.
   const { default: nodemailer } = await import('nodemailer');
+  const { default: parse } = await import('nodemailer/lib/addressparser');
+  // The settings accept any name before the brackets. The package refuses some, such as `zk@prod`, unless it gets them apart.
+  const mailbox = (entry: string): string | { name: string; address: string } => {
+    const [, name = '', address = entry] = /^([^<>]*)<([^<>]+)>$/.exec(entry) ?? [];
+    return parse(entry, { flatten: true }).at(-1)?.address === address
+      ? entry
+      : { name: name.trim(), address };
+  };
   const transport = nodemailer.createTransport({
     // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),
@@ -43,9 +51,9 @@ export async function sendMail(
   });
   try {
     const sent = await transport.sendMail({
-      from,
-      to: [...to],
-      envelope: { from, to: [...recipients] },
+      from: mailbox(from),
+      to: to.map(mailbox),
+      envelope: { from: mailbox(from), to: recipients.map(mailbox) },
       subject: subject.slice(0, subjectMax),
       text,
     });

@@ -74,7 +74,8 @@ test('throws if the target responds with an error, so that the alert is retried'
   await expect(send({ ...all, type: 'webhook', url }, [notice])).rejects.toThrow('status 500');
 });
 
-test('an e-mail names the problem in its subject', async () => {
+/** Sends the notice, and returns what the mail server received. */
+async function mailed(from: string, to: string): Promise<string> {
   let sent = '';
   const port = await listening(
     net.createServer((socket) => {
@@ -82,7 +83,7 @@ test('an e-mail names the problem in its subject', async () => {
       socket.write('220 here\r\n');
       socket.on('data', (chunk) => {
         const text = chunk.toString();
-        if (isData) sent += text;
+        sent += text;
         if (isData && !sent.endsWith('\r\n.\r\n')) return;
         const wasData = isData;
         isData = !wasData && text.startsWith('DATA');
@@ -91,10 +92,31 @@ test('an e-mail names the problem in its subject', async () => {
     }),
   );
   const target = {
-    ...({ ...all, type: 'email', to: ['ops@example.org'], from: 'zoodeck@example.org' } as const),
+    ...({ ...all, type: 'email', to: [to], from } as const),
     ...{ smtp: `smtp://127.0.0.1:${port}`, username: null, password: null, requireTls: false },
   };
   await send(target, [{ ...notice, event: 'escalated' }]);
+  return sent;
+}
+
+test.each([
+  ['On call', 'On call'],
+  ['"Ops, Team"', '"Ops, Team"'],
+  ['zk@prod', '"zk@prod"'],
+  ['ZK @ prod', '"ZK @ prod"'],
+  ['ZK (prod', '"ZK (prod"'],
+])('a sender and a recipient can have the name %s', async (name, written) => {
+  const sent = await mailed(`${name} <zoodeck@example.org>`, `${name} <ops@example.org>`);
+  expect(sent.match(/^(MAIL FROM|RCPT TO|From|To):.*/gm)).toEqual([
+    'MAIL FROM:<zoodeck@example.org>',
+    'RCPT TO:<ops@example.org>',
+    `From: ${written} <zoodeck@example.org>`,
+    `To: ${written} <ops@example.org>`,
+  ]);
+});
+
+test('an e-mail names the problem in its subject', async () => {
+  const sent = await mailed('zoodeck@example.org', 'ops@example.org');
   expect(sent).toContain('To: ops@example.org');
   expect(sent.replace(/=?\r\n */g, ' ')).toMatch(
     `Subject: Orders <prod>: Now critical: ${notice.condition.text.slice(0, 20)}`,
