@@ -37,7 +37,7 @@ export interface Answered<T> {
 export type { WatchEvent };
 
 export const jutemaxbufferDefault = 1_048_575;
-const replyBytesMaxDefault = 67_108_864;
+export const replyBytesMaxDefault = 67_108_864;
 const connectTimeoutMsDefault = 3_000;
 const requestTimeoutMsDefault = 5_000;
 /** The limit on a client's pending requests. It bounds memory, and is far above ordinary use. */

@@ -3,10 +3,10 @@ import { ApiError } from '@/lib/api/errors';
 import type { ScanView } from '@/lib/api/locks';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { treeReader } from '@/lib/services/core/clusters/walk';
 import { deadlocksOf } from './model/deadlocks';
 import { lockUseOf } from './model/long-waits';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
@@ -20,7 +20,7 @@ import { deadlocksView } from './owners';
 class Scan extends Run {
   protected readonly failed = { event: 'scanFailed', message: 'lock search failed' };
   private readonly scan = new LockScan(
-    clusterSession(this.cluster).use(),
+    treeReader(this.cluster, () => this.isStopRequested),
     this.path,
     () => this.isStopRequested,
   );

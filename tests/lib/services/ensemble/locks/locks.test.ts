@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { isApiError } from '@/lib/api/errors';
-import { lockListResponse, locksResponse, scanView, type ScanView } from '@/lib/api/locks';
+import { lockListResponse, locksResponse, scanFoundMax, scanView, type ScanView } from '@/lib/api/locks';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { openAcl } from '@/lib/protocol/data';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { cancelLockScan, readLockScan, startLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
@@ -85,6 +85,24 @@ test('a scan finds only the locks below its path, and the deadlock between two s
   // Five child lists: /app, its three children, and the child of /app/deep.
   expect(scan.read).toBe(5);
   expect((await finished(startLockScan(one, '/other'))).found).toEqual([]);
+});
+
+test('a scan counts a closed znode as skipped, and finds nothing below a missing one', async () => {
+  await scene.client.setACL('/app/deep', [{ ...openAcl[0]!, perms: permissions.CREATE }], -1);
+  const scan = await finished(startLockScan(one, '/app'));
+  expect(scan).toMatchObject({ state: 'done', read: 4, left: 0, skipped: 1 });
+  expect(scan.found.map(({ path }) => path).sort()).toEqual(['/app/a', '/app/b']);
+  expect(await finished(startLockScan(one, '/nope'))).toMatchObject({ state: 'done', read: 1, found: [] });
+});
+
+test('a scan that reaches its limit in a deep subtree has found the locks above that depth', async () => {
+  const folders = Array.from({ length: scanFoundMax + 50 }, (_, at) => `/app/deep/c/${at}`);
+  await Promise.all(folders.map((path) => make(one, path, 'persistent')));
+  await Promise.all(folders.map((path) => make(one, `${path}/lock-`, 'ephemeralSequential')));
+  await make(one, '/other/lock-', 'ephemeralSequential');
+  const { limited, found, left } = await finished(startLockScan(one, '/'));
+  expect([limited, left > 0, found.length + left]).toEqual([true, true, folders.length + 4]);
+  expect(found.map(({ path }) => path)).toEqual(expect.arrayContaining(['/app/a', '/app/b', '/other']));
 });
 
 test('a scan also reads the sessions, so that holders show their client addresses', async () => {
