@@ -193,7 +193,7 @@ function ListFilter({ view, counts, total, list, onList }: ListFilterProps) {
     const label = (
       <>
         {value !== 'all' && <ListMark view={view} list={value} />}
-        <span className={cx('whitespace-nowrap', value !== 'all' && 'max-sm:hidden')}>{t(value)}</span>
+        <span className={cx('whitespace-nowrap', value !== 'all' && 'max-sm:hidden')}>{t(value)}</span>{' '}
         <span className="tnum text-ink-3">{count}</span>
       </>
     );
