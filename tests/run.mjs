@@ -23,7 +23,7 @@ const usage = `Usage: npm test -- [--list] [FILTER...]
 
 A filter is one of:
   a check            ${checks.join(', ')}, or checks for all of them
-  a share            share-1 to share-${shareCount}, or share for that of this commit
+  a share            share-1 to share-${shareCount}, or share for the one that CI runs on this checkout: ${currentShare()}
   a part of a path   such as server/storage or e2e/tree
   a suite            its name wins over a folder's, which you then write with a slash
 
@@ -78,8 +78,12 @@ function available(chosen) {
   const leftOut = unmet.filter(
     (name) => flags.available || (name === 'samples' && !needs.samples.condition.isMet()),
   );
-  if (leftOut.length > 0)
-    notes.push(`Left out, because this machine lacks their needs: ${leftOut.join(', ')}.`);
+  for (const name of leftOut) {
+    const files = chosen.files.filter((one) => suiteFor(one) === name).map(({ file }) => `\n  ${file}`);
+    notes.push(
+      `Left out ${name}, because this machine lacks ${missingFor(name).join(', ')}.${files.join('')}`,
+    );
+  }
   const rest = {
     checks: chosen.checks,
     suites: chosen.suites.filter((name) => !leftOut.includes(name)),

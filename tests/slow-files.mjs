@@ -1,5 +1,6 @@
 // The suite `slow` (tests/suites.mjs): files that need only Node, but a build or more than about 1.5 seconds of CPU time.
-// The services of the tree, roles, charts, watches and ACLs stay in `npm test` even so, as do the simulations.
+// The services of the tree, roles, charts, watches and ACLs stay in `npm test` even so, as do the simulations and the
+// rules for size, imports and docs.
 export const slowFiles = {
   api: '*',
   components:
@@ -33,7 +34,7 @@ export const slowFiles = {
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
     watches/differences watches/ignored watches/net-model
     watches/turns watches/watch-model`,
-  rules: 'report docs imports lint metrics-reference ports query-plans size surface',
+  rules: 'report lint metrics-reference ports query-plans surface',
   server: `
     net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss
     storage/snapshot tools/recover-accidents tools/recover-inspect tools/zk-data transport/socket-transport`,

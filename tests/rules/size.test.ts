@@ -44,9 +44,6 @@ function functionsOf(source: Source): { name: string; lines: number }[] {
   return found;
 }
 
-/** Every source is parsed, which takes long on a machine that is busy with other work. */
-const parseAllMs = 900_000;
-
 test(`no file is longer than ${fileLinesMax} lines`, () => {
   const long = sources(code)
     .filter(({ file }) => !catalogue.test(file))
@@ -55,18 +52,15 @@ test(`no file is longer than ${fileLinesMax} lines`, () => {
   expect(long).toEqual([]);
 });
 
-test(
-  `no function is longer than ${functionLinesMax} lines`,
-  () => {
-    const long = sources(code)
-      .filter(({ file }) => /\.(ts|tsx|mjs)$/.test(file) && !/\.test\.tsx?$/.test(file))
-      .flatMap((source) => functionsOf(source).map((one) => ({ ...one, key: `${source.file} ${one.name}` })))
-      .filter(({ key, lines }) => lines > (longFunctions[key]?.lines ?? functionLinesMax))
-      .map(({ key, lines }) => `${key}: ${lines} lines`);
-    expect(long).toEqual([]);
-  },
-  parseAllMs,
-);
+test(`no function is longer than ${functionLinesMax} lines`, () => {
+  const long = sources(code)
+    .filter(({ file }) => /\.(ts|tsx|mjs)$/.test(file) && !/\.test\.tsx?$/.test(file))
+    .filter(({ text }) => lineCount(text) > functionLinesMax)
+    .flatMap((source) => functionsOf(source).map((one) => ({ ...one, key: `${source.file} ${one.name}` })))
+    .filter(({ key, lines }) => lines > (longFunctions[key]?.lines ?? functionLinesMax))
+    .map(({ key, lines }) => `${key}: ${lines} lines`);
+  expect(long).toEqual([]);
+});
 
 test('the exception lists have no obsolete entries', () => {
   const byFile = new Map(sources(code).map((source) => [source.file, source]));

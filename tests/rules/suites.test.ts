@@ -68,10 +68,9 @@ test('the hosted workflows run the checks, every suite that CI always runs, and 
   expect(text).toContain('run: npm test\n');
 });
 
-test('a commit always has the same share, and commits or days reach every share', () => {
-  expect(shareFor('bfe5d29f00', 0)).toBe(shareFor('bfe5d29f00', 86_400_000));
-  expect(shares.map((_, index) => shareFor(`0000000${index}`))).toEqual(shares);
-  expect(shares.map((_, index) => shareFor(null, index * 86_400_000))).toEqual(shares);
+test('each new entry of the changelog selects the next share, and other edits keep it', () => {
+  expect(shares.map((_, index) => shareFor('- An entry.\n'.repeat(shareCount + index)))).toEqual(shares);
+  expect(shareFor('## 1.0.0 - 2027-01-01\r\n\r\n- A longer\r\n  entry.\r\n')).toBe(shareFor('- An entry.\n'));
 });
 
 test('a path chooses a whole file, and `npm test` refuses one that needs more than Node', () => {

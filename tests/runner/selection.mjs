@@ -1,5 +1,4 @@
 // Turns the filters of a command into the checks and test files that it runs. It loads no package.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { suiteNamed, suites } from '../suites.mjs';
@@ -63,18 +62,13 @@ export const hasExtendedTests = (file) =>
   /^import .*\/support\/extended';$/m.test(readFileSync(path.join(root, file), 'utf8'));
 
 /**
- * Without a commit, as in a downloaded archive, the day decides.
- * @param {string | null} commit
+ * The changelog's entries are the counter that selects the share. It advances with ordinary work, but not with an
+ * amended commit or the fix of a failed test.
+ * @param {string} changelog
  */
-export function shareFor(commit, now = Date.now()) {
-  const number = commit === null ? Math.floor(now / 86_400_000) : Number.parseInt(commit.slice(0, 8), 16);
-  return `share-${(number % shareCount) + 1}`;
-}
+export const shareFor = (changelog) => `share-${((changelog.match(/^- /gm)?.length ?? 0) % shareCount) + 1}`;
 
-export function currentShare() {
-  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' });
-  return shareFor(status === 0 ? stdout : null);
-}
+export const currentShare = () => shareFor(readFileSync(path.join(root, 'CHANGELOG.md'), 'utf8'));
 
 /**
  * The checks and suites that a filter names. A part of a path names none.
