@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { canUnshare, ownNetworkPool } from './tests/runner/own-network';
+import { canUnshare, ownNetworkPool } from './tests/runner/own-network.ts';
 import { projectFiles, root } from './tests/support/project-files.mjs';
 
 // A project says how its files run. tests/suites.mjs says which command runs them.
