@@ -19,7 +19,10 @@ const minified = {
  * @type {import('esbuild').TransformOptions}
  */
 const stripped = { minifyWhitespace: true, lineLimit: 500, charset: 'ascii', legalComments: 'none' };
-const chunkStart = 'module.exports = [';
+const strictStart = '(()=>{"use strict";';
+/** @param {string} code */
+const isChunk = (code) =>
+  code.startsWith('module.exports=[', code.startsWith(strictStart) ? strictStart.length : 0);
 /** All smaller chunks together are about as large as one of the large ones, and load as quickly. */
 const smallChunkChars = 16_000;
 
@@ -45,7 +48,7 @@ export async function compactChunks(build, target) {
   const work = scriptsBelow(path.join(build, 'server')).map(async (file) => {
     const code = readFileSync(file, 'utf8');
     const linked = code.replace(/(?<=")server\/chunks\/[^"]+\.js(?=")/g, (name) => renamed.get(name) ?? name);
-    if (!code.startsWith(chunkStart)) return writeFileSync(file, linked);
+    if (!isChunk(code)) return writeFileSync(file, linked);
     // Routes and background work keep their function names, for the stack traces in the log.
     const keepNames = path.basename(path.dirname(file)) !== 'ssr';
     const options = target === 'package' ? { ...minified, keepNames } : stripped;
@@ -55,15 +58,25 @@ export async function compactChunks(build, target) {
 }
 
 /**
- * Returns each module of a chunk as source text. A chunk is a list in which each module's function follows its ids.
+ * A chunk is in strict mode as a whole, or may begin with a list of its strict modules. Their own text does not show that.
  * @param {string} code
  */
-function modulesOf(code) {
+function listsOf(code) {
   /** @type {{ exports: unknown[] }} */
   const module = { exports: [] };
   compileFunction(code, ['module'])(module);
+  if (code.startsWith(strictStart)) return { strict: module.exports, sloppy: [] };
+  const [first, ...rest] = module.exports;
+  return Array.isArray(first) ? { strict: first, sloppy: rest } : { strict: [], sloppy: module.exports };
+}
+
+/**
+ * Returns each module as source text. In the list, each module's function follows its ids.
+ * @param {readonly unknown[]} list
+ */
+function modulesOf(list) {
   const modules = [''];
-  for (const item of module.exports) {
+  for (const item of list) {
     if (typeof item === 'function') modules.push(`${modules.pop()}(${item}),\n`, '');
     else modules.push(`${modules.pop()}${JSON.stringify(item)}, `);
   }
@@ -76,21 +89,27 @@ function modulesOf(code) {
  * @param {Map<string, string>} renamed
  */
 function joinChunks(build, folder, renamed) {
-  const joined = { name: `${folder}/small-chunks.js`, modules: new Set() };
+  const joined = { name: `${folder}/small-chunks.js`, strict: new Set(), sloppy: new Set() };
   const firsts = new Map();
   for (const base of readdirSync(path.join(build, folder)).sort()) {
     const name = `${folder}/${base}`;
-    if (!base.endsWith('.js')) continue;
+    if (!base.endsWith('.js') || base === '[turbopack]_runtime.js') continue;
     const code = readFileSync(path.join(build, name), 'utf8').replace(/^\/\/# sourceMappingURL=.*$/m, '');
-    if (!code.startsWith(chunkStart)) continue;
+    if (!isChunk(code)) throw new Error(`The chunk ${name} has an unknown format: ${code.slice(0, 40)}`);
     if (code.length < smallChunkChars) {
-      for (const module of modulesOf(code)) joined.modules.add(module);
+      const { strict, sloppy } = listsOf(code);
+      for (const module of modulesOf(strict)) joined.strict.add(module);
+      for (const module of modulesOf(sloppy)) joined.sloppy.add(module);
       renamed.set(name, joined.name);
     } else if (firsts.has(code)) renamed.set(name, firsts.get(code));
     else firsts.set(code, name);
     if (renamed.has(name)) rmSync(path.join(build, name));
   }
-  writeFileSync(path.join(build, joined.name), `${chunkStart}\n${[...joined.modules].join('')}];\n`);
+  const strictList = `${strictStart}return[${[...joined.strict].join('')}]})()`;
+  writeFileSync(
+    path.join(build, joined.name),
+    `module.exports=[${strictList},${[...joined.sloppy].join('')}];\n`,
+  );
 }
 
 /**
