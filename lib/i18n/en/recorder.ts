@@ -87,7 +87,7 @@ export const recorder = {
   subtrees: 'Paths to record',
   subtreesHelp: 'Separate paths with spaces.',
   byWatch:
-    'The recorder uses a watch instead of following the leader. A watch does not report who changed a znode, and some changes may be missing.',
+    'The recorder is in fallback mode, and does not follow the leader. It cannot see who changed a znode, and some changes may be missing.',
   reaches: 'The history goes back to',
   kept: '{count} changes in {bytes}. The oldest are deleted after {days} days or above {max}.',
   addresses: 'Reads from {addresses}.',

@@ -82,7 +82,7 @@ export const recorder: Translation<typeof source> = {
   },
   subtrees: '要记录的路径',
   subtreesHelp: '多个路径用空格分隔。',
-  byWatch: '记录器通过监听获取变更，没有从 Leader 同步。这种方式看不到是谁改的，也可能漏掉部分变更。',
+  byWatch: '记录器处于降级模式，没有从 Leader 同步，因此看不到是谁改的，也可能漏掉部分变更。',
   reaches: '最早可追溯到',
   kept: '共 {count} 条变更，占用 {bytes}。超过 {days} 天或总量超过 {max} 后，从最早的开始删除。',
   addresses: '从 {addresses} 读取。',

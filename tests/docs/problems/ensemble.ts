@@ -335,7 +335,7 @@ export const ensembleProblems = {
     severity:
       'Note. A warning if the clients had stayed for ten minutes, and either most of their sessions expired, or all have been gone for two minutes. It is never critical.',
     causes: ['detectors/clients/missing-clients.ts', 'hypothesesOf'],
-    more: 'It ends when two fifths of the clients are back, or after 15 minutes. After expiries, it lasts for up to a day.',
+    more: 'It ends when two fifths of the clients are back, or after 15 minutes. If long-lived clients expired or are all gone, it lasts for up to a day.',
   },
   hostAtLimit: {
     subject: 'access',

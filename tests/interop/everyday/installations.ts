@@ -21,7 +21,7 @@ export const limits = {
   noWatchList: 'no list of watches',
   noSessions: 'no list of sessions, and no client of a lock',
   someSessions: 'clients of other members are unknown',
-  recorderWatches: 'the recorder uses a watch',
+  recorderWatches: 'the recorder uses fallback mode',
   onlySrvr: 'the terminal’s only four-letter word is `srvr`',
 } as const;
 export type Limit = keyof typeof limits;
