@@ -115,7 +115,9 @@ export class MemberWatches {
     if (upstream.stat === undefined) upstream.stat = value;
     if (value === null || value.numChildren > fallbackChildrenMax) return;
     try {
-      await client.getChildren(upstream.path, true);
+      // No watch reports a change of the children between the two requests.
+      const { pzxid } = (await client.getChildren(upstream.path, true)).value.stat;
+      upstream.armed = { ...value, pzxid };
     } catch (error) {
       if (!isKeeperError(error, 'NONODE') && !isKeeperError(error, 'NOAUTH')) throw error;
     }

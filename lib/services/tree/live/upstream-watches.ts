@@ -128,10 +128,9 @@ export class UpstreamWatches {
 
   stateOf(target: WatchTarget): WatchState {
     const upstream = this.upstreams.get(target.path);
-    if (upstream === undefined || upstream.watchKind === null) {
-      return { active: false, reason: upstream?.reason ?? 'not watched' };
-    }
-    const isSingle = upstream.watchKind === 'persistent' || upstream.watchKind === 'oneTime';
+    const kind = upstream?.watchKind ?? (upstream?.settingAgain === true ? 'oneTime' : null);
+    if (kind === null) return { active: false, reason: upstream?.reason ?? 'not watched' };
+    const isSingle = kind === 'persistent' || kind === 'oneTime';
     return target.mode === 'subtree' && isSingle
       ? { active: false, reason: noPersistent }
       : { active: true, reason: null };
@@ -206,6 +205,8 @@ export class UpstreamWatches {
     upstream.watchKind = 'recorded';
     upstream.recorded = new Set(targets.map(({ mode }) => mode));
     if (targets.length > 0) this.noteChanges(upstream, before, now);
+    // `takeOver` compares with this Stat. A subtree gets a gap instead.
+    if (upstream.stat === undefined && upstream.recorded.has('node')) upstream.stat = now;
     // The member has caught up with the recorder, so its watch has delivered all its events.
     await this.members.remove(upstream);
     return true;
@@ -234,8 +235,11 @@ export class UpstreamWatches {
   private async takeOver(upstream: Upstream): Promise<void> {
     const before = upstream.stat;
     upstream.recorded = new Set();
+    upstream.armed = undefined;
     await this.arm(upstream);
-    if (upstream.watchKind !== null) this.noteChanges(upstream, before, upstream.stat);
+    // One-time watches leave `stat` as it was.
+    if (upstream.armed !== undefined) this.noteChanges(upstream, before, upstream.armed);
+    else if (upstream.watchKind !== null) this.noteChanges(upstream, before, upstream.stat);
   }
 
   recordedChanges(changes: readonly FeedChange[], isMissed: boolean): void {
@@ -253,8 +257,7 @@ export class UpstreamWatches {
   private onWatch(event: WatchEvent): void {
     if (this.members.isWanted(event.path)) this.ports.onEvent(event);
     const upstream = this.upstreams.get(event.path);
-    if (upstream !== undefined && (upstream.watchKind === 'oneTime' || upstream.settingAgain))
-      void this.setAgain(upstream);
+    if (upstream !== undefined && this.hasOneTimeWatch(upstream)) void this.setAgain(upstream);
     // A recursive watch sends no NodeChildrenChanged, so derive it from the child's event.
     if (event.path === '/' || (event.type !== 'NodeCreated' && event.type !== 'NodeDeleted')) return;
     const parent = parentPath(event.path);
@@ -262,6 +265,12 @@ export class UpstreamWatches {
     if (above === undefined || above.wants.node === 0) return;
     if (above.watchKind !== 'persistentRecursive' && above.watchKind !== 'covered') return;
     this.ports.onEvent({ type: 'NodeChildrenChanged', path: parent, zxid: event.zxid });
+  }
+
+  /** The watch of the data can fire while that of the children is still being set. */
+  private hasOneTimeWatch({ watchKind, settingAgain, hasOwnWatch }: Upstream): boolean {
+    if (watchKind === 'oneTime' || settingAgain) return true;
+    return watchKind === null && hasOwnWatch && !this.members.persistent;
   }
 
   /** Sets one-time watches again, and repeats if one fires meanwhile, because a fired watch reports nothing more. */

@@ -1,7 +1,9 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import type { ChangeFeed } from '@/lib/services/tree/live/change-feed';
 import { upstreamWatchesMax } from '@/lib/services/tree/live/member-watches';
 import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
@@ -16,7 +18,9 @@ let host: ServicesHost;
 beforeAll(async () => {
   dir = await tempDir('member-watches');
   server = await startInProcess(dir);
-  host = startServices(['c', 'old', 'shared'].map((id) => cluster(id, [server.port])));
+  host = startServices(
+    ['c', 'old', 'shared', 'persistent', 'one-time'].map((id) => cluster(id, [server.port])),
+  );
 });
 afterAll(async () => {
   await host?.stop();
@@ -75,4 +79,75 @@ test('without persistent watches, the watches of background work on the same ses
   await client.exists('/background', true);
   for (const path of ['/background', '/shown']) await client.create(path, null, openAcl, 'persistent');
   expect(reported).toEqual(['/shown']);
+});
+
+describe('when the recorder stops', () => {
+  /** Subscribes to a new znode. The recorder reports no change, as if it had lost its leader. */
+  async function recordedZnode(kind: string, subscribed: string) {
+    const session = clusterSession(cluster(kind, [server.port]));
+    const client = session.use();
+    vi.spyOn(client, 'lacks').mockImplementation((op) => kind === 'one-time' && op === 'addWatch');
+    onTestFinished(() => void vi.restoreAllMocks());
+    const path = `/${randomUUID()}`;
+    await client.create(path, null, openAcl, 'persistent');
+    const events: string[] = [];
+    const watches = new UpstreamWatches(session, {
+      onEvent: ({ type }) => events.push(type),
+      onGap: () => undefined,
+      onStates: () => undefined,
+    });
+    const feed: ChangeFeed = {
+      watch: async () => ({ stats: [(await client.exists(path)).value], zxid: client.lastZxid }),
+      unwatch: () => undefined,
+    };
+    if (subscribed === 'after') await watches.setFeed(feed);
+    await watches.subscribe({ path, mode: 'node' }).state;
+    await watches.setFeed(feed);
+    /** Runs `write` when the one-time watch of the data is set, and that of the children is not. */
+    const betweenWatches = (write: () => Promise<unknown>) =>
+      vi.spyOn(client, 'getChildren').mockImplementationOnce(async (...args) => {
+        await write();
+        return client.getChildren(...args);
+      });
+    return { client, path, events, watches, betweenWatches };
+  }
+
+  describe.each([
+    ['persistent', 'before'],
+    ['persistent', 'after'],
+    ['one-time', 'before'],
+    ['one-time', 'after'],
+  ])('a %s watch, subscribed %s the recorder started,', (kind, subscribed) => {
+    test('reports the change that the recorder missed', async () => {
+      const { client, path, events, watches } = await recordedZnode(kind, subscribed);
+      await client.setData(path, null, -1);
+      await watches.setFeed(null);
+      expect(events).toEqual(['NodeDataChanged']);
+    });
+
+    test('reports nothing if nothing changed', async () => {
+      const { events, watches } = await recordedZnode(kind, subscribed);
+      await watches.setFeed(null);
+      expect(events).toEqual([]);
+    });
+  });
+
+  test('a child that is created between the two one-time watches is reported', async () => {
+    const { client, path, events, watches, betweenWatches } = await recordedZnode('one-time', 'before');
+    betweenWatches(() => client.create(`${path}/child`, null, openAcl, 'persistent'));
+    await watches.setFeed(null);
+    expect(events).toEqual(['NodeChildrenChanged']);
+  });
+
+  test('a one-time watch that fires before the other one is set is set again', async () => {
+    const { client, path, events, watches, betweenWatches } = await recordedZnode('one-time', 'before');
+    betweenWatches(() => client.setData(path, null, -1));
+    await watches.setFeed(null);
+    expect(watches.stateOf({ path, mode: 'node' }).active).toBe(true);
+    // A subscription waits for the running attempt.
+    await watches.subscribe({ path, mode: 'node' }).state;
+    events.length = 0;
+    await client.setData(path, null, -1);
+    expect(events).toContain('NodeDataChanged');
+  });
 });
