@@ -3,9 +3,6 @@
 import { check, client, kit, member, sleep, until, wrong } from './support/check.mjs';
 import { wire } from './support/wire.mjs';
 
-/** For timers that run late on a busy machine. */
-const toleranceMs = 150;
-
 await check('holders learn that a lock may be lost before others get it', async () => {
   const [port, wirePort] = [37119, 37121];
   await member(port, { tickTime: 500, settings: ['maxSessionTimeout=60000'] });
@@ -14,25 +11,21 @@ await check('holders learn that a lock may be lost before others get it', async 
   const options = { sessionTimeoutMs: 18_000 };
   const locks = [];
   for (let n = 0; n < 4; n += 1) {
-    const times = { lost: null, next: null };
+    const lock = { wasLostFirst: null };
     const held = await new kit.Lock(await client(wirePort, options), `/lock${n}`).acquire();
-    held.lost.addEventListener('abort', () => (times.lost = Date.now()));
     const next = new kit.Lock(await client(port, options), `/lock${n}`).acquire();
     next.then(
-      () => (times.next = Date.now()),
+      () => (lock.wasLostFirst = held.lost.aborted),
       () => undefined,
     );
-    locks.push(times);
+    locks.push(lock);
     await sleep(170);
   }
   await sleep(6_500); // every client sent a ping
   line.isSilent = true;
-  if (!(await until(() => locks.every(({ next }) => next !== null), 26_000)))
+  if (!(await until(() => locks.every(({ wasLostFirst }) => wasLostFirst !== null), 26_000)))
     wrong('a lock stays with a client that is gone');
-  await until(() => locks.every(({ lost }) => lost !== null), 5_000);
-  const late = locks.map(({ lost, next }) => (lost ?? Date.now()) - next).filter((ms) => ms > toleranceMs);
+  const late = locks.filter(({ wasLostFirst }) => !wasLostFirst);
   if (late.length > 0)
-    wrong(
-      `${late.length} of ${locks.length} holders learned it up to ${Math.max(...late)} ms after another client had the lock`,
-    );
+    wrong(`${late.length} of ${locks.length} holders did not know it when another client got the lock`);
 });

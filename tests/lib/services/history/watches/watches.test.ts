@@ -167,11 +167,8 @@ test('a flood becomes a gap of its own watch, with the net changes', async () =>
   const paths = Array.from({ length: 9_000 }, (_, n) => `/config/${n}`);
   await client.multi(paths.map((at) => ({ op: 'create', path: at, data: null, acl: openAcl, flags: 0 })));
   await set('/other', 'y');
-  // On a busy machine, the comparison of these znodes takes about as long as the default limit.
   await expect
-    .poll(async () => (await me.page({ watch: '/config', limit: 1 })).changes[0]?.recorded!.compared, {
-      timeout: 300_000,
-    })
+    .poll(async () => (await me.page({ watch: '/config', limit: 1 })).changes[0]?.recorded!.compared)
     .toBe(true);
   const created = [...recordedHistoryOf.made('main')!.find({ kinds: ['create'] })].flat();
   expect(created.map((one) => one.path).sort()).toEqual(paths.sort());
