@@ -84,7 +84,10 @@ export async function openStage(properties: Readonly<Record<string, string>> = {
 }
 
 /** Another connection takes the session over and closes it. */
-async function endSession(port: number, { status, connectionManager }: ZooKeeperClient): Promise<void> {
+export async function endSession(
+  port: number,
+  { status, connectionManager }: ZooKeeperClient,
+): Promise<void> {
   const connection = await RawConnection.open(port);
   const hello = proto.connectRequest.encode({
     protocolVersion: 0,

@@ -21,11 +21,12 @@ let plainPort: number;
 let securePort: number;
 let silentPort: number;
 const silent = new Set<net.Socket>();
+const silentServer = net.createServer((socket) => silent.add(socket));
 beforeAll(async () => {
   const greet = (socket: net.Socket) => socket.resume().end('here I am');
   plainPort = await listening(net.createServer(greet));
   securePort = await listening(tls.createServer({ cert: memberPem, key: memberKey }, greet));
-  silentPort = await listening(net.createServer((socket) => silent.add(socket)));
+  silentPort = await listening(silentServer);
 });
 afterAll(async () => {
   for (const socket of silent) socket.destroy();
@@ -42,7 +43,7 @@ async function greetingOf(
   port: number,
   how: Partial<Connecting> = {},
 ): Promise<string> {
-  const stream = await dialer.connect({ host: 'zk1.shop', port }, { withinMs: 2_000, ...how });
+  const stream = await dialer.connect({ host: 'zk1.shop', port }, { withinMs: 60_000, ...how });
   const chunks: Buffer[] = [];
   for await (const chunk of stream) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks).toString();
@@ -66,16 +67,34 @@ test('runs TLS over a custom socket and verifies the member’s host name', asyn
   expect(await greetingOf(dialerOf({ dial: secure, tls: trusting }), 1)).toBe('here I am');
 });
 
+/** A timer that expires when the silent member has received the start of the handshake. */
+const afterHello: NonNullable<Connecting['timer']> = (_forMs, expire) => {
+  silentServer.once('connection', (socket) => socket.once('data', expire));
+  return () => undefined;
+};
+
 test.each([
   ['a port that nobody listens at', freePort, {}, ['connection', 'ECONNREFUSED']],
-  ['a member that does not answer TLS', () => silentPort, { tls: true }, ['tls', 'ETIMEDOUT']],
+  [
+    'a member that does not answer TLS',
+    () => silentPort,
+    { tls: true, timer: afterHello },
+    ['tls', 'ETIMEDOUT'],
+  ],
   ['a member without TLS', () => plainPort, { tls: true }, ['tls', 'ERR_SSL_WRONG_VERSION_NUMBER']],
   ['an authority that is not trusted', () => securePort, { tls: true }, ['certificate', expect.any(String)]],
 ])('reports the failed step, the address and the error code for %s', async (_, portOf, how, [step, code]) => {
   const dialer = dialerOver(directly(resolve), { tls: { ...trusting, ca: otherCaPem } });
   const target = { host: 'zk1.shop', port: await portOf() };
-  const fault = await dialer.connect(target, { tls: false, withinMs: 300, ...how }).catch((error) => error);
+  const fault = await dialer
+    .connect(target, { tls: false, withinMs: 60_000, ...how })
+    .catch((error) => error);
   expect(fault).toMatchObject({ name: 'DialFault', step, code, address: '127.0.0.1' });
+});
+
+test('gives up on a silent member after the given time', async () => {
+  const dialer = dialerOver(directly(resolve), { tls: trusting });
+  await expect(greetingOf(dialer, silentPort, { withinMs: 50 })).rejects.toMatchObject({ code: 'ETIMEDOUT' });
 });
 
 test('reports a name that does not resolve as a DNS error', async () => {

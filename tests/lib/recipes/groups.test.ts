@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createClient } from '@/lib/client/create-client';
 import { openAcl } from '@/lib/protocol/data';
 import { DoubleBarrier } from '@/lib/recipes/barrier';
@@ -15,7 +15,9 @@ const text = (value: string): Buffer => Buffer.from(value);
 
 test('rejects a duplicate member ID, and notifies a member whose ID is taken over', async () => {
   const stage = await openStage();
-  const [a, b] = await Promise.all([stage.client(), stage.client(400)]);
+  const [a, b] = await Promise.all([stage.client(), stage.client()]);
+  // The wait for a taken ID follows the session timeout. A session that is really this short could expire.
+  vi.spyOn(b.client, 'status', 'get').mockReturnValue({ ...b.client.status, timeoutMs: 400 });
   const first = await new Group(a.client, '/g').join('one', text('a'));
   await expect(new Group(b.client, '/g').join('one', text('b'))).rejects.toThrow(IdTaken);
   await first.leave();
