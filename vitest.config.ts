@@ -29,6 +29,12 @@ const alone = globs(
   'field/console-backend',
   // It creates networks, and needs the machine's own for the npm registry.
   'install/image',
+  // Healthy requests must finish within the client's timeouts of 400 ms, and a session of one second must not expire.
+  'interop/console-faults',
+  // The member must answer its leader within a syncLimit of 3 s while it applies its backlog.
+  'interop/join-under-load',
+  // A write must take less than the slow disk's 400 ms, and an election less than a fault's 2 s.
+  'process/staged-faults',
 );
 
 /** These listen on fixed ports, or create networks. Chromium aborts its requests when the networks of its machine change. */
