@@ -42,7 +42,7 @@ test('a cluster that was just added has wide lines on the Overview and on Metric
       await expect.poll(() => lineShareOf(sectionOf(name)), { timeout: 30_000 }).toBeGreaterThan(0.3);
   };
   await page.goto(running.url + pagePaths.overview('stock'));
-  // On a busy machine, a sync may be slow enough to take the place of the read.
+  // The chart shows syncs instead of reads if one took 100 ms (docs/operate/latency.md).
   const latency = /^(Read|Sync) latency$/;
   await expectLines(latency, 'Requests', 'Connections', 'Znodes');
   const hint = await sectionOf(latency)

@@ -97,7 +97,7 @@ test('the summary from the recorder’s copy agrees with real operations', async
   await setRecorder(findCluster('copied'), { on: true });
   for (const seed of seeds.slice(0, 2)) {
     const world = await plant(port, 100 + seed);
-    // A recorder that starts, or is slow on a busy machine, leaves the scan to the members.
+    // A scan reads the members if the recorder is behind, or silent for a second (docs/use/recorder.md).
     const copied = await until('the copy is up to date', async () => {
       const view = await scanAcls('copied', { path: world.root });
       return view.source === 'recorder' ? view : undefined;

@@ -42,7 +42,7 @@ const pointsCompared = 3;
 const slowMs = 100;
 
 /**
- * On a busy machine, a member counts its requests later than the time of the point. That moves requests between
+ * A point has the time at which its sample was due, and the member may be read later. That moves requests between
  * neighbouring points, so the comparison is over all of them. The effect at both ends shrinks as points are added, while
  * a wrong count, such as one that includes the console's 2 requests a second, never comes within the margin.
  */
@@ -86,7 +86,7 @@ async function expectIdleEnsemble(scene: ChartScene, { networkMs = 0 }: SceneOpt
   const points = await expectConnectionsAndRates(scene, 'readProbeMs');
   for (const own of points) {
     expect(Math.min(...valuesOf(own, 'ownConnections'))).toBeGreaterThanOrEqual(1);
-    // A busy machine can only add time.
+    // A probe counts the console's wait for a CPU as the member's time (docs/operate/latency.md).
     expect(Math.min(...valuesOf(own, 'readProbeMs'))).toBeLessThan(slowMs);
     expect(Math.abs(median(valuesOf(own, 'networkMs')) - networkMs)).toBeLessThan(slowMs);
   }

@@ -48,7 +48,8 @@ let host: ServicesHost;
 async function boot(clusters: ClusterSettings[], access: AccessSettings, dataDir?: string): Promise<void> {
   host = startServices(clusters, dataDir, access);
   consoleHost().settings = { ...consoleHost().settings, manage: true };
-  // Every member here answers or refuses, so nothing waits this long. An overloaded machine exceeds the usual limits.
+  // The console recognizes a member that misses these limits later. Here, every member answers or refuses, and the
+  // tests check the first result.
   Object.assign(visitLimits(), { roundMs: 60_000, stepMs: 60_000, slowMemberMs: 60_000 });
   await loadFormClusters();
   await startRecognizing();

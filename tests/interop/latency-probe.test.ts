@@ -37,7 +37,7 @@ async function sample(...clusters: ClusterSettings[]): Promise<void> {
 
 const probesOf = (settings: ClusterSettings) => [...memberProbes(settings).values()];
 
-/** Samples until each member has a result of this kind. A busy machine may spoil some. */
+/** Samples until each member has a result of this kind. A probe drops a result if the console itself stalled (`memberMs`). */
 const measured = (settings: ClusterSettings, kind: 'read' | 'write') =>
   until(`each member has timed a ${kind}`, async () => {
     await sample(settings);

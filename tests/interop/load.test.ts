@@ -185,7 +185,7 @@ test('members that refuse a word or lack the counters are named, and the AdminSe
     cluster('admin', [admin!.port], { adminServer: `http://{host}:${admin!.adminPort}/commands` }),
     cluster('mixed', [stock!.port, old!.port]),
   ]);
-  // On a busy machine, a new AdminServer's first replies take longer than a probe waits.
+  // A probe waits for 2 s (`probeTimeoutMs`), and a new AdminServer's first replies can take longer.
   const source = () => clusterProber.made('admin')?.list()[0]!.reading?.source;
   await until('the AdminServer answers', () => source() === 'adminServer' || undefined);
   await Promise.all(['admin', 'mixed'].map(summarizedNow));

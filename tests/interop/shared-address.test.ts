@@ -41,7 +41,7 @@ async function sharedOf(settings: ClusterSettings): Promise<boolean[]> {
     .map(({ sharedAt }) => sharedAt !== null);
 }
 
-/** A busy machine shortens a series of words, so it may take a second reading. */
+/** A series of words ends after 2 s, so slow members can need another reading (docs/reference/members.md). */
 const untilShared = (settings: ClusterSettings) =>
   until('the balancer is noticed', async () => (await sharedOf(settings))[0] || undefined);
 

@@ -109,7 +109,7 @@ async function walked(tree: TreeSource, roots: readonly string[], options: TreeW
   return Object.fromEntries(found);
 }
 
-/** Retries, because on a busy machine the recorder can miss the deadline for opening the copy. */
+/** `openTree` returns the members if the recorder is behind, or silent for a second (docs/use/recorder.md). */
 const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
   until('the copy is up to date', async () => {
     const tree = await openTree(of, never);

@@ -70,7 +70,7 @@ const readCharts: Task = async (scene) => {
     expect(valuesOf(await pointsOf(busy), 'receivedPerSecond')).toEqual([]);
     return;
   }
-  // A busy machine slows the load unevenly, so not every point matches its interval.
+  // A point has the time at which its sample was due. If the member was read later, the rate is of another interval.
   const error = async (): Promise<number> => {
     const { at, receivedPerSecond } = (await pointsOf(busy)).at(-1)!;
     const sent = await kazoo.call('readsBetween', at - sampleEveryMs, at);

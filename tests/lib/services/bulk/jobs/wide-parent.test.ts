@@ -111,7 +111,7 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
     const listed = (await page(10_000)).body;
     return { read, moved, wrong: checked.wrong, names, value: Buffer.from(znode!.data).toString(), listed };
   };
-  // On an overloaded machine the recorder can lag, and the console then reads from the member.
+  // The console reads the member if the recorder is behind, or silent for a second (docs/use/recorder.md).
   await expect.poll(work, patiently).toMatchObject({
     read: [],
     moved: { source: 'recorder', expected: 4, items: 8 },
@@ -120,7 +120,6 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
   });
 });
 
-// On a busy machine the job may fall to its slowest pace, at which the deletes alone take 80 s.
 test('empties a parent that is too wide for members to list, using the recorder’s copy', async () => {
   // The console remembers that this list was too large, and does not ask the member for it again.
   proxy.cutAboveBytes(100_000);
