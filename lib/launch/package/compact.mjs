@@ -47,7 +47,7 @@ export async function compactChunks(build, target) {
   for (const folder of ['server/chunks', 'server/chunks/ssr']) joinChunks(build, folder, renamed);
   const work = scriptsBelow(path.join(build, 'server')).map(async (file) => {
     const code = readFileSync(file, 'utf8');
-    const linked = code.replace(/(?<=")server\/chunks\/[^"]+\.js(?=")/g, (name) => renamed.get(name) ?? name);
+    const linked = withNewNames(code, renamed);
     if (!isChunk(code)) return writeFileSync(file, linked);
     // Routes and background work keep their function names, for the stack traces in the log.
     const keepNames = path.basename(path.dirname(file)) !== 'ssr';
@@ -55,6 +55,21 @@ export async function compactChunks(build, target) {
     writeFileSync(file, (await transform(linked, options)).code);
   });
   await Promise.all(work);
+}
+
+/**
+ * A page's manifest keeps the folder in a variable, and names a chunk as `p1+"name.js"`.
+ * @param {string} code
+ * @param {ReadonlyMap<string, string>} renamed
+ */
+function withNewNames(code, renamed) {
+  let linked = code.replace(/(?<=")server\/chunks\/[^"]+\.js(?=")/g, (name) => renamed.get(name) ?? name);
+  for (const [, variable, folder = ''] of code.matchAll(/\b(p\d+) = "(server\/chunks\/[^"]*)"/g))
+    linked = linked.replace(
+      new RegExp(`(?<=\\b${variable}\\+")[^"]+`, 'g'),
+      (name) => renamed.get(folder + name)?.slice(folder.length) ?? name,
+    );
+  return linked;
 }
 
 /**

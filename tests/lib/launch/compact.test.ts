@@ -33,6 +33,18 @@ test.each(['checkout', 'package'] as const)(
   },
 );
 
+test('references follow a joined chunk, also if a variable has their folder', async () => {
+  const { build } = await buildWith([`module.exports=[1,${mode}];`]);
+  const page = path.join(build, 'server/page.js');
+  writeFileSync(
+    page,
+    'const p0 = "static/chunks/", p1 = "server/chunks/"; [p0+"0.js",p1+"0.js","server/chunks/0.js"]',
+  );
+  await compactChunks(build, 'checkout');
+  const joined = 'server/chunks/small-chunks.js';
+  expect(runInNewContext(readFileSync(page, 'utf8'))).toEqual(['static/chunks/0.js', joined, joined]);
+});
+
 test('a chunk in another format fails the build', async () => {
   const { build } = await buildWith(['export default [];']);
   await expect(compactChunks(build, 'checkout')).rejects.toThrow('server/chunks/0.js has an unknown format');
