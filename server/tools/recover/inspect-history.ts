@@ -100,6 +100,17 @@ function epochEndsOf(runs: readonly Run[], snapshots: readonly bigint[], stamps:
   });
 }
 
+/**
+ * The logs must have every transaction after the newest snapshot. A Stat from beyond the logged end of its epoch shows that the
+ * member lost a log and went on. As a leader, it would never send that change to its followers.
+ */
+function hasUnloggedStamp(stamps: readonly bigint[], ends: readonly EpochEnd[], snapshot: bigint): boolean {
+  return stamps.some((stamp) => {
+    const end = ends.findLast(({ zxid }) => epochOf(BigInt(zxid)) <= epochOf(stamp));
+    return stamp > snapshot && end?.isFinal === true && stamp > BigInt(end.zxid);
+  });
+}
+
 export async function historyOf(
   { files, endZxid }: Survey,
   tree: DataTree,
@@ -122,15 +133,16 @@ export async function historyOf(
   ]);
   const ends = await findUncertainEnds(files, lastZxid, lastZxid);
   const unproven = ends.find(({ from }) => epochOf(from) === epochOf(lastZxid))?.from;
+  const epochEnds = epochEndsOf(
+    runs,
+    snapshots,
+    byEpoch.filter((zxid) => zxid <= lastZxid),
+  );
   return {
-    epochEnds: epochEndsOf(
-      runs,
-      snapshots,
-      byEpoch.filter((zxid) => zxid <= lastZxid),
-    ),
+    epochEnds,
     lastChangeZxid: formatZxid(lastChange),
     committedZxid: formatZxid(unproven === undefined ? lastZxid : unproven - 1n),
-    isFuzzy: latest(byEpoch) > lastZxid,
+    isFuzzy: latest(byEpoch) > lastZxid || hasUnloggedStamp(byEpoch, epochEnds, latest(snapshots)),
     witnesses: witnessesOf(tree, [...changed, ...scans.flatMap((scan) => scan.aclChanges).slice(-recentMax)]),
     deleted: deleted.map(({ path, zxid }) => ({ path, zxid: formatZxid(zxid) })),
     unreachable: endZxid > lastZxid ? unreachableWrites(files.logs, lastZxid) : [],

@@ -43,7 +43,10 @@ function highestOf(some: readonly MemberReport[], all: readonly MemberReport[]):
   const health = (one: MemberReport): number =>
     (one.loads ? 4 : 0) + (one.faults.length === 0 ? 2 : 0) + (one.isRecorder ? 0 : 1);
   const equals = some.filter((one) => compareData(one, winner, all) === 0);
-  return equals.sort((a, b) => health(b) - health(a) || order(a, b))[0]!;
+  // Snapshots with one zxid can have different parts of the later transactions.
+  const writtenAt = ({ lastWriteAt }: MemberReport): number =>
+    lastWriteAt === null ? 0 : Date.parse(lastWriteAt);
+  return equals.sort((a, b) => health(b) - health(a) || order(a, b) || writtenAt(b) - writtenAt(a))[0]!;
 }
 
 /** Members that started empty have nothing to keep, however high their epoch is. */
