@@ -72,14 +72,16 @@ const bundling = {
   logLevel: 'silent',
 };
 const bundleSources = ['lib', 'server', 'package.json', 'package-lock.json', 'tsconfig.json'];
-/** The launcher and the packaging code do not affect the console's build. */
+/** Only the listed files of the launcher affect the console's build. */
 const consoleFolders = readdirSync(path.join(root, 'lib')).filter((name) => name !== 'launch');
 export const consoleSources = [
   'app',
   'components',
   ...consoleFolders.map((name) => `lib/${name}`),
   'lib/launch/browser-imports.cjs',
+  'lib/launch/build-static.mjs',
   'lib/launch/built-base-path.mjs',
+  'lib/launch/package/compact.mjs',
   'lib/launch/sample/messages.ts',
   'public',
   'instrumentation.ts',
