@@ -96,7 +96,7 @@ export function recreationScene(start: () => Promise<Server>) {
     },
     /** Runs `meanwhile` while the gate holds the operation that `request` causes. A multi must begin with setData. */
     async holding<T>(
-      op: 'sync' | 'getData' | 'setData' | 'setACL' | 'multi',
+      op: 'sync' | 'getData' | 'setData' | 'setACL' | 'delete' | 'multi',
       path: string,
       request: () => Promise<T>,
       meanwhile: () => Promise<unknown>,

@@ -187,6 +187,15 @@ test('an undo deletes an unreadable znode if its plan warned of that', async () 
   expect(await run(restore, {})).toMatchObject({ state: 'done', done: 1, lost: [{ why: 'unreadable' }] });
 });
 
+test('the undo of a creation keeps a znode that another client writes just before the deletion', async () => {
+  const path = '/adopted';
+  const body = { path, data: null, acl: null, mode: 'persistent' };
+  const { change } = await ann<CreateNodeResponse>('node', { method: 'POST', body });
+  const write = () => scene.client().setData(path, Buffer.from('theirs'), 0);
+  expect(await codeOf(scene.holding('delete', path, () => undo(change), write))).toBe('VERSION_CONFLICT');
+  expect(await scene.stateOf(path)).toEqual(untouched);
+});
+
 test('ADMIN is enough to check the czxid', async () => {
   const [path, acl] = ['/admin', world(permissions.WRITE | permissions.ADMIN)];
   const [old, czxid] = [await scene.recreate(path, 'old', acl), await scene.recreate(path, 'theirs', acl)];
