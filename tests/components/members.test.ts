@@ -17,6 +17,9 @@ describe('lag', () => {
     expect(lagOf('0x4ffffffff', '0x500000000')).toEqual({ kind: 'inStep' });
     expect(lagOf(null, '0x1')).toBeNull();
   });
+  test('finds the newest zxid when the epoch gains a digit', () => {
+    expect(newestZxid(['0xf00000009', '0x1000000001', '0xf00000007'])).toBe('0x1000000001');
+  });
   test('finds the newest zxid beyond double precision', () => {
     expect(newestZxid(['0x20000000000001', '0x20000000000002', null])).toBe('0x20000000000002');
     expect(newestZxid([null])).toBeNull();

@@ -12,6 +12,7 @@ import * as exports from '@/app/api/clusters/[cluster]/exports/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as missingParents from '@/app/api/clusters/[cluster]/missing-parents/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
+import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import * as quota from '@/app/api/clusters/[cluster]/quota/route';
 import * as searchOne from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
@@ -317,4 +318,10 @@ test('a user can set quotas inside their subtree, but not on its root', async ()
   expect(await put('/app/orders/items')).toBe(200);
   expect((await get('ann', quota.GET, { path: '/app/orders/items' })).body.limits).toEqual(limits);
   expect((await get('ann', quota.GET, { path: '/app' })).status).toBe(403);
+});
+
+test('the overview hides the members’ zxids, which would reveal when others write', async () => {
+  const members = async (user: string) => (await ask(user, overview.GET, 'GET')).body.members;
+  await until('the member is probed', async () => (await members('boss'))[0]?.lastSeen.zxid ?? undefined);
+  expect(await members('ann')).toMatchObject([{ zxid: null, lastSeen: { role: 'standalone', zxid: null } }]);
 });

@@ -46,6 +46,16 @@ describe('leaders', () => {
     expect(reported(history.terms(9))).toEqual(['b 2 ~9000– ≤3000', 'a 1 ~1000–6000 unknown']);
   });
 
+  test.each(['follower', 'looking', 'down'] as const)(
+    'a term continues when another member is probed as %s',
+    (role) => {
+      const history = new EnsembleHistory('c', store());
+      history.add('a', leading(1_000, 1));
+      history.add('b', reading(2_000, role));
+      expect(history.terms(9)).toMatchObject([{ leader: 'a', to: null }]);
+    },
+  );
+
   test('uses the uptime and leaderless time that a leader reports', () => {
     const history = new EnsembleHistory('c', store());
     history.add(
