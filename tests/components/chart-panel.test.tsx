@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { ChartPanel } from '@/components/metrics/chart-panel';
 import type { ChartView } from '@/components/metrics/chart-view';
 import { presentKeyFigure } from '@/components/metrics/key-figure';
+import { StatisticsTable } from '@/components/metrics/statistics-table';
+import { axisOf } from '@/components/metrics/value-axis';
 import { renderedText } from '../support/dom/render';
 
 function headingOf(values: readonly number[], value: number | null, isSummed: boolean): string {
@@ -29,4 +31,14 @@ test('a key has no figure once the members have stopped reporting it', () => {
     0.5,
     null,
   ]);
+});
+
+test('the statistics of a line leave out its gaps', () => {
+  const lines = [
+    { label: 'zk1', color: 'red', values: [40, null, 10, 10] },
+    { label: 'zk2', color: 'blue', values: [null, null, null, null] },
+  ];
+  expect(renderedText(<StatisticsTable lines={lines} axis={axisOf(lines, 'count')} />)).toContain(
+    'zk1 Min 10 Mean 20 Max 40 zk2 Min – Mean – Max –',
+  );
 });
