@@ -70,3 +70,12 @@ test('merging keeps the number of changes of each znode, and every change that i
   };
   fc.assert(fc.property(seeds, fc.integer({ min: 1, max: 10 }), keepsCounts), { numRuns: 30 });
 });
+
+test('an ignored path hides its subtree, but not a sibling whose name begins the same', () => {
+  const watch = { path: '/app', mode: 'subtree', ignored: ['/app/lock'] } as const;
+  const written = ['/app', '/app/lock', '/app/lock/1', '/app/lock-timeout'];
+  expect(written.filter((path) => watchCovers(watch, { kind: 'set', path }))).toEqual([
+    '/app',
+    '/app/lock-timeout',
+  ]);
+});
