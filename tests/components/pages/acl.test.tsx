@@ -28,6 +28,15 @@ test('a permission is removed only when its review is confirmed', async () => {
   await waitFor(async () => expect(await storedPermissions('/saved')).toEqual([29]));
 });
 
+test('a write of the value does not conflict with a draft of the ACL', async () => {
+  const user = await openAclTab('/written');
+  await user.click(await cell('Everyone: Write'));
+  await scene.client.setData('/written', Buffer.from('y'), 0);
+  await user.click(await button('Review and save'));
+  await user.click(await button('Save'));
+  await waitFor(async () => expect(await storedPermissions('/written')).toEqual([29]));
+});
+
 test('the review warns of a lockout, and Keep editing saves nothing', async () => {
   const user = await openAclTab('/locked');
   await user.click(await cell('Everyone: Admin'));
