@@ -8,6 +8,7 @@ import { storedActor } from '@/lib/services/core/access/stored-actor';
 
 import { CleanupStore } from './cleanup-store';
 import { stepsAtOnce } from '../items/item';
+import { ItemSweeper } from './item-sweeper';
 import { JobItems } from './job-items';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { Pairs } from '../items/pairs';
@@ -117,6 +118,7 @@ interface Counts {
 
 export class JobStore {
   readonly items: JobItems;
+  readonly sweeper: ItemSweeper;
   /** False while a full disk keeps the states of the last process in the database. */
   private isRecovered = false;
 
@@ -125,6 +127,7 @@ export class JobStore {
     private readonly futureFrom: () => number = () => Number.MAX_SAFE_INTEGER,
   ) {
     this.items = new JobItems(db);
+    this.sweeper = new ItemSweeper(db);
     // Jobs that were running when the console stopped are interrupted. Unfinished plans are lost.
     const recover = (): void => {
       db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
@@ -132,7 +135,7 @@ export class JobStore {
       this.isRecovered = true;
     };
     if (!tryWrite(recover)) catchUpLater('interruptedJobs', recover);
-    void this.items.sweep();
+    void this.sweeper.sweep();
   }
 
   put(job: JobRecord): void {
@@ -273,7 +276,7 @@ export class JobStore {
          RETURNING id`,
       )
       .all([cluster, this.futureFrom()]);
-    if (dropped.length > 0) void this.items.sweep();
+    if (dropped.length > 0) void this.sweeper.sweep();
   }
 }
 

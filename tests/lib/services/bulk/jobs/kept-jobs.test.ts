@@ -109,7 +109,7 @@ test('sweep deletes only the items of jobs that no longer exist', async () => {
   store.put(jobOf('kept', 1));
   store.items.add('kept', itemsOf(3));
   store.items.add('gone', itemsOf(2_500));
-  await store.items.sweep();
+  await store.sweeper.sweep();
   expect(db.prepare('SELECT job, count(*) AS items FROM jobItems GROUP BY job').all()).toEqual([
     { job: 'kept', items: 3 },
   ]);
