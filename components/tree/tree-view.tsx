@@ -93,7 +93,8 @@ export function TreeView(props: TreeViewProps) {
     return row?.kind === 'node' && row.isDeleted !== true ? row : null;
   };
   const drag = useDrag(rowAt, (path) => stats.get(path)?.stat?.numChildren !== 0 && props.onExpand([path]));
-  const isAtShown = isOnZnode(cursor) && cursor.key === selected;
+  // Until the shown znode has a row, the active row is one of its ancestors.
+  const isAtShown = isOnZnode(cursor) && cursor.key === selected && rows[activeIndex]?.path === selected;
   const prefetch = usePrefetch(props.cluster, rows, isAtShown ? activeIndex : null);
   const menuRow = menu?.paths.length === 1 && 'x' in menu.anchor ? menu.paths[0]! : null;
   return (

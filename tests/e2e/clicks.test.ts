@@ -158,6 +158,19 @@ describe('prefetching', () => {
     await valueText(page, '/0-long/key-e').getByText('value of a newer one').waitFor();
   });
 
+  test('reads no neighbour of a folder that is still loading the shown znode’s row', async () => {
+    const page = await open('/0-short/key-a');
+    const release = await hold(page, '/0-huge');
+    await page.goto(stage.running.url + pagePaths.tree('dev', '/0-huge/key-a'), { waitUntil: 'commit' });
+    const sent = requestsOf(page);
+    await valueText(page, '/0-huge/key-a').waitFor();
+    const listed = page.waitForRequest((request) => pathOf(request.url()) === '/0-edited');
+    await rowOf(page, '0-edited').hover();
+    await listed;
+    release();
+    expect(sent).not.toContain('children /0-folders');
+  });
+
   test.each(['/0-huge', '/secrets/0-long'])('reads no value below %s', async (parent) => {
     const page = await open(`${parent}/key-a`);
     const sent = requestsOf(page);
