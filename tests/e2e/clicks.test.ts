@@ -165,6 +165,7 @@ describe('prefetching', () => {
     const sent = requestsOf(page);
     await valueText(page, '/0-huge/key-a').waitFor();
     const listed = page.waitForRequest((request) => pathOf(request.url()) === '/0-edited');
+    await rowOf(page, '0-edited').locator('svg').first().waitFor();
     await rowOf(page, '0-edited').hover();
     await listed;
     release();

@@ -64,6 +64,8 @@ export interface SideContent extends Content {
 interface Side {
   readonly batches: AsyncIterable<Iterable<SideContent>> | Iterable<Iterable<SideContent>>;
   readonly close: () => void;
+  /** After the last batch: whether a running server lacks the root. Other sources throw instead. */
+  readonly isMissing?: () => boolean;
 }
 
 interface LocalSource {
@@ -151,14 +153,20 @@ function liveSide(given: string, options: ContentsOptions, refused: (path: strin
     readOnly: true,
   });
   client.connect();
+  let hasRoot = false;
+  const closed = (path: string): void => {
+    hasRoot = true;
+    refused(path);
+  };
   async function* contents(): AsyncGenerator<readonly SideContent[]> {
-    for await (const record of liveRecords(client, refused)) {
+    for await (const record of liveRecords(client, closed)) {
+      hasRoot = true;
       const { czxid, dataVersion, aclVersion } = record;
       const versions = { czxid: formatZxid(czxid), version: dataVersion, aversion: aclVersion };
       yield [{ ...contentOf(record, record.path, false), versions }];
     }
   }
-  return { batches: contents(), close: () => void client.close() };
+  return { batches: contents(), isMissing: () => !hasRoot, close: () => void client.close() };
 }
 
 function sideOf(
@@ -172,6 +180,8 @@ function sideOf(
   return liveSide(given, options, refused);
 }
 
+const missingText = (name: string): string => `The znode ${withoutPassword(name)} does not exist.`;
+
 const heads = { left: 'only left ', right: 'only right', different: 'different ' } as const;
 
 function lineOf({ path, is, in: parts }: ContentDifference): string {
@@ -184,13 +194,16 @@ export interface ContentsResult {
   readonly isPartial: boolean;
 }
 
-/** Reads both sides, and visits their znodes in the order of the paths. */
+/**
+ * Reads both sides, and visits their znodes in the order of the paths. Only the right root may be missing, as before a
+ * first sync. A mistyped left one would plan the deletion of the whole right side.
+ */
 async function forEachPair(
   names: readonly [string, string],
   options: ContentsOptions,
   refused: (path: string) => void,
   visit: (pair: Pair) => void,
-): Promise<void> {
+): Promise<{ readonly isRightMissing: boolean }> {
   const file = new ScratchFile(join(tmpdir(), `zkData-compare-${randomUUID()}`), {
     memoryBytes,
     isUnlinked: true,
@@ -202,8 +215,10 @@ async function forEachPair(
     for (const [index, into] of sorted.entries()) {
       for await (const batch of sides[index]!.batches) await into.add(batch);
       await into.finish();
+      if (sides[0]!.isMissing?.()) throw new StorageError(missingText(names[0]));
     }
     for (const batch of pairsOf(...sorted)) batch.forEach(visit);
+    return { isRightMissing: sides[1]!.isMissing?.() === true };
   } catch (error) {
     const { code = '', syscall } = error as NodeJS.ErrnoException;
     if (!['ENOSPC', 'EDQUOT', 'EROFS'].includes(code) && syscall !== 'mkdir') throw error;
@@ -267,7 +282,8 @@ export async function compareContents(
     out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
     onDifference?.(difference, sideContentOf(pair.left), sideContentOf(pair.right));
   };
-  await forEachPair(names, options, (path) => void unread.add(path), visit);
+  const { isRightMissing } = await forEachPair(names, options, (path) => void unread.add(path), visit);
+  if (isRightMissing) complain(missingText(names[1]));
   for (const path of unread) complain(`${path} and its descendants could not be read on one side.`);
   if (sequential > 0)
     complain(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
@@ -276,5 +292,8 @@ export async function compareContents(
     out.line(
       `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,
     );
-  return { differences: counts.left + counts.right + counts.different, isPartial: unread.size > 0 };
+  return {
+    differences: counts.left + counts.right + counts.different + Number(isRightMissing),
+    isPartial: unread.size > 0,
+  };
 }

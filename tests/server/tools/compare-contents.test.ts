@@ -2,7 +2,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { compareRules } from '@/lib/data/compare/rules';
-import { openAcl } from '@/lib/protocol/data';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { runBackup } from '@/server/tools/data/backup-cluster';
 import { compareContents, isPart } from '@/server/tools/data/compare-contents';
 import { connectTo } from '@/tests/support/connect';
@@ -37,10 +37,11 @@ afterAll(async () => {
   await removeDir(folder);
 });
 
+const rules = compareRules(['/host'], ['dev-db=prod-db']);
+const options = { isJson: false, hasAll: false, rules, credentials: [], upTo: (1n << 63n) - 1n };
+
 async function compared(left: string, right: string): Promise<string[]> {
   const out = new Lines(1);
-  const rules = compareRules(['/host'], ['dev-db=prod-db']);
-  const options = { isJson: false, hasAll: false, rules, credentials: [], upTo: (1n << 63n) - 1n };
   const reported = await compareContents([left, right], { ...options, complain: () => undefined }, out);
   expect(reported).toEqual({ differences: 3, isPartial: false });
   return out.all;
@@ -71,4 +72,17 @@ test('subtrees of a cluster, of a data folder and of a backup have the same diff
     true,
     false,
   ]);
+});
+
+test('a missing left znode is an error, a missing right one a difference, and a closed one neither', async () => {
+  const at = (znode: string) => `127.0.0.1:${server.port}${znode}`;
+  const complaints: string[] = [];
+  const complain = (text: string) => void complaints.push(text);
+  const compare = (left: string, right: string) =>
+    compareContents([at(left), at(right)], { ...options, complain }, new Lines(1));
+  await expect(compare('/typo', '/prod')).rejects.toThrow(`The znode ${at('/typo')} does not exist.`);
+  expect(await compare('/dev/db', '/new')).toEqual({ differences: 1, isPartial: false });
+  expect(complaints).toEqual([`The znode ${at('/new')} does not exist.`]);
+  await client.create('/closed', null, [{ ...openAcl[0]!, perms: permissions.WRITE }], 'persistent');
+  expect(await compare('/closed', '/prod')).toEqual({ differences: 0, isPartial: true });
 });
