@@ -24,6 +24,8 @@ const config = {
   reactStrictMode: true,
   productionBrowserSourceMaps: listsInputs,
   poweredByHeader: false,
+  // The console compresses its own replies, and never a revealed secret (lib/services/core/http/compressed.ts).
+  compress: false,
   // Types are checked by `npm run typecheck`, once, not on every user's first start.
   typescript: { ignoreBuildErrors: true },
   // These packages hold sockets or a native library, so they are loaded from node_modules and never bundled.

@@ -192,8 +192,6 @@ function setSecurityHeaders(request: IncomingMessage, response: ServerResponse, 
   delete request.headers['content-security-policy-report-only'];
   response.setHeader('content-security-policy', policy);
   for (const [name, value] of Object.entries(fixedHeaders)) response.setHeader(name, value);
-  // A compressor would buffer the events.
-  if (request.headers.accept?.includes('text/event-stream')) delete request.headers['accept-encoding'];
 }
 
 function refuseHost(name: string, response: ServerResponse): void {
