@@ -55,6 +55,8 @@ async function inPage(url: string, work: (page: Page) => Promise<void>): Promise
 
 /** Opens a path through the command palette, from any page. */
 async function goByPalette(page: Page, path: string): Promise<void> {
+  // The page is drawn after its load event, and has no shortcuts until then.
+  await page.getByRole('banner').getByText('Live', { exact: true }).waitFor();
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog', { name: 'Command palette' });
   await palette.getByRole('combobox').and(page.locator(':focus')).waitFor();
