@@ -74,6 +74,9 @@ async function member(kind: ServerKind = 'zoodeck', options?: MemberOptions): Pr
   return started;
 }
 
+/** Servers that start in the same millisecond issue the same session ids, and the console can take them for one. */
+const twoMembers = async (kind?: ServerKind) => [await member(kind), await member(kind)] as const;
+
 async function forwardTo({ port }: Member): Promise<TcpProxy> {
   const proxy = await startTcpProxy(port);
   onTestFinished(() => proxy.stop());
@@ -150,7 +153,7 @@ describe('another address', () => {
   test.each(['zoodeck', 'apache', 'apache 3.4'] as const)(
     'a standalone %s keeps its schedules and undo behind a port-forward, and another one under its id gets none',
     async (kind) => {
-      const [own, other] = await Promise.all([member(kind), member(kind)]);
+      const [own, other] = await twoMembers(kind);
       await Promise.all([fill(own, true), fill(other)]);
       await start([cluster('main', [own.port])]);
       await setUp('main');
@@ -244,7 +247,7 @@ describe('another address', () => {
   );
 
   test('a job can be undone under another id, after its first id has gone to another ensemble', async () => {
-    const [own, other] = await Promise.all([member(), member()]);
+    const [own, other] = await twoMembers();
     await Promise.all([fill(own), fill(other)]);
     await start([cluster('main', [own.port])]);
     await recognized('main');
@@ -279,7 +282,7 @@ describe('masks and approval rules', () => {
   test.each([false, true])(
     'apply to a second entry with another address and a chroot (closed root: %s)',
     async (isClosed) => {
-      const [own, other] = await Promise.all([member(), member()]);
+      const [own, other] = await twoMembers();
       await Promise.all([fill(own, isClosed), fill(other, isClosed)]);
       const second = cluster('second', [(await forwardTo(own)).port], { chroot: '/app' });
       await start(
@@ -361,7 +364,7 @@ describe('masks and approval rules', () => {
   test.each(['its members', 'a person'])(
     'of an entry that has never connected hold until the answer of %s',
     async (who) => {
-      const [own, other] = await Promise.all([member(), member()]);
+      const [own, other] = await twoMembers();
       await Promise.all([fill(own), fill(other)]);
       const proxy = await forwardTo(own);
       proxy.refuse(true);
@@ -395,7 +398,7 @@ describe('masks and approval rules', () => {
   );
 
   test('of a later entry that cannot connect reach only the entries at its address', async () => {
-    const [own, other] = await Promise.all([member(), member()]);
+    const [own, other] = await twoMembers();
     await Promise.all([fill(own), fill(other)]);
     const proxy = await forwardTo(own);
     const earlier = [cluster('first', [proxy.port]), cluster('other', [other.port])];
