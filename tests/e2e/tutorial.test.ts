@@ -19,7 +19,7 @@ test.each([
   const [running, own] = await Promise.all([startConsole({ ensemble: true }), startMember('apache')]);
   onTestFinished(async () => void (await Promise.all([running.stop(), own.stop()])));
   const onPicture = (page: Page, file: string) =>
-    savePicture(page, `${language}/${file}`, pauseMs(file), file === 'watches.png' ? 400 : 800);
+    savePicture(page, `${language}/${file}`, pauseMs(file), file === 'watches.png' ? 356 : 800);
   const { url, serverPort } = running;
   const setup = { url, serverPort, ownEnsemble: own.address, language, delayMs };
   await followTutorial(await sharedBrowser(), takesPictures ? { ...setup, onPicture } : setup);
