@@ -108,7 +108,7 @@ const projects = [
   { name: 'alone', ...phases.alone, include: alone },
 ];
 
-/** Files that take minutes. If one started last, it would run while the other workers are idle. */
+/** The longest files of their suites. If one started last, it would run while the other workers are idle. */
 const longest = globs(
   'sim/seeds',
   'sim/clients/seeds',
@@ -120,11 +120,12 @@ const longest = globs(
   'interop/everyday/everyday',
   'interop/ensemble-mixed',
   'process/faults',
+  'components/pages/watches',
 );
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) => longest.some((file) => moduleId.endsWith(file));
+    const isLong = ({ moduleId }: TestSpecification) => longest.some((file) => moduleId.includes(file));
     const sorted = await super.sort(files);
     return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }

@@ -3,39 +3,47 @@
 // rules for size, imports and docs.
 export const slowFiles = {
   api: '*',
-  components:
-    'editing/model editing/stored-style pages/add-cluster pages/job-reviews pages/metrics pages/registry pages/reviews',
+  components: `
+    editing/model editing/stored-style pages/add-cluster pages/alerts pages/all-watches pages/audit
+    pages/job-reviews pages/metrics pages/registry pages/reviews recovery/advice`,
   fuzz: 'fuzz',
+  'lib/archive': 'generation',
   'lib/config': 'live-settings',
   'lib/data': `
-    backup/retention compare/generated-values editing/generated-fields history/block history/history
-    imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control subtree/usage formats/replacements
-    values/hostile
-    values/messages`,
+    backup/retention compare/generated-values editing/generated-fields formats/replacements history/block
+    history/history imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control
+    subtree/usage values/hostile values/messages`,
+  'lib/launch': 'dev-restart',
   'lib/lenses': 'bad-input kafka references',
-  'lib/recipes': 'examples groups locks',
-  'lib/services': 'documented-limits request-limits routes terminal',
+  'lib/recipes': 'examples groups locks recipes',
+  'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
-    backups/backups backups/hold backups/restore backups/subtree compare/large-sides jobs/advice jobs/approval jobs/chunks
-    jobs/cleanup jobs/cleanup-run jobs/interruptions jobs/large-plans jobs/no-loss jobs/plan-checks
-    jobs/released-results jobs/restored-queues jobs/permissions
-    jobs/copies jobs/stated-access jobs/shutdown jobs/wide-parent transfer/exports`,
+    backups/backups backups/hold backups/restore backups/s3 backups/subtree compare/comparisons
+    compare/large-sides compare/sync jobs/advice jobs/approval jobs/chunks jobs/cleanup jobs/cleanup-run
+    jobs/conditional-items jobs/copies jobs/interruptions jobs/jobs jobs/large-plans jobs/low-limit
+    jobs/moves jobs/no-loss jobs/permissions jobs/plan-checks jobs/released-results jobs/replace
+    jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered jobs/wide-parent
+    transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
-    access/hidden-names journal/broken-changes parser-pool/limits probes/address-monitor probes/kept-readings
-    probes/member-limits`,
-  'lib/services/ensemble':
-    'agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling',
+    access/hidden-names databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
+    meter/overload parser-pool/limits probes/address-monitor probes/kept-readings probes/member-limits tasks`,
+  'lib/services/ensemble': `
+    agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling sessions/readings`,
   'lib/services/entry': `
-    assistant-answer assistants login/oidc managed-clusters/connection-test snapshots/upload users/users`,
+    assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
+    snapshots/upload users/users`,
   'lib/services/health': `
-    checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/latency
-    diagnosis/slow-harm diagnosis/slow-probes lenses-recorded overview/clusters registry`,
+    checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/harm
+    diagnosis/latency diagnosis/missing-members diagnosis/slow-harm diagnosis/slow-probes lens-sessions
+    lenses lenses-new lenses-recorded overview/clusters registry what-changed/compare`,
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
-    watches/differences watches/ignored watches/net-model
-    watches/turns watches/watch-model`,
-  rules: 'report lint metrics-reference ports query-plans surface',
+    watches/beside-recorder watches/differences watches/ignored watches/net-model watches/turns
+    watches/watch-model`,
+  rules: 'lint metrics-reference ports query-plans report surface',
   server: `
-    net/fuzz net/limits recorder/spans recover/build recover/out-folder source/load storage/power-loss
-    storage/snapshot tools/recover-accidents tools/recover-inspect tools/zk-data transport/socket-transport`,
+    net/client-tls net/fuzz net/limits recorder/protects-leader recorder/spans recover/build
+    recover/out-folder recover/uncertain source/load storage/power-loss storage/recovery storage/snapshot
+    tools/recover-accidents tools/recover-advice tools/recover-inspect tools/recover-verify tools/zk-data
+    transport/socket-transport transport/trust-anchors tree/restore tree/stores`,
 };
