@@ -202,7 +202,7 @@ async function forEachPair(
   names: readonly [string, string],
   options: ContentsOptions,
   refused: (path: string) => void,
-  visit: (pair: Pair) => void,
+  visit: (pair: Pair, isRightMissing: boolean) => void,
 ): Promise<{ readonly isRightMissing: boolean }> {
   const file = new ScratchFile(join(tmpdir(), `zkData-compare-${randomUUID()}`), {
     memoryBytes,
@@ -217,8 +217,9 @@ async function forEachPair(
       await into.finish();
       if (sides[0]!.isMissing?.()) throw new StorageError(missingText(names[0]));
     }
-    for (const batch of pairsOf(...sorted)) batch.forEach(visit);
-    return { isRightMissing: sides[1]!.isMissing?.() === true };
+    const isRightMissing = sides[1]!.isMissing?.() === true;
+    for (const batch of pairsOf(...sorted)) for (const pair of batch) visit(pair, isRightMissing);
+    return { isRightMissing };
   } catch (error) {
     const { code = '', syscall } = error as NodeJS.ErrnoException;
     if (!['ENOSPC', 'EDQUOT', 'EROFS'].includes(code) && syscall !== 'mkdir') throw error;
@@ -265,7 +266,7 @@ export async function compareContents(
   let sequential = 0;
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
-  const visit = ({ path, left, right }: Pair): void => {
+  const visit = ({ path, left, right }: Pair, isRightMissing: boolean): void => {
     if (right !== null) options.onRight?.(path, right.acl);
     const pair = { path, left: counted(path, left), right: counted(path, right) };
     if ((pair.left === null && pair.right === null) || rules.ignores(path)) return;
@@ -275,8 +276,8 @@ export async function compareContents(
     }
     const difference = differenceIn(pair, rules);
     if (difference === null) counts.equal += 1;
-    // A file may list only the znodes below its root, so a missing root is not a difference.
-    if (difference === null || (difference.is !== 'different' && path === '/')) return;
+    // A file may list only the znodes below its root, so only a server's missing root is a difference.
+    if (difference === null || (difference.is !== 'different' && path === '/' && !isRightMissing)) return;
     if (unread.size > 0 && isUnread(path, unread)) return;
     counts[difference.is] += 1;
     out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
@@ -293,7 +294,7 @@ export async function compareContents(
       `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,
     );
   return {
-    differences: counts.left + counts.right + counts.different + Number(isRightMissing),
+    differences: Math.max(counts.left + counts.right + counts.different, Number(isRightMissing)),
     isPartial: unread.size > 0,
   };
 }

@@ -160,12 +160,19 @@ const conflictTexts = {
   BADVERSION: 'somebody changed it since',
 } as const;
 
-/** Returns why the change is skipped, or null. In a dry run, `dry` counts the children of each znode that would be deleted by now. */
+/** What a dry run would have changed by now. */
+interface DryRun {
+  readonly created: Set<string>;
+  /** The number of each znode's deleted children. */
+  readonly deletedChildren: Map<string, number>;
+}
+
+/** Returns why the change is skipped, or null. */
 async function apply(
   client: ZooKeeperClient,
   path: string,
   line: PlannedLine,
-  dry: Map<string, number> | null,
+  dry: DryRun | null,
 ): Promise<string | null> {
   // A create needs no Stat, which the ACL of an existing znode may hide.
   if (line.op === 'create' && (await readLiveZnode(client, path)) !== null) return conflictTexts.NODEEXISTS;
@@ -173,8 +180,15 @@ async function apply(
   const result = checkPlannedWrite(line, stat && { stat, data: 'noAuth', acl: null });
   if (result !== 'send') return conflictTexts[result];
   if (line.op === 'delete') {
-    if (stat!.numChildren > (dry?.get(path) ?? 0)) return 'it has children';
-    dry?.set(parentPath(path), (dry.get(parentPath(path)) ?? 0) + 1);
+    const counts = dry?.deletedChildren;
+    if (stat!.numChildren > (counts?.get(path) ?? 0)) return 'it has children';
+    counts?.set(parentPath(path), (counts.get(parentPath(path)) ?? 0) + 1);
+  }
+  if (line.op === 'create' && dry !== null) {
+    const parent = parentPath(path);
+    if (!dry.created.has(parent) && (await readLiveZnode(client, parent)) === null)
+      return 'its parent does not exist';
+    dry.created.add(path);
   }
   if (dry === null) await sendPlannedWrite(client, path, line);
   return null;
@@ -235,7 +249,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
     out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
   const cluster = openClusterClient(options, isDry);
-  const dry = isDry ? new Map<string, number>() : null;
+  const dry: DryRun | null = isDry ? { created: new Set(), deletedChildren: new Map() } : null;
   let [done, skipped, broken] = [0, 0, 0];
   try {
     const access = await accessOf(file, root, cluster);

@@ -1,3 +1,4 @@
+import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -5,9 +6,11 @@ import { compareRules } from '@/lib/data/compare/rules';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { runBackup } from '@/server/tools/data/backup-cluster';
 import { compareContents, isPart } from '@/server/tools/data/compare-contents';
+import { ComparePlan } from '@/server/tools/data/plan-commands';
 import { connectTo } from '@/tests/support/connect';
 import { startInProcess, type InProcessServer } from '@/tests/support/in-process';
 import { Lines } from '@/tests/support/lines';
+import { zkDataWrites } from '@/tests/support/restore-methods';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
 /** Two subtrees with known differences, read from a running server, its data folder and a backup. */
@@ -85,4 +88,31 @@ test('a missing left znode is an error, a missing right one a difference, and a 
   expect(complaints).toEqual([`The znode ${at('/new')} does not exist.`]);
   await client.create('/closed', null, [{ ...openAcl[0]!, perms: permissions.WRITE }], 'persistent');
   expect(await compare('/closed', '/prod')).toEqual({ differences: 0, isPartial: true });
+});
+
+/** Plans the sync of a missing znode with /dev, and applies it in a dry run and then really. */
+async function firstSync(root: string) {
+  const [left, right] = [`127.0.0.1:${server.port}/dev`, `127.0.0.1:${server.port}${root}`];
+  const file = path.join(folder, `${path.basename(root)}.jsonl`);
+  const complain = () => undefined;
+  const plan = new ComparePlan(file, right, rules, { isNewOnly: false, keepsAcls: false }, complain);
+  const onDifference = plan.add.bind(plan);
+  await compareContents([left, right], { ...options, complain, onDifference }, new Lines(1));
+  await plan.write(new Lines(1));
+  const apply = (dryRun: boolean) =>
+    zkDataWrites({ port: server.port, dir: folder }, 'apply', fs.readFileSync(file), { dryRun });
+  return { dry: await apply(true), real: await apply(false) };
+}
+
+test('the plan of a first sync also creates the root', async () => {
+  const { dry, real } = await firstSync('/first');
+  expect(dry.output).toContain('4 changes possible, 0 left out');
+  expect(real.output).toContain('4 changes made, 0 left out');
+  expect((await client.getChildren('/first')).value.children.sort()).toEqual(['cache', 'db', 'only']);
+});
+
+test('a dry run leaves out the znodes whose parent is missing, like the real run', async () => {
+  const { dry, real } = await firstSync('/no/parent');
+  expect(dry.output).toContain('create /no/parent: not done, its parent does not exist');
+  expect([dry.problems, real.problems]).toEqual([4, 4]);
 });
