@@ -50,6 +50,7 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
   const running = scan.state === 'running';
   const isComplete = scan.state === 'done' && !scan.limited && scan.skipped === 0;
   const hasWaits = scan.found.some(({ waitingSince }) => waitingSince !== null);
+  const collator = new Intl.Collator(locale, { numeric: true });
   const number = (value: number) => formatNumber(value, locale);
   return (
     <Panel
@@ -82,14 +83,14 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
         <Table
           label={t('found', { count: scan.found.length })}
           columns={hasWaits ? columns : columns.filter(({ key }) => key !== 'oldest')}
-          rows={scan.found}
+          rows={[...scan.found].sort((one, other) => collator.compare(one.path, other.path))}
           rowKey={({ path, family, kind }) => `${path} ${family} ${kind}`}
           rowClassName={({ path }) => (path === shown ? '!bg-selected' : undefined)}
           className="max-h-80"
         />
       )}
       {scan.found.length === 0 && isComplete && (
-        <p className="px-3 py-2 text-sm text-ink-2">{t('foundNone')}</p>
+        <p className="px-3 py-2 text-sm text-ink-2">{t(scan.missing ? 'scanMissing' : 'foundNone')}</p>
       )}
     </Panel>
   );

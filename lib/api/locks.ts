@@ -153,6 +153,8 @@ export const scanView = z.object({
   limited: z.boolean(),
   /** Znodes that could not be read, or have too many children to be listed. */
   skipped: z.int(),
+  /** The znode at `path` does not exist. */
+  missing: z.boolean(),
   found: z.array(
     z.object({
       path: z.string(),

@@ -14,6 +14,7 @@ const done: ScanView = {
   left: 0,
   limited: false,
   skipped: 0,
+  missing: false,
   found: [],
   deadlocks: [],
   fault: null,
@@ -46,4 +47,22 @@ test('only a search for locks that read everything reports that there are none',
   expect(panelOf({ ...done, state: 'cancelled', left: 30 })).toContain(
     'None in the part that was read · 12 znodes read, 30 left',
   );
+});
+
+test('a search below a mistyped path says that the znode is missing', () => {
+  expect(panelOf(done)).toContain('No locks');
+  expect(panelOf({ ...done, missing: true })).toMatch(/Nothing found The znode does not exist/);
+});
+
+test('the results are ordered by path, whichever reply came first', () => {
+  const lock = {
+    family: 'curator',
+    kind: 'lock',
+    use: 'lock',
+    holders: 1,
+    waiting: 0,
+    waitingSince: null,
+  } as const;
+  const found = ['/order-10', '/bill', '/order-2'].map((path) => ({ ...lock, path }));
+  expect(panelOf({ ...done, found })).toMatch(/bill.*order-2.*order-10/);
 });

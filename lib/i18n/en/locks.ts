@@ -143,6 +143,7 @@ export const locks = {
   cancel: 'Stop search',
   found: '{count, plural, =0 {Nothing found} one {# found} other {# found}}',
   foundSoFar: '{count, plural, =0 {None in the part that was read} other {# in the part that was read}}',
+  scanMissing: 'The znode does not exist. Check the path.',
   foundNone: 'No locks, elections or queues were found.',
   holders: 'Holders',
   waiting: 'Waiting',

@@ -23,11 +23,19 @@ export interface ScanProgress {
   left: number;
   skipped: number;
   limited: boolean;
+  missing: boolean;
   readonly found: HeldLock[];
 }
 
 export class LockScan {
-  readonly progress: ScanProgress = { read: 0, left: 0, skipped: 0, limited: false, found: [] };
+  readonly progress: ScanProgress = {
+    read: 0,
+    left: 0,
+    skipped: 0,
+    limited: false,
+    missing: false,
+    found: [],
+  };
 
   constructor(
     private readonly reader: TreeReader,
@@ -58,6 +66,7 @@ export class LockScan {
       if (isCut) return [];
     }
     // The walk leaves out the znodes that no longer exist.
+    progress.missing = progress.read === 0 && !this.cancelled();
     [progress.read, progress.left] = [readAtEnd, below.length];
     return below;
   }

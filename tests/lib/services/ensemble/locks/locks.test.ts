@@ -84,15 +84,20 @@ test('a scan finds only the locks below its path, and the deadlock between two s
   expect(scan.deadlocks[0]!.map(({ session }) => session).sort()).toEqual([idOf(one), idOf(two)].sort());
   // Five child lists: /app, its three children, and the child of /app/deep.
   expect(scan.read).toBe(5);
-  expect((await finished(startLockScan(one, '/other'))).found).toEqual([]);
+  expect(await finished(startLockScan(one, '/other'))).toMatchObject({ missing: false, found: [] });
 });
 
 test('a scan counts a closed znode as skipped, and finds nothing below a missing one', async () => {
   await scene.client.setACL('/app/deep', [{ ...openAcl[0]!, perms: permissions.CREATE }], -1);
   const scan = await finished(startLockScan(one, '/app'));
-  expect(scan).toMatchObject({ state: 'done', read: 4, left: 0, skipped: 1 });
+  expect(scan).toMatchObject({ state: 'done', read: 4, left: 0, skipped: 1, missing: false });
   expect(scan.found.map(({ path }) => path).sort()).toEqual(['/app/a', '/app/b']);
-  expect(await finished(startLockScan(one, '/nope'))).toMatchObject({ state: 'done', read: 1, found: [] });
+  expect(await finished(startLockScan(one, '/nope'))).toMatchObject({
+    state: 'done',
+    read: 1,
+    missing: true,
+    found: [],
+  });
 });
 
 test('a scan that reaches its limit in a deep subtree has found the locks above that depth', async () => {
