@@ -8,9 +8,12 @@ import { pageScene } from '../../support/dom/page-scene';
 
 const { scene, open } = pageScene('acl');
 
+const showAclTab = (path: string) =>
+  open(`${pagePaths.tree('acl', path)}&tab=acl`, <TreePage clusterId="acl" />);
+
 async function openAclTab(path: string, acl = openAcl) {
   await scene.client.create(path, Buffer.from('x'), acl, 'persistent');
-  return open(`${pagePaths.tree('acl', path)}&tab=acl`, <TreePage clusterId="acl" />);
+  return showAclTab(path);
 }
 
 const button = (name: string) => screen.findByRole('button', { name });
@@ -62,6 +65,19 @@ test('the review warns if everyone gains a permission on a protected znode', asy
 });
 
 const alice = { scheme: 'digest', id: `alice:${'a'.repeat(27)}=`, perms: 31 };
+
+test('a save keeps another client’s change of the ACL, whatever the version of the value', async () => {
+  const path = '/shared';
+  await scene.client.create(path, Buffer.from('x'), openAcl, 'persistent');
+  await scene.client.setData(path, Buffer.from('y'), 0);
+  const user = showAclTab(path);
+  await user.click(await cell('Everyone: Write'));
+  await scene.client.setACL(path, [...openAcl, alice], 0);
+  await user.click(await button('Review and save'));
+  await screen.findByText('The znode changed while you were editing');
+  await user.click(await button('Merge and save'));
+  await waitFor(async () => expect(await storedPermissions(path)).toEqual([29, 31]));
+});
 
 test('a removed identity keeps its marked row, and is not saved', async () => {
   const user = await openAclTab('/removed', [...openAcl, { ...alice, perms: 1 }]);
