@@ -1,5 +1,5 @@
 // The suite `slow` (tests/suites.mjs): files that need only Node, but a build or more than about 1.5 seconds of CPU time.
-// The services of the tree, roles, charts, watches and ACLs stay in `npm test` even so, as do the simulations and the
+// `npm test` keeps the main tests of the tree, roles, charts, watches and ACLs even so, and also the simulations and the
 // rules for size, imports and docs.
 export const slowFiles = {
   api: '*',

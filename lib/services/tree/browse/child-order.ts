@@ -2,7 +2,7 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /**
  * Sorts children by the text before a trailing number, then by that number, then by the whole name. So broker 2 comes
- * before broker 10, and sequence suffixes stay in creation order, even beyond ten digits.
+ * before broker 10, and sequential znodes with the same prefix stay in creation order, even beyond ten digits.
  */
 
 /** A double cannot hold more digits exactly, so further ones are compared as text. */

@@ -19,7 +19,8 @@ import { eventsBetween, isNewer, newUpstream, targetsOf, type Upstream } from '.
  * grace period, because users navigate back and forth. The `watchKind` of each path is its state:
  *
  * - null: nothing reports it. Its watch is being set, has failed (`reason`), or was lost with the session. A new
- *   subscription, a reconnect or a recorder tries again.
+ *   subscription, a reconnect or a recorder tries again. Subscribers still count as served while `settingAgain` renews a
+ *   one-time watch.
  * - `persistent`, `persistentRecursive`: it has its own watch on the member. A subtree or a cover needs the second kind.
  * - `oneTime`: the member has no usable persistent watches. Each event sets the watch again. Subtrees are not reported.
  * - `covered`: the console has too many watches, so the recursive watch of an ancestor (a cover) reports it.

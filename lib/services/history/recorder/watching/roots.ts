@@ -30,7 +30,17 @@ export interface Gap {
 export const rootKey = ({ path, depth, isUnlimited, ignored = [] }: WatchRoot): string =>
   [`${isUnlimited} ${depth} ${path}`, ...ignored].join('\0');
 
-/** WatchRecorder describes the states that these fields form. */
+/**
+ * WatchRecorder defines the terms. A root is in one of these states:
+ *
+ * - Starting (not `isLoaded`): its first scan fills the known tree. Only events are changes. With `blindSinceMs`, the history
+ *   has a gap until then, but no old states to compare. Then it is live.
+ * - Live (`isActive`, no `gap`): each event waits in its queue until the znode is read.
+ * - Behind (`lapse`): its events are lost, because its queue overflowed, or a connection or a watch has ended.
+ * - Comparing (`compared`): its scan records the net changes, and then the gap. Events count again, so it ends live,
+ *   or behind if its queue has overflowed once more.
+ * - Unwanted (not `isWanted`): nobody watches it any more. It starts no scan, and waits for its removal.
+ */
 export class Root implements WatchRoot {
   readonly path: string;
   readonly depth: number;

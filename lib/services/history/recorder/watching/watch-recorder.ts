@@ -25,23 +25,22 @@ import { WatchReads } from './watch-reads';
 import { plainStatus, statusOfRoot, type WatchStatus } from './watch-status';
 
 /**
- * Records changes if no leader is followed: a watch reports which znode changed, and the console reads it. It has its own
- * session, because the live stream adds and removes watches in the shared one. It is in one of these states:
+ * Writes the history from ZooKeeper watches, while no recorder process follows the leader. A watch reports which znode
+ * changed, and the console reads it. It has its own session, because the live stream adds and removes watches in the shared one.
+ *
+ * - A root is a watched path with its depth: a user's watch, or a subtree from the recorder's settings. `Root` has its states.
+ * - The known tree has the last state that was read of each znode.
+ * - A gap is a time in which a root's events were lost. A scan then finds the net changes.
+ * - The complete time is the time up to which the history lacks no change.
+ *
+ * It is in one of these states:
  *
  * - Disconnected (no `scans`): it starts no reads and no writes.
  * - Preparing (`scans`, not `isReady`): each connection sets the watches again, and gives each loaded root a gap.
  * - First walk (`isFirstWalk`): the known tree does not continue the history, so it is filled from scratch. Nothing is
- *   written until a user's root is loaded, or all subtrees of the recorder are.
+ *   written until a user's root is loaded, or all configured subtrees are.
  * - Running (`isReady`, after any first walk): it reads, scans and writes. If a read times out, it prepares again.
  * - Stopped (`isStopped`): final.
- *
- * A root is a watched path with its depth. Each root is in one of these states:
- *
- * - Starting (not `isLoaded`): its first scan fills the known tree. Only events are changes. Then it is live.
- * - Live (no `gap`): each event waits in its queue until the znode is read.
- * - Behind (`lapse`): its events are lost, because its queue overflowed, or a connection or a watch has ended.
- * - Comparing (`compared`): its scan records the net changes, and then the gap. Events count again, so it ends live,
- *   or behind if its queue has overflowed once more.
  *
  * Invariants:
  *
