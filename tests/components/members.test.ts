@@ -76,6 +76,8 @@ test('a follower that was probed just before the leader counts as in sync', () =
   const zxid = '0x500000009';
   expect(lagOfMember({ zxid, lag: null }, newest)).toEqual({ kind: 'inStep' });
   expect(lagOfMember({ zxid, lag: { ms: 40, atLeast: false } }, newest)).toEqual({ kind: 'inStep' });
+  // A lower bound does not show that the lag is short.
+  expect(lagOfMember({ zxid, lag: { ms: 40, atLeast: true } }, newest)).toMatchObject({ kind: 'behind' });
   expect(lagOfMember({ zxid, lag: { ms: 4_000, atLeast: false } }, newest)).toEqual({
     kind: 'behind',
     by: 2n,

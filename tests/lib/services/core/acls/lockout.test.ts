@@ -20,6 +20,7 @@ describe('permissions that the console would lose', () => {
 
   test('those that no entry grants to it', () => {
     expect(permissionsLostUnder([entry('world', 'anyone', permissions.READ)], me)).toEqual(['ADMIN']);
+    expect(permissionsLostUnder([entry('world', 'anyone', permissions.ADMIN)], me)).toEqual(['READ']);
     expect(permissionsLostUnder([entry('digest', digestId('ops', 'other'))], me)).toEqual(['ADMIN', 'READ']);
     expect(permissionsLostUnder([entry('world', 'someone')], me)).toEqual(['ADMIN', 'READ']);
   });
