@@ -165,13 +165,14 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
 
   test('a browser that reconnects gets each missed event once', async () => {
     await create('/resume');
-    const one = await browser();
+    const [one, witness] = [await browser(), await browser()];
+    await witness.watch([{ path: '/resume', mode: 'subtree' }]);
     await one.watch([{ path: '/resume', mode: 'subtree' }]);
     await create('/resume/seen');
     await one.first('znode', (data) => data.path === '/resume/seen');
     one.close();
     for (const name of ['a', 'b', 'c']) await create(`/resume/${name}`);
-    await new Promise((resolve) => setTimeout(resolve, 300));
+    await witness.first('znode', (data) => data.path === '/resume/c');
     const again = await browser(kind, one.lastEventId);
     expect(again.messages[0]!.data).toMatchObject({ resumed: true, stream: one.messages[0]!.data.stream });
     await again.first('znode', (data) => data.path === '/resume/c');
