@@ -162,7 +162,8 @@ const conflictTexts = {
 
 /** What a dry run would have changed by now. */
 interface DryRun {
-  readonly created: Set<string>;
+  /** The created znodes and their parents. */
+  readonly existing: Set<string>;
   /** The number of each znode's deleted children. */
   readonly deletedChildren: Map<string, number>;
 }
@@ -186,9 +187,9 @@ async function apply(
   }
   if (line.op === 'create' && dry !== null) {
     const parent = parentPath(path);
-    if (!dry.created.has(parent) && (await readLiveZnode(client, parent)) === null)
+    if (!dry.existing.has(parent) && (await readLiveZnode(client, parent)) === null)
       return 'its parent does not exist';
-    dry.created.add(path);
+    dry.existing.add(parent).add(path);
   }
   if (dry === null) await sendPlannedWrite(client, path, line);
   return null;
@@ -249,7 +250,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
     out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
   const cluster = openClusterClient(options, isDry);
-  const dry: DryRun | null = isDry ? { created: new Set(), deletedChildren: new Map() } : null;
+  const dry: DryRun | null = isDry ? { existing: new Set(), deletedChildren: new Map() } : null;
   let [done, skipped, broken] = [0, 0, 0];
   try {
     const access = await accessOf(file, root, cluster);
