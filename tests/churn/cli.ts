@@ -44,7 +44,7 @@ Memory rises at first without a leak, and resident memory varies from minute to 
 
 const [probes, sink] = [await tempDir('churn'), await startAlertSink()];
 const ensemble = await MixedEnsemble.start({ kinds: ['zoodeck', 'zoodeck', 'zoodeck'], tickMs: 2_000 });
-const singles = await Promise.all([startMember('zoodeck'), startMember('zoodeck')]);
+const singles = [await startMember('zoodeck'), await startMember('zoodeck')];
 const spare = await startMember('zoodeck');
 const clusters = [ensemble.members, ...singles.map((member) => [member])].map((members, index) => ({
   id: `c${index}`,

@@ -11,7 +11,7 @@ import { chooseAction } from './znode-menu';
 let stage: Stage;
 let writer: Writer;
 beforeAll(async () => {
-  const members = await Promise.all([startMember('zoodeck'), startMember('zoodeck')]);
+  const members = [await startMember('zoodeck'), await startMember('zoodeck')];
   writer = new Writer(members[0]!.port);
   const config = [
     'clusters:',

@@ -74,9 +74,6 @@ async function member(kind: ServerKind = 'zoodeck', options?: MemberOptions): Pr
   return started;
 }
 
-/** Servers that start in the same millisecond issue the same session ids, and the console can take them for one. */
-const twoMembers = async (kind?: ServerKind) => [await member(kind), await member(kind)] as const;
-
 async function forwardTo({ port }: Member): Promise<TcpProxy> {
   const proxy = await startTcpProxy(port);
   onTestFinished(() => proxy.stop());
@@ -89,6 +86,13 @@ async function fill({ port }: Member, isClosed = false): Promise<void> {
     await client.create(path, Buffer.from('text'), openAcl, 'persistent');
   if (isClosed) await client.setACL('/', [{ perms: permissions.ALL, scheme: 'ip', id: '192.0.2.1' }], -1);
   await client.close();
+}
+
+/** Call this in turn. Servers that start or create `/app` in the same millisecond look like one, or like a copy. */
+async function filledMember(kind?: ServerKind, isClosed = false): Promise<Member> {
+  const started = await member(kind);
+  await fill(started, isClosed);
+  return started;
 }
 
 async function copyOf(original: Member): Promise<Member> {
@@ -153,8 +157,7 @@ describe('another address', () => {
   test.each(['zoodeck', 'apache', 'apache 3.4'] as const)(
     'a standalone %s keeps its schedules and undo behind a port-forward, and another one under its id gets none',
     async (kind) => {
-      const [own, other] = await twoMembers(kind);
-      await Promise.all([fill(own, true), fill(other)]);
+      const [own, other] = [await filledMember(kind, true), await filledMember(kind)];
       await start([cluster('main', [own.port])]);
       await setUp('main');
       await reload({ clusters: [cluster('main', [(await forwardTo(own)).port])] });
@@ -190,8 +193,7 @@ describe('another address', () => {
   );
 
   test('a name for the IP address changes one row, even if the member has restarted', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     await start([cluster('main', [own.port])]);
     await setUp('main');
     const named = { ...cluster('main', []), members: [{ host: 'localhost', port: own.port }] };
@@ -201,8 +203,7 @@ describe('another address', () => {
   });
 
   test('an address that does not answer raises a problem, which ends when the member is recognized', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     await start([cluster('main', [own.port])], guarding('main'));
     await setUp('main');
     const proxy = await forwardTo(own);
@@ -224,8 +225,7 @@ describe('another address', () => {
   ] as const)(
     'a restored copy asks, and the answer "%s" is audited and survives a restart',
     async (given, after) => {
-      const own = await member();
-      await fill(own);
+      const own = await filledMember();
       await start([cluster('main', [own.port])], guarding('main'));
       await setUp('main');
       const moved = [cluster('main', [(await copyOf(own)).port])];
@@ -247,8 +247,7 @@ describe('another address', () => {
   );
 
   test('a job can be undone under another id, after its first id has gone to another ensemble', async () => {
-    const [own, other] = await twoMembers();
-    await Promise.all([fill(own), fill(other)]);
+    const [own, other] = [await filledMember(), await filledMember()];
     await start([cluster('main', [own.port])]);
     await recognized('main');
     const job = await run(await plan({ kind: 'deleteTree', paths: ['/app'] }, 'main'), 'app');
@@ -267,8 +266,7 @@ describe('another address', () => {
 });
 
 test('a subtree can move to a path below its own in a restored copy, but not through a second entry', async () => {
-  const own = await member();
-  await fill(own);
+  const own = await filledMember();
   const ports = { copy: (await copyOf(own)).port, second: (await forwardTo(own)).port };
   const others = Object.entries(ports).map(([id, port]) => cluster(id, [port], { chroot: '/app' }));
   await start([cluster('main', [own.port]), ...others]);
@@ -282,8 +280,7 @@ describe('masks and approval rules', () => {
   test.each([false, true])(
     'apply to a second entry with another address and a chroot (closed root: %s)',
     async (isClosed) => {
-      const [own, other] = await twoMembers();
-      await Promise.all([fill(own, isClosed), fill(other, isClosed)]);
+      const [own, other] = [await filledMember('zoodeck', isClosed), await filledMember('zoodeck', isClosed)];
       const second = cluster('second', [(await forwardTo(own)).port], { chroot: '/app' });
       await start(
         [cluster('orders', [own.port]), second, cluster('other', [other.port])],
@@ -309,8 +306,7 @@ describe('masks and approval rules', () => {
   });
 
   test('do not apply to a copy that runs beside the original', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     const first = cluster('orders', [own.port]);
     await start([first], guarding('orders'));
     await reload({ clusters: [first, cluster('staging', [(await copyOf(own)).port])] });
@@ -319,8 +315,7 @@ describe('masks and approval rules', () => {
   });
 
   test('do not reach a copy through an upgrade while the original is stopped', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     const clusters = [
       cluster('orders', [own.port]),
       cluster('app', [own.port], { chroot: '/app' }),
@@ -340,8 +335,7 @@ describe('masks and approval rules', () => {
   });
 
   test('leave a new copy when the original returns, although nobody opens it', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     const proxy = await forwardTo(own);
     const first = [cluster('orders', [proxy.port]), cluster('app', [proxy.port], { chroot: '/app' })];
     await start(first, guarding('orders'));
@@ -364,8 +358,7 @@ describe('masks and approval rules', () => {
   test.each(['its members', 'a person'])(
     'of an entry that has never connected hold until the answer of %s',
     async (who) => {
-      const [own, other] = await twoMembers();
-      await Promise.all([fill(own), fill(other)]);
+      const [own, other] = [await filledMember(), await filledMember()];
       const proxy = await forwardTo(own);
       proxy.refuse(true);
       const second = cluster('second', [own.port], { chroot: '/app' });
@@ -398,8 +391,7 @@ describe('masks and approval rules', () => {
   );
 
   test('of a later entry that cannot connect reach only the entries at its address', async () => {
-    const [own, other] = await twoMembers();
-    await Promise.all([fill(own), fill(other)]);
+    const [own, other] = [await filledMember(), await filledMember()];
     const proxy = await forwardTo(own);
     const earlier = [cluster('first', [proxy.port]), cluster('other', [other.port])];
     await start(earlier, guarding('orders'));
@@ -414,8 +406,7 @@ describe('masks and approval rules', () => {
   });
 
   test('follow a cluster that is removed and added under another id and address', async () => {
-    const own = await member();
-    await fill(own);
+    const own = await filledMember();
     await start([], guarding('orders'));
     await form.add({ id: 'orders', connect: own.address });
     await setUp('orders');

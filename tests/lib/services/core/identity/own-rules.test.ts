@@ -155,6 +155,33 @@ test('an entry that has never connected protects new entries, and changes nothin
   });
 });
 
+test.each([
+  ['settles a copy that has served beside it', 1n, ['prod', 'second']],
+  ['leaves an unrelated ensemble in doubt until the next comparison', 2n, ['prod', 'second', 'other']],
+])('the answer that an unreached entry is a known ensemble %s', (_, ctime, masked) => {
+  const fleet = new Fleet(new Random(1));
+  fleet.add('prod', fleet.production, 'blocked.e0:2281');
+  fleet.add('second', fleet.production);
+  fleet.add('other', fleet.staging);
+  const reading = (session: bigint, createdAt: bigint) => ({
+    zxid: 9n,
+    sessions: [session],
+    peers: [],
+    endpoints: [],
+    landmarks: [{ path: '/app', czxid: 2n, ctime: createdAt }],
+    completeTo: 9n,
+  });
+  const evidence = new Map([
+    ['second', reading(1n << 40n, 1n)],
+    ['other', reading(2n << 40n, ctime)],
+  ]);
+  fleet.apply({ evidence });
+  expect(fleet.masked).toEqual(['prod', 'second', 'other']);
+  const { identity } = fleet.records.find(({ id }) => id === 'second')!;
+  fleet.apply({ answer: { id: 'prod', identity, isSame: true } });
+  expect(fleet.masked).toEqual(masked);
+});
+
 test('many unreachable entries do not displace the one with the mask', () => {
   const fleet = new Fleet(new Random(1));
   for (let count = 0; count < 30; count += 1) fleet.add(`down${count}`, fleet.staging, `down${count}:2181`);
