@@ -143,7 +143,8 @@ export const locks = {
   cancel: 'Stop search',
   found: '{count, plural, =0 {Nothing found} one {# found} other {# found}}',
   foundSoFar: '{count, plural, =0 {None in the part that was read} other {# in the part that was read}}',
-  scanMissing: 'The znode does not exist. Check the path.',
+  scanMissing:
+    'The znode does not exist. Check the path. If it was a container, ZooKeeper may have removed it when it became empty.',
   foundNone: 'No locks, elections or queues were found.',
   holders: 'Holders',
   waiting: 'Waiting',

@@ -135,7 +135,7 @@ export const locks: Translation<typeof source> = {
   cancel: '停止搜索',
   found: '{count, plural, =0 {未找到结果} other {找到 # 个}}',
   foundSoFar: '{count, plural, =0 {已读取的部分中未找到} other {已读取的部分中找到 # 个}}',
-  scanMissing: '节点不存在，请检查路径。',
+  scanMissing: '节点不存在，请检查路径。如果它是容器节点，可能在变空后已被 ZooKeeper 自动删除。',
   foundNone: '未找到锁、选举或队列。',
   holders: '持有者',
   waiting: '等待中',
