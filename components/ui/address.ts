@@ -3,7 +3,7 @@
 import { usePathname, useSearchParams } from 'next/navigation';
 import { useMemo, useRef, useSyncExternalStore } from 'react';
 import { basePath } from '@/lib/queries/paths';
-import { addressChanges } from './address-changes';
+import { addressChanges, pendingPage } from './address-changes';
 
 /**
  * Returns the query of the page's address, and renders again only if one of `keys` changes. By default that is any key.
@@ -26,6 +26,15 @@ export function useAddressQuery(keys?: readonly string[]): URLSearchParams {
   };
   const query = useSyncExternalStore(addressChanges.subscribe, read, ofRouter);
   return useMemo(() => new URLSearchParams(query), [query]);
+}
+
+/**
+ * Returns a check of whether the user is still on this page, and has not clicked a link to another. Slow work asks
+ * before it opens its result, because a newer navigation cancels the user's.
+ */
+export function useIsStaying(): () => boolean {
+  const page = usePathname();
+  return () => isAt(page) && (pendingPage.get() ?? page) === page;
 }
 
 /** A page's path is `/` also where the address has only the base path. */

@@ -227,6 +227,34 @@ test('other programs on 2181 and 3000 move the console and the bundled ensemble,
   expect(await clustersOf(console.url)).toEqual(['local 127.0.0.1:2281']);
 });
 
+/** Holds the browser's matching requests until the returned function is called. */
+async function hold(matches: (url: URL) => boolean): Promise<() => void> {
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(matches, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+test.each(['Start', 'Open tree'])(
+  'after %s, a link that is clicked while the new cluster loads is followed',
+  async (name) => {
+    const own = await startMember('zoodeck', { port: 2181 });
+    cleanups.push(() => own.stop());
+    await page.goto((await start()).url);
+    const releaseCluster = await hold(
+      ({ pathname, searchParams }) => pathname === '/api/clusters' && searchParams.has('id'),
+    );
+    const releasePage = await hold(({ pathname }) => /^\/c\/.*\/watches$/.test(pathname));
+    await button(name).click();
+    await page.getByRole('link', { name: 'Watches', exact: true }).click();
+    releaseCluster();
+    await page.getByRole('button', { name: /switch/i }).waitFor();
+    releasePage();
+    await page.waitForURL(/\/c\//);
+    expect(page.url()).toMatch(/\/watches$/);
+  },
+);
+
 test('members whose folder is in use, or whose file is the user’s own, do not move', async () => {
   const { url } = await start();
   await api(url, 'settings/bundled/stop', 'POST');

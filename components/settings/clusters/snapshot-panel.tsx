@@ -5,6 +5,7 @@ import { FileUp, HardDrive, X } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useRef, useState, type DragEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import { useIsStaying } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { AlertDialog } from '@/components/ui/dialog';
@@ -26,6 +27,7 @@ export function SnapshotPanel({ clusters, block }: ManagedClustersResponse) {
   const t = useTranslations('snapshot.upload');
   const { locale } = useDisplay();
   const [router, client] = [useRouter(), useQueryClient()];
+  const isStaying = useIsStaying();
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   const [isTooLarge, setTooLarge] = useState(false);
@@ -33,7 +35,8 @@ export function SnapshotPanel({ clusters, block }: ManagedClustersResponse) {
   const open = clusters.find(({ source }) => source === 'snapshot');
   if (open?.readOnly === false || (block === 'turnedOff' && open === undefined)) return null;
   const show = async (): Promise<void> => {
-    if (await preloadCluster(client, snapshotId)) router.push(pagePaths.overview(snapshotId));
+    if ((await preloadCluster(client, snapshotId)) && isStaying())
+      router.push(pagePaths.overview(snapshotId));
   };
   const send = (file: File | undefined): void => {
     if (file === undefined || upload.isPending) return;

@@ -3,6 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
+import { useIsStaying } from '@/components/ui/address';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
@@ -51,13 +52,13 @@ function StoppedCard({ bundled, starting }: StoppedCardProps) {
   const { kind, state, mayMove, hasData, connect, cluster } = bundled;
   const t = useTranslations('connect.bundled');
   const [router, client] = [useRouter(), useQueryClient()];
+  const isStaying = useIsStaying();
   const isStarting = starting.isPending || state === 'starting';
   const start = async (): Promise<void> => {
-    const from = location.pathname;
     // The promise also settles if the first cluster has replaced the frame, and with it this component.
     if ((await starting.mutateAsync().catch(() => null)) === null) return;
     const isVisible = await preloadCluster(client, cluster);
-    if (isVisible && location.pathname === from) router.push(pagePaths.overview(cluster));
+    if (isVisible && isStaying()) router.push(pagePaths.overview(cluster));
   };
   const where = () => <Addresses connect={connect} />;
   return (

@@ -4,6 +4,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useIsStaying } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
 import { StateIcon } from '@/components/ui/cluster-state';
 import { ErrorNote } from '@/components/ui/states';
@@ -35,6 +36,7 @@ function useFacts({ product, version, roles, znodes }: LocalEnsemble): string {
 export function LocalEnsembleCard({ ensemble, isPrimary, onCheck }: LocalEnsembleCardProps) {
   const t = useTranslations('connect.local');
   const [router, client] = [useRouter(), useQueryClient()];
+  const isStaying = useIsStaying();
   const save = useClusterSave(null);
   const [isLeaving, setLeaving] = useState(false);
   const facts = useFacts(ensemble);
@@ -46,7 +48,7 @@ export function LocalEnsembleCard({ ensemble, isPrimary, onCheck }: LocalEnsembl
     if (added === null) return;
     setLeaving(true);
     const isVisible = await preloadCluster(client, added.id);
-    router.push(isVisible ? pagePaths.tree(added.id) : pagePaths.clusterSettings());
+    if (isStaying()) router.push(isVisible ? pagePaths.tree(added.id) : pagePaths.clusterSettings());
   };
   const action = isServing ? (
     <Button

@@ -3,7 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useLocale, useTranslations } from 'use-intl';
-import { useAddressQuery } from '@/components/ui/address';
+import { useAddressQuery, useIsStaying } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -65,6 +65,7 @@ function FileSteps({ cluster, path }: { readonly cluster: ManagedCluster; readon
   const readable = useReadablePath();
   const router = useRouter();
   const client = useQueryClient();
+  const isStaying = useIsStaying();
   const reload = useReload();
   const hasFile = typeof useConfigurationStatus().data?.file === 'string';
   const isInFile = cluster.source === 'file';
@@ -81,7 +82,7 @@ function FileSteps({ cluster, path }: { readonly cluster: ManagedCluster; readon
       onSuccess: ({ invalid }) => {
         if (invalid !== null) return;
         forgetReads(client, id);
-        router.push(pagePaths.tree(id, path));
+        if (isStaying()) router.push(pagePaths.tree(id, path));
       },
     });
   return (

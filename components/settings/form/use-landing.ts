@@ -3,6 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
+import { useIsStaying } from '@/components/ui/address';
 import { useToast } from '@/components/ui/toast';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -17,12 +18,14 @@ export function useLanding(
   const router = useRouter();
   const client = useQueryClient();
   const toast = useToast();
+  const isStaying = useIsStaying();
   return async ({ id, label }) => {
     forgetReads(client, id);
     const opensTree = (isNew || path !== undefined) && (await preloadCluster(client, id));
     // Back must not return to a form whose credentials are saved.
-    if (opensTree) return router[path === undefined ? 'push' : 'replace'](pagePaths.tree(id, path));
+    if (opensTree && isStaying())
+      return router[path === undefined ? 'push' : 'replace'](pagePaths.tree(id, path));
     toast({ tone: 'good', title: t(isNew ? 'add.done' : 'edit.done', { name: label }) });
-    router.push(pagePaths.clusterSettings());
+    if (isStaying()) router.push(pagePaths.clusterSettings());
   };
 }
