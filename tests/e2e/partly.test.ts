@@ -8,6 +8,7 @@ import { connectTo } from '../support/connect';
 import type { RunningConsole } from '../support/console';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { openPageAs, startWithLogin } from './people';
+import { collectBodies } from './reply-bodies';
 
 /** Tests the tree for a user whose roles grant only /app/orders. Everything else has the word xmark in its name or value. */
 
@@ -40,11 +41,7 @@ const row = (page: Page, name: string) =>
 
 test('the tree opens on the permitted subtree, and shows changes only from there', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
-  const answers: Promise<string>[] = [];
-  page.on('response', (response) => {
-    const isText = /json|event-stream/.test(response.headers()['content-type'] ?? '');
-    if (isText && !response.url().includes('/events')) answers.push(response.text().catch(() => ''));
-  });
+  const bodies = collectBodies(page);
   await page.goto(address());
   await row(page, 'items').waitFor();
   expect((await rows(page)).map((text) => text.split('\n')[0])).toEqual(['/', 'app', 'orders', 'items']);
@@ -54,7 +51,9 @@ test('the tree opens on the permitted subtree, and shows changes only from there
   await create('/app/orders/later');
   await row(page, 'later').waitFor();
   expect(await page.locator('body').innerText()).not.toContain('xmark');
-  expect((await Promise.all(answers)).join()).not.toContain('xmark');
+  const answers = (await bodies()).map(({ text }) => text).join();
+  expect(answers).toContain('"items"');
+  expect(answers).not.toContain('xmark');
   expect(faults).toEqual([]);
   await close();
 });

@@ -8,6 +8,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { navigate } from './navigation';
 import { loadSample, pageNames, pageUrl } from './pages';
+import { collectBodies } from './reply-bodies';
 
 // The secrets of the console and its members must not appear in any response, page, cookie, file or log line.
 const secrets = {
@@ -92,13 +93,7 @@ async function askEverything(kind: string, address: string): Promise<void> {
 
 test('D6: no password of the console or of a member reaches a browser, a file or the log', async () => {
   const { page, close } = await openPage(browser, {}, [/./]);
-  const bodies: Promise<void>[] = [];
-  page.on('response', (response) => {
-    const type = response.headers()['content-type'] ?? '';
-    if (type.includes('event-stream')) return;
-    const read = response.text().catch(() => '');
-    bodies.push(read.then((text) => search(response.url(), text)));
-  });
+  const bodies = collectBodies(page);
   for (const { kind, address } of members) {
     await loadSample(console.url, kind);
     for (const name of pageNames) {
@@ -115,7 +110,7 @@ test('D6: no password of the console or of a member reaches a browser, a file or
   }
   for (const name of ['clusters', 'console', 'health', 'health/ready', 'metrics'])
     search(name, await (await fetch(`${console.url}/api/${name}`)).text());
-  await Promise.all(bodies);
+  for (const { url, text } of await bodies()) search(url, text);
   search('storage', await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }])));
   search('cookies', JSON.stringify(await page.context().cookies()));
   await close();
