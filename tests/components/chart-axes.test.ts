@@ -11,7 +11,7 @@ import {
 } from '@/components/metrics/chart-data';
 import { matchingKeys, parseChartedKeys } from '@/components/metrics/charted-keys';
 import { combined, markGroups, reportingMembers, slowestLine } from '@/components/metrics/summary-data';
-import { axisLabel, valueAxis, valueText } from '@/components/metrics/value-axis';
+import { axisLabel, axisOf, valueAxis, valueText } from '@/components/metrics/value-axis';
 import { parseZoom, zoomBetween, zoomText } from '@/components/metrics/zoom';
 import { windowOf, type MetricsResponse } from '@/lib/api/metrics';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
@@ -176,4 +176,17 @@ test('the current values exclude members that are down, paused or without a lead
   ] as const;
   const members = states.map(({ name }) => ({ name, series: { connections: [7, null] } }));
   expect(reportingMembers(members, states).map(({ name }) => name)).toEqual(['serving']);
+});
+
+test('an axis reaches the top of a line’s band', () => {
+  const line = {
+    label: 'zk1',
+    color: 'red',
+    values: [4, 5],
+    band: [
+      [1, 2],
+      [90, null],
+    ],
+  } as const;
+  expect(axisOf([line], 'ms').ticks).toEqual([0, 50, 100]);
 });

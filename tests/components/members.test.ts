@@ -111,6 +111,11 @@ test('a member that is not serving shows as restarting only during its own resta
   expect((['serving', 'unknown', 'down'] as const).map(silent)).toEqual(['unreached', 'unreached', 'down']);
 });
 
+test.each(['leader', 'follower', 'observer', 'standalone'] as const)(
+  'a member that serves as %s again shows that role during its restart step',
+  (role) => expect(memberStateOf(member('a', role), { restart: restartOf('a'), problems: [] })).toBe(role),
+);
+
 describe('the ensemble diagram', () => {
   const counts = Array.from({ length: picturedMax }, (_, index) => index + 1);
   test.each(counts)('keeps %i members apart on a phone, and off the leader’s label', (count) => {

@@ -114,6 +114,11 @@ describe('visible rows', () => {
     );
   });
 
+  test.each(['/dubbo/OrderS', '/dubbo/orders', 'ORDERS'])('the filter %s ignores case', (text) => {
+    const tree = input({ dubbo: { OrderService: {}, UserService: {} } }, []);
+    expect(nodes(rowsOf(tree, text)).map(({ path }) => path)).toEqual(['/', '/dubbo', '/dubbo/OrderService']);
+  });
+
   test('a collapsed ancestor hides its matches, and a deleted match leaves a loaded folder', () => {
     const found = foundZnodesOf(['/a/x', '/b/x']);
     const filter = { text: 'x', clock: utcClock, found, closed: new Set(['/a']) };

@@ -35,7 +35,7 @@ interface Cached {
 const cached = perCluster('availability', (_: ClusterSettings): Cached => ({ last: null }), 'forget');
 
 /** A member in a restart loop gives no fault tolerance, even if it is running right now. */
-function withoutUnsteady(found: Availability, now: number): Availability {
+export function withoutUnsteady(found: Availability, now: number): Availability {
   const { quorum, members } = found;
   const rows = members.map(({ row }) => row);
   const unsteady = members.filter(

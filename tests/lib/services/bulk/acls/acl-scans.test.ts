@@ -101,6 +101,9 @@ test('a scan that stops at its limit, or cannot read a znode, does not conclude 
   expect(verdictOf({ ...view, findings })).toBe('unread');
   const allRead = { ...findings, aclUnread: none, childrenUnread: none };
   expect(verdictOf({ ...view, findings: allRead })).toBe('protected');
+  const one = { znodes: 1, starts: 1, paths: ['/app/shut'] };
+  for (const unread of [{ aclUnread: one }, { childrenUnread: one }])
+    expect(verdictOf({ ...view, findings: { ...allRead, ...unread } })).toBe('unread');
   expect(verdictOf({ ...view, findings: allRead, state: 'stopped' })).toBe('unread');
   const missing = await callRoute(scans.POST, 'POST', 'owner', { headers: ops, body: { path: '/none' } });
   expect(missing.status).toBe(404);

@@ -145,6 +145,14 @@ test('the rate of requests leaves out the console, and is unknown across its res
   });
 });
 
+test('the rate of requests is not negative if the console counted one before the member did', () => {
+  const rows = [0, 1].map((index): SampleRow => ({
+    ...{ at: index * 10_000, member: 'zk1' },
+    sample: { packetsReceived: index * 20, ownRequests: index * 21 },
+  }));
+  expect(seriesOf(rows, gridOf(10_000, 10_000, 10_000), 25_000).receivedPerSecond).toEqual([0]);
+});
+
 test('a sparse percentile appears when the member has counted enough requests', () => {
   const rows = [0, 15, 99, 100].map((updateCount, index): SampleRow => ({
     ...{ at: index * 10_000, member: 'zk1' },

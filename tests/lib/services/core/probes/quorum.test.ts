@@ -10,6 +10,7 @@ import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-ro
 import type { MemberSources } from '@/lib/services/core/probes/observations';
 import { listFromConf, mayHaveRejoined } from '@/lib/services/core/probes/own-list';
 import { availabilityOf, quorumView } from '@/lib/services/core/probes/quorum';
+import { withoutUnsteady } from '@/lib/services/core/probes/quorum-now';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** Derives the voters, the members that are up and the failure tolerance from the probes and /zookeeper/config. */
@@ -387,4 +388,18 @@ describe('parsing the configuration', () => {
     expect(tolerableFailures(grouped, ['1', '2', '4', '5'])).toBe(0);
     expect(tolerableFailures(three, ['1', '2', '3'])).toBe(1);
   });
+});
+
+test('a restart loop costs a voter’s fault tolerance, and an observer’s costs none', () => {
+  const canLose = (looping: string) => {
+    const all = members(
+      ...(['leader', 'follower', 'follower', 'observer'] as const).map((role) => reading(role)),
+    );
+    const starts = [100, 400, 700];
+    const sources = all.map((one) =>
+      one.member.host === looping ? { ...one, row: { ...one.row, starts } } : one,
+    );
+    return withoutUnsteady(availabilityOf(sources, withObserver), 1_000).quorum.canLose;
+  };
+  expect(['none', 'zk2', 'zk4'].map(canLose)).toEqual([1, 0, 1]);
 });

@@ -85,6 +85,15 @@ test('a flag that is as before is no difference, unless it is masked', async () 
   expect(await znodes()).toMatchObject([{ preview: { omitted: 'masked' } }]);
 });
 
+test('a new value does not hide a new ACL', async () => {
+  await read();
+  await client.setACL('/config/a', [...openAcl, ...closedAcl], -1);
+  await Promise.all([set('/config/a', 'new'), set('/config/b/c', 'new')]);
+  await recorded();
+  const rows = (await znodes()).map(({ kind, path, hasOtherAcl }) => `${kind} ${path} ${hasOtherAcl}`);
+  expect(rows.toSorted()).toEqual(['set /config/a true', 'set /config/b/c false']);
+});
+
 test('a search finds nothing in a value that is masked, or that the console may no longer read', async () => {
   await Promise.all([set('/config/a', 'hunter2'), set('/config/b/c', 'hunter3')]);
   await recorded();
