@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { openAcl } from '@/lib/protocol/data';
 import { loadConfig } from '@/server/config/load';
+import { findVoterLists } from '@/server/quorum/voter-lists';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { fourLetter } from '../support/four-letter';
 import { renderChart } from '../support/helm';
@@ -81,6 +82,8 @@ async function stop(...ids: number[]): Promise<void> {
 }
 
 const loseVolume = (id: number) => rmSync(volumeOf(id), { recursive: true });
+const savedVoters = (id: number) =>
+  findVoterLists(readFileSync(path.join(volumeOf(id), 'version-2/lastVoters'), 'utf8'));
 const srvr = (id: number) => fourLetter(portsOf(id)[0], 'srvr').catch(String);
 const logs = (id: number, sentence: string) =>
   expect.poll(() => running.get(id)!.output(), long).toContain(sentence);
@@ -178,6 +181,8 @@ test('old volumes of removed members elect no leader, and a member refuses to go
   await stop(1);
   (await install(2))(1, 2);
   await serve(1, 2);
+  // A member serves while it saves the new list. If it is killed before that ends, it still requires the earlier one.
+  await expect.poll(() => savedVoters(1), long).toEqual([[1, 2]]);
   await stop(1, 2);
   one(1);
   await serve(1);
