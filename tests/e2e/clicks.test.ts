@@ -5,6 +5,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { Random } from '../sim/random';
 import { countRenders, takeRenders } from '../support/renders';
 import { everydayStage } from './everyday-stage';
+import { holdRequests } from './held-requests';
 import { replaceValue, valueText } from './pages';
 
 // What an everyday click costs, in requests and renders. `npm run bench -- console --figure feel` has the times.
@@ -68,15 +69,8 @@ async function click(page: Page, path: string): Promise<void> {
 }
 
 /** Holds back the replies about a znode or folder, so that a test sees what the page shows without them. */
-async function hold(page: Page, path: string): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(
-    (url) => url.pathname.includes('/api/') && url.searchParams.get('path') === path,
-    (route) => released.then(() => route.continue()),
-  );
-  return release;
-}
+const hold = (page: Page, path: string) =>
+  holdRequests(page, (url) => url.pathname.includes('/api/') && url.searchParams.get('path') === path);
 
 describe('a click on a small znode', () => {
   test('sends one request, and does not wait for it', async () => {

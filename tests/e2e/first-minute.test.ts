@@ -16,6 +16,7 @@ import { root, startMember } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { axeFaultsLightAndDark } from './axe';
+import { holdRequests } from './held-requests';
 
 // `npm start` with the default ports, beside whatever a developer already runs on them.
 
@@ -227,24 +228,17 @@ test('other programs on 2181 and 3000 move the console and the bundled ensemble,
   expect(await clustersOf(console.url)).toEqual(['local 127.0.0.1:2281']);
 });
 
-/** Holds the browser's matching requests until the returned function is called. */
-async function hold(matches: (url: URL) => boolean): Promise<() => void> {
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(matches, (route) => released.then(() => route.continue()));
-  return release;
-}
-
 test.each(['Start', 'Open tree'])(
   'after %s, a link that is clicked while the new cluster loads is followed',
   async (name) => {
     const own = await startMember('zoodeck', { port: 2181 });
     cleanups.push(() => own.stop());
     await page.goto((await start()).url);
-    const releaseCluster = await hold(
+    const releaseCluster = await holdRequests(
+      page,
       ({ pathname, searchParams }) => pathname === '/api/clusters' && searchParams.has('id'),
     );
-    const releasePage = await hold(({ pathname }) => /^\/c\/.*\/watches$/.test(pathname));
+    const releasePage = await holdRequests(page, ({ pathname }) => /^\/c\/.*\/watches$/.test(pathname));
     await button(name).click();
     await page.getByRole('link', { name: 'Watches', exact: true }).click();
     releaseCluster();
