@@ -26,7 +26,7 @@ export const interfaceOf = (module: Module, name: string): string =>
 export const hostsOf = (module: Module): string[] =>
   [11, 12, 13].map((host) => `10.20.${moduleNames.indexOf(module) + 1}.${host}`);
 
-const znode = (path: string, value: unknown = '', owner?: string): CompanyZnode => ({
+export const znode = (path: string, value: unknown = '', owner?: string): CompanyZnode => ({
   path,
   value:
     typeof value === 'string' || value === null || Buffer.isBuffer(value) ? value : JSON.stringify(value),
@@ -34,7 +34,10 @@ const znode = (path: string, value: unknown = '', owner?: string): CompanyZnode 
 });
 
 /** Dubbo sorts the parameters. */
-function urlName(base: string, parameters: Readonly<Record<string, string | number | boolean>>): string {
+export function urlName(
+  base: string,
+  parameters: Readonly<Record<string, string | number | boolean>>,
+): string {
   const pairs = Object.entries(parameters).map(([key, value]) => `${key}=${value}`);
   return encodeURIComponent(`${base}?${pairs.sort().join('&')}`);
 }
@@ -81,10 +84,17 @@ function dubboService(module: Module, name: string): CompanyZnode[] {
   ];
 }
 
-/** An instance as Curator's discovery stores it. */
-function instance(name: string, id: string, address: string, port: number, payload: object): CompanyZnode {
+/** An instance as Curator's discovery stores it. `fields` replace the defaults. */
+export function instance(
+  name: string,
+  id: string,
+  address: string,
+  port: number,
+  payload: object,
+  fields: object = {},
+): CompanyZnode {
   const rest = { registrationTimeUTC: startedAt + 123, serviceType: 'DYNAMIC', uriSpec: null };
-  const value = { name, id, address, port, sslPort: null, payload, ...rest };
+  const value = { name, id, address, port, sslPort: null, payload, ...rest, ...fields };
   return znode(`/services/${name}/${id}`, value, address);
 }
 

@@ -1,0 +1,73 @@
+import { MixedEnsemble } from '../support/ensemble-members';
+import { startForwarder } from '../support/relay';
+import { Clients } from './clients';
+import { Deployments } from './deployments';
+import { fill } from './fill';
+import { runLockJob } from './lock-job';
+import { modelOf, type Model } from './model';
+import { Partitions } from './partitions';
+import { jobWorkers } from './sizes';
+
+export interface StageOptions {
+  /** Multiplies the clients and the znodes. Defaults to 1. */
+  readonly scale?: number;
+  readonly seed?: number;
+  /** Allows all four-letter words. Stock members allow only `srvr`. */
+  readonly allowsAllWords?: boolean;
+}
+
+/** A company's ensemble at production's size, with its clients. `startStageConsole` adds a console. */
+export interface ProductionStage {
+  readonly model: Model;
+  readonly ensemble: MixedEnsemble;
+  /** The connection string with each member's own address. */
+  readonly members: string;
+  /** One address for all members. */
+  readonly balancer: string;
+  readonly clients: Clients;
+  readonly applications: Deployments;
+  readonly partitions: Partitions;
+  stop(): Promise<void>;
+}
+
+export async function startProductionStage(options: StageOptions = {}): Promise<ProductionStage> {
+  const model = modelOf(options.scale, options.seed);
+  const ensemble = await MixedEnsemble.start({
+    kinds: ['apache', 'apache', 'apache'],
+    isStock: true,
+    // The timing of Apache's zoo_sample.cfg.
+    tickMs: 2_000,
+    config: {
+      initLimit: 10,
+      syncLimit: 5,
+      ...(options.allowsAllWords === true && { '4lw.commands.whitelist': '*' }),
+    },
+    hostOf: (id) => `127.0.1.${id}`,
+  });
+  const addresses = ensemble.members.map(({ host, port }) => ({ host, port }));
+  const balancer = await startForwarder(addresses);
+  const clients = new Clients(addresses, model.clients);
+  const job = new AbortController();
+  const stop = async (): Promise<void> => {
+    job.abort();
+    await Promise.all([clients.close(), balancer.stop()]);
+    await ensemble.stop();
+  };
+  try {
+    await fill(clients, model);
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  for (const name of jobWorkers) void runLockJob(clients.of(name), name, job.signal);
+  return {
+    model,
+    ensemble,
+    members: ensemble.members.map(({ address }) => address).join(','),
+    balancer: `127.0.0.1:${balancer.port}`,
+    clients,
+    applications: new Deployments(model, clients),
+    partitions: new Partitions(model, clients),
+    stop,
+  };
+}
