@@ -7,6 +7,7 @@ export const slowFiles = {
     editing/model editing/stored-style pages/add-cluster pages/alerts pages/all-watches pages/audit
     pages/job-reviews pages/metrics pages/registry pages/reviews recovery/advice`,
   fuzz: 'fuzz',
+  'lib/access': 'prefix-patterns',
   'lib/archive': 'generation',
   'lib/config': 'live-settings',
   'lib/data': `
@@ -25,7 +26,8 @@ export const slowFiles = {
     jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered jobs/wide-parent
     transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
-    access/hidden-names databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
+    access/hidden-names access/name-prefixes
+    databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
     meter/overload parser-pool/limits probes/address-monitor probes/kept-readings probes/member-limits tasks`,
   'lib/services/ensemble': `
     agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling sessions/readings`,

@@ -33,7 +33,7 @@ export function useRefusal(
       if (isPast && writes.includes(permission)) return t('past');
       if (refusesChanges !== null && writes.includes(permission)) return t(refusesChanges);
       const isGranted =
-        scope === 'child' ? may.children(permission, path)?.size !== 0 : may[scope](permission, path);
+        scope === 'child' ? may.children(permission, path)?.isEmpty !== true : may[scope](permission, path);
       return isGranted ? null : t('notGranted', { right: permission });
     },
     [may, t, refusesChanges, isPast],

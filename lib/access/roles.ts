@@ -1,6 +1,7 @@
+import { ChildFilter } from './child-filter';
 import { dnKey, foldedName, shortNameOf } from './dn';
 import {
-  childName,
+  childPattern,
   patternMatchesPath,
   patternCoversSubtree,
   mayMatchDescendant,
@@ -109,19 +110,11 @@ export interface ClusterPermissions {
   below(right: RolePermission, path: string): boolean;
   /** Granted on some possible descendant, so the caller must be able to navigate through this znode. */
   leads(right: RolePermission, path: string): boolean;
-  /** The names of the children on or below which the permission is granted, or null for any name. */
-  children(right: RolePermission, path: string): ReadonlySet<string> | null;
+  /** The children on or below which the permission is granted, or null for any name. */
+  children(right: RolePermission, path: string): ChildFilter | null;
 }
 
-function childNames(patterns: readonly PathPattern[], path: string): ReadonlySet<string> | null {
-  const names = new Set<string>();
-  for (const pattern of patterns) {
-    const name = childName(pattern, path);
-    if (name === null) return null;
-    if (name !== undefined) names.add(name);
-  }
-  return names;
-}
+const noChildren = new ChildFilter([]);
 
 /** Merges roles and indexes them by permission. Users with the same roles can share the result. */
 export function permissionsOfRoles(roles: readonly Role[]): ClusterPermissions {
@@ -144,18 +137,15 @@ export function permissionsOfRoles(roles: readonly Role[]): ClusterPermissions {
     leads: (right, path) => some(right, (pattern) => mayMatchDescendant(pattern, path)),
     children(right, path) {
       const patterns = granted.get(right) ?? null;
-      if (patterns === null) return granted.has(right) ? null : new Set();
-      return childNames(patterns, path);
+      if (patterns === null) return granted.has(right) ? null : noChildren;
+      return ChildFilter.of(patterns.map((pattern) => childPattern(pattern, path)));
     },
   };
 }
 
-function intersect(
-  left: ReadonlySet<string> | null,
-  right: ReadonlySet<string> | null,
-): ReadonlySet<string> | null {
+function intersect(left: ChildFilter | null, right: ChildFilter | null): ChildFilter | null {
   if (left === null || right === null) return left ?? right;
-  return new Set([...left].filter((name) => right.has(name)));
+  return left.intersect(right);
 }
 
 /** A token may do no more than its owner, and no more than its own limits allow. */
@@ -203,5 +193,5 @@ export const noAccess: ClusterPermissions = {
   at: no,
   below: no,
   leads: no,
-  children: () => new Set(),
+  children: () => noChildren,
 };

@@ -1,4 +1,5 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import type { ChildFilter } from './child-filter';
 import type { ClusterPermissions } from './roles';
 
 /**
@@ -16,8 +17,8 @@ export interface Visibility {
   leads(path: string): boolean;
   /** Whether the znode's name is visible. */
   showsName(path: string): boolean;
-  /** The names of the children that are shown if they exist, or null for any name, as with a `*` in a role. */
-  children(path: string): ReadonlySet<string> | null;
+  /** The children that are shown if they exist, or null for any name, as with a `*` in a role. */
+  children(path: string): ChildFilter | null;
   /** Filters a list of children. Returns the same array if any name is visible. */
   visibleChildren(path: string, names: readonly string[]): readonly string[];
 }
@@ -54,13 +55,16 @@ export function visibilityOf(permissions: ClusterPermissions): Visibility {
   };
 }
 
+/** Returns the visible children if the roles name them all. Otherwise returns null: list them, and filter the list. */
+export function exactChildren(visibility: Visibility, path: string): readonly string[] | null {
+  return visibility.children(path)?.exactNames ?? null;
+}
+
 /** Returns the topmost visible znodes of a partly visible subtree, as far as the roles name them. They may not exist. */
 export function visibleRoots(visibility: Visibility, path: string): string[] {
   if (visibility.sees(path)) return [path];
-  const names = visibility.children(path);
-  return names === null
-    ? [path]
-    : [...names].flatMap((name) => visibleRoots(visibility, joinPath(path, name)));
+  const names = exactChildren(visibility, path);
+  return names === null ? [path] : names.flatMap((name) => visibleRoots(visibility, joinPath(path, name)));
 }
 
 /**
@@ -70,7 +74,7 @@ export function visibleRoots(visibility: Visibility, path: string): string[] {
 export function homePathOf(visibility: Visibility): string | null {
   let path = '/';
   while (!visibility.sees(path)) {
-    const [name, ...others] = visibility.children(path) ?? [];
+    const [name, ...others] = exactChildren(visibility, path) ?? [];
     if (name === undefined || others.length > 0) break;
     path = joinPath(path, name);
   }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import { accessPattern, accessPatternError } from '@/lib/access/path-pattern';
 import { grantedPermissions, rolePermissions } from '@/lib/access/permissions';
 import type { RuleScope, Role } from '@/lib/access/roles';
 import { clustersMax } from '@/lib/api/clusters';
@@ -121,8 +121,8 @@ const pattern = z
   .string()
   .max(10_000)
   .transform((text, context) => {
-    const fault = pathPatternError(text);
-    if (fault === null) return pathPattern(text);
+    const fault = accessPatternError(text);
+    if (fault === null) return accessPattern(text);
     context.addIssue({
       code: 'custom',
       message: `must be a path such as /app/orders/**: ${fault}`,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { pathPattern } from '@/lib/access/path-pattern';
+import { accessPattern } from '@/lib/access/path-pattern';
 import { fullAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
 import { homePathOf, visibilityOf, type Visibility } from '@/lib/access/visibility';
 import type { Grant } from '@/lib/api/clusters';
@@ -16,7 +16,7 @@ function permissionsOfGrants(grants: readonly Grant[]): ClusterPermissions {
       who: [],
       clusters: null,
       can: new Set(can),
-      paths: paths?.map(pathPattern) ?? null,
+      paths: paths?.map(accessPattern) ?? null,
     })),
   );
   permissionsByGrants.set(grants, permissions);

@@ -12,7 +12,7 @@ const secret = (what: string): Descriptions => ({
 
 const scope = (what: string): Descriptions => ({
   clusters: `Ids of the clusters that ${what} applies to; all clusters if omitted.`,
-  paths: `Path patterns that ${what} applies to, such as \`/app/**\`; the whole tree if omitted.`,
+  paths: `Path patterns that ${what} applies to, such as \`/app/order-*/**\`; the whole tree if omitted.`,
 });
 
 const certificate: Descriptions = {

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import * as oneSearch from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
-import { pathPattern } from '@/lib/access/path-pattern';
+import { accessPattern } from '@/lib/access/path-pattern';
 import { permissionsOfRoles } from '@/lib/access/roles';
 import { visibilityOf } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -81,8 +81,10 @@ async function plant(client: ZooKeeperClient, random: Random): Promise<string[]>
 
 function optionsOf(random: Random, paths: readonly string[]): TreeWalkOptions {
   const patterns = Array.from({ length: random.int(1, 4) }, () => {
-    const path = random.pick(paths).replace(/[^/]+/g, (name) => (random.chance(0.3) ? '*' : name));
-    return pathPattern(random.chance(0.5) && path !== '/' ? `${path}/**` : path);
+    const path = random
+      .pick(paths)
+      .replace(/[^/]+/g, (name) => (random.chance(0.3) ? `${name.slice(0, random.int(0, 2))}*` : name));
+    return accessPattern(random.chance(0.5) && path !== '/' ? `${path}/**` : path);
   });
   const role = { name: 'r', who: ['*'], clusters: null, paths: patterns, can: new Set(['read' as const]) };
   const [skipped, masked] = [random.pick(names), random.pick(names)];
@@ -149,7 +151,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
         chroot: '/top',
       }),
     };
-    const masked = [{ clusters: null, paths: [pathPattern('/search/*/7')] }];
+    const masked = [{ clusters: null, paths: [accessPattern('/search/*/7')] }];
     host = startServices(Object.values(clusters), undefined, { ...openAccess, masked });
     const { startProgram } = consoleHost();
     vi.spyOn(consoleHost(), 'startProgram').mockImplementation((name, ...rest) => {

@@ -10,7 +10,11 @@ export function matchesReadablePath(access: ClusterPermissions, path: string): b
   const step = (at: string, [name, ...rest]: readonly string[]): boolean => {
     if (name === undefined) return access.at('read', at) || access.leads('read', at);
     const shown = access.children('read', at);
-    if (shown !== null && name === '*') return [...shown].some((child) => step(joinPath(at, child), rest));
+    if (shown !== null && name === '*') {
+      // No role can name a child that ends with `*`, so it represents any child with the prefix.
+      const children = [...shown.literalNames, ...shown.prefixes.map((prefix) => `${prefix}*`)];
+      return children.some((child) => step(joinPath(at, child), rest));
+    }
     return (shown === null || shown.has(name)) && step(joinPath(at, name), rest);
   };
   return step('/', pathNames(path));

@@ -1,4 +1,4 @@
-import type { Visibility } from '@/lib/access/visibility';
+import { exactChildren, type Visibility } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import type { Acl, Stat } from '@/lib/protocol/data';
@@ -89,10 +89,14 @@ async function passThrough(
   place: WalkPosition,
   visibility: Visibility,
 ): Promise<Found> {
-  const names = visibility.children(place.path);
-  if (names !== null) return { place, node: null, children: [...names] };
+  const names = exactChildren(visibility, place.path);
+  if (names !== null) return { place, node: null, children: names };
   const listed = await readList(client, place.path);
-  return { place, node: null, children: typeof listed === 'string' ? [] : listed.children };
+  const children =
+    typeof listed === 'string'
+      ? (visibility.children(place.path)?.literalNames ?? [])
+      : visibility.visibleChildren(place.path, listed.children);
+  return { place, node: null, children };
 }
 
 function isAtDepth(place: WalkPosition, { depth }: TreeWalkOptions): boolean {

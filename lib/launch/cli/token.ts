@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import { accessPattern, accessPatternError } from '@/lib/access/path-pattern';
 import {
   grantedPermissions,
   rolePermissions,
@@ -76,7 +76,7 @@ export function limitsOf(
     const [, cluster = '', path = '/**'] = /^([^:]*)(?::(.*))?$/s.exec(text) ?? [];
     if (!clusters.includes(cluster))
       throw new StartupError(`There is no cluster "${cluster}". There are ${clusters.join(', ')}.`);
-    const fault = pathPatternError(path);
+    const fault = accessPatternError(path);
     if (fault !== null)
       throw new StartupError(`"${path}" is not a valid path, such as /app/orders/**: ${fault}.`);
     pathsByCluster.set(cluster, [...(pathsByCluster.get(cluster) ?? []), path].sort());
@@ -90,7 +90,7 @@ export function limitsOf(
   return {
     can: parsePermissionNames(can.length === 0 ? ['all'] : can),
     clusters: pathsByCluster.size === 0 ? null : [...pathsByCluster.keys()],
-    paths: list === null || list.some((text) => pathPattern(text).isDeep && text === '/**') ? null : list,
+    paths: list === null || list.some((text) => accessPattern(text).isDeep && text === '/**') ? null : list,
   };
 }
 

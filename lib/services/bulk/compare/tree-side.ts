@@ -110,9 +110,9 @@ function pastTree(root: TreeRoot, into: SideWriter): PastTree {
 /** Returns the size of a side, for the progress bar. */
 async function expectedOf({ cluster, seen }: TreeRoot, into: SideWriter): Promise<number | null> {
   const tree = into.tree!;
-  if (tree.count === undefined) return countOf(cluster, seen.roots);
   // The count would include hidden znodes.
   if (!seen.roots.every((root) => seen.visibility.seesBelow(root))) return null;
+  if (tree.count === undefined) return countOf(cluster, seen.roots);
   let count = 0;
   for (const root of seen.roots) count += await tree.count(root);
   return count;

@@ -1,5 +1,5 @@
 import 'server-only';
-import { pathPattern, intersectPatterns, type PathPattern } from '@/lib/access/path-pattern';
+import { accessPattern, intersectPatterns, type PathPattern } from '@/lib/access/path-pattern';
 import { appliesToCluster, isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
 import type { Grant } from '@/lib/api/clusters';
@@ -16,7 +16,7 @@ function intersect(left: Patterns, right: Patterns): Patterns {
 
 function limited({ can, paths }: Grant, limits: TokenLimits): Grant {
   const allowed = permissionsWithin(limits);
-  const both = intersect(paths?.map(pathPattern) ?? null, limits.paths?.map(pathPattern) ?? null);
+  const both = intersect(paths?.map(accessPattern) ?? null, limits.paths?.map(accessPattern) ?? null);
   return { can: can.filter((right) => allowed.has(right)), paths: both?.map(({ text }) => text) ?? null };
 }
 

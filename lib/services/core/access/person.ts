@@ -1,6 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import { pathPattern } from '@/lib/access/path-pattern';
+import { accessPattern } from '@/lib/access/path-pattern';
 import { grantedPermissions, type RolePermission } from '@/lib/access/permissions';
 import {
   intersectPermissions,
@@ -68,7 +68,7 @@ function permissionsOfLimits(limits: TokenLimits, cluster: string): ClusterPermi
     name: '',
     who: [],
     clusters: limits.clusters,
-    paths: limits.paths?.map(pathPattern) ?? null,
+    paths: limits.paths?.map(accessPattern) ?? null,
     can: permissionsWithin(limits),
   };
   return appliesToCluster(role, cluster) ? permissionsOfRoles([role]) : noAccess;

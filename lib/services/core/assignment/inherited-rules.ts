@@ -1,4 +1,4 @@
-import type { PathPattern } from '@/lib/access/path-pattern';
+import { matchesName, patternOfNames, type PathPattern } from '@/lib/access/path-pattern';
 import type { RuleScope } from '@/lib/access/roles';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import type { Ensemble } from './ensemble';
@@ -17,10 +17,8 @@ const wholeTree: PathPattern = { text: '/**', names: [], isDeep: true };
 function rebased({ names, isDeep }: PathPattern, from: string, to: string): PathPattern | null {
   const [whole, above] = [[...namesIn(from), ...names], namesIn(to)];
   if (whole.length < above.length && !isDeep) return null;
-  if (above.some((name, at) => (whole[at] ?? name) !== name)) return null;
-  const below = whole.slice(above.length);
-  const path = below.map((name) => `/${name ?? '*'}`).join('');
-  return { text: isDeep ? `${path}/**` : path || '/', names: below, isDeep };
+  if (above.some((name, at) => !matchesName(whole[at] ?? null, name))) return null;
+  return patternOfNames(whole.slice(above.length), isDeep);
 }
 
 const guards = ({ clusters }: RuleScope, { names }: Guarded): boolean =>

@@ -2,33 +2,12 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import type { TreeReader } from '@/lib/data/subtree/walk';
-import { KeeperError } from '@/lib/protocol/errors';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { fromChroot } from '../clusters/chroot';
 import { clusterSession } from '../clusters/sessions';
 import { CopyAccess } from './copy-access';
 import { CopyLink } from './copy-link';
-import { copyRows } from './copy-rows';
-import { walkCopy, type CopyReading } from './copy-walk';
-
-async function childrenOf({ cluster, link, access }: CopyReading, path: string): Promise<string[] | null> {
-  let names: string[] | null = null;
-  const request = { roots: [fromChroot(cluster, path)], depth: 1, hasValues: false };
-  for await (const rows of copyRows(link, request, () => null)) {
-    while (rows.next()) {
-      if (names !== null) {
-        names.push(rows.name());
-        continue;
-      }
-      const acl = rows.acls[rows.aclIndex]!;
-      const { canRead } =
-        access.lookUp(acl, false) ?? (await access.ask(acl, false, { path, stat: rows.stat() }));
-      if (!canRead) throw new KeeperError('NOAUTH', { path });
-      names = [];
-    }
-  }
-  return names;
-}
+import { childrenOf, walkCopy } from './copy-walk';
 
 /** Returns null unless the copy has every write that was acknowledged before this call. */
 async function connect(cluster: ClusterSettings, socket: string, cancelled: () => boolean) {

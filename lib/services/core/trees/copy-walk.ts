@@ -1,4 +1,5 @@
 import 'server-only';
+import { ChildFilter } from '@/lib/access/child-filter';
 import type { Visibility } from '@/lib/access/visibility';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { partStat } from '@/lib/data/subtree/part-stat';
@@ -6,6 +7,7 @@ import type { SourceWalkOptions, SourceZnode } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { walkTree, type TreeReader, type WalkPosition } from '@/lib/data/subtree/walk';
 import type { Acl } from '@/lib/protocol/data';
+import { KeeperError } from '@/lib/protocol/errors';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '../clusters/chroot';
 import { requireCurrent } from '../clusters/require-current';
@@ -36,12 +38,34 @@ interface Level {
   readonly prefix: string;
   /** Null if the user sees its whole subtree. */
   readonly part: Visibility | null;
-  /** The names of the visible children, or null for all. */
-  readonly shown: ReadonlySet<string> | null;
+  /** The visible children, or null for all. */
+  readonly shown: ChildFilter | null;
 }
 
 interface Granted extends ZnodeAccess {
   readonly shown: readonly Acl[] | null;
+}
+
+export async function childrenOf(
+  { cluster, link, access }: CopyReading,
+  path: string,
+): Promise<string[] | null> {
+  let names: string[] | null = null;
+  const request = { roots: [fromChroot(cluster, path)], depth: 1, hasValues: false };
+  for await (const rows of copyRows(link, request, () => null)) {
+    while (rows.next()) {
+      if (names !== null) {
+        names.push(rows.name());
+        continue;
+      }
+      const acl = rows.acls[rows.aclIndex]!;
+      const { canRead } =
+        access.lookUp(acl, false) ?? (await access.ask(acl, false, { path, stat: rows.stat() }));
+      if (!canRead) throw new KeeperError('NOAUTH', { path });
+      names = [];
+    }
+  }
+  return names;
 }
 
 class CopyWalk {
@@ -104,10 +128,15 @@ class CopyWalk {
     this.found.push(this.znodeOf(rows, place, null, granted, false));
   }
 
-  private descend(rows: CopyRows, place: WalkPosition, part: Visibility | null): void {
+  private descend(
+    rows: CopyRows,
+    place: WalkPosition,
+    part: Visibility | null,
+    shown = part?.children(place.path) ?? null,
+  ): void {
     const { path } = place;
     const prefix = path === '/' ? path : `${path}/`;
-    this.levels[rows.depth] = { place, prefix, part, shown: part?.children(path) ?? null };
+    this.levels[rows.depth] = { place, prefix, part, shown };
     this.skippedDepth = Infinity;
     this.skipped = null;
   }
@@ -160,8 +189,10 @@ class CopyWalk {
     const { path } = place;
     const granted = async () => this.granted[rows.aclIndex] ?? this.grantedAt(rows, path);
     if (part?.sees(path) === false) {
+      const shown = part.children(path);
+      if (shown?.prefixes.length === 0 || (await granted()).canRead) this.descend(rows, place, part, shown);
       // Children that a role names are read without listing their parent.
-      if (part.children(path) !== null || (await granted()).canRead) this.descend(rows, place, part);
+      else if (shown !== null) this.descend(rows, place, part, new ChildFilter(shown.literalNames));
       return;
     }
     const isMasked = options.data === true && (await (masking ?? options.isMasked?.(path))) === true;
@@ -175,11 +206,14 @@ class CopyWalk {
   }
 
   private async visibleCount(path: string, all: number, part: Visibility): Promise<number> {
-    const names = part.children(path);
-    if (names === null || all === 0) return all;
-    if (names.size === 0) return 0;
+    const shown = part.children(path);
+    if (shown === null || all === 0) return all;
+    if (shown.isEmpty) return 0;
+    const names = shown.exactNames;
+    if (names === null)
+      return part.visibleChildren(path, (await childrenOf(this.reading, path)) ?? []).length;
     const { cluster, link } = this.reading;
-    const paths = [...names].map((name) => fromChroot(cluster, joinPath(path, name)));
+    const paths = names.map((name) => fromChroot(cluster, joinPath(path, name)));
     return (await link.ask({ type: 'count', paths, isDeep: false })).count;
   }
 

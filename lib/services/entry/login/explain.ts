@@ -1,7 +1,7 @@
 import 'server-only';
 import type { z } from 'zod';
 import { matchedBy, verdictOf, type PermissionQuery } from '@/lib/access/explain';
-import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import { accessPattern, accessPatternError } from '@/lib/access/path-pattern';
 import type { RolePermission } from '@/lib/access/permissions';
 import { appliesToCluster, type Claims, type ClusterPermissions, type Role } from '@/lib/access/roles';
 import type { AccessResponse, AccessRole, accessQuery } from '@/lib/api/access';
@@ -66,10 +66,10 @@ function questionOf({ cluster, right: permission, path }: Query): PermissionQuer
   if (cluster === undefined || permission === undefined) return null;
   const { id } = findCluster(cluster);
   if (path === undefined || path === '') return { cluster: id, right: permission, path: null, isDeep: true };
-  const fault = pathPatternError(path);
+  const fault = accessPatternError(path);
   if (fault !== null)
     throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is not a valid path: ${fault}.`);
-  const { isDeep } = pathPattern(path);
+  const { isDeep } = accessPattern(path);
   return {
     cluster: id,
     right: permission,

@@ -1,5 +1,5 @@
 import 'server-only';
-import { pathPatternError } from '@/lib/access/path-pattern';
+import { accessPatternError } from '@/lib/access/path-pattern';
 import { clusterPermissions, rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
@@ -108,7 +108,7 @@ function requireOwn(request: z.output<typeof newTokenRequest>): RolePermission[]
       `The cluster "${unknown}" does not exist, or you have no access to it.`,
     );
   for (const path of request.paths ?? []) {
-    const fault = pathPatternError(path);
+    const fault = accessPatternError(path);
     if (fault !== null)
       throw new ApiError('BAD_PATH', `${path} is not a path such as /app/orders/**: ${fault}.`, { path });
   }

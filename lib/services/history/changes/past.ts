@@ -34,7 +34,7 @@ import { readNode, type NodeOptions } from '@/lib/services/tree/browse/node';
 import { readAccessError } from '@/lib/services/tree/browse/stats';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { namedChildren } from '@/lib/services/core/clusters/visible-children';
+import { selectedChildren } from '@/lib/services/tree/browse/visible-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath, statView } from '@/lib/services/core/clusters/views';
 import { imageOf } from '@/lib/services/core/journal/image';
@@ -74,7 +74,7 @@ async function visibleStat(
   stat: Stat,
 ): Promise<StatView> {
   if (visibility.seesBelow(path)) return statView(stat);
-  const now = await namedChildren(session.use(), visibility, path);
+  const now = await selectedChildren(session, visibility, path);
   return statView(partStat(stat, now === null ? stat.numChildren : view.names(path, now).length));
 }
 

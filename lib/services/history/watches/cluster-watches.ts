@@ -154,14 +154,18 @@ export class ClusterWatches {
       if (this.isStopped) return;
       try {
         const { value } = await clusterSession(this.cluster).use().getChildren(path);
-        found.set(path, value.children.toSorted().slice(0, partsMax + 1));
+        found.set(path, value.children.toSorted());
       } catch (error) {
         if (!isKeeperError(error, 'NONODE') && !isKeeperError(error, 'NOAUTH')) throw error;
         found.set(path, []);
       }
     }
     const changed = this.running.flatMap((watch) => {
-      const lists = this.listsOf(watch, true).map((path) => [path, found.get(path) ?? watch.listed[path]]);
+      const { visibility } = this.parts.get(keyOf(watch)) ?? {};
+      const lists = this.listsOf(watch, true).map((path) => {
+        const names = found.get(path) ?? watch.listed[path];
+        return [path, names && visibility?.visibleChildren(path, names).slice(0, partsMax + 1)];
+      });
       const listed: StoredWatch['listed'] = Object.fromEntries(lists);
       return JSON.stringify(listed) === JSON.stringify(watch.listed) ? [] : { ...watch, listed };
     });

@@ -1,4 +1,4 @@
-import type { Visibility } from '@/lib/access/visibility';
+import { exactChildren, type Visibility } from '@/lib/access/visibility';
 import type { HistoryRoot } from '@/lib/data/history/reader';
 import { isDescendant, isWithin, joinPath } from '@/lib/protocol/path';
 import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
@@ -13,8 +13,16 @@ export interface WatchParts {
   readonly roots: readonly HistoryRoot[];
   /** The znodes whose children must be listed, because a role has a `*` there. */
   readonly lists: readonly string[];
+  /** The owner's, which selects the children in those lists. */
+  readonly visibility: Visibility;
   /** It has more than `partsMax` roots and lists, and lacks the others. */
   readonly isCut: boolean;
+}
+
+/** The list can be older than the roles. A child that a role names is watched even before it exists. */
+function listedChildren(visibility: Visibility, path: string, listed: readonly string[]): Set<string> {
+  const named = visibility.children(path)?.literalNames ?? [];
+  return new Set([...named, ...visibility.visibleChildren(path, listed)]);
 }
 
 /** If all children of a znode are readable, that znode is a root too, because only its watch reports new ones. */
@@ -22,7 +30,7 @@ export function readableParts(
   visibility: Visibility,
   watch: Pick<StoredWatch, 'path' | 'mode' | 'ignored' | 'listed'>,
 ): WatchParts {
-  const parts = { roots: [] as HistoryRoot[], lists: [] as string[], isCut: false };
+  const parts = { roots: [] as HistoryRoot[], lists: [] as string[], visibility, isCut: false };
   const hasRoom = (): boolean => !(parts.isCut ||= parts.roots.length + parts.lists.length >= partsMax);
   const add = (path: string, depth: number): void => {
     const ignored = watch.ignored.filter((one) => isDescendant(one, path));
@@ -37,9 +45,9 @@ export function readableParts(
     if (seesChildren) add(path, 1);
     else if (!isCovered && visibility.sees(path)) add(path, 0);
     if (depth === 0 || (seesChildren && depth === 1)) return;
-    const named = visibility.children(path);
+    const named = exactChildren(visibility, path);
     if (named === null && hasRoom()) parts.lists.push(path);
-    for (const name of named ?? watch.listed[path] ?? [])
+    for (const name of named ?? listedChildren(visibility, path, watch.listed[path] ?? []))
       visit(joinPath(path, name), depth - 1, seesChildren);
   };
   visit(watch.path, rootOf(watch).depth, false);

@@ -10,7 +10,7 @@ import { isRecreated } from '@/lib/services/core/journal/recreated';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from './visible-children';
 import { protobufAt } from '../protobuf/schemas';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { aclView } from '@/lib/protocol/acl';
@@ -53,7 +53,7 @@ async function readValue(
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
     const { data, stat } = read.value;
-    const seen = await visibleStat(cluster.id, client, path, stat);
+    const seen = await visibleStat(clusterSession(cluster), path, stat);
     // Check again, because the znode may have received its value after the Stat was read.
     const isTooLarge = !full && stat.dataLength > bytesMax;
     const dataOmitted =
@@ -67,7 +67,7 @@ async function readValue(
     // `getData` throws NONODE, or succeeds if the znode was created in the meantime.
     return valueOf(await client.getData(path));
   }
-  const stat = await visibleStat(cluster.id, client, path, found.value);
+  const stat = await visibleStat(clusterSession(cluster), path, found.value);
   const omitted = { stat, data: null, provenance: provenanceOf(found) };
   const refusal = found.value.dataLength > 0 ? await gate.refusal(path) : null;
   if (refusal !== null) return { ...omitted, dataOmitted: refusal };

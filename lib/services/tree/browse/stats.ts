@@ -11,7 +11,7 @@ import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
 import { currentVisibility, requireVisible } from '@/lib/services/core/access/visibility';
 import { asApiError, withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from './visible-children';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
@@ -50,7 +50,7 @@ async function summary(
       return { name, stat: null, fault: visibility.showsName(path) ? null : noNode, system };
     const [{ value }, fault] = await Promise.all([readStat(client, path), readAccessError(client, path)]);
     if (value === null) return { name, stat: null, fault: noNode, system };
-    return { name, stat: await visibleStat(session.settings.id, client, path, value), fault, system };
+    return { name, stat: await visibleStat(session, path, value), fault, system };
   } catch (error) {
     const known = asApiError(error, session, path);
     if (!isApiError(known)) throw error;

@@ -1,5 +1,5 @@
 import 'server-only';
-import { intersectPatterns, pathPattern } from '@/lib/access/path-pattern';
+import { intersectPatterns, accessPattern } from '@/lib/access/path-pattern';
 import { appliesToCluster } from '@/lib/access/roles';
 import { consoleHost } from '@/lib/config/host';
 import { currentGrants } from '@/lib/services/core/access/grants';
@@ -14,7 +14,7 @@ export function currentApprovalPaths(cluster: string): string[] {
     ?.filter(({ can }) => can.includes('read'))
     .flatMap(({ paths }) => paths ?? [everything]) ?? [everything];
   const texts = rules
-    .flatMap(({ paths }) => paths ?? [pathPattern(everything)])
-    .flatMap((rule) => readable.flatMap((text) => intersectPatterns(rule, pathPattern(text))?.text ?? []));
+    .flatMap(({ paths }) => paths ?? [accessPattern(everything)])
+    .flatMap((rule) => readable.flatMap((text) => intersectPatterns(rule, accessPattern(text))?.text ?? []));
   return [...new Set(texts)];
 }

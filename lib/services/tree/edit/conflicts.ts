@@ -7,7 +7,7 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { dataView } from '@/lib/services/core/clusters/views';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from '../browse/visible-children';
 import { readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import { isRecreated } from '@/lib/services/core/journal/recreated';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
@@ -44,7 +44,7 @@ async function conflictWith(
   const details: ConflictDetails = {
     path,
     expectedVersion: version,
-    stat: stat && (await visibleStat(session.settings.id, session.use(), path, stat)),
+    stat: stat && (await visibleStat(session, path, stat)),
     data: data === 'noAuth' || dataOmitted !== null ? null : dataView(data),
     ...(dataOmitted !== null && { dataOmitted }),
     acl: acl && aclView(acl),

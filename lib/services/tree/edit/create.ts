@@ -12,7 +12,7 @@ import { provenanceOf } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from '../browse/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { enableTtl, someMemberLacks } from './create-modes';
 import { createNodeWithParents } from './create-parents';
@@ -80,7 +80,7 @@ export function createNode(
       const { path: made, stat } = created.value;
       return {
         path: made,
-        stat: stat === null ? null : await visibleStat(cluster.id, session.use(), made, stat),
+        stat: stat === null ? null : await visibleStat(session, made, stat),
         change: created.change,
         provenance: provenanceOf(created),
       };

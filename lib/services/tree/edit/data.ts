@@ -6,7 +6,7 @@ import { provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from '../browse/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { isRecreated, lostRaceError, writeResult } from '@/lib/services/core/journal/recreated';
@@ -38,7 +38,7 @@ export function writeData(
         },
         ({ value }) => writeResult(parts, { stat: value, data }),
       );
-      const stat = await visibleStat(cluster.id, session.use(), path, written.value);
+      const stat = await visibleStat(session, path, written.value);
       if (isRecreated(request.czxid, written.value)) throw lostRaceError(path, stat);
       return { path, stat, change: written.change, provenance: provenanceOf(written) };
     } catch (error) {

@@ -6,7 +6,7 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/visible-children';
+import { visibleStat } from '../browse/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { readLatest, requireSameZnode } from './conflicts';
@@ -33,7 +33,7 @@ export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Pr
       throw new ApiError('VERSION_CONFLICT', `${path} got another ACL since.`, {
         path,
         expectedVersion: version,
-        stat: await visibleStat(cluster.id, session.use(), path, parts.stat),
+        stat: await visibleStat(session, path, parts.stat),
       });
     }
     const before = imageOf(parts);

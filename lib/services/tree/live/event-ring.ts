@@ -4,6 +4,8 @@ import type { ZnodeEvent } from '@/lib/api/live';
 export interface RingEntry {
   readonly seq: number;
   readonly event: ZnodeEvent;
+  /** Set on an event from `ChildDiffs`: the children that were added or removed. Never sent to a browser. */
+  readonly changedChildren?: readonly string[];
 }
 
 /** A ring buffer of one cluster's newest events, for streams that resume. */
@@ -18,9 +20,9 @@ export class EventRing {
     return this.last;
   }
 
-  push(event: ZnodeEvent): RingEntry {
+  push(event: ZnodeEvent, changedChildren?: readonly string[]): RingEntry {
     this.last += 1;
-    const entry = { seq: this.last, event };
+    const entry = { seq: this.last, event, ...(changedChildren && { changedChildren }) };
     if (this.entries.length < this.entriesMax) this.entries.push(entry);
     else {
       this.entries[this.start] = entry;

@@ -7,6 +7,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
 import type { EventName } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Visibility } from '@/lib/access/visibility';
@@ -16,8 +17,10 @@ import { statView } from '@/lib/services/core/clusters/views';
 import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { currentList } from '../browse/child-lists';
 import { Audience } from './audience';
 import { changeFeed } from './change-feed';
+import { ChildDiffs } from './child-diffs';
 import { EventCoalescer, type CoalescedEvent } from './event-coalescer';
 import { EventRing } from './event-ring';
 import { LiveStream, type StreamSink } from './stream';
@@ -69,6 +72,10 @@ export class LiveHub {
   private readonly audience = new Audience();
   private readonly upstream: UpstreamWatches;
   private readonly coalescer: EventCoalescer;
+  private readonly childDiffs = new ChildDiffs({
+    list: (path) => this.readNames(path),
+    publish: (path, changed) => this.publishChildDiff(path, changed),
+  });
   private readonly sweep: NodeJS.Timeout;
   private releaseSession: (() => void) | null = null;
   private readonly followers = new Set<Follower>();
@@ -93,6 +100,7 @@ export class LiveHub {
       onGap: () => {
         for (const stream of this.streams.values()) stream.offerGap();
         for (const follower of this.followers) follower(null);
+        this.childDiffs.refreshAll();
       },
       onStates: () => void this.offerStates(),
     });
@@ -131,6 +139,28 @@ export class LiveHub {
     }
   }
 
+  private async readNames(path: string): Promise<readonly string[] | null> {
+    try {
+      const { id } = this.session.settings;
+      return (await asPurpose(id, 'live', () => currentList(this.session, path))).value.names;
+    } catch (error) {
+      return isKeeperError(error, 'NONODE') ? [] : null;
+    }
+  }
+
+  private publishChildDiff(path: string, changed: readonly string[]): void {
+    const event: ZnodeEvent = {
+      kind: 'childrenChanged',
+      path,
+      at: clock.now(),
+      zxid: null,
+      stat: null,
+      folded: 0,
+      own: false,
+    };
+    this.audience.publish(this.ring.push(event, changed));
+  }
+
   private publishCoalesced(event: CoalescedEvent): void {
     // A Stat read returns after earlier writes. Without one (a deletion, a recorder), wait for pending writes.
     const isRead = event.kind !== 'deleted' && !this.upstream.isRecorded;
@@ -156,6 +186,7 @@ export class LiveHub {
 
   publish(event: ZnodeEvent): void {
     this.audience.publish(this.ring.push(event));
+    if (event.kind !== 'dataChanged') this.childDiffs.refresh(event.path);
   }
 
   publishOverview(at: number): void {
@@ -232,6 +263,7 @@ export class LiveHub {
     const wanted = added.map((target) => this.subscribe(stream, target));
     for (const target of removed) this.unsubscribe(stream, target);
     const states = await Promise.all(wanted);
+    await this.childDiffs.follow(stream.id, stream.diffedPaths);
     // Upstream has no record of targets that it rejected (invalid path, limit reached), so add their states here.
     const refused = new Map(
       added.flatMap((target, index) => {
@@ -276,6 +308,7 @@ export class LiveHub {
     for (const [id, stream] of this.streams) {
       if (stream.detachedAt === null || Math.abs(now - stream.detachedAt) < resumableMs) continue;
       this.streams.delete(id);
+      void this.childDiffs.follow(id, []);
       this.audience.leave(stream, stream.targets);
       for (const target of stream.counted.values()) this.unsubscribe(stream, target);
     }

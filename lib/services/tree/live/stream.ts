@@ -14,7 +14,7 @@ import { clock } from '@/lib/config/clock';
 import type { Listener } from './audience';
 import { encryptedEventIds, plainEventIds } from './event-ids';
 import type { EventRing, RingEntry } from './event-ring';
-import { visibleEvent, visibleTargets } from './visible-events';
+import { needsChildDiffs, visibleChildDiff, visibleEvent, visibleTargets } from './visible-events';
 import { StreamQueue } from './stream-queue';
 import { targetForEvent, targetKey } from './targets';
 
@@ -113,6 +113,13 @@ export class LiveStream implements Listener {
     return [...this.wanted.values()];
   }
 
+  /** The watched znodes of which the user sees the children with a prefix. */
+  get diffedPaths(): string[] {
+    return this.targets
+      .filter(({ mode, path }) => mode === 'node' && needsChildDiffs(this.reader.visibility, path))
+      .map(({ path }) => path);
+  }
+
   /** Whether a browser is connected, or will soon request its next brief response. */
   get hasReader(): boolean {
     return this.sink !== null || (this.isBrief && clock.now() - (this.detachedAt ?? 0) < 2 * briefRetryMs);
@@ -170,8 +177,12 @@ export class LiveStream implements Listener {
     for (const entry of entries) if (this.deliveringTarget(entry.event) !== null) this.queueIfVisible(entry);
   }
 
-  private queueIfVisible({ seq, event }: RingEntry): void {
-    const seen = visibleEvent(this.reader.visibility, event);
+  private queueIfVisible({ seq, event, changedChildren }: RingEntry): void {
+    const { visibility } = this.reader;
+    const seen =
+      changedChildren === undefined
+        ? visibleEvent(visibility, event)
+        : visibleChildDiff(visibility, event, changedChildren);
     if (seen !== null) this.queue.push({ seq, event: seen });
   }
 

@@ -1,4 +1,4 @@
-import type { Visibility } from '@/lib/access/visibility';
+import { exactChildren, type Visibility } from '@/lib/access/visibility';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { joinPath } from '@/lib/protocol/path';
 
@@ -20,6 +20,23 @@ export function visibleEvent(visibility: Visibility, event: ZnodeEvent): ZnodeEv
   return isNameEvent && visibility.showsName(path) ? { ...event, stat: null, zxid: null } : null;
 }
 
+/** Whether a prefix selects the visible children, so that only a comparison of lists shows their changes. */
+export function needsChildDiffs(visibility: Visibility, path: string): boolean {
+  return visibility.children(path)?.exactNames === null;
+}
+
+/** Returns the event of a list in which these children were added or removed, or null if the user must not get it. */
+export function visibleChildDiff(
+  visibility: Visibility,
+  event: ZnodeEvent,
+  changed: readonly string[],
+): ZnodeEvent | null {
+  const { path } = event;
+  return needsChildDiffs(visibility, path) && visibility.visibleChildren(path, changed).length > 0
+    ? event
+    : null;
+}
+
 /**
  * Replaces a partly visible target with targets for the children that the roles name, which report their own creation
  * and deletion. Returns nothing for a hidden target.
@@ -28,9 +45,9 @@ export function visibleTargets(visibility: Visibility, target: WatchTarget): Wat
   const { path, mode } = target;
   if (visibility.seesBelow(path)) return [target];
   if (!visibility.showsName(path)) return [];
-  const names = visibility.children(path);
+  const names = exactChildren(visibility, path);
   if (names === null) return [target];
-  const children = [...names].map((name): WatchTarget => ({ path: joinPath(path, name), mode }));
+  const children = names.map((name): WatchTarget => ({ path: joinPath(path, name), mode }));
   return [
     { path, mode: 'node' },
     ...(mode === 'node' ? children : children.flatMap((child) => visibleTargets(visibility, child))),
