@@ -1,15 +1,16 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { harmless, type Preconditions } from '../command';
-import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { say, type Cell, type Finding, type LensReader, type LocalizedText, type Table } from '../lens';
+import { readListing, type Listing } from '../listing';
+import { readEach } from '../lists';
 import { changedAt, fieldsIn, textOf } from '../values';
 import { counted, figure, listSome, shorten } from '../phrases';
-import { fateOf, serverNamed } from './servers';
+import { fateOf, serverNamed, type Servers } from './servers';
 
 /** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 
 const logsMax = 50;
-const serversMax = 300;
 
 interface Queue {
   readonly path: string;
@@ -17,79 +18,87 @@ interface Queue {
   /** The peer id. In the name of a claimed queue, the dead server's name follows it. */
   readonly peer: string;
   readonly logs: number;
-  readonly isServerUp: boolean;
+  readonly isServerDown: boolean;
 }
 
 interface Peer {
   readonly id: string;
   readonly path: string;
-  readonly cluster: string;
   readonly isEnabled: boolean;
   readonly changedAt: number;
 }
 
-export interface Replication {
-  readonly peers: readonly Peer[];
+interface Queues {
+  readonly queuesPath: string;
   readonly queues: readonly Queue[];
+  readonly hasAllQueues: boolean;
 }
 
-async function readPeers(reader: LensReader, root: string): Promise<Peer[]> {
-  const parent = joinPath(root, 'replication/peers');
-  const ids = (await reader.children(parent)) ?? [];
-  const znodes = await reader.znodes(ids.map((id) => joinPath(parent, id)));
-  const states = await reader.znodes(ids.map((id) => joinPath(parent, `${id}/peer-state`)));
-  return Promise.all(
-    ids.map(async (id, index): Promise<Peer> => {
-      const state = states[index] ?? null;
-      return {
-        id,
-        path: joinPath(parent, id),
-        cluster: textOf((await fieldsIn(reader, znodes[index] ?? null))['clusterkey']) ?? '',
-        isEnabled: textOf((await fieldsIn(reader, state))['state']) !== 'DISABLED',
-        changedAt: state === null ? 0 : changedAt(state.stat),
-      };
-    }),
+export interface Replication extends Queues {
+  readonly peerIds: Listing;
+  /** The peers whose state was read. */
+  readonly peers: readonly Peer[];
+}
+
+function readPeers(reader: LensReader, { path: parent, names }: Listing): Promise<Peer[]> {
+  return readEach(reader, names, async (id) => {
+    const path = joinPath(parent, id);
+    const [state = null] = await reader.znodes([joinPath(path, 'peer-state')]);
+    return {
+      id,
+      path,
+      isEnabled: textOf((await fieldsIn(reader, state))['state']) !== 'DISABLED',
+      changedAt: state === null ? 0 : changedAt(state.stat),
+    };
+  });
+}
+
+/** A queue can have a huge number of logs, so only its Stat is read. */
+async function readQueues(reader: LensReader, root: string, live: Servers): Promise<Queues> {
+  const queuesPath = joinPath(root, 'replication/rs');
+  const servers = await readListing(reader, queuesPath);
+  const lists = await readEach(reader, servers.names, (server) =>
+    readListing(reader, joinPath(queuesPath, server)),
   );
-}
-
-async function readQueues(
-  reader: LensReader,
-  root: string,
-  liveServers: ReadonlySet<string> | null,
-): Promise<Queue[]> {
-  const parent = joinPath(root, 'replication/rs');
-  const servers = ((await reader.children(parent)) ?? []).slice(0, serversMax);
-  const lists = await Promise.all(servers.map((server) => reader.children(joinPath(parent, server))));
-  const entries = servers.flatMap((server, index) => (lists[index] ?? []).map((name) => ({ server, name })));
-  const stats = await reader.stats(entries.map(({ server, name }) => joinPath(parent, `${server}/${name}`)));
-  return entries.map(({ server, name }, index) => ({
-    path: joinPath(parent, `${server}/${name}`),
-    server,
-    peer: name.split('-')[0]!,
-    logs: stats[index]?.numChildren ?? 0,
-    isServerUp: liveServers?.has(server) ?? true,
-  }));
-}
-
-/** Only HBase can read these znodes if it is secured. */
-export const readReplication = (
-  reader: LensReader,
-  root: string,
-  liveServers: ReadonlySet<string> | null,
-): Promise<Replication> =>
-  ifAllowed(
-    async () => ({
-      peers: await readPeers(reader, root),
-      queues: await readQueues(reader, root, liveServers),
-    }),
-    { peers: [], queues: [] },
+  const liveNames = new Set(live.names);
+  const entries = servers.names.flatMap((server, index) =>
+    lists[index]!.names.map((name) => ({
+      path: joinPath(queuesPath, `${server}/${name}`),
+      server,
+      peer: name.split('-')[0]!,
+      isServerDown: live.isAll && !liveNames.has(server),
+    })),
   );
+  const stats = await reader.someStats(entries.map(({ path }) => path));
+  return {
+    queuesPath,
+    queues: entries.flatMap((entry, index) =>
+      stats[index] ? { ...entry, logs: stats[index].numChildren } : [],
+    ),
+    hasAllQueues: servers.isAll && lists.every(({ isAll }) => isAll) && !stats.includes(undefined),
+  };
+}
+
+export async function readReplication(reader: LensReader, root: string, live: Servers): Promise<Replication> {
+  const peerIds = await readListing(reader, joinPath(root, 'replication/peers'));
+  return { peerIds, peers: await readPeers(reader, peerIds), ...(await readQueues(reader, root, live)) };
+}
 
 const hostOf = (server: string): string => server.split(',')[0]!;
 
+function pendingIn(queues: readonly Queue[], isAll: boolean): LocalizedText {
+  const logs = queues.reduce((sum, queue) => sum + queue.logs, 0);
+  const en = counted(logs, 'log is pending', 'logs are pending');
+  if (isAll) return say(en, `积压 ${figure(logs).zh} 个日志`);
+  if (logs === 0) return say('the number of pending logs is unknown', '积压的日志数量未知');
+  return say(`${en}, or more`, `至少积压 ${figure(logs).zh} 个日志`);
+}
+
 /** HBase keeps every log that a queue names, even if nothing can send it any more. */
-function orphanFindings({ peers, queues }: Replication): Finding[] {
-  const orphans = queues.filter(({ peer, logs }) => logs > 0 && !peers.some(({ id }) => id === peer));
+function orphanFindings({ peerIds, queues, queuesPath }: Replication): Finding[] {
+  if (!peerIds.isAll) return [];
+  const ids = new Set(peerIds.names);
+  const orphans = queues.filter(({ peer, logs }) => logs > 0 && !ids.has(peer));
   if (orphans.length === 0) return [];
   const names = listSome([...new Set(orphans.map(({ peer }) => peer))]);
   return [
@@ -107,28 +116,30 @@ function orphanFindings({ peers, queues }: Replication): Finding[] {
       since: null,
       command: null,
       path: orphans[0]!.path,
+      from: [peerIds.path, queuesPath],
       isBrief: true,
     },
   ];
 }
 
 export function replicationFindings(
-  { peers, queues }: Replication,
-  servers: readonly string[] | null,
+  replication: Replication,
+  servers: Servers,
   needs: Preconditions,
 ): Finding[] {
-  const findings = orphanFindings({ peers, queues });
-  const unclaimed = queues.filter(({ isServerUp, logs }) => !isServerUp && logs > 0);
+  const { peers, queues, queuesPath, hasAllQueues } = replication;
+  const findings = orphanFindings(replication);
+  const unclaimed = queues.filter(({ isServerDown, logs }) => isServerDown && logs > 0);
   const [first] = unclaimed;
   if (first !== undefined) {
     const fate = fateOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
-    const logs = unclaimed.reduce((sum, queue) => sum + queue.logs, 0);
+    const pending = pendingIn(unclaimed, hasAllQueues);
     findings.push({
       kind: 'unclaimed',
       tone: 'warn',
       is: say(
-        `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${fate.en}. ${counted(logs, 'log is pending', 'logs are pending')}`,
-        `${shorten(hostOf(first.server))} ${fate.zh}，复制队列无人接管，积压 ${figure(logs).zh} 个日志`,
+        `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${fate.en}. ${pending.en}`,
+        `${shorten(hostOf(first.server))} ${fate.zh}，复制队列无人接管，${pending.zh}`,
       ),
       next: say(
         'A running region server normally takes it over within minutes. If none does, read their logs. To list all queues:',
@@ -140,19 +151,21 @@ export function replicationFindings(
         needs,
       ),
       path: first.path,
+      from: [servers.path, queuesPath],
       isBrief: true,
     });
   }
+  const queuesByPeer = groupBy(queues, ({ peer }) => peer);
   for (const peer of peers) {
-    const own = queues.filter((queue) => queue.peer === peer.id);
-    const logs = own.reduce((sum, queue) => sum + queue.logs, 0);
+    const own = queuesByPeer.get(peer.id) ?? [];
+    const pending = pendingIn(own, hasAllQueues);
     if (!peer.isEnabled)
       findings.push({
         kind: `peer ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${shorten(peer.id)} is disabled, and ${counted(logs, 'log is pending', 'logs are pending')}`,
-          `到 Peer ${shorten(peer.id)} 的复制已禁用，积压 ${figure(logs).zh} 个日志`,
+          `Replication to the peer ${shorten(peer.id)} is disabled, and ${pending.en}`,
+          `到 Peer ${shorten(peer.id)} 的复制已禁用，${pending.zh}`,
         ),
         next: say(
           'The logs stay in HDFS until they are sent, and fill it. Enable the peer, or remove it, in the HBase shell:',
@@ -161,15 +174,16 @@ export function replicationFindings(
         since: peer.changedAt,
         command: harmless(`enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`, needs),
         path: peer.path,
+        from: [peer.path],
       });
     // Each queue always contains the log that its server is currently writing.
-    else if (logs - own.length > logsMax)
+    else if (own.reduce((sum, { logs }) => sum + Math.max(0, logs - 1), 0) > logsMax)
       findings.push({
         kind: `lag ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${shorten(peer.id)} is lagging: ${counted(logs, 'log is pending', 'logs are pending')}`,
-          `到 Peer ${shorten(peer.id)} 的复制有延迟：积压 ${figure(logs).zh} 个日志`,
+          `Replication to the peer ${shorten(peer.id)} is lagging: ${pending.en}`,
+          `到 Peer ${shorten(peer.id)} 的复制有延迟：${pending.zh}`,
         ),
         next: say(
           'Check the other cluster and the network to it. In the HBase shell:',
@@ -178,24 +192,26 @@ export function replicationFindings(
         since: null,
         command: harmless("status 'replication'", needs),
         path: peer.path,
+        from: [peer.path, queuesPath],
         isBrief: true,
       });
   }
   return findings;
 }
 
-export function replicationTable({ queues }: Replication): Report['tables'][number] {
+export function replicationTable({ queues, queuesPath }: Replication): Table {
   const sorted = [...queues].sort((left, right) => right.logs - left.logs);
   return {
     name: 'replication',
     label: say('Replication queues', '复制队列'),
     columns: [say('Queue', '队列'), say('Region server', 'RegionServer'), say('Pending logs', '积压日志')],
     total: queues.length,
+    from: [queuesPath],
     rows: sorted
       .slice(0, 100)
-      .map(({ path, server, peer, logs, isServerUp }): Cell[] => [
+      .map(({ path, server, peer, logs, isServerDown }): Cell[] => [
         { text: peer, path },
-        { text: hostOf(server), tone: isServerUp ? undefined : 'warn' },
+        { text: hostOf(server), tone: isServerDown ? 'warn' : undefined },
         { text: figure(logs) },
       ]),
   };

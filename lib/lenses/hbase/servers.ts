@@ -1,10 +1,11 @@
 import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
-import { say, type Finding, type LensReader, type LocalizedText } from '../lens';
+import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
+import { derivedFrom, readBacklog, readListing, type Listing } from '../listing';
+import { readEach } from '../lists';
 import { listSome, shorten } from '../phrases';
 import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
-import { changedAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
+import { changedAt, fieldsIn, fieldsOf, numberOf, textOf, type Fields } from '../values';
 
 /** A server's name is `host,port,startcode`. After a restart it has a new start code, and owns nothing of the old one. */
 
@@ -14,7 +15,14 @@ export interface Server {
   readonly startCode: number | null;
 }
 
-const childrenMax = 200;
+/** The region servers that are registered. */
+export interface Servers extends Listing {
+  /** The newest start code, by `host:port` in lower case. */
+  readonly startCodes: ReadonlyMap<string, number>;
+}
+
+/** From this number of tables, a watch costs less than reading their states in each round. */
+const followedTables = 1_000;
 /** Enabling or disabling a table normally takes seconds. */
 const tableChangeMs = 60_000;
 
@@ -29,12 +37,21 @@ export function serverIn(value: unknown): Server | null {
   return { text: `${host}:${numberOf(fields?.['port']) ?? ''}`, startCode: numberOf(fields?.['start_code']) };
 }
 
-/** Says what became of a server, as a clause. Returns null if it is running, or if `live` is unknown. */
-export function fateOf({ text, startCode }: Server, live: readonly string[] | null): LocalizedText | null {
-  if (live === null) return null;
-  const codes = live.filter((name) => hostOf(name).toLowerCase() === text.toLowerCase()).map(startCodeOf);
-  if (codes.length === 0) return say('which is down', '已离线');
-  const newest = Math.max(...codes.map((code) => code ?? 0));
+export async function readServers(reader: LensReader, root: string): Promise<Servers> {
+  const listing = await readListing(reader, joinPath(root, 'rs'));
+  const startCodes = new Map<string, number>();
+  for (const name of listing.names) {
+    const host = hostOf(name).toLowerCase();
+    startCodes.set(host, Math.max(startCodes.get(host) ?? 0, startCodeOf(name) ?? 0));
+  }
+  return { ...listing, startCodes };
+}
+
+/** Says what became of a server, as a clause. Returns null if it is running, or if some servers were not read. */
+export function fateOf({ text, startCode }: Server, live: Servers): LocalizedText | null {
+  if (!live.isAll) return null;
+  const newest = live.startCodes.get(text.toLowerCase());
+  if (newest === undefined) return say('which is down', '已离线');
   if (startCode === null || startCode <= 0 || newest === 0 || startCode === newest) return null;
   return say(
     `which has restarted since (start code ${startCode}, now ${newest})`,
@@ -48,28 +65,38 @@ const readMasterLog = say(
   '迟迟未完成的原因见 Master 的日志。',
 );
 
-async function valuesBelow(reader: LensReader, parent: string) {
-  const read = async () => {
-    const names = ((await reader.children(parent)) ?? []).slice(0, childrenMax);
-    const znodes = (await reader.znodes(names.map((name) => joinPath(parent, name)))).filter(
-      (znode) => znode !== null,
-    );
-    return Promise.all(znodes.map(async (znode) => ({ znode, fields: await fieldsIn(reader, znode) })));
-  };
-  return ifAllowed(read, []);
+interface Value {
+  readonly znode: Znode;
+  readonly fields: Fields;
+}
+
+async function valuesBelow(reader: LensReader, { path, names }: Listing): Promise<Value[]> {
+  const znodes = await reader.someZnodes(names.map((name) => joinPath(path, name)));
+  return readEach(reader, znodes, async (znode) =>
+    znode ? { znode, fields: await fieldsIn(reader, znode) } : null,
+  );
+}
+
+/** A crash or a restart queues thousands of tasks that change quickly, while the members are already busy. */
+async function tasksBelow(reader: LensReader, path: string): Promise<Value[]> {
+  const tasks = await readBacklog(reader, path);
+  if (tasks.unlisted > 0) reader.noteSkipped(path);
+  return valuesBelow(reader, tasks);
 }
 
 /** Log splitting (SplitLogManager.java) and, before HBase 2, region assignment name the server that does the work. */
 async function ownerFindings(
   reader: LensReader,
   root: string,
-  live: readonly string[] | null,
-  master: Server | null,
+  live: Servers,
+  master: Server | null | undefined,
 ): Promise<Finding[]> {
-  const splits = (await valuesBelow(reader, joinPath(root, 'splitWAL'))).filter(
+  // An owner that is not a region server may be the master.
+  if (master === undefined) return [];
+  const splits = (await tasksBelow(reader, joinPath(root, 'splitWAL'))).filter(
     ({ fields }) => fields['state'] === 'OWNED',
   );
-  const regions = await valuesBelow(reader, joinPath(root, 'region-in-transition'));
+  const regions = await tasksBelow(reader, joinPath(root, 'region-in-transition'));
   return [...splits, ...regions].flatMap(({ znode: { path }, fields }, index): Finding[] => {
     const owner = serverIn(fields['server_name']);
     const fate = owner === null || owner.text === master?.text ? null : fateOf(owner, live);
@@ -85,31 +112,31 @@ async function ownerFindings(
             `The region ${name} is in transition on ${host}, ${fate.en}`,
             `Region ${name} 在 ${host} 上处于 RIT 状态，但这个 RegionServer ${fate.zh}`,
           );
-    return [{ ...common, kind: `owner ${path}`, is, next: readMasterLog, path }];
+    const from = [path, live.path, joinPath(root, 'master')];
+    return [{ ...common, kind: `owner ${path}`, is, next: readMasterLog, path, from }];
   });
 }
 
 async function tableFindings(reader: LensReader, root: string): Promise<Finding[]> {
-  return (await valuesBelow(reader, joinPath(root, 'table'))).flatMap(({ znode, fields }): Finding[] => {
-    const [name, state, since] = [
-      shorten(nodeName(znode.path)),
-      textOf(fields['state']),
-      changedAt(znode.stat),
-    ];
+  const parent = joinPath(root, 'table');
+  const [stat] = await reader.someStats([parent]);
+  if (stat && stat.numChildren >= followedTables) await reader.follow(parent);
+  const tables = await valuesBelow(reader, await readListing(reader, parent));
+  return tables.flatMap(({ znode, fields }): Finding[] => {
+    const state = textOf(fields['state']);
+    const since = changedAt(znode.stat);
     if ((state !== 'ENABLING' && state !== 'DISABLING') || reader.now - since < tableChangeMs) return [];
+    const name = shorten(nodeName(znode.path));
     const is = say(`The table ${name} is still in the state ${state}`, `表 ${name} 仍处于 ${state} 状态`);
-    return [{ ...common, kind: `table ${znode.path}`, is, next: readMasterLog, since, path: znode.path }];
+    const { path } = znode;
+    return [{ ...common, kind: `table ${path}`, is, next: readMasterLog, since, path, from: [path] }];
   });
 }
 
-async function drainingFindings(
-  reader: LensReader,
-  root: string,
-  live: readonly string[],
-): Promise<Finding[]> {
+async function drainingFindings(reader: LensReader, root: string, live: Servers): Promise<Finding[]> {
   const path = joinPath(root, 'draining');
-  const draining = new Set(await ifAllowed(() => reader.children(path), []));
-  if (live.length === 0 || !live.every((name) => draining.has(name))) return [];
+  const draining = new Set(await reader.someChildren(path));
+  if (!live.isAll || live.names.length === 0 || !live.names.every((name) => draining.has(name))) return [];
   return [
     {
       ...common,
@@ -120,16 +147,13 @@ async function drainingFindings(
         'Master 不会向它们分配 Region。如果维护已结束，请重新上线（recommission）。',
       ),
       path,
+      from: [path, live.path],
     },
   ];
 }
 
-async function registrationFindings(
-  reader: LensReader,
-  root: string,
-  live: readonly string[],
-): Promise<Finding[]> {
-  const holders = await ifAllowed(() => readHolders(reader, joinPath(root, 'rs'), live), []);
+async function registrationFindings(reader: LensReader, live: Servers): Promise<Finding[]> {
+  const holders = await readHolders(reader, live.path, live.names);
   const ephemeral = holders.filter(({ session }) => session !== 0n);
   const twice = [...groupBy(ephemeral, ({ name }) => hostOf(name))].filter(([, own]) => own.length > 1);
   const names = listSome(twice.map(([host]) => host));
@@ -158,12 +182,12 @@ async function registrationFindings(
 export async function serverFindings(
   reader: LensReader,
   root: string,
-  live: readonly string[] | null,
-  master: Server | null,
+  live: Servers,
+  master: Server | null | undefined,
 ): Promise<Finding[]> {
   return [
-    ...(await registrationFindings(reader, root, live ?? [])),
-    ...(await drainingFindings(reader, root, live ?? [])),
+    ...derivedFrom([live.path], await registrationFindings(reader, live)),
+    ...(await drainingFindings(reader, root, live)),
     ...firstFindings(await ownerFindings(reader, root, live, master), 5),
     ...firstFindings(await tableFindings(reader, root), 5),
   ];

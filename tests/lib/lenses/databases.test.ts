@@ -221,7 +221,7 @@ describe('HBase', () => {
 
   test('reports no false findings when ACLs hide znodes', async () => {
     const hidden = { '/hbase/replication': { isHidden: true }, '/hbase/balancer': { isHidden: true } };
-    expect((await onlySeen(tree(hidden))).findings).toEqual([]);
+    expect((await onlySeen(tree(hidden))).findings).toMatchObject([{ kind: 'unread acl', tone: 'note' }]);
   });
 });
 
