@@ -1,4 +1,4 @@
-import { joinPath, nodeName } from '@/lib/protocol/path';
+import { joinPath } from '@/lib/protocol/path';
 import {
   always,
   destructive,
@@ -8,12 +8,24 @@ import {
   type Command,
   type Preconditions,
 } from '../command';
-import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
-import { createdAt, fieldsIn, textOf, type Fields } from '../values';
-import { figure, shorten } from '../phrases';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type Table,
+  type Znode,
+} from '../lens';
+import { countFacts, derivedFrom, hasChildren } from '../listing';
+import { createdAt, fieldsIn, textOf } from '../values';
+import { shorten } from '../phrases';
 import { addressFindings, holderOf, lockFindings, persistentFindings } from '../references';
-import { addressesIn, bundleFindings, namesMissingBroker } from './owners';
-import { ledgerFindings, readStorage, storageTable } from './storage';
+import { addressesIn, namesMissingBroker, readBrokers, type Broker, type Brokers } from './brokers';
+import { bundleFindings } from './owners';
+import { readStorage, storageFacts, storageTable } from './storage';
 
 /** Based on pulsar-broker-common/…/resources. Pulsar may store its bundles in a topic, so missing bundles are normal. */
 
@@ -33,17 +45,49 @@ function topicAt(root: string, path: string): string | null {
     : null;
 }
 
+interface Leader {
+  /** The znodes of the elections. */
+  readonly paths: readonly string[];
+  /** Null if there is no leader, and undefined if that is unknown. */
+  readonly znode: Znode | null | undefined;
+  readonly name: string;
+  /** Its broker is not registered. Null if that is unknown. */
+  readonly isGone: boolean | null;
+}
+
+async function readLeader(reader: LensReader, root: string, brokers: Brokers): Promise<Leader> {
+  // The extensible load manager has an election of its own.
+  const paths = ['leader', 'extension/leader'].map((name) => joinPath(root, `loadbalance/${name}`));
+  const [usual, extensible] = await reader.someZnodes(paths);
+  const znode = usual === null ? extensible : usual;
+  const fields = await fieldsIn(reader, znode ?? null);
+  const name = textOf(fields['brokerId']) ?? textOf(fields['serviceUrl']) ?? '?';
+  return { paths, znode, name, isGone: namesMissingBroker(fields, brokers) };
+}
+
+function leaderFacts({ paths, znode, name, isGone }: Leader, brokers: Brokers): Fact[] {
+  if (znode === undefined) return [];
+  const hasLeader = znode !== null && !isGone && znode.stat.ephemeralOwner !== 0n;
+  return [
+    {
+      name: 'leader',
+      label: say('Leader', 'Leader'),
+      value: hasLeader ? shorten(name) : say('none', '无'),
+      from: isGone === null ? [...paths, brokers.path] : paths,
+    },
+  ];
+}
+
 async function findingsOf(
   reader: LensReader,
   root: string,
-  brokers: number,
-  leader: string | null,
-  isLeaderGone: boolean,
+  brokers: Brokers,
+  leader: Leader,
 ): Promise<Finding[]> {
   const flag = joinPath(root, 'admin/flags/policies-readonly');
-  const [readOnly = null] = await reader.stats([flag]);
+  const [readOnly] = await reader.someStats([flag]);
   const findings: Finding[] = [];
-  if (brokers === 0)
+  if (hasChildren(brokers) === false)
     findings.push({
       kind: 'brokers',
       tone: 'danger',
@@ -51,10 +95,11 @@ async function findingsOf(
       next: say('Start the brokers:', '请启动 Broker：'),
       since: null,
       command: harmless('bin/pulsar-daemon start broker', always),
-      path: joinPath(root, 'loadbalance/brokers'),
+      path: brokers.path,
+      from: [brokers.path],
       isBrief: true,
     });
-  else if (leader === null || isLeaderGone)
+  else if (hasChildren(brokers) && (leader.znode === null || leader.isGone))
     findings.push({
       kind: 'leader',
       tone: 'warn',
@@ -62,22 +107,22 @@ async function findingsOf(
         'Pulsar has no leader broker, so load is not balanced',
         'Pulsar 没有 Leader Broker，无法均衡负载',
       ),
-      next:
-        leader !== null
-          ? say(
-              `The leader’s znode names ${shorten(leader)}, which is not registered. Check whether that broker is still running.`,
-              `记录 Leader 的节点指向未注册的 ${shorten(leader)}。请检查该 Broker 是否仍在运行。`,
-            )
-          : say(
-              'The brokers elect one within seconds. If they do not, read their logs.',
-              '各 Broker 会在几秒内选出 Leader。如果没有选出，请查看 Broker 的日志。',
-            ),
+      next: leader.isGone
+        ? say(
+            `The leader’s znode names ${shorten(leader.name)}, which is not registered. Check whether that broker is still running.`,
+            `记录 Leader 的节点指向未注册的 ${shorten(leader.name)}。请检查该 Broker 是否仍在运行。`,
+          )
+        : say(
+            'The brokers elect one within seconds. If they do not, read their logs.',
+            '各 Broker 会在几秒内选出 Leader。如果没有选出，请查看 Broker 的日志。',
+          ),
       since: null,
       command: null,
       path: joinPath(root, 'loadbalance'),
+      from: [...leader.paths, brokers.path],
       isBrief: true,
     });
-  if (readOnly !== null)
+  if (readOnly)
     findings.push({
       kind: 'policies',
       tone: 'warn',
@@ -89,16 +134,44 @@ async function findingsOf(
       since: createdAt(readOnly),
       command: null,
       path: flag,
+      from: [flag],
     });
   return findings;
 }
 
-const brokerRow = (path: string, znode: Znode | null, fields: Fields): Cell[] => [
-  { text: nodeName(path), path, session: znode?.stat.ephemeralOwner },
+function registrationFindings(reader: LensReader, brokers: Brokers, leader: Leader): Finding[] {
+  const holders = brokers.all.flatMap(({ name, znode, fields }) => {
+    const [address = ''] = addressesIn({ pulsarServiceUrl: fields['pulsarServiceUrl'] });
+    return znode ? { ...holderOf(name, znode), address } : [];
+  });
+  const lock = leader.znode ? holderOf(leader.name, leader.znode) : null;
+  return [
+    ...derivedFrom(leader.paths, lockFindings(reader, say('The leader broker', 'Leader Broker'), lock)),
+    ...derivedFrom([brokers.path], persistentFindings(say('A broker', '有 Broker'), holders)),
+    ...derivedFrom([brokers.path], addressFindings(holders, 'advertisedAddress')),
+  ];
+}
+
+const brokerRow = ({ name, path, znode, fields }: Broker): Cell[] => [
+  { text: name, path, session: znode?.stat.ephemeralOwner },
   { text: textOf(fields['pulsarServiceUrl']) ?? '' },
   { text: textOf(fields['brokerVersionString']) ?? textOf(fields['brokerVersion']) ?? '' },
-  { text: '', at: znode === null ? undefined : createdAt(znode.stat) },
+  { text: '', at: znode ? createdAt(znode.stat) : undefined },
 ];
+
+const brokerTable = ({ path, all }: Brokers): Table => ({
+  name: 'brokers',
+  label: say('Brokers', 'Broker'),
+  columns: [
+    say('Broker', 'Broker'),
+    say('Address', '地址'),
+    say('Version', '版本'),
+    say('Registered', '注册时间'),
+  ],
+  total: all.length,
+  rows: all.slice(0, 200).map(brokerRow),
+  from: [path],
+});
 
 function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
   return [
@@ -127,86 +200,26 @@ function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
 
 async function report(reader: LensReader, root: string): Promise<Report | null> {
   const parent = joinPath(root, 'loadbalance/brokers');
-  const signs = await reader.stats(
-    ['loadbalance/brokers', 'admin/clusters'].map((name) => joinPath(root, name)),
-  );
+  const signs = await reader.someStats([parent, joinPath(root, 'admin/clusters')]);
   if (signs.every((stat) => stat === null)) return null;
-  const names = (await reader.children(parent)) ?? [];
-  const brokers = await reader.znodes(names.map((name) => joinPath(parent, name)));
-  // The extensible load manager has an election of its own.
-  const elections = await reader.znodes(
-    ['leader', 'extension/leader'].map((name) => joinPath(root, `loadbalance/${name}`)),
-  );
-  const leaderNode = elections.find((znode) => znode !== null) ?? null;
-  const fields = await fieldsIn(reader, leaderNode);
-  const leader =
-    leaderNode === null ? null : (textOf(fields['brokerId']) ?? textOf(fields['serviceUrl']) ?? '?');
-  const values = await Promise.all(brokers.map((znode) => fieldsIn(reader, znode)));
-  const registered = new Set([...names, ...values.flatMap(addressesIn)]);
-  const isLeaderGone = namesMissingBroker(fields, registered);
-  const hasLeader = leader !== null && !isLeaderGone && leaderNode?.stat.ephemeralOwner !== 0n;
-  const holders = brokers.flatMap((znode, index) =>
-    znode === null
-      ? []
-      : [
-          {
-            ...holderOf(names[index]!, znode),
-            address: addressesIn({ pulsarServiceUrl: values[index]!['pulsarServiceUrl'] })[0] ?? '',
-          },
-        ],
-  );
-  const namespaces = await readStorage(reader, root);
+  const brokers = await readBrokers(reader, parent);
+  const leader = await readLeader(reader, root, brokers);
+  const findings = [
+    ...(await findingsOf(reader, root, brokers, leader)),
+    ...registrationFindings(reader, brokers, leader),
+    ...(await bundleFindings(reader, root, brokers)),
+  ];
+  const storage = await readStorage(reader, root);
   return {
     title: root,
     facts: [
-      { name: 'brokers', label: say('Brokers', 'Broker'), value: String(names.length), path: parent },
-      {
-        name: 'leader',
-        label: say('Leader', 'Leader'),
-        value: hasLeader ? shorten(leader) : say('none', '无'),
-      },
-      {
-        name: 'namespaces',
-        label: say('Namespaces', '命名空间'),
-        value: figure(namespaces.length),
-        path: joinPath(root, 'managed-ledgers'),
-      },
-      {
-        name: 'topics',
-        label: say('Topics', 'Topic'),
-        value: figure(namespaces.reduce((sum, { topics }) => sum + topics, 0)),
-      },
+      ...countFacts('brokers', say('Brokers', 'Broker'), brokers),
+      ...leaderFacts(leader, brokers),
+      ...storageFacts(storage),
     ],
-    findings: [
-      ...(await findingsOf(reader, root, names.length, leader, isLeaderGone)),
-      ...lockFindings(
-        reader,
-        say('The leader broker', 'Leader Broker'),
-        leaderNode && holderOf(leader ?? '', leaderNode),
-      ),
-      ...persistentFindings(say('A broker', '有 Broker'), holders),
-      ...addressFindings(holders, 'advertisedAddress'),
-      ...(await bundleFindings(reader, root, registered)),
-      ...(await ledgerFindings(reader, root, namespaces)),
-    ],
-    tables: [
-      storageTable(namespaces),
-      {
-        name: 'brokers',
-        label: say('Brokers', 'Broker'),
-        columns: [
-          say('Broker', 'Broker'),
-          say('Address', '地址'),
-          say('Version', '版本'),
-          say('Registered', '注册时间'),
-        ],
-        total: names.length,
-        rows: brokers
-          .slice(0, 200)
-          .map((znode, index) => brokerRow(joinPath(parent, names[index]!), znode, values[index]!)),
-      },
-    ],
-    warnings: warningsOf(root, { 'a broker is registered': names.length > 0 }),
+    findings: [...findings, ...storage.findings],
+    tables: [storageTable(storage), brokerTable(brokers)],
+    warnings: warningsOf(root, { 'a broker is registered': hasChildren(brokers) }),
   };
 }
 
@@ -232,6 +245,5 @@ export const pulsar: Lens = {
     'service_unit_state',
     'stream',
   ],
-  readsMax: 10_000,
   report,
 };

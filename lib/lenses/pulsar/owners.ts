@@ -1,66 +1,53 @@
 import { joinPath } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
 import { say, type Finding, type LensReader } from '../lens';
+import { derivedFrom } from '../listing';
+import { readEach } from '../lists';
 import { listSome } from '../phrases';
 import { holderOf, persistentFindings } from '../references';
-import { changedAt, fieldsIn, textOf, type Fields } from '../values';
+import { changedAt, fieldsIn } from '../values';
+import { addressesIn, namesMissingBroker, type Brokers } from './brokers';
 
-/** The leader and the owner of each bundle name a broker by its URLs (LeaderBroker.java, NamespaceEphemeralData.java). */
+/** Checks the owner of each bundle (NamespaceEphemeralData.java). */
 
-const foldersMax = 100;
-const bundlesMax = 500;
 /** Pulsar gives a bundle this long to unload (namespaceBundleUnloadingTimeoutMs). */
 const unloadMs = 60_000;
-const addressFields = /^(?:brokerId|(?:service|native|http|webService|pulsarService)Url(?:Tls)?)$/;
-
-/** Returns each `host:port` that a value names. */
-export const addressesIn = (fields: Fields): string[] =>
-  Object.entries(fields).flatMap(([name, value]) => {
-    const text = addressFields.test(name) ? (textOf(value) ?? '') : '';
-    return text === '' ? [] : [text.replace(/^[\w+]+:\/\/|\/$/g, '')];
-  });
-
-/** Whether the value names a broker, and not one of the registered ones. */
-export function namesMissingBroker(fields: Fields, registered: ReadonlySet<string>): boolean {
-  const addresses = addressesIn(fields);
-  return addresses.length > 0 && !addresses.some((address) => registered.has(address));
-}
 
 /** Bundles are at `namespace/<tenant>/<namespace>/<range>`. Deeper ones are mostly the brokers' own heartbeats. */
 async function bundlePaths(reader: LensReader, top: string): Promise<string[]> {
   let paths = [top];
   for (let depth = 0; depth < 3; depth += 1) {
-    const parents = paths.slice(0, foldersMax);
-    const lists = await Promise.all(parents.map((path) => reader.children(path)));
-    paths = parents.flatMap((path, index) => (lists[index] ?? []).map((name) => joinPath(path, name)));
+    const lists = await readEach(reader, paths, async (path) =>
+      (await reader.someChildren(path)).map((name) => joinPath(path, name)),
+    );
+    paths = lists.flat();
   }
-  return paths.filter((path) => /\/0x[0-9a-f]+_0x[0-9a-f]+$/.test(path)).slice(0, bundlesMax);
+  return paths.filter((path) => /\/0x[0-9a-f]+_0x[0-9a-f]+$/.test(path));
 }
 
-export async function bundleFindings(
-  reader: LensReader,
-  root: string,
-  registered: ReadonlySet<string>,
-): Promise<Finding[]> {
+export async function bundleFindings(reader: LensReader, root: string, brokers: Brokers): Promise<Finding[]> {
   const top = joinPath(root, 'namespace');
-  const znodes = await ifAllowed(async () => reader.znodes(await bundlePaths(reader, top)), []);
-  const bundles = await Promise.all(
-    znodes
-      .filter((znode) => znode !== null && znode.data.length > 0)
-      .map(async (znode) => ({
-        ...holderOf(znode!.path.slice(top.length + 1), znode!),
-        changedAt: changedAt(znode!.stat),
-        fields: await fieldsIn(reader, znode),
-      })),
-  );
+  // A bundle changes only when it moves, and no Stat shows in advance how many there are.
+  await reader.follow(top);
+  const znodes = await reader.someZnodes(await bundlePaths(reader, top));
+  const bundles = await readEach(reader, znodes, async (znode) => {
+    if (!znode || znode.data.length === 0) return null;
+    const fields = await fieldsIn(reader, znode);
+    return {
+      ...holderOf(znode.path.slice(top.length + 1), znode),
+      fields,
+      isOrphan: namesMissingBroker(fields, brokers) === true,
+      isStuck: fields['disabled'] === true && reader.now - changedAt(znode.stat) > unloadMs,
+    };
+  });
   const held = bundles.filter(({ session }) => session !== 0n);
-  const orphans = held.filter(({ fields }) => namesMissingBroker(fields, registered));
-  const unloading = held.filter(
-    (one) => one.fields['disabled'] === true && reader.now - one.changedAt > unloadMs,
-  );
-  const findings = persistentFindings(
-    say('The owner of a bundle', '有 Bundle 的所有者'),
-    bundles.map((one) => ({ ...one, name: `${one.name} (${addressesIn(one.fields)[0] ?? '?'})` })),
+  const orphans = held.filter(({ isOrphan }) => isOrphan);
+  const unloading = held.filter(({ isStuck }) => isStuck);
+  const persistent = bundles
+    .filter(({ session }) => session === 0n)
+    .map((one) => ({ ...one, name: `${one.name} (${addressesIn(one.fields)[0] ?? '?'})` }));
+  const findings = derivedFrom(
+    [top],
+    persistentFindings(say('The owner of a bundle', '有 Bundle 的所有者'), persistent),
   );
   const common = { since: null, command: null, isBrief: true } as const;
   if (orphans.length > 0) {
@@ -79,6 +66,7 @@ export async function bundleFindings(
         '该 Broker 的会话结束之前，相关 Topic 的客户端仍会路由过去。请检查它是仍在运行，还是正在关闭。',
       ),
       path: orphans[0]!.path,
+      from: [top, brokers.path],
     });
   }
   if (unloading.length > 0) {
@@ -93,6 +81,7 @@ export async function bundleFindings(
         '相关 Topic 的 Lookup 会失败。请查看所属 Broker 的日志。',
       ),
       path: unloading[0]!.path,
+      from: [top],
     });
   }
   return findings;

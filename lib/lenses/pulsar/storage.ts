@@ -1,108 +1,124 @@
-import { joinPath } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { isWithin, joinPath, pathNames } from '@/lib/protocol/path';
+import { say, type Cell, type Fact, type Finding, type LensReader, type Table } from '../lens';
+import { readListing, type Listing } from '../listing';
+import { readEach } from '../lists';
+import type { Sources } from '../unread';
 import { fieldsIn, fieldsOf, listOf, numberOf } from '../values';
-import { bytes, figure, listSome } from '../phrases';
+import { bytes, figure } from '../phrases';
+import { LedgerSearch, type Ledger } from './ledgers';
 
 /** How much each namespace stores: the sum of the ledgers of its topics (MLDataFormats.proto, ManagedLedgerInfo). */
 
-const topicsMax = 1_000;
-const ledgersMax = 500;
+const batchSize = 200;
 
 interface Namespace {
   readonly name: string;
   readonly path: string;
-  readonly topics: number;
-  readonly read: number;
-  readonly bytes: number;
-  /** The ledgers that are not offloaded, with the paths of their topics. */
-  readonly ledgers: readonly { readonly id: number; readonly topic: string }[];
+  readonly listing: Listing;
+  /** Null if their number is unknown. */
+  readonly topics: number | null;
+  /** The number of topics that `bytes` includes. */
+  read: number;
+  bytes: number;
 }
 
-async function childPaths(reader: LensReader, paths: readonly string[]): Promise<string[][]> {
-  const lists = await Promise.all(paths.map((path) => reader.children(path)));
-  return lists.map((names, index) => (names ?? []).map((name) => joinPath(paths[index]!, name)));
+interface Storage {
+  readonly top: string;
+  readonly namespaces: readonly Namespace[];
+  readonly hasAllNamespaces: boolean;
+  readonly findings: readonly Finding[];
 }
 
-export async function readStorage(reader: LensReader, root: string): Promise<Namespace[]> {
-  const top = joinPath(root, 'managed-ledgers');
-  const [tenants = []] = await childPaths(reader, [top]);
-  const namespaces = (await childPaths(reader, tenants.slice(0, 100))).flat().slice(0, 300);
-  const domains = namespaces.map((path) => joinPath(path, 'persistent'));
-  const counts = await reader.stats(domains);
-  const lists = await childPaths(reader, domains);
-  const each = Math.max(1, Math.floor(topicsMax / Math.max(1, namespaces.length)));
-  const found: Namespace[] = [];
-  for (const [index, path] of namespaces.entries()) {
-    const topics = await reader.znodes(lists[index]!.slice(0, each));
-    let sum = 0;
-    const ledgers: { id: number; topic: string }[] = [];
-    for (const topic of topics)
-      for (const entry of listOf((await fieldsIn(reader, topic))['ledgerInfo'])) {
-        const ledger = fieldsOf(entry) ?? {};
-        const id = numberOf(ledger['ledgerId']);
-        sum += numberOf(ledger['size']) ?? 0;
-        if (id !== null && ledger['offloadContext'] === undefined) ledgers.push({ id, topic: topic!.path });
-      }
-    found.push({
-      name: path.slice(top.length + 1),
-      path,
-      topics: counts[index]?.numChildren ?? 0,
-      read: topics.length,
-      bytes: sum,
-      ledgers,
-    });
-  }
-  return found.sort((left, right) => right.bytes - left.bytes);
+const pathsIn = ({ path, names }: Listing): string[] => names.map((name) => joinPath(path, name));
+
+async function readNamespace(reader: LensReader, top: string, path: string): Promise<Namespace> {
+  const domain = joinPath(path, 'persistent');
+  const [stat] = await reader.someStats([domain]);
+  const listing = await readListing(reader, domain);
+  const counted = stat?.numChildren ?? (listing.names.length > 0 ? listing.names.length : null);
+  const topics = listing.isAll ? listing.names.length : counted;
+  return { name: path.slice(top.length + 1), path, listing, topics, read: 0, bytes: 0 };
 }
 
-/**
- * Resolves ledgers in BookKeeper's hierarchical layout below `ledgers`. BookKeeper can keep its metadata elsewhere, so a
- * ledger counts as missing only if another one is found here.
- */
-export async function ledgerFindings(
+/** Adds up the sizes in `namespaces`. It looks up ledgers batch by batch, so that a limit skips only the last ones. */
+async function readTopics(
   reader: LensReader,
   root: string,
   namespaces: readonly Namespace[],
 ): Promise<Finding[]> {
-  const ledgers = namespaces
-    .flatMap((one) => one.ledgers)
-    .filter(({ id }) => Number.isInteger(id) && id >= 0 && id < 2 ** 31)
-    .slice(0, ledgersMax);
-  const paths = ledgers.map(({ id }) =>
-    joinPath(
-      root,
-      String(id)
-        .padStart(10, '0')
-        .replace(/^(..)(....)/, 'ledgers/$1/$2/L'),
-    ),
+  const [ledgersStat] = await reader.someStats([joinPath(root, 'ledgers')]);
+  const search = ledgersStat === null ? null : new LedgerSearch(reader, root);
+  const topics = namespaces.flatMap((namespace) =>
+    pathsIn(namespace.listing).map((path) => ({ namespace, path })),
   );
-  const stats = await ifAllowed(() => reader.stats(paths), []);
-  const missing = ledgers.filter((_, index) => stats[index] === null);
-  if (missing.length === 0 || missing.length === ledgers.length) return [];
-  const top = joinPath(root, 'managed-ledgers');
-  const names = listSome(missing.map(({ id, topic }) => `${topic.slice(top.length + 1)} (ledger ${id})`));
-  return [
-    {
-      kind: 'ledgers',
-      tone: 'danger',
-      is: say(
-        `Topics refer to ledgers that do not exist: ${names.en}`,
-        `Topic 引用的 Ledger 不存在：${names.zh}`,
-      ),
-      next: say(
-        'Consumers stop at such a ledger, and the topic may fail to load. Restore the ledger’s znode if it was deleted by mistake.',
-        '消费者会卡在这样的 Ledger 上，Topic 也可能无法加载。如果是误删，请恢复 Ledger 的节点。',
-      ),
-      since: null,
-      command: null,
-      path: missing[0]!.topic,
-      isBrief: true,
-    },
-  ];
+  for (let from = 0; from < topics.length; from += batchSize) {
+    const part = topics.slice(from, from + batchSize);
+    const znodes = await reader.someZnodes(part.map(({ path }) => path));
+    const ledgers: Ledger[] = [];
+    for (const [index, { namespace, path }] of part.entries()) {
+      const znode = znodes[index];
+      if (znode === undefined) continue;
+      namespace.read += 1;
+      for (const entry of listOf((await fieldsIn(reader, znode))['ledgerInfo'])) {
+        const ledger = fieldsOf(entry) ?? {};
+        const id = numberOf(ledger['ledgerId']) ?? -1;
+        namespace.bytes += numberOf(ledger['size']) ?? 0;
+        if (Number.isSafeInteger(id) && id >= 0 && ledger['offloadContext'] === undefined)
+          ledgers.push({ id, topic: path });
+      }
+      await reader.yieldIfDue();
+    }
+    await search?.add(ledgers);
+    await reader.yieldIfDue();
+  }
+  return (await search?.findings()) ?? [];
 }
 
-export function storageTable(namespaces: readonly Namespace[]): Report['tables'][number] {
+/** The subtree is not watched, because the cursors of subscriptions change all the time. */
+export async function readStorage(reader: LensReader, root: string): Promise<Storage> {
+  const top = joinPath(root, 'managed-ledgers');
+  const tenants = await readListing(reader, top);
+  const lists = await readEach(reader, pathsIn(tenants), (path) => readListing(reader, path));
+  const namespaces = await readEach(reader, lists.flatMap(pathsIn), (path) =>
+    readNamespace(reader, top, path),
+  );
+  const findings = await readTopics(reader, root, namespaces);
+  return {
+    top,
+    namespaces: namespaces.sort((left, right) => right.bytes - left.bytes),
+    hasAllNamespaces: tenants.isAll && lists.every(({ isAll }) => isAll),
+    findings,
+  };
+}
+
+/** The znodes from `top` down to this many levels below it. */
+function levelsOf(top: string, levels: number): Sources {
+  const depth = pathNames(top).length + levels;
+  return (path) => isWithin(path, top) && pathNames(path).length <= depth;
+}
+
+export function storageFacts({ top, namespaces, hasAllNamespaces }: Storage): Fact[] {
+  const total = namespaces.reduce((sum, { topics }) => sum + (topics ?? 0), 0);
+  const facts: Fact[] = [];
+  if (hasAllNamespaces || namespaces.length > 0)
+    facts.push({
+      name: 'namespaces',
+      label: say('Namespaces', '命名空间'),
+      value: figure(namespaces.length),
+      path: top,
+      from: levelsOf(top, 1),
+    });
+  if (total > 0 || (hasAllNamespaces && namespaces.every(({ topics }) => topics !== null)))
+    facts.push({
+      name: 'topics',
+      label: say('Topics', 'Topic'),
+      value: figure(total),
+      from: levelsOf(top, 3),
+    });
+  return facts;
+}
+
+export function storageTable({ top, namespaces }: Storage): Table {
   return {
     name: 'namespaces',
     label: say('Storage by namespace', '各命名空间的存储量'),
@@ -112,11 +128,15 @@ export function storageTable(namespaces: readonly Namespace[]): Report['tables']
       say('Topics read', '已读取的 Topic'),
     ],
     total: namespaces.length,
+    from: [top],
     rows: namespaces.slice(0, 100).map(({ name, path, topics, read, bytes: sum }): Cell[] => [
       { text: name, path },
-      { text: read === 0 && topics > 0 ? say('not read', '未读取') : bytes(sum) },
+      { text: read === 0 && topics !== 0 ? say('not read', '未读取') : bytes(sum) },
       {
-        text: say(`${figure(read).en} of ${figure(topics).en}`, `${figure(read).zh} / ${figure(topics).zh}`),
+        text:
+          topics === null
+            ? ''
+            : say(`${figure(read).en} of ${figure(topics).en}`, `${figure(read).zh} / ${figure(topics).zh}`),
       },
     ]),
   };

@@ -1,0 +1,87 @@
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { say, type Finding, type LensReader } from '../lens';
+import { readEach } from '../lists';
+import { listSome } from '../phrases';
+
+/** Finds the ledgers of topics in BookKeeper's hierarchical layout below `ledgers` (StringUtils.java). */
+
+export interface Ledger {
+  readonly id: number;
+  /** The path of its topic. */
+  readonly topic: string;
+}
+
+/** Larger ids have 19 digits instead of 10, and two more levels. */
+const isShort = (id: number): boolean => id < 2 ** 31 - 1;
+
+function ledgerPath(top: string, id: number): string {
+  const below = isShort(id)
+    ? String(id)
+        .padStart(10, '0')
+        .replace(/^(..)(....)/, '$1/$2/L')
+    : String(id)
+        .padStart(19, '0')
+        .replace(/^(...)(....)(....)(....)/, '$1/$2/$3/$4/L');
+  return joinPath(top, below);
+}
+
+/** One list shows up to 10,000 ledgers, which costs far less than a Stat for each. */
+export class LedgerSearch {
+  private readonly top: string;
+  private readonly folders = new Map<string, ReadonlySet<string>>();
+  private readonly unlisted: Ledger[] = [];
+  /** The results of `isShort` for the ledgers that were found. */
+  private readonly foundForms = new Set<boolean>();
+
+  constructor(
+    private readonly reader: LensReader,
+    private readonly root: string,
+  ) {
+    this.top = joinPath(root, 'ledgers');
+  }
+
+  async add(ledgers: readonly Ledger[]): Promise<void> {
+    const paths = ledgers.map(({ id }) => ledgerPath(this.top, id));
+    const wanted = [...new Set(paths.map(parentPath))].filter((folder) => !this.folders.has(folder));
+    await readEach(this.reader, wanted, async (folder) =>
+      this.folders.set(folder, new Set(await this.reader.someChildren(folder))),
+    );
+    for (const [index, ledger] of ledgers.entries()) {
+      const path = paths[index]!;
+      if (this.folders.get(parentPath(path))!.has(nodeName(path))) this.foundForms.add(isShort(ledger.id));
+      else this.unlisted.push(ledger);
+    }
+  }
+
+  /** BookKeeper can keep its metadata elsewhere, so a ledger counts as missing only if another one is found here. */
+  async findings(): Promise<Finding[]> {
+    const suspects = this.unlisted.filter(({ id }) => this.foundForms.has(isShort(id)));
+    // A list may be incomplete, or older than the topic's value.
+    const stats = await this.reader.someStats(suspects.map(({ id }) => ledgerPath(this.top, id)));
+    const missing = suspects.filter((_, index) => stats[index] === null);
+    if (missing.length === 0) return [];
+    const topics = joinPath(this.root, 'managed-ledgers');
+    const names = listSome(
+      missing.map(({ id, topic }) => `${topic.slice(topics.length + 1)} (ledger ${id})`),
+    );
+    return [
+      {
+        kind: 'ledgers',
+        tone: 'danger',
+        is: say(
+          `Topics refer to ledgers that do not exist: ${names.en}`,
+          `Topic 引用的 Ledger 不存在：${names.zh}`,
+        ),
+        next: say(
+          'Consumers stop at such a ledger, and the topic may fail to load. Restore the ledger’s znode if it was deleted by mistake.',
+          '消费者会卡在这样的 Ledger 上，Topic 也可能无法加载。如果是误删，请恢复 Ledger 的节点。',
+        ),
+        since: null,
+        command: null,
+        path: missing[0]!.topic,
+        from: [topics, this.top],
+        isBrief: true,
+      },
+    ];
+  }
+}
