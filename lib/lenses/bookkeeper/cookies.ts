@@ -1,31 +1,28 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
 import { say, type Finding, type LensReader } from '../lens';
+import type { Listing } from '../listing';
 import { listSome } from '../phrases';
 import { utf8Text } from '../values';
 
 /** A bookie starts only if its cookie exists and names this cluster's instance id (Cookie.java, LegacyCookieValidation.java). */
 
-const cookiesMax = 200;
 const common = { tone: 'warn', since: null, command: null, isBrief: true } as const;
 
 export async function cookieFindings(
   reader: LensReader,
   root: string,
-  cookies: readonly string[],
+  cookies: Listing,
   registered: readonly string[],
 ): Promise<Finding[]> {
-  const parent = joinPath(root, 'cookies');
-  const paths = [
-    joinPath(root, 'INSTANCEID'),
-    ...cookies.slice(0, cookiesMax).map((name) => joinPath(parent, name)),
-  ];
-  const [instance = null, ...znodes] = await ifAllowed(() => reader.znodes(paths), []);
+  const idPath = joinPath(root, 'INSTANCEID');
+  const paths = cookies.names.map((name) => joinPath(cookies.path, name));
+  const [instance = null, ...znodes] = await reader.someZnodes([idPath, ...paths]);
   const id = utf8Text(instance).trim();
   const foreign = znodes
-    .filter((znode) => znode !== null)
+    .flatMap((znode) => znode ?? [])
     .filter((znode) => id !== '' && (/^instanceId: "(.*)"$/m.exec(utf8Text(znode))?.[1] ?? id) !== id);
-  const without = cookies.length === 0 ? [] : registered.filter((name) => !cookies.includes(name));
+  const known = new Set(cookies.names);
+  const without = cookies.isAll && known.size > 0 ? registered.filter((name) => !known.has(name)) : [];
   const [others, names] = [listSome(foreign.map(({ path }) => nodeName(path))), listSome(without)];
   const findings: Finding[] = [];
   if (foreign.length > 0)
@@ -41,6 +38,7 @@ export async function cookieFindings(
         'Cookie 不一致的 Bookie 无法启动。请检查集群元数据是否重新格式化或恢复过。',
       ),
       path: foreign[0]!.path,
+      from: [idPath, cookies.path],
     });
   if (without.length > 0)
     findings.push({
@@ -51,7 +49,8 @@ export async function cookieFindings(
         'It refuses to start the next time. Restore the cookie before you restart it.',
         'Bookie 下次将无法启动。请先恢复 Cookie，再重启。',
       ),
-      path: parent,
+      path: cookies.path,
+      from: [cookies.path, joinPath(root, 'available')],
     });
   return findings;
 }

@@ -1,87 +1,79 @@
-import { joinPath, nodeName } from '@/lib/protocol/path';
+import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, shell, type Preconditions } from '../command';
-import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type Table,
+} from '../lens';
+import { countFacts, derivedFrom, exactly, readListing, type Listing } from '../listing';
 import { createdAt, utf8Text } from '../values';
 import { counted, listSome, figure, shorten } from '../phrases';
 import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
 import { cookieFindings } from './cookies';
+import { underReplicated, type UnderReplication } from './under-replicated';
 
 /** Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. Ledgers are too many to list. */
-
-const listsMax = 300;
-const ledgersRead = 50;
-
-interface UnderReplication {
-  readonly count: number;
-  readonly isAll: boolean;
-  readonly oldest: number | null;
-  readonly path: string;
-  /** For each missing bookie, the number of sampled ledgers that lack its copy. */
-  readonly missing: ReadonlyMap<string, number>;
-}
 
 const decommissioned = say(
   'The bookie cannot rejoin with its data afterwards. Keep its disks until all its ledgers have other copies.',
   '执行后，Bookie 无法再带着原有数据加入集群。请保留磁盘，直到上面的 Ledger 都有了其他副本。',
 );
 
-/** The ledgers are below four levels of hex digits. Empty levels may remain for a while. */
-async function underReplicated(reader: LensReader, root: string): Promise<UnderReplication> {
-  const top = joinPath(root, 'underreplication/ledgers');
-  let open = [top];
-  const ledgers: string[] = [];
-  let lists = 0;
-  let unlisted = 0;
-  while (open.length > 0 && lists < listsMax) {
-    const part = open.slice(0, 50);
-    open = open.slice(50);
-    lists += part.length;
-    const found = await Promise.all(part.map((path) => reader.children(path)));
-    // The last level has a znode for each ledger, and a lost bookie causes thousands.
-    const longLists = await reader.stats(part.filter((_, index) => found[index] === null));
-    unlisted += longLists.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
-    part.forEach((path, index) => {
-      const paths = (found[index] ?? []).map((name) => joinPath(path, name));
-      for (const one of paths) (nodeName(one).startsWith('urL') ? ledgers : open).push(one);
-    });
-  }
-  const read = (await reader.znodes(ledgers.slice(0, ledgersRead))).filter((znode) => znode !== null);
-  const missing = new Map<string, number>();
-  for (const znode of read)
-    for (const [, bookie] of utf8Text(znode).matchAll(/replica: "([^"]+)"/g))
-      missing.set(bookie!, (missing.get(bookie!) ?? 0) + 1);
-  const oldest = read.length === 0 ? null : Math.min(...read.map(({ stat }) => createdAt(stat)));
+const tool = 'bin/bookkeeper shell';
+
+interface Bookies {
+  readonly cookies: Listing;
+  readonly available: Listing;
+  readonly readOnly: Listing;
+  readonly alive: ReadonlySet<string>;
+  /** They have a cookie, and are known not to be registered. */
+  readonly missing: readonly string[];
+  /** Null if that is unknown. */
+  readonly hasWritable: boolean | null;
+}
+
+async function readBookies(reader: LensReader, root: string): Promise<Bookies> {
+  const listed = await readListing(reader, joinPath(root, 'available'));
+  const available = { ...listed, names: listed.names.filter((name) => name !== 'readonly') };
+  const readOnly = await readListing(reader, joinPath(root, 'available/readonly'));
+  const cookies = await readListing(reader, joinPath(root, 'cookies'));
+  const alive = new Set([...available.names, ...readOnly.names]);
+  const missing = available.isAll && readOnly.isAll ? cookies.names.filter((name) => !alive.has(name)) : [];
+  const hasWritable = alive.size > readOnly.names.length;
+  const isKnown = hasWritable ? readOnly.isAll : available.isAll;
+  return { cookies, available, readOnly, alive, missing, hasWritable: isKnown ? hasWritable : null };
+}
+
+/** A field is undefined if its znode was not read. */
+interface Recovery {
+  /** Null if autorecovery is enabled. */
+  readonly disabledAt: number | null | undefined;
+  /** The participants in the auditor's election. Null if autorecovery has never run. */
+  readonly auditors: number | null | undefined;
+  readonly hasWritable: boolean | null;
+}
+
+async function readRecovery(reader: LensReader, root: string, { hasWritable }: Bookies): Promise<Recovery> {
+  const [disabled, election] = await reader.someStats(
+    ['disable', 'auditorelection'].map((name) => joinPath(root, `underreplication/${name}`)),
+  );
   return {
-    count: ledgers.length + unlisted,
-    isAll: open.length + unlisted === 0,
-    oldest,
-    path: ledgers[0] ?? top,
-    missing,
+    disabledAt: disabled && createdAt(disabled),
+    auditors: election && election.numChildren,
+    hasWritable,
   };
 }
 
-const tool = 'bin/bookkeeper shell';
-
-interface Recovery {
-  readonly disabledAt: number | null;
-  /** The participants in the auditor's election. Null if autorecovery has never run. */
-  readonly auditors: number | null;
-  /** The bookies that accept writes. Null if there are too many to list. */
-  readonly writable: number | null;
-}
-
-async function readRecovery(reader: LensReader, root: string, writable: number | null): Promise<Recovery> {
-  const [disabled = null, election = null] = await reader.stats(
-    ['disable', 'auditorelection'].map((name) => joinPath(root, `underreplication/${name}`)),
-  );
-  return { disabledAt: disabled && createdAt(disabled), auditors: election?.numChildren ?? null, writable };
-}
-
 /** Decommissioning triggers an audit, and waits until the ledgers have other copies (BookKeeperAdmin.java). */
-const toDecommission = ({ disabledAt, auditors, writable }: Recovery): Preconditions => ({
+const toDecommission = ({ disabledAt, auditors, hasWritable }: Recovery): Preconditions => ({
   'autorecovery is enabled': disabledAt === null,
   'an auditor is elected': (auditors ?? 0) > 0,
-  'a bookie accepts writes': writable !== 0,
+  'a bookie accepts writes': hasWritable,
 });
 
 function noneWritable(root: string): Finding {
@@ -93,16 +85,14 @@ function noneWritable(root: string): Finding {
     since: null,
     command: null,
     path: joinPath(root, 'available'),
+    from: [joinPath(root, 'available'), joinPath(root, 'cookies')],
     isBrief: true,
   };
 }
 
-function bookieFindings(
-  root: string,
-  missing: readonly string[],
-  readOnly: readonly string[],
-  recovery: Recovery,
-): Finding[] {
+function bookieFindings(root: string, bookies: Bookies, recovery: Recovery): Finding[] {
+  const { missing } = bookies;
+  const readOnly = bookies.readOnly.names;
   const all = missing.map((bookie): Finding => ({
     kind: `bookie ${bookie}`,
     tone: 'warn',
@@ -118,9 +108,10 @@ function bookieFindings(
       toDecommission(recovery),
     ),
     path: joinPath(root, `cookies/${bookie}`),
+    from: [bookies.available.path, joinPath(root, `cookies/${bookie}`)],
     isBrief: true,
   }));
-  const isFull = recovery.writable === 0 && missing.length + readOnly.length > 0;
+  const isFull = bookies.hasWritable === false && missing.length + readOnly.length > 0;
   const lost = [...(isFull ? [noneWritable(root)] : []), ...firstFindings(all, 10)];
   if (readOnly.length === 0) return lost;
   const names = listSome(readOnly);
@@ -139,7 +130,8 @@ function bookieFindings(
       ),
       since: null,
       command: harmless(`${tool} bookieinfo`, always),
-      path: joinPath(root, 'available/readonly'),
+      path: bookies.readOnly.path,
+      from: [bookies.readOnly.path],
     },
   ];
 }
@@ -147,11 +139,11 @@ function bookieFindings(
 function recoveryFindings(
   root: string,
   under: UnderReplication,
-  { disabledAt, auditors, writable }: Recovery,
+  { disabledAt, auditors, hasWritable }: Recovery,
 ): Finding[] {
   const path = joinPath(root, 'underreplication/disable');
   const findings: Finding[] = [];
-  if (disabledAt === null && writable !== 0 && (auditors === 0 || (auditors === null && under.count > 0)))
+  if (disabledAt === null && hasWritable && (auditors === 0 || (auditors === null && under.count > 0)))
     findings.push({
       kind: 'auditor',
       tone: 'warn',
@@ -166,9 +158,10 @@ function recoveryFindings(
       since: null,
       command: null,
       path: joinPath(root, 'underreplication'),
+      from: [joinPath(root, 'underreplication'), joinPath(root, 'available')],
       isBrief: true,
     });
-  if (disabledAt !== null)
+  if (typeof disabledAt === 'number')
     findings.push({
       kind: 'autorecovery',
       tone: 'warn',
@@ -180,6 +173,7 @@ function recoveryFindings(
       since: disabledAt,
       command: harmless(`${tool} autorecovery -enable`, always),
       path,
+      from: [path],
     });
   if (under.count > 0) {
     const bookies = listSome([...under.missing.keys()]);
@@ -198,6 +192,7 @@ function recoveryFindings(
       since: under.oldest,
       command: harmless(`${tool} listunderreplicated`, always),
       path: under.path,
+      from: [under.top],
       isBrief: true,
     });
   }
@@ -235,68 +230,83 @@ function warningsOf(root: string, recovery: Recovery): Report['warnings'] {
   ];
 }
 
+const namesOf = ({ missing, readOnly, cookies, available }: Bookies): string[] => [
+  ...new Set([...missing, ...readOnly.names, ...cookies.names, ...available.names]),
+];
+
+function factsOf(bookies: Bookies, under: UnderReplication): Fact[] {
+  const { cookies, available, readOnly, alive } = bookies;
+  const total = namesOf(bookies).length;
+  const facts: Fact[] = [];
+  // Without one of the lists, "3 of 3" or "0 of 3" would be a guess.
+  if (cookies.isAll && available.isAll && readOnly.isAll)
+    facts.push({
+      name: 'bookies',
+      label: say('Bookies', 'Bookie'),
+      value: say(`${alive.size} of ${total}`, `${alive.size} / ${total}`),
+      path: available.path,
+      from: [],
+    });
+  // That znode is optional, so the fact has no link.
+  for (const fact of countFacts('readOnly', say('Read-only', '只读'), readOnly))
+    facts.push({ ...fact, path: undefined });
+  if (under.isAll || under.count > 0)
+    facts.push({
+      name: 'underReplicated',
+      label: say('Ledgers with too few copies', '副本不足的 Ledger'),
+      value: `${under.isAll ? '' : '≥ '}${figure(under.count).en}`,
+      from: under.isAll ? [] : [under.top],
+    });
+  return facts;
+}
+
+function bookieTable(bookies: Bookies, under: UnderReplication): Table {
+  const { cookies, available, readOnly, alive, missing } = bookies;
+  const stateOf = (name: string): Cell => {
+    if (missing.includes(name)) return { text: say('not registered', '未注册'), tone: 'warn' };
+    if (readOnly.names.includes(name)) return { text: say('read-only', '只读'), tone: 'warn' };
+    return alive.has(name)
+      ? { text: say('available', '可用'), tone: 'good' }
+      : { text: say('not read', '未读取') };
+  };
+  const all = namesOf(bookies);
+  return {
+    name: 'bookies',
+    label: say('Bookies', 'Bookie'),
+    columns: [say('Bookie', 'Bookie'), say('State', '状态'), say('Affected ledgers', '受影响的 Ledger')],
+    total: all.length,
+    rows: all
+      .slice(0, 200)
+      .map((name): Cell[] => [
+        { text: name, path: joinPath(cookies.names.includes(name) ? cookies.path : available.path, name) },
+        stateOf(name),
+        { text: under.missing.has(name) ? `${under.isSample ? '≥ ' : ''}${under.missing.get(name)}` : '' },
+      ]),
+    from: exactly(cookies.path, available.path, readOnly.path, under.top),
+  };
+}
+
 async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
-  const at = (name: string) => joinPath(root, name);
-  const [layout = null] = await reader.znodes([at('LAYOUT')]);
-  if (layout === null || !(wasSeen || /^\d/.test(utf8Text(layout)))) return null;
-  const cookies = (await reader.children(at('cookies'))) ?? [];
-  const listed = await reader.children(at('available'));
-  const available = (listed ?? []).filter((name) => name !== 'readonly');
-  const readOnly = (await reader.children(at('available/readonly'))) ?? [];
-  const alive = new Set([...available, ...readOnly]);
-  const missing = listed === null ? [] : cookies.filter((name) => !alive.has(name));
-  const writable = available.filter((name) => !readOnly.includes(name)).length;
-  const recovery = await readRecovery(reader, root, listed && writable);
-  const holders = await readHolders(reader, at('available'), available);
+  const [layout] = await reader.someZnodes([joinPath(root, 'LAYOUT')]);
+  if (layout === null) return null;
+  if (layout !== undefined && !wasSeen && !/^\d/.test(utf8Text(layout))) return null;
+  const bookies = await readBookies(reader, root);
+  const { cookies, available, alive } = bookies;
+  const recovery = await readRecovery(reader, root, bookies);
   const under = await underReplicated(reader, root);
-  const state = (name: string): Cell =>
-    missing.includes(name)
-      ? { text: say('not registered', '未注册'), tone: 'warn' }
-      : readOnly.includes(name)
-        ? { text: say('read-only', '只读'), tone: 'warn' }
-        : { text: say('available', '可用'), tone: 'good' };
-  const all = [...new Set([...missing, ...readOnly, ...cookies, ...available])];
+  const holders = await readHolders(reader, available.path, available.names);
+  const announced = holders.map((one) => ({ ...one, address: one.name }));
   return {
     title: root,
-    facts: [
-      {
-        name: 'bookies',
-        label: say('Bookies', 'Bookie'),
-        value: say(`${alive.size} of ${all.length}`, `${alive.size} / ${all.length}`),
-        path: at('available'),
-      },
-      { name: 'readOnly', label: say('Read-only', '只读'), value: String(readOnly.length) },
-      {
-        name: 'underReplicated',
-        label: say('Ledgers with too few copies', '副本不足的 Ledger'),
-        value: `${under.isAll ? '' : '≥ '}${figure(under.count).en}`,
-      },
-    ],
+    facts: factsOf(bookies, under),
     findings: [
-      ...bookieFindings(root, missing, readOnly, recovery),
+      ...bookieFindings(root, bookies, recovery),
       ...recoveryFindings(root, under, recovery),
       ...(await cookieFindings(reader, root, cookies, [...alive])),
-      ...persistentFindings(say('A bookie', '有 Bookie'), holders),
-      ...loopbackFindings(
-        holders.map((one) => ({ ...one, address: one.name })),
-        'advertisedAddress',
-      ),
+      ...derivedFrom([available.path], persistentFindings(say('A bookie', '有 Bookie'), holders)),
+      ...derivedFrom([available.path], loopbackFindings(announced, 'advertisedAddress')),
     ],
-    tables: [
-      {
-        name: 'bookies',
-        label: say('Bookies', 'Bookie'),
-        columns: [say('Bookie', 'Bookie'), say('State', '状态'), say('Affected ledgers', '受影响的 Ledger')],
-        total: all.length,
-        rows: all
-          .slice(0, 200)
-          .map((name): Cell[] => [
-            { text: name, path: at(cookies.includes(name) ? `cookies/${name}` : `available/${name}`) },
-            state(name),
-            { text: String(under.missing.get(name) ?? '') },
-          ]),
-      },
-    ],
+    tables: [bookieTable(bookies, under)],
     warnings: warningsOf(root, recovery),
   };
 }
@@ -308,7 +318,5 @@ export const bookkeeper: Lens = {
     names.includes('LAYOUT') && (names.includes('cookies') || names.includes('available')) ? path : null,
   usualNames: ['ledgers'],
   owns: 'all',
-  countsLongLists: (path) => path.includes('/underreplication/'),
-  readsMax: 5_000,
   report,
 };
