@@ -1,27 +1,42 @@
-import { joinPath, nodeName } from '@/lib/protocol/path';
+import type { Stat } from '@/lib/protocol/data';
+import { joinPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
-import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
-import { changedAt, fieldsOf, jsonOf, utf8Text, textOf } from '../values';
-import { bytes, figure, shorten } from '../phrases';
+import { say, type Fact, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
+import { countFacts, derivedFrom, exactly, readListing } from '../listing';
+import { ifRead } from '../unread';
+import { utf8Text } from '../values';
+import { shorten } from '../phrases';
 import { addressFindings, holderOf, lockFindings, persistentFindings, readElection } from '../references';
+import { componentTable, readComponents, sizeFindings } from './components';
 
-/** NiFi's leaders (CuratorLeaderElectionManager.java) and the state of its components (ZooKeeperStateProvider.java). */
+/** NiFi's leaders (CuratorLeaderElectionManager.java). */
 
 const roles = ['Cluster Coordinator', 'Primary Node'] as const;
-const componentsRead = 200;
-/** Above a megabyte, NiFi cannot store the state (StateTooLargeException). */
-const stateBytesMax = 900_000;
 
-/** Returns the participants in election order, the leader first. */
-async function electionOf(reader: LensReader, root: string, role: string): Promise<Znode[] | null> {
-  const parent = joinPath(root, `leaders/${role}`);
-  const [stat = null] = await reader.stats([parent]);
-  return stat === null ? null : readElection(reader, parent);
+interface Election {
+  readonly role: string;
+  readonly path: string;
+  /** Null if the election does not exist, and undefined if it was not read. */
+  readonly stat: Stat | null | undefined;
+  /** The participants that were read, the leader first. Undefined if the leader is unknown. */
+  readonly znodes: readonly Znode[] | undefined;
 }
 
-function participantFindings(reader: LensReader, elections: readonly (Znode[] | null)[]): Finding[] {
-  const holders = elections.map((znodes) => (znodes ?? []).map((znode) => holderOf(utf8Text(znode), znode)));
+async function electionOf(reader: LensReader, root: string, role: string): Promise<Election> {
+  const path = joinPath(root, `leaders/${role}`);
+  const [stat] = await reader.someStats([path]);
+  if (!stat) return { role, path, stat, znodes: stat === null ? [] : undefined };
+  return { role, path, stat, znodes: await ifRead(() => readElection(reader, path), undefined) };
+}
+
+/** Returns null if that is unknown. */
+function hasRunningNode(elections: readonly Election[]): boolean | null {
+  if (elections.some(({ znodes }) => znodes?.some(({ stat }) => stat.ephemeralOwner !== 0n))) return true;
+  return elections.every(({ stat, znodes }) => znodes?.length === (stat?.numChildren ?? 0)) ? false : null;
+}
+
+function participantFindings(reader: LensReader, elections: readonly Election[]): Finding[] {
+  const holders = elections.map(({ znodes = [] }) => znodes.map((znode) => holderOf(utf8Text(znode), znode)));
   // Each node takes part in the coordinator's election once, with its address as the value.
   const nodes = holders[0]!
     .filter(({ session }) => session !== 0n)
@@ -38,32 +53,10 @@ function participantFindings(reader: LensReader, elections: readonly (Znode[] | 
   ];
 }
 
-async function componentRows(reader: LensReader, components: readonly Znode[]): Promise<Cell[][]> {
-  const rows: Cell[][] = [];
-  for (const znode of components) {
-    const text = await reader.text(znode);
-    const entries = Object.entries(fieldsOf(text === null ? null : jsonOf(text)) ?? {});
-    const shown = entries.map(([key, value]) => `${key} = ${textOf(value) ?? ''}`).join('; ');
-    rows.push([
-      { text: nodeName(znode.path), path: znode.path },
-      {
-        text: text === null ? say('not readable', '无法读取') : shorten(shown, 300),
-        tone: text === null ? 'warn' : undefined,
-      },
-      { text: '', at: changedAt(znode.stat) },
-    ]);
-  }
-  return rows;
-}
-
-function findingsOf(
-  root: string,
-  elections: readonly (Znode[] | null)[],
-  components: readonly Znode[],
-): Finding[] {
-  const isRunning = elections.some((znodes) => znodes?.some(({ stat }) => stat.ephemeralOwner !== 0n));
-  const leaderless = roles.flatMap((role, index): Finding[] =>
-    elections[index]?.length === 0 || (elections[index] === null && isRunning)
+function electionFindings(root: string, elections: readonly Election[]): Finding[] {
+  const isRunning = hasRunningNode(elections);
+  const leaderless = elections.flatMap(({ role, path, stat, znodes }): Finding[] =>
+    znodes?.length === 0 && (stat !== null || isRunning)
       ? [
           {
             kind: role,
@@ -79,15 +72,15 @@ function findingsOf(
                   '没有实例参与选举。请启动各 NiFi 实例：',
                 ),
             since: null,
-            command: harmless('bin/nifi.sh start', { 'no node is running': !isRunning }),
-            path: joinPath(root, `leaders/${role}`),
+            command: harmless('bin/nifi.sh start', { 'no node is running': isRunning === false }),
+            path,
             isBrief: true,
           },
         ]
       : [],
   );
   // ZooKeeper deletes empty elections (containers). NiFi can also elect elsewhere and store only its state here.
-  if (elections.every((election) => election === null))
+  if (elections.every(({ stat }) => stat === null))
     leaderless.push({
       kind: 'elections',
       tone: 'warn',
@@ -101,83 +94,46 @@ function findingsOf(
       path: root,
       isBrief: true,
     });
-  const large = components.filter(({ data }) => data.length > stateBytesMax);
-  return [
-    ...leaderless,
-    ...large.map((znode): Finding => ({
-      kind: `state ${znode.path}`,
-      tone: 'warn',
-      is: say(
-        `The state of a NiFi component is ${bytes(znode.data.length)}`,
-        `NiFi 组件的状态数据达 ${bytes(znode.data.length)}`,
-      ),
-      next: say(
-        'Above 1 MB, NiFi cannot store it. Stop the processor, and clear its state under View state.',
-        '超过 1 MB，NiFi 就无法保存。请停止 Processor，并在 View state 中清除状态。',
-      ),
-      since: changedAt(znode.stat),
-      command: null,
-      path: znode.path,
-    })),
-  ];
+  return leaderless;
+}
+
+function leaderFacts(name: string, { role, path, znodes }: Election, link?: string): Fact[] {
+  if (znodes === undefined) return [];
+  const [first] = znodes;
+  const hasLeader = first !== undefined && first.stat.ephemeralOwner !== 0n;
+  const value = hasLeader ? shorten(utf8Text(first)) : say('none', '无');
+  return [{ name, label: say(role, role), value, path: link, from: exactly(path) }];
+}
+
+function nodeFacts({ path, stat }: Election): Fact[] {
+  if (stat === undefined) return [];
+  const label = say('Nodes in the election', '参与选举的实例');
+  return [{ name: 'nodes', label, value: String(stat?.numChildren ?? 0), from: exactly(path) }];
 }
 
 async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
+  const leaders = joinPath(root, 'leaders');
   const elections = await Promise.all(roles.map((role) => electionOf(reader, root, role)));
-  const parent = joinPath(root, 'components');
-  const [count = null] = await reader.stats([parent]);
-  const ids = await reader.children(parent);
-  // By default, only NiFi's own user can read these znodes (Creator only).
-  const components = await ifAllowed(
-    async () =>
-      (await reader.znodes((ids ?? []).slice(0, componentsRead).map((id) => joinPath(parent, id)))).filter(
-        (znode) => znode !== null,
-      ),
-    null,
-  );
-  if (!wasSeen && elections.every((election) => election === null)) {
-    const [first] = components ?? [];
-    if (first === undefined || first.data[0] !== 1 || (await reader.text(first)) === null) return null;
+  const listing = await readListing(reader, joinPath(root, 'components'));
+  const components = await readComponents(reader, listing);
+  if (!wasSeen && elections.every(({ stat }) => stat === null)) {
+    const first = components.find(({ znode }) => znode !== null)?.znode;
+    if (first?.data[0] !== 1 || (await reader.text(first)) === null) return null;
   }
-  const leaderOf = (index: number) => {
-    const [first] = elections[index] ?? [];
-    return first === undefined || first.stat.ephemeralOwner === 0n
-      ? say('none', '无')
-      : shorten(utf8Text(first));
-  };
-  const [coordinators] = elections;
   return {
     title: root,
     facts: [
-      {
-        name: 'coordinator',
-        label: say('Cluster Coordinator', 'Cluster Coordinator'),
-        value: leaderOf(0),
-        path: joinPath(root, 'leaders'),
-      },
-      { name: 'primary', label: say('Primary Node', 'Primary Node'), value: leaderOf(1) },
-      {
-        name: 'nodes',
-        label: say('Nodes in the election', '参与选举的实例'),
-        value: String(coordinators?.length ?? 0),
-      },
-      {
-        name: 'components',
-        label: say('Components with state', '有状态的组件'),
-        value: figure(count?.numChildren ?? 0),
-        path: parent,
-      },
+      ...leaderFacts('coordinator', elections[0]!, leaders),
+      ...leaderFacts('primary', elections[1]!),
+      ...nodeFacts(elections[0]!),
+      ...countFacts('components', say('Components with state', '有状态的组件'), listing),
     ],
-    findings: [...findingsOf(root, elections, components ?? []), ...participantFindings(reader, elections)],
-    tables: [
-      {
-        name: 'components',
-        label: say('Component state', '组件状态'),
-        columns: [say('Component', '组件'), say('State', '状态'), say('Changed', '变更时间')],
-        total: count?.numChildren ?? 0,
-        rows: await componentRows(reader, components ?? []),
-      },
+    findings: [
+      ...derivedFrom([leaders], electionFindings(root, elections)),
+      ...sizeFindings(components),
+      ...derivedFrom([leaders], participantFindings(reader, elections)),
     ],
+    tables: [await componentTable(reader, listing, components)],
     warnings: [
       {
         at: joinPath(root, 'components/**'),
@@ -211,6 +167,7 @@ export const nifi: Lens = {
       : null,
   usualNames: ['nifi'],
   owns: ['components'],
-  readsMax: 2_000,
+  // Many applications have a folder named `components`.
+  sharesNames: true,
   report,
 };
