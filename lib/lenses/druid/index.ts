@@ -1,7 +1,18 @@
-import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
-import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type Table,
+} from '../lens';
+import { derivedFrom, exactly, hasChildren, readListing, type Listing } from '../listing';
+import { readEach } from '../lists';
+import { ifRead } from '../unread';
 import { createdAt, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
 import {
@@ -25,25 +36,23 @@ const leaders = [
   { name: 'overlord', place: 'overlord/_OVERLORD', en: 'No data is ingested', zh: '数据无法摄取' },
 ] as const;
 
-interface Role {
+/** The servers that have one role. */
+interface Role extends Listing {
   readonly name: string;
-  readonly path: string;
-  readonly servers: readonly string[];
 }
 
-async function readRoles(reader: LensReader, root: string): Promise<Role[]> {
-  const parent = joinPath(root, 'internal-discovery');
-  const names = (await reader.children(parent)) ?? [];
-  return Promise.all(
-    names.map(async (name) => {
-      const path = joinPath(parent, name);
-      return { name, path, servers: (await reader.children(path)) ?? [] };
-    }),
-  );
+interface Discovery extends Listing {
+  readonly roles: readonly Role[];
 }
 
-const timeOf = (stat: Stat | null | undefined): number | undefined =>
-  stat === null || stat === undefined ? undefined : createdAt(stat);
+async function readDiscovery(reader: LensReader, root: string): Promise<Discovery> {
+  const listing = await readListing(reader, joinPath(root, 'internal-discovery'));
+  const roles = await readEach(reader, listing.names, async (name) => ({
+    name,
+    ...(await readListing(reader, joinPath(listing.path, name))),
+  }));
+  return { ...listing, roles };
+}
 
 const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] => [
   {
@@ -76,34 +85,45 @@ async function electionOf(
   reader: LensReader,
   path: string,
   { name, en, zh }: (typeof leaders)[number],
-  roles: readonly Role[],
+  discovery: Discovery,
 ): Promise<Election> {
   const holders = (await readElection(reader, path)).map((znode) => holderOf(utf8Text(znode), znode));
   const [first = null] = holders;
-  const servers = roles.find((role) => role.name === name.toUpperCase())?.servers ?? null;
-  const common = { kind: name, tone: 'danger', since: null, path, isBrief: true } as const;
+  const servers = discovery.roles.find((role) => role.name === name.toUpperCase());
+  const from = [path, joinPath(discovery.path, name.toUpperCase())];
+  const common = { kind: name, tone: 'danger', since: null, path, from, isBrief: true } as const;
   const is = say(`Druid has no leading ${name}. ${en}`, `Druid 的 ${name} 没有 Leader。${zh}`);
   if (first === null) {
-    const running = listSome(servers ?? []);
-    const next = servers?.length
+    const isStopped = servers === undefined ? discovery.isAll : hasChildren(servers) === false;
+    const running = listSome(servers?.names ?? []);
+    const ifNoneIsListed = isStopped
+      ? say(`Start a ${name}, and read its log:`, `请启动 ${name} 并查看日志：`)
+      : say(
+          `Check whether a ${name} is running, and read its log.`,
+          `请检查 ${name} 是否在运行，并查看日志。`,
+        );
+    const next = servers?.names.length
       ? say(
           `${running.en} is running, but is not taking part in the election. Read its log.`,
           `${running.zh} 正在运行，但没有参与选举。请查看它的日志。`,
         )
-      : say(`Start a ${name}, and read its log:`, `请启动 ${name} 并查看日志：`);
+      : ifNoneIsListed;
     const command = harmless('bin/run-druid coordinator-overlord conf/druid/cluster/master', {
-      'none is running': !servers?.length,
+      'none is running': isStopped,
     });
     return { leader: null, findings: [{ ...common, is, next, command }] };
   }
-  const findings = [
-    ...lockFindings(reader, say(`The leading ${name}`, `${name} 的 Leader`), first),
-    ...persistentFindings(say(`A standby ${name}`, `有备用 ${name}`), holders.slice(1)),
-  ];
+  const findings = derivedFrom(
+    [path],
+    [
+      ...lockFindings(reader, say(`The leading ${name}`, `${name} 的 Leader`), first),
+      ...persistentFindings(say(`A standby ${name}`, `有备用 ${name}`), holders.slice(1)),
+    ],
+  );
   if (first.session === 0n) return { leader: null, findings };
   // The latch has a URL, and the announcement has its host and port.
   const address = /^https?:\/\/([^/]+)/.exec(first.name)?.[1];
-  if (address === undefined || servers?.includes(address) !== false)
+  if (address === undefined || !servers?.isAll || servers.names.includes(address))
     return { leader: first.name || '?', findings };
   const unannounced: Finding = {
     ...common,
@@ -121,10 +141,8 @@ async function electionOf(
 }
 
 async function announcementFindings(reader: LensReader, roles: readonly Role[]): Promise<Finding[]> {
-  const lasting = roles.filter(({ name }) => name !== 'PEON').slice(0, 8);
-  const lists = await Promise.all(
-    lasting.map(({ path, servers }) => readHolders(reader, path, servers.slice(0, 100))),
-  );
+  const lasting = roles.filter(({ name }) => name !== 'PEON');
+  const lists = await readEach(reader, lasting, ({ path, names }) => readHolders(reader, path, names));
   const holders = lists.flat();
   return [
     ...persistentFindings(say('A server', '有 Druid 实例'), holders),
@@ -135,27 +153,15 @@ async function announcementFindings(reader: LensReader, roles: readonly Role[]):
   ];
 }
 
-async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const paths = leaders.map(({ place }) => joinPath(root, place));
-  const stats = await reader.stats(paths);
-  const roles = await readRoles(reader, root);
-  // ZooKeeper deletes an empty latch, because it is a container. The znode of its role remains.
-  const isExpected = leaders.map(
-    ({ name }, index) => stats[index] !== null || roles.some((role) => role.name === name.toUpperCase()),
-  );
-  if (!isExpected.includes(true) || roles.length === 0) return null;
-  const elections = await Promise.all(
-    leaders.map((one, index) => electionOf(reader, paths[index]!, one, roles)),
-  );
-  const found = elections.map(({ leader }) => leader);
+function emptyRoleFindings(roles: readonly Role[]): Finding[] {
   // Peons run only while there is a task, and leaders have findings of their own.
   const empty = roles.filter(
-    ({ name, servers }) => servers.length === 0 && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(name),
+    (role) => hasChildren(role) === false && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(role.name),
   );
-  const findings = elections.flatMap((one, index) => (isExpected[index] ? one.findings : []));
+  if (empty.length === 0) return [];
   const names = listSome(empty.map(({ name }) => name));
-  if (empty.length > 0)
-    findings.push({
+  return [
+    {
       kind: 'roles',
       tone: 'warn',
       is: say(`No server has the role ${names.en}`, `角色 ${names.zh} 没有实例`),
@@ -164,44 +170,69 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       command: null,
       path: empty[0]!.path,
       isBrief: true,
-    });
-  findings.push(...(await announcementFindings(reader, roles)));
-  const servers = roles.flatMap(({ name, path, servers: own }) =>
-    own.map((server) => ({ name, server, path: joinPath(path, server) })),
+    },
+  ];
+}
+
+function serverFacts({ path, isAll, roles }: Discovery): Fact[] {
+  const count = roles.reduce((sum, { names }) => sum + names.length, 0);
+  if (count === 0 && !(isAll && roles.every((role) => role.isAll))) return [];
+  const from = exactly(path, ...roles.map((role) => role.path));
+  return [{ name: 'servers', label: say('Servers', '实例'), value: String(count), path, from }];
+}
+
+async function serverTable(reader: LensReader, discovery: Discovery): Promise<Table> {
+  const servers = discovery.roles.flatMap(({ name, path, names }) =>
+    names.map((server) => ({ name, server, path: joinPath(path, server) })),
   );
-  const znodes = await reader.stats(servers.slice(0, 200).map(({ path }) => path));
+  const shown = servers.slice(0, 200);
+  const stats = await reader.someStats(shown.map(({ path }) => path));
+  return {
+    name: 'servers',
+    label: say('Servers', '实例'),
+    columns: [say('Server', '实例'), say('Role', '角色'), say('Registered', '注册时间')],
+    total: servers.length,
+    rows: shown.map(({ name, server, path }, index): Cell[] => [
+      { text: server, path },
+      { text: name },
+      { text: '', at: stats[index] ? createdAt(stats[index]) : undefined },
+    ]),
+    from: [discovery.path],
+  };
+}
+
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const paths = leaders.map(({ place }) => joinPath(root, place));
+  const stats = await reader.someStats(paths);
+  const discovery = await readDiscovery(reader, root);
+  // ZooKeeper deletes an empty latch, because it is a container. The znode of its role remains.
+  const isExpected = leaders.map(
+    ({ name }, index) => stats[index] !== null || discovery.names.includes(name.toUpperCase()),
+  );
+  if (!isExpected.includes(true) || hasChildren(discovery) === false) return null;
+  const facts: Fact[] = [];
+  const findings: Finding[] = [];
+  for (const [index, one] of leaders.entries()) {
+    const path = paths[index]!;
+    if (stats[index] === undefined) continue;
+    const election = await ifRead(() => electionOf(reader, path, one, discovery), null);
+    if (election === null) continue;
+    if (isExpected[index]) findings.push(...election.findings);
+    facts.push({
+      name: one.name,
+      label: one.name === 'coordinator' ? say('Coordinator', 'Coordinator') : say('Overlord', 'Overlord'),
+      value: election.leader === null ? say('none', '无') : shorten(election.leader),
+      path: stats[index] === null ? root : path,
+      from: exactly(discovery.path, joinPath(discovery.path, one.name.toUpperCase())),
+    });
+  }
+  const { roles } = discovery;
+  const announcements = [...emptyRoleFindings(roles), ...(await announcementFindings(reader, roles))];
   return {
     title: root,
-    facts: [
-      ...leaders.map(({ name }, index) => ({
-        name,
-        label: name === 'coordinator' ? say('Coordinator', 'Coordinator') : say('Overlord', 'Overlord'),
-        value: found[index] === null ? say('none', '无') : shorten(found[index]!),
-        path: stats[index] === null ? root : paths[index]!,
-      })),
-      {
-        name: 'servers',
-        label: say('Servers', '实例'),
-        value: String(servers.length),
-        path: joinPath(root, 'internal-discovery'),
-      },
-    ],
-    findings,
-    tables: [
-      {
-        name: 'servers',
-        label: say('Servers', '实例'),
-        columns: [say('Server', '实例'), say('Role', '角色'), say('Registered', '注册时间')],
-        total: servers.length,
-        rows: servers
-          .slice(0, 200)
-          .map(({ name, server, path }, index): Cell[] => [
-            { text: server, path },
-            { text: name },
-            { text: '', at: timeOf(znodes[index]) },
-          ]),
-      },
-    ],
+    facts: [...facts, ...serverFacts(discovery)],
+    findings: [...findings, ...derivedFrom([discovery.path], announcements)],
+    tables: [await serverTable(reader, discovery)],
     warnings: warningsOf(root, paths),
   };
 }
@@ -222,6 +253,5 @@ export const druid: Lens = {
     'segments',
     'servedSegments',
   ],
-  readsMax: 2_000,
   report,
 };
