@@ -11,6 +11,7 @@ import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
+import { UncheckedNote } from '@/components/ui/unchecked-note';
 import { Duration } from '@/components/ui/values';
 import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
 import { isConsoleKind, subjectOf } from '@/lib/api/problem-kinds';
@@ -80,6 +81,7 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
           {isConsoleKind(problem.kind) && <Badge>{t('console')}</Badge>}
           {silence !== undefined && <Badge icon={BellOff}>{t('silenced')}</Badge>}
           <span>{t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}</span>
+          {problem.unchecked !== undefined && <UncheckedNote unchecked={problem.unchecked} />}
         </p>
         <p className="max-w-[100ch] text-ink-2">{next(problem)}</p>
       </div>

@@ -65,6 +65,7 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
         title={leads ? t('problems.leading') : is(problem)}
         summary={leads ? contactOf(problem) : causeLine(problem)}
         since={since}
+        unchecked={problem.unchecked}
       >
         {leads && is(problem) !== brief(problem) && <p>{is(problem)}</p>}
         <ProblemDetails cluster={cluster} problem={problem} overview={overview} whatChanged={whatChanged} />

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from './cx';
 import { Time } from './time';
+import { UncheckedNote } from './unchecked-note';
 import type { Problem } from '@/lib/api/problems';
 
 const styles = {
@@ -24,6 +25,7 @@ export interface ProblemRowProps extends Disclosure {
   /** Shown below the title while the row is closed. */
   readonly summary?: string | undefined;
   readonly since?: number;
+  readonly unchecked?: Problem['unchecked'];
   /** The kind of a diagnosed problem. */
   readonly kind?: string;
   /** Rendered only while the row is open. */
@@ -36,6 +38,7 @@ export function ProblemRow({
   title,
   summary,
   since,
+  unchecked,
   kind,
   isOpen,
   onToggle,
@@ -59,7 +62,8 @@ export function ProblemRow({
             </span>{' '}
             {summary !== undefined && !isOpen && (
               <span className="line-clamp-2 text-xs text-ink-2">{summary}</span>
-            )}
+            )}{' '}
+            {unchecked !== undefined && <UncheckedNote unchecked={unchecked} />}
           </span>{' '}
           {since !== undefined && (
             <span className="shrink-0 text-xs text-ink-3">

@@ -33,6 +33,10 @@ export const problemOrigin = z.object({
 });
 export type ProblemOrigin = z.infer<typeof problemOrigin>;
 
+/** The console can no longer read what would show whether a problem is over. `why` is a clause. */
+const unchecked = z.object({ since: epochMs, why: z.object({ en: z.string(), zh: z.string() }) });
+export type Unchecked = z.infer<typeof unchecked>;
+
 export const problem = z.object({
   kind: problemKind,
   /** A `note` is informational and needs no action. */
@@ -55,8 +59,12 @@ export const problem = z.object({
   words: z.record(z.string(), z.string()).optional(),
   /** Absent until the members have been queried, or if the query would be too expensive. */
   origin: problemOrigin.optional(),
+  /** A clause that says why the console cannot look for the client, such as a list that is too long. */
+  whyNoClient: z.object({ en: z.string(), zh: z.string() }).optional(),
   /** For comparisons and checks: the subtrees read besides `origin`. A null path means the cluster's backups. For backups: their subtrees. */
   sources: z.array(z.object({ cluster: z.string(), path: z.string().nullable() })).optional(),
+  /** Set while the problem cannot be checked. The other fields are then those of an earlier reading. */
+  unchecked: unchecked.optional(),
   ...reasoning.shape,
 });
 export type Problem = z.infer<typeof problem>;

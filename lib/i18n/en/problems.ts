@@ -21,6 +21,7 @@ const task = {
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
   uncertain: 'The metrics allow more than one explanation.',
+  unchecked: 'Unchecked since <time></time>, because {why}',
   causes: {
     confirmed: 'Cause',
     possible: 'Possible causes, in no particular order',
@@ -176,6 +177,7 @@ export const problems = {
     heartbeatFailing: `The heartbeat URL is failing: ${targetFailure}`,
   },
   /** The path and the client that cause a problem, as the members reported them. */
+  noClient: 'The console cannot identify the client, because {why}.',
   origin: {
     changes: '<subject></subject> changes {count} times per second and has {watches} watches.',
     newZnodes: 'About {count} new znodes are below <subject></subject>.',

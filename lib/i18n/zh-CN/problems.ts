@@ -19,6 +19,7 @@ const task = {
 
 export const problems: Translation<typeof source> = {
   uncertain: '仅凭这些指标还无法确定原因。',
+  unchecked: '自 <time></time> 起无法确认是否恢复：{why}',
   causes: {
     confirmed: '原因',
     possible: '可能的原因（不分先后）',
@@ -170,6 +171,7 @@ export const problems: Translation<typeof source> = {
     alertTargetFailing: `告警目标“{target}”{partly, select, yes {的 {against} 个地址中有 {value} 个} other {}}发送失败：${targetFailure}`,
     heartbeatFailing: `心跳 URL 请求失败：${targetFailure}`,
   },
+  noClient: '无法定位客户端：{why}。',
   origin: {
     changes: '<subject></subject> 每秒变更 {count} 次，有 {watches} 个监听。',
     newZnodes: '<subject></subject> 下新增了约 {count} 个节点。',
