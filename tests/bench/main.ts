@@ -10,6 +10,7 @@ import { benchFailover } from './failover';
 import { benchLargeJobs } from './jobs';
 import { benchMemory } from './memory';
 import { methodsHelp } from './methods';
+import { benchProduction } from './production';
 import { benchRecorder, recorderFigures, type RecorderFigure } from './recorder';
 import { benchRecover } from './recover';
 import { benchResync } from './resync';
@@ -49,6 +50,7 @@ const parts = [
   'pace',
   'recover',
   'storms',
+  'production',
 ] as const;
 type Part = (typeof parts)[number];
 
@@ -139,7 +141,7 @@ const command = new Command('bench')
   )
   .option(
     '--baseline <folder>',
-    'a built checkout of an earlier release, which the figures fleet and feel also measure',
+    'a built checkout of an earlier release, which the part production and the figures fleet and feel also measure',
   )
   .option(
     '--aged <folder>',
@@ -173,7 +175,20 @@ const command = new Command('bench')
     `of the part storms, again for more: ${stormNames.join(', ')} (default: all)`,
     storm,
   )
-  .option('--scale <factor>', 'multiplies the clients of the part storms, such as 0.1', factor, 1)
+  .option(
+    '--scale <factor>',
+    'multiplies the clients of the part storms and the size of the part production, such as 0.1',
+    factor,
+    1,
+  )
+  .option(
+    '--rest-seconds <number>',
+    'how long the part production counts reads without a page',
+    positive,
+    120,
+  )
+  .option('--wait-seconds <number>', 'how long it waits for a complete reading or a finding', positive, 240)
+  .option('--unrestricted', 'leave the team’s role and the masks out of the part production')
   .addHelpText('after', methodsHelp)
   .addHelpText('after', stormsHelp)
   .parse();
@@ -199,6 +214,9 @@ const options = command.opts<{
   peers: boolean;
   storm?: StormName[];
   scale: number;
+  restSeconds: number;
+  waitSeconds: number;
+  unrestricted?: boolean;
   only?: MemberKind[];
 }>();
 const kinds = options.only ?? memberKinds;
@@ -238,6 +256,7 @@ const recoverTable = chosen.includes('recover') ? await benchRecover(options) : 
 const stormsTable = chosen.includes('storms')
   ? await benchStorms({ ...options, kinds, names: options.storm ?? stormNames })
   : null;
+const productionTable = chosen.includes('production') ? await benchProduction(options) : null;
 const cpu = cpus();
 console.log(
   `${cpu.length} × ${cpu[0]?.model ?? 'processor'}, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Linux ${release()}, ` +
@@ -254,6 +273,7 @@ const ownTables: readonly Part[] = [
   'pace',
   'recover',
   'storms',
+  'production',
 ];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
@@ -266,3 +286,4 @@ if (searchTable !== null) console.log(`\n${searchTable}`);
 if (paceTable !== null) console.log(`\n${paceTable}`);
 if (recoverTable !== null) console.log(`\n${recoverTable}`);
 if (stormsTable !== null) console.log(`\n${stormsTable}`);
+if (productionTable !== null) console.log(`\n${productionTable}`);

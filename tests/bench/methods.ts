@@ -32,6 +32,11 @@ Parts:
              600 reads a second. It compares that client's p99.
   recorder   A recorder follows three members. The flood has transactions of 100 changes.
              On shared cores, the leader's extra CPU time is mostly noise.
+  production A new console on the stage of npm run stage, and on a tenth of it. Relays count
+             its requests, and each operation of a multiRead as a read. A reading is complete
+             when the API has the stage's counts. The bench polls GET lenses for that and for
+             findings, which a console may take for an open page. --baseline runs without
+             masks. Takes about ten minutes.
 
 Figures of the part console:
   scripts    The compressed JavaScript that pages load.
