@@ -5,7 +5,7 @@ export const slowFiles = {
   api: '*',
   components: `
     editing/model editing/stored-style pages/add-cluster pages/alerts pages/all-watches pages/audit
-    pages/job-reviews pages/metrics pages/registry pages/reviews recovery/advice`,
+    pages/job-reviews pages/locks pages/metrics pages/registry pages/reviews recovery/advice`,
   fuzz: 'fuzz',
   'lib/access': 'prefix-patterns',
   'lib/archive': 'generation',
@@ -35,8 +35,10 @@ export const slowFiles = {
     assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
     snapshots/upload users/users`,
   'lib/services/health': `
+    alerts/unchecked-kinds alerts/unchecked-systems
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/harm
     diagnosis/latency diagnosis/missing-members diagnosis/slow-harm diagnosis/slow-probes lens-sessions
+    diagnosis/checks-off diagnosis/quota-uses
     lenses lenses-new lenses-recorded overview/clusters registry what-changed/compare`,
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches

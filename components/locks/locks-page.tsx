@@ -3,6 +3,7 @@
 import { Lock } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { CheckOffNote } from '@/components/clients/check-off-note';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { lazyComponent } from '@/components/ui/lazy';
 import { OnRequest } from '@/components/ui/on-request';
@@ -43,6 +44,7 @@ export function LocksPage({ cluster, tabs }: { readonly cluster: string; readonl
       <PageHeader title={frame('pages.clients')} />
       {tabs}
       <div className="flex flex-col gap-3">
+        <CheckOffNote check="locks" sessions={sessions.data} />
         {url.scan !== null && (
           <ScanPanel
             cluster={cluster}

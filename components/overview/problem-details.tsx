@@ -18,6 +18,7 @@ import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/
 import { problemKinds } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
+import { inLanguage } from '@/lib/base/localized-text';
 import { sentenceGap } from '@/lib/base/punctuation';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -54,6 +55,11 @@ export function ProblemDetails({ cluster, problem, overview, whatChanged }: Prob
   return (
     <>
       <Origin cluster={cluster} problem={problem} />
+      {problem.whyNoClient !== undefined && (
+        <p className="text-xs text-ink-3">
+          {t('noClient', { why: inLanguage(problem.whyNoClient, locale) })}
+        </p>
+      )}
       <p className="max-w-[100ch] text-ink-2">
         {next(problem)} {!problem.isCertain && t('uncertain')}
       </p>

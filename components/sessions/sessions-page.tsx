@@ -3,6 +3,7 @@
 import { SearchX, Users } from 'lucide-react';
 import { useDeferredValue, useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { CheckOffNote } from '@/components/clients/check-off-note';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { useNameSearch } from '@/components/clients/use-name-search';
 import { Button, buttonClass } from '@/components/ui/button';
@@ -57,6 +58,7 @@ export function SessionsPage({ cluster, tabs }: { readonly cluster: string; read
           <OnRequest query={query} read={read} prompt={needsConfirmation ? { ...prompt, icon: Users } : null}>
             {reading !== null && <SessionsBody cluster={cluster} reading={reading} url={url} />}
           </OnRequest>
+          <CheckOffNote check="largeSessions" sessions={query.data} />
         </div>
       )}
     </Page>

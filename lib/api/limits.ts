@@ -55,3 +55,6 @@ export const snapshotUploadBytesMax = 4 * 1_024 ** 3;
 export const restoreLimits = { hoursMax: 24 * 3_650, bytesMin: 16 * 1_024 ** 2, bytesMax: 2 ** 50 };
 /** The most data folders in one download. */
 export const recoveryMembersMax = 32;
+
+/** If the console cannot list all locks in the background, it monitors this many that users opened. */
+export const followedLocksMax = 20;

@@ -49,7 +49,18 @@ export const sessionsReading = clientsHead.extend({
   watchesAt: epochMs.nullable(),
 });
 export type SessionsReading = z.infer<typeof sessionsReading>;
-export const sessionsResponse = z.object({ reading: sessionsReading.nullable() });
+const reason = z.object({ en: z.string(), zh: z.string() });
+/** Clauses that say why a check in the background is off. A check that runs has none. */
+const checksOff = z.object({
+  /** Stuck locks and deadlocks. Only the last `followedLocksMax` locks that users opened are still checked. */
+  locks: reason.optional(),
+  /** Sessions with too many ephemerals. */
+  largeSessions: reason.optional(),
+});
+export const sessionsResponse = z.object({
+  reading: sessionsReading.nullable(),
+  checksOff: checksOff.optional(),
+});
 export type SessionsResponse = z.infer<typeof sessionsResponse>;
 
 /** A truncated list of paths. `outside` counts those outside the cluster's chroot, which cannot be opened. */

@@ -20,6 +20,11 @@ export const clients = {
     range: 'Label of its range',
     dns: 'Reverse DNS',
   },
+  checksOff: {
+    locks:
+      'Alerts for stuck locks and deadlocks are off, except for the last {count, number} locks opened here, because {why}.',
+    largeSessions: 'The console cannot check all sessions for too many ephemeral znodes, because {why}.',
+  },
   reading: {
     notRead: 'Sessions are not loaded yet',
     load: 'Load sessions',

@@ -23,6 +23,10 @@ export const clients: Translation<typeof source> = {
     range: '网段标签',
     dns: 'DNS 反向解析',
   },
+  checksOff: {
+    locks: '锁卡住和死锁的告警已停用（最近在此打开的 {count, number} 把锁除外）：{why}。',
+    largeSessions: '无法检查所有会话的临时节点是否过多：{why}。',
+  },
   reading: {
     notRead: '尚未加载会话',
     load: '加载会话',

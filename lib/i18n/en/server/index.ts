@@ -1,4 +1,5 @@
 import { checks } from './checks';
+import { checksOff } from './checks-off';
 import { evidence } from './evidence';
 import { connectionTest } from './connection-test';
 import { lenses } from './lenses';
@@ -8,11 +9,13 @@ import { restarts } from './restarts';
 import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
 import { unread } from './unread';
+import { whyUnchecked } from './why-unchecked';
 
 /** The texts that the server formats (lib/i18n/localize.ts). Browsers never load them. */
 export const en = {
   explanation: '{is}. {next}',
   checks,
+  checksOff,
   connectionTest,
   evidence,
   lenses,
@@ -22,4 +25,5 @@ export const en = {
   snapshot,
   tunnel,
   unread,
+  whyUnchecked,
 } as const;

@@ -1,4 +1,5 @@
 import { checks } from './checks';
+import { checksOff } from './checks-off';
 import { evidence } from './evidence';
 import { connectionTest } from './connection-test';
 import { lenses } from './lenses';
@@ -8,10 +9,12 @@ import { restarts } from './restarts';
 import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
 import { unread } from './unread';
+import { whyUnchecked } from './why-unchecked';
 
 export const zhCN = {
   explanation: '{is}。{next}',
   checks,
+  checksOff,
   connectionTest,
   evidence,
   lenses,
@@ -21,4 +24,5 @@ export const zhCN = {
   snapshot,
   tunnel,
   unread,
+  whyUnchecked,
 };

@@ -16,7 +16,7 @@ import { clusterProber } from './prober';
 /** Runs an expensive query on one member. Tries four-letter words first, then AdminServer. */
 
 /** Longer replies are truncated. Ten thousand connections take about 2 MiB. */
-const answerBytesMax = 8 * 1_048_576;
+export const answerBytesMax = 8 * 1_048_576;
 const timeoutMs = 10_000;
 /** A shorter timeout for a member that the probes found down, because every viewer would wait for it. */
 const downTimeoutMs = 2_000;

@@ -1,11 +1,14 @@
 import 'server-only';
 import { fullAccess } from '@/lib/access/roles';
 import pMap from 'p-map';
-import { mayWarn, sessionsBytes } from '@/lib/base/readings';
+import { followedLocksMax } from '@/lib/api/limits';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import { mayWarn } from '@/lib/base/readings';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { localize } from '@/lib/i18n/localize';
 import { deadlocksAmong, type TrackedDeadlock } from './model/tracked-deadlocks';
 import type { HeldLock } from './model/deadlocks';
 import { locksAmong } from './model/ephemerals';
@@ -26,9 +29,14 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
-import { clusterProber } from '@/lib/services/core/probes/prober';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
+import {
+  hasProbedCounts,
+  regularReadBytesMax,
+  whyEphemeralsIncomplete,
+  whyTooManySessions,
+} from '../sessions/list-limits';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { ownersAt } from './owners';
 import { lockQueuesAt } from './read-queues';
@@ -41,8 +49,6 @@ import { readCurrentQueue } from './current-queue';
  * to find out how long clients have waited.
  */
 
-/** The size limit for `cons` on all members plus one `dump`: a fifth of what a page may read automatically. */
-export const lockReadBytesMax = 200_000;
 const everyMs = { looking: 30_000, alone: 60_000, withoutLocks: 300_000 };
 /** Suspicious locks are rechecked after this time. */
 const recheckMs = 5_000;
@@ -54,8 +60,6 @@ const endsSoonMs = 60_000;
 const concurrency = 4;
 /** Younger cycles are not reported, because some clients time out and then release their locks. */
 const deadlockMinMs = 40_000;
-/** The number of viewed locks to remember. */
-const knownMax = 20;
 
 export interface WaitedLock {
   readonly key: string;
@@ -88,6 +92,11 @@ class LockMonitor {
   private readonly inspected = new Map<string, string>();
   private readonly knownQueues = new KeptResult<HeldLock[]>();
   private reading: SessionReading | null = null;
+  /** Null if the last round listed all locks. Otherwise it read only `paths`. */
+  private partial: { readonly why: LocalizedText; readonly paths: readonly string[] } | null = {
+    why: localize('whyUnchecked.notYet'),
+    paths: [],
+  };
   private readAt = -Infinity;
   private inspectedAt = -Infinity;
   private readonly reads: BackgroundReads;
@@ -102,7 +111,7 @@ class LockMonitor {
   note(path: string): void {
     this.known.delete(path);
     this.known.add(path);
-    for (const oldest of this.known) if (this.known.size > knownMax) this.known.delete(oldest);
+    for (const oldest of this.known) if (this.known.size > followedLocksMax) this.known.delete(oldest);
   }
 
   private get isConnected(): boolean {
@@ -122,7 +131,10 @@ class LockMonitor {
 
   private async readAll(now: number): Promise<void> {
     this.readAt = now;
-    const held = (await this.fromSessions(now)) ?? (await this.fromKnown());
+    const held = await this.readHeld(now).catch((error: unknown) => {
+      this.partial = { why: localize('whyUnchecked.sessions'), paths: [] };
+      throw error;
+    });
     // The members have not been probed yet, or there is no session.
     if (held === null) return void (this.readAt = -Infinity);
     this.uses = updateLockUses(this.uses, held, clock.now());
@@ -134,32 +146,48 @@ class LockMonitor {
     await this.inspect(wanted.slice(0, inspectedMax));
   }
 
+  private async readHeld(now: number): Promise<HeldLock[] | null> {
+    const all = await this.fromSessions(now);
+    if (all !== null) {
+      this.partial = null;
+      return all;
+    }
+    const paths = [...this.known].sort();
+    const some = await this.fromKnown(paths);
+    const why = whyLockAlertsOff(this.cluster) ?? localize('whyUnchecked.sessions');
+    this.partial = { why, paths: some === null ? [] : paths };
+    return some;
+  }
+
+  whyUnchecked(path: string | undefined): LocalizedText | null {
+    const { partial } = this;
+    return partial === null || (path !== undefined && partial.paths.includes(path)) ? null : partial.why;
+  }
+
   /** If the sessions are too many to read here, falls back to a recent reading that a page requested. */
   private async sessionsNow(now: number): Promise<SessionReading | null> {
-    const figures = clusterProber(this.cluster)
-      .list()
-      .flatMap(({ reading }) => (reading?.up === true ? [reading] : []));
-    const isKnown = figures.some(({ connections }) => connections !== null);
-    const sessions = clusterSessions(this.cluster);
-    if (isKnown && sessionsBytes(figures) <= lockReadBytesMax) return sessions.fresh(now);
+    const { cluster } = this;
+    const sessions = clusterSessions(cluster);
+    if (hasProbedCounts(cluster) && whyTooManySessions(cluster, regularReadBytesMax) === null)
+      return sessions.fresh(now);
     const last = sessions.current();
     return last !== null && mayWarn(last.at, now) ? last : null;
   }
 
   private async fromSessions(now: number): Promise<HeldLock[] | null> {
     const reading = await this.sessionsNow(now);
-    if (reading === null || reading.ephemerals === null) return null;
+    // In a truncated list, a missing lock may still be held.
+    if (reading === null || reading.ephemerals === null || !reading.hasAllEphemerals) return null;
     this.reading = reading;
     const held = locksAmong(reading.ephemerals, (path) => belowChroot(this.cluster, path));
     return held.map((lock) => withOwnerless(lock, this.uses));
   }
 
   /** Returns null if the console has no session, to avoid opening one. */
-  private async fromKnown(): Promise<HeldLock[] | null> {
+  private async fromKnown(paths: readonly string[]): Promise<HeldLock[] | null> {
     if (!this.isConnected) return null;
     const client = clusterSession(this.cluster).use();
-    if (this.known.size === 0) return [];
-    const paths = [...this.known].sort();
+    if (paths.length === 0) return [];
     return this.knownQueues.get([await currentTreeVersion(this.cluster, client), paths], async () =>
       (await pMap(paths, (path) => lockQueuesAt(client, path), { concurrency })).flat(),
     );
@@ -307,6 +335,16 @@ export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[]
   monitor.look(now);
   return monitor.list(now);
 }
+
+/** Returns why only the viewed locks can raise alerts, or null if all can. */
+export function whyLockAlertsOff(cluster: ClusterSettings): LocalizedText | null {
+  const sources = clusterSessions(cluster).current()?.sources ?? [];
+  return whyTooManySessions(cluster, regularReadBytesMax) ?? whyEphemeralsIncomplete(sources);
+}
+
+/** Returns why the last round did not check this lock, or without a path, not all locks. Returns null if it did. */
+export const whyLocksUnchecked = (cluster: ClusterSettings, path?: string): LocalizedText | null =>
+  monitorOf(cluster).whyUnchecked(path);
 
 /** Relies on `waitedLocks` to start the reads. */
 export const stuckDeadlocks = (cluster: ClusterSettings, now: number): StuckDeadlock[] =>

@@ -98,13 +98,13 @@ const probedState = (cluster: ClusterSettings): string =>
 export const isStillCurrent = (cluster: ClusterSettings, reading: SessionReading): boolean =>
   reading.state === probedState(cluster);
 
-async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
+async function readSessions(cluster: ClusterSettings, withDump: boolean): Promise<SessionReading> {
   if (isFrozen(cluster)) return readFrozenSessions(cluster);
   const at = clock.now();
   const state = probedState(cluster);
   const [connections, { dump, sources }] = await Promise.all([
     Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuery))),
-    readDump(cluster),
+    withDump ? readDump(cluster) : { dump: null, sources: [] },
   ]);
   const members = connections.map(({ source, answer }) => ({
     member: source.member,
@@ -123,7 +123,12 @@ async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
 }
 
 export function clusterSessions(cluster: ClusterSettings): SharedReading<SessionReading> {
-  return clusterReading('sessions', cluster, () => readSessions(cluster));
+  return clusterReading('sessions', cluster, () => readSessions(cluster, true));
+}
+
+/** Reads only the sessions that have a connection, for a cluster with too many ephemerals for `dump`. */
+export function clusterConnectedSessions(cluster: ClusterSettings): SharedReading<SessionReading> {
+  return clusterReading('connectedSessions', cluster, () => readSessions(cluster, false));
 }
 
 export interface ConnectionReading {

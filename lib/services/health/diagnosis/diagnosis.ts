@@ -21,6 +21,7 @@ import { originFinders } from './origins/find-origin';
 import { Origins } from './origin-cache';
 import { ruleOf } from './problem-rules';
 import { seesAllProblems, problemWithin } from './shown-problems';
+import { withUnnamedClient } from './unnamed-clients';
 
 /** The problems of a cluster, from the last readings. Members are only queried for the origin of a problem. */
 
@@ -56,7 +57,7 @@ function findingsFrom(cluster: ClusterSettings, viewer: Viewer, facts: Facts): P
   const explained = seesAllProblems(viewer.reach)
     ? known.explain(found, facts.now)
     : known.explainCached(found);
-  return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
+  return explained.flatMap((problem) => problemWithin(withUnnamedClient(cluster, problem), viewer) ?? []);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { sessionsResponse } from '@/lib/api/sessions';
 import { lastSessions, readSessions } from '@/lib/services/ensemble/sessions/sessions';
+import { withChecksOff } from '@/lib/services/health/diagnosis/session-checks';
 
 const options = {
   permission: 'clients',
@@ -9,7 +10,9 @@ const options = {
   isShared: true,
 } as const;
 
-export const GET = clusterGet(options, lastSessions);
+export const GET = clusterGet(options, (cluster) => withChecksOff(cluster, lastSessions(cluster)));
 
 /** Changes nothing, so read-only clusters allow it. */
-export const POST = clusterRoute({ ...options, act: 'read' }, readSessions);
+export const POST = clusterRoute({ ...options, act: 'read' }, async (cluster) =>
+  withChecksOff(cluster, await readSessions(cluster)),
+);

@@ -39,7 +39,7 @@ const lengthBytes = 4;
 /** Members count characters, and a character takes up to three bytes. */
 const bytesPerCharacter = 3;
 /** Fewer ephemerals would need paths of several kilobytes. A list of more is too expensive to read. */
-const ephemeralsRead = { least: 100, most: 200_000 };
+export const ephemeralsRead = { least: 100, most: 200_000 };
 /** A member sends about this many bytes per millisecond on average, and never a list more often than `leastMs`. */
 const pace = { bytesPerMs: 20, leastMs: 15_000, largeMs: 2 * minuteMs, calmMs: 30 * minuteMs };
 const changedShare = 0.1;

@@ -1,7 +1,5 @@
 import 'server-only';
-import { isApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { certificatesOf } from '@/lib/services/core/clusters/certificates';
@@ -13,7 +11,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
 import { isNearLimit, type LimitFacts, type QuotaUse } from '../analysis/limits';
-import { readQuota, readQuotas } from './quota-uses';
+import { forgetQuotas, readQuota, readQuotas, type QuotaFacts } from './quota-uses';
 
 /** Collects facts about limits. Quotas, and znodes that were near a limit, are read again every ten minutes if the tree has changed. */
 
@@ -34,29 +32,20 @@ async function readLarge(cluster: ClusterSettings, most = Infinity): Promise<voi
     if ((await readStat(clusterSession(cluster).use(), path)).value === null) large.drop(path);
 }
 
-type Regular = Pick<LimitFacts, 'quotas' | 'quotasAt'>;
-
 const regular = perCluster('limits', (cluster: ClusterSettings) => {
-  const kept = new KeptResult<QuotaUse[]>();
-  const readChanged = async (): Promise<QuotaUse[]> =>
-    kept.get([await currentTreeVersion(cluster, clusterSession(cluster).use())], async () => {
-      await readLarge(cluster).catch(() => undefined);
-      // Quotas are outside any chroot.
-      return cluster.chroot === '' ? readQuotas(cluster) : [];
-    });
-  // A failure counts as a reading, so that it is not retried at once.
-  const read = async (): Promise<Regular> => {
+  const kept = new KeptResult<void>();
+  const readChanged = async (): Promise<QuotaFacts> => {
+    const version = await currentTreeVersion(cluster, clusterSession(cluster).use());
+    await kept.get([version], () => readLarge(cluster).catch(() => undefined));
+    return readQuotas(cluster, version);
+  };
+  // A failure counts as a reading, so that it is not retried at once. A failing member is reported elsewhere.
+  const read = async (): Promise<QuotaFacts> => {
     await requestLimit(cluster);
-    const quotas = await readChanged().catch((error: unknown) => {
-      // A failing member is reported elsewhere.
-      if (isApiError(error, 'TOO_MANY'))
-        consoleHost().log.warn(
-          { event: 'quotasUnchecked', cluster: cluster.id, ...error.details },
-          'there are too many quotas, so none of them can raise an alert',
-        );
-      return [];
+    return readChanged().catch(() => {
+      forgetQuotas(cluster);
+      return { quotas: [], quotasAt: clock.now() };
     });
-    return { quotas, quotasAt: clock.now() };
   };
   return new SharedReading(() => asPurpose(cluster.id, 'checks', read), everyMs);
 });
@@ -72,14 +61,18 @@ const near = perCluster('nearLimits', (cluster: ClusterSettings) => {
     await readLarge(cluster, nearMax);
     const quotas = new Map<string, readonly QuotaUse[]>();
     const full = (regular(cluster).current()?.quotas ?? []).filter(isNearLimit);
-    for (const path of [...new Set(full.map((quota) => quota.path))].slice(0, nearMax))
-      quotas.set(path, await readQuota(cluster, path));
+    // The fullest quota is the one that is reported.
+    full.sort((left, right) => right.used / right.limit - left.used / left.limit);
+    for (const path of [...new Set(full.map((quota) => quota.path))].slice(0, nearMax)) {
+      const uses = await readQuota(cluster, path);
+      if (uses !== null) quotas.set(path, uses);
+    }
     return { at: clock.now(), quotas };
   };
   return new SharedReading(() => asPurpose(cluster.id, 'checks', read), nearEveryMs);
 });
 
-function latest(cluster: ClusterSettings, now: number): Regular {
+function latest(cluster: ClusterSettings, now: number): QuotaFacts {
   const all = regular(cluster).current() ?? { quotas: [], quotasAt: now };
   const again = near(cluster).current();
   if (again === null || again.at < all.quotasAt) return all;

@@ -5,7 +5,6 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { readingEveryMs } from '@/lib/api/reading';
 import { minuteMs } from '@/lib/base/duration';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
 import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -19,15 +18,12 @@ import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
-import {
-  clusterWatchCounts,
-  clusterWatchReading,
-  type WatchReading,
-} from '@/lib/services/ensemble/sessions/watch-reading';
+import type { SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import type { WatchReading } from '@/lib/services/ensemble/sessions/watch-reading';
 import { topLoadOf } from '../../load/load';
 import { requestRates } from '../analysis/client-hosts';
 import { mainHolder, mainSubtree } from '../analysis/holders';
+import { sessionsIfCheap, watchesIfCheap } from './client-lists';
 import { stormSource, type Version } from './storm';
 import { treeGrowth, type GrowthTreeReader } from './tree-growth';
 import { writerOf, type ConnectionsSnapshot } from './writers';
@@ -40,23 +36,6 @@ import { writerOf, type ConnectionsSnapshot } from './writers';
 /** The Stats of this many most-watched znodes are compared. */
 const watchedMax = 50;
 const concurrentReads = 32;
-
-/** Returns the sessions, or null if reading them would be too expensive for the members. */
-export async function sessionsIfCheap(cluster: ClusterSettings): Promise<SessionReading | null> {
-  const figures = clusterProber(cluster)
-    .list()
-    .map(({ reading }) => ({
-      connections: reading?.connections ?? null,
-      ephemerals: reading?.ephemerals ?? null,
-    }));
-  if (sessionsBytes(figures) > ownReadBytesMax) return null;
-  return clusterSessions(cluster).fresh(clock.now());
-}
-
-async function watchesIfCheap(cluster: ClusterSettings): Promise<WatchReading | null> {
-  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
-  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatchReading(cluster).fresh(clock.now());
-}
 
 async function readStats(cluster: ClusterSettings, paths: readonly string[]): Promise<(Stat | null)[]> {
   await pacesOf(cluster).reads.wait(paths.length);

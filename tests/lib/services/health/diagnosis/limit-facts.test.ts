@@ -87,13 +87,3 @@ test('records the expiry of the console’s certificate, and of a member’s aft
   ]);
   secure.close();
 });
-
-test('warns if there are too many quotas to check', async () => {
-  const settings = cluster('many', [server.port]);
-  const client = clusterSession(settings).use();
-  const paths = Array.from({ length: 500 }, (_, index) => `/zookeeper/quota/q${index}`);
-  await Promise.all(paths.map((path) => client.create(path, null, openAcl, 'persistent')));
-  limitFacts(settings, Date.now());
-  await expect.poll(() => host.warnings).toContain('quotasUnchecked');
-  await Promise.all(paths.map((path) => client.delete(path, -1)));
-});
