@@ -16,3 +16,5 @@ export const systems = [
   'flink',
 ] as const;
 export type System = (typeof systems)[number];
+
+export const isSystem = (name: string): name is System => systems.some((system) => system === name);

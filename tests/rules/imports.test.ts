@@ -123,7 +123,7 @@ test('there are no import cycles between folders', () => {
 
 test.each([
   ['lib/services/bulk/jobs/', 'items store checks planning running cleanup lifecycle undo planners review'],
-  ['lib/services/health/diagnosis/', 'evidence analysis origins facts detectors'],
+  ['lib/services/health/diagnosis/', 'evidence analysis origins facts detectors unchecked'],
 ])('each stage in %s imports only earlier stages', (folder, order) => {
   const stages = order.split(' ');
   const rank = (file: string): number => {

@@ -45,6 +45,16 @@ export class TestClock {
     for (const timer of this.#timers) this.#arm(timer);
   }
 
+  /**
+   * Jumps ahead as after a suspended host: each timer that became due runs only once.
+   * @param {number} ms
+   */
+  async skip(ms) {
+    await Promise.all(this.#running);
+    this.#aheadMs += ms;
+    await this.advance(0);
+  }
+
   /** @param {Timer} timer */
   #arm(timer) {
     clearTimeout(timer.handle);

@@ -10,6 +10,7 @@ export interface ReceivedAlert {
   readonly label: string;
   readonly text: string;
   readonly link: string;
+  readonly reason?: string;
 }
 
 export interface Webhook {

@@ -40,6 +40,13 @@ export interface SettingsSeen {
   readonly since: number;
 }
 
+interface SettingsCoverage {
+  /** The members that reported their configuration in the last reading. */
+  readonly reporting: readonly string[];
+  /** There is no reading yet, or a difference awaits its second one. */
+  readonly isPending: boolean;
+}
+
 const nothingSeen: SettingsSeen = { members: [], rows: [], since: 0 };
 
 /** The settings and folder sizes at a shared address would be another member's each time. */
@@ -81,6 +88,7 @@ class SettingsMonitor {
   private before: SettingsRound | undefined;
   private last: SettingsRound | undefined;
   private seen = nothingSeen;
+  private reporting: readonly string[] = [];
   private reading: Promise<void> | null = null;
 
   constructor(private readonly cluster: ClusterSettings) {}
@@ -91,6 +99,12 @@ class SettingsMonitor {
     if (this.reading === null && isDue(this.before, this.last, rows, now))
       this.reading = this.read(rows, now).finally(() => (this.reading = null));
     return this.seen;
+  }
+
+  coverage(): SettingsCoverage {
+    const { before, last, reporting } = this;
+    const isPending = last === undefined || lastingRows(before, last).length < differing(last).length;
+    return { reporting, isPending };
   }
 
   /** Waits at most `waitMs` for the first reading. */
@@ -126,6 +140,7 @@ class SettingsMonitor {
       found.length === this.seen.rows.length &&
       found.every((row, index) => isSame(row, this.seen.rows[index]!));
     [this.before, this.last] = [this.last, round];
+    this.reporting = members.filter((_, index) => facts[index]?.settings.has('tickTime')).map(memberName);
     if (!isKnown) this.seen = { members: members.map(memberName), rows: found, since: at };
   }
 }
@@ -134,6 +149,8 @@ const monitorOf = perCluster('settingsMonitor', (cluster: ClusterSettings) => ne
 
 export const settingsSeen = (cluster: ClusterSettings, now: number): SettingsSeen =>
   monitorOf(cluster).look(now);
+
+export const settingsCoverage = (cluster: ClusterSettings): SettingsCoverage => monitorOf(cluster).coverage();
 
 /** The first verdict needs the members' ids, so that it does not count one id twice. */
 export const firstSettings = (cluster: ClusterSettings, now: number, waitMs = firstWaitMs): Promise<void> =>

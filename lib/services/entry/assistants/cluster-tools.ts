@@ -5,8 +5,7 @@ import { criterionNames, type Criteria } from '@/lib/api/health-criteria';
 import { overviewResponse } from '@/lib/api/overview';
 import { verdictOf } from '@/lib/api/verdict';
 import { overview as texts } from '@/lib/i18n/en/overview';
-import { requirePermission } from '@/lib/services/core/access/decide';
-import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { nextStepOf, sentenceOf, uncheckedSentenceOf } from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
 import { listClusters } from '@/lib/services/health/overview/clusters';
 import { visibleOverview } from '@/lib/services/health/overview/seen-overview';
@@ -21,6 +20,7 @@ function explained(problem: Problem): object {
     since,
     isCertain,
     what: sentenceOf(problem),
+    unchecked: problem.unchecked && uncheckedSentenceOf(problem.unchecked),
     causeAndAdvice: nextStepOf(problem),
     evidence: problem.evidence?.map(({ text }) => text.en),
   };
@@ -122,12 +122,12 @@ const lenses = clusterTool(
   },
   async (cluster, { path, system }) => {
     if (path === undefined) return { data: await listLenses(cluster, 'en') };
-    requirePermission(cluster, 'read', { below: [path] });
     const report = await lensReportOf(cluster, { path, system }, 'en');
-    const tables = report.tables.map(({ label, columns, rows, total }) => ({
+    const tables = report.tables.map(({ label, columns, rows, total, isPartial }) => ({
       label,
       columns,
       total,
+      isPartial,
       rows: rows.map((cells) => cells.map(({ text, at }) => (at === undefined ? text : { text, at }))),
     }));
     return { data: { ...report, tables } };

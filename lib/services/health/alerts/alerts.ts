@@ -1,6 +1,7 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
@@ -8,8 +9,10 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isOnStandby, isRehearsal } from '@/lib/config/standby';
+import { localize } from '@/lib/i18n/localize';
 import { every } from '@/lib/services/core/periodic/every';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { absenceChecker } from './absence';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
@@ -25,10 +28,16 @@ const everyMs = 10_000;
 /** A round over many clusters lets requests and probes run after this much work. */
 const sliceMs = 10;
 
-/** Returns the conditions of the clusters, and the ongoing outage of each that could be diagnosed. */
+/** Explains why a diagnosed cluster does not report an alert's condition. */
+interface Diagnosed {
+  readonly isInOutage: (alert: Condition) => boolean;
+  readonly whyUnchecked: (alert: Condition) => LocalizedText | null;
+}
+
+/** Returns the conditions of the clusters, and those clusters that could be diagnosed. */
 async function collect(clusters: readonly ClusterSettings[], isOverloaded: boolean) {
   const conditions: Condition[] = [];
-  const diagnosed = new Map<string, (alert: Condition) => boolean>();
+  const diagnosed = new Map<string, Diagnosed>();
   let failure: { cluster: string; err: unknown } | null = null;
   let pausedAt = performance.now();
   for (const cluster of clusters) {
@@ -42,7 +51,12 @@ async function collect(clusters: readonly ClusterSettings[], isOverloaded: boole
       conditions.push(...found);
       diagnosed.set(
         cluster.id,
-        isFrozen(cluster) ? () => false : ongoingOutage(availabilityNow(cluster).members, found),
+        isFrozen(cluster)
+          ? { isInOutage: () => false, whyUnchecked: () => null }
+          : {
+              isInOutage: ongoingOutage(availabilityNow(cluster).members, found),
+              whyUnchecked: absenceChecker(cluster, found),
+            },
       );
     } catch (err) {
       failure ??= { cluster: cluster.id, err };
@@ -83,10 +97,15 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
   const isReplaced = isOnStandby();
   const isConsoleOut = ongoingConsoleOutage(own);
-  const isUnread = ({ cluster, kind }: Condition): boolean =>
-    cluster !== noCluster && (!diagnosed.has(cluster) || (isOverloaded && !isApprovalKind(kind)));
-  // A replaced console makes no backups, so it cannot know that they work again.
-  const isUnattended = ({ kind }: Condition): boolean => kind === 'backupFailing' && isReplaced;
+  const whyUnchecked = (alert: Condition): LocalizedText | null => {
+    if (alert.cluster === noCluster) return null;
+    const cluster = diagnosed.get(alert.cluster);
+    if (cluster === undefined) return localize('whyUnchecked.notDiagnosed');
+    if (isOverloaded && !isApprovalKind(alert.kind)) return localize('whyUnchecked.overloaded');
+    // A replaced console makes no backups, so it cannot know that they work again.
+    if (alert.kind === 'backupFailing' && isReplaced) return localize('whyUnchecked.replaced');
+    return cluster.whyUnchecked(alert);
+  };
   return activeTargets().map(({ name, target: { clusters: named }, delivery }) => {
     // The pages that show the console's problems have a cluster in their address.
     const shownIn = (clusters.find(({ id }) => delivery.covers(id)) ?? clusters[0])?.id;
@@ -103,12 +122,11 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
       )
       .map((one) => conditionOf(noCluster, one, shownIn === undefined ? '/' : problemPage(shownIn, one)));
     return delivery.deliver([...ofConsole, ...conditions], now, isSilenced, {
-      lacksEvidence: (condition) =>
-        isUnread(condition) ||
-        isUnattended(condition) ||
-        (condition.kind === withheld?.kind && condition.target === name),
+      whyUnchecked,
       isInOutage: (condition) =>
-        isConsoleOut(condition) || diagnosed.get(condition.cluster)?.(condition) === true,
+        isConsoleOut(condition) ||
+        (condition.kind === withheld?.kind && condition.target === name) ||
+        diagnosed.get(condition.cluster)?.isInOutage(condition) === true,
       // Its outdated silences must not replace those of its successor in Alertmanager.
       silences: isReplaced ? undefined : silences,
     });

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import os from 'node:os';
 import type { DeliveryFailure } from '@/lib/api/alerts';
 import type { AlertTarget } from '@/lib/config/alert-targets';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { reasonText } from '@/lib/base/reason';
 import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
@@ -16,6 +17,7 @@ import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
 import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
 import { withSender } from './sender';
+import { uncheckedSentenceOf } from './sentences';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import { noteExpiredByUser, type ClusterSilence } from './silences';
 import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
@@ -35,8 +37,8 @@ interface Message {
 }
 
 export interface RoundContext {
-  /** Whether the absence of a condition proves nothing in this round. */
-  readonly lacksEvidence?: (condition: Condition) => boolean;
+  /** Returns why the absence of a condition proves nothing in this round, or null if it does. */
+  readonly whyUnchecked?: (condition: Condition) => LocalizedText | null;
   /** Whether an outage of its member or cluster has replaced the condition, or hides it. */
   readonly isInOutage?: (condition: Condition) => boolean;
   /** If absent, the silences in Alertmanager stay as they are. */
@@ -49,8 +51,20 @@ const consoleName = (): string =>
   consoleHost().settings.name ?? `${os.hostname()}:${consoleHost().settings.port}`;
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
 
-const forPeople = ({ shortText, ...one }: Condition): Condition => ({ ...one, text: shortText ?? one.text });
-const forPrograms = ({ shortText: _text, shortName: _name, ...one }: Condition): Condition => one;
+function forPeople({ shortText, checked, ...one }: Condition): Condition {
+  return { ...one, text: shortText ?? one.text, ...(checked && { checked: forPeople(checked) }) };
+}
+
+function forPrograms({ shortText: _text, shortName: _name, checked, ...one }: Condition): Condition {
+  return { ...one, ...(checked && { checked: forPrograms(checked) }) };
+}
+
+/** Alertmanager takes no reason with the end of an alert, so the description announces it. */
+function withUncheckedNote(alert: Condition): Condition {
+  if (alert.unchecked === undefined) return alert;
+  const note = `${uncheckedSentenceOf(alert.unchecked)}. After a day, the alert ends although the problem may still exist.`;
+  return { ...alert, text: `${alert.text} ${note}` };
+}
 
 export class Delivery {
   readonly results = new DeliveryResults();
@@ -106,12 +120,16 @@ export class Delivery {
     return this.covered.has(cluster);
   }
 
+  uncheckedAlerts(): Condition[] {
+    return this.channels.flatMap(({ rounds }) => rounds.uncheckedAlerts());
+  }
+
   /** Updates the alert state and sends what is due. Resolves when the target has answered. */
   async deliver(
     conditions: readonly Condition[],
     now: number,
     isSilenced: (condition: Condition) => boolean,
-    { lacksEvidence, isInOutage, silences = this.silences }: RoundContext = {},
+    { whyUnchecked, isInOutage, silences = this.silences }: RoundContext = {},
   ): Promise<void> {
     const { target, channels } = this;
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
@@ -123,7 +141,8 @@ export class Delivery {
     const absenceOf = (condition: Condition): Absence => {
       if (!this.covers(condition.cluster)) return 'removed';
       if (isInOutage?.(condition) === true) return 'outage';
-      return lacksEvidence?.(condition) === true ? 'noEvidence' : 'ended';
+      const why = whyUnchecked?.(condition) ?? null;
+      return why === null ? 'ended' : { noEvidence: why };
     };
     for (const channel of channels)
       if (channel.rounds.update(wanted, now, isHeldBack, absenceOf)) this.save(channel);
@@ -178,7 +197,7 @@ export class Delivery {
     const name = consoleName();
     const alerts = channel.rounds
       .sentAlerts()
-      .map((one) => postableAlert(withSender(one), this.namesOf(one.cluster), name));
+      .map((one) => postableAlert(withSender(withUncheckedNote(one)), this.namesOf(one.cluster), name));
     const silences = this.silences
       .filter(({ cluster }) => this.covers(cluster))
       .map((one) => ({
@@ -295,11 +314,15 @@ export class Delivery {
   private addressed(notice: Notice): Addressed {
     const { status, condition } = notice;
     const { label } = this.namesOf(condition.cluster);
-    const sent = status === 'firing' ? condition : this.resolutionOf(condition);
+    const sent = status === 'firing' ? condition : this.resolutionOf(notice);
     return { ...notice, label, condition: withSender(sent) };
   }
 
-  private resolutionOf(condition: Condition): Condition {
+  private resolutionOf({ condition, expired }: Notice): Condition {
+    if (expired !== undefined) {
+      const reason = `The problem could not be checked for a day, because ${expired.why.en}`;
+      return { ...condition, text: `${reason}. It may still exist: ${condition.text}` };
+    }
     if (this.covers(condition.cluster)) return withApprovalOutcome(condition);
     const text = `The cluster was removed from the console or from this target, so the problem may still exist: ${condition.text}`;
     return { ...condition, text };

@@ -76,12 +76,17 @@ function digestOf({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Dig
     const condition = { ...notice.condition, text: headline ?? notice.condition.text };
     return { ...notice, event, condition, covers: covers.map((one) => ({ ...one, headline })) };
   };
-  if (!rises && isOver) return { messages: [message(resolved[0]!, 'ended', waiting)], skipped: [] };
-  if (!rises) return { messages: [], skipped: waiting.map((one) => ({ ...one, headline })) };
+  // An alert that ended unchecked waits for the end of its incident, which must not be reported as resolved.
+  const expired = resolved.find((one) => one.expired !== undefined);
+  const end = (covers: readonly Notice[]): Notice =>
+    expired === undefined ? message(resolved[0]!, 'ended', covers) : { ...expired, event: 'ended', covers };
+  if (!rises && isOver) return { messages: [end(waiting)], skipped: [] };
+  const skipped = waiting.filter((one) => one.expired === undefined).map((one) => ({ ...one, headline }));
+  if (!rises) return { messages: [], skipped };
   const event = open.length === 0 ? 'opened' : known === 1 ? 'escalated' : 'changed';
   // Any alert may be the last to end, so each stores the new headline.
   const rise = message(top, event, [...open.map((condition) => ({ ...top, condition })), ...firing]);
-  return { messages: isOver ? [rise, message(resolved[0]!, 'ended', resolved)] : [rise], skipped: [] };
+  return { messages: isOver ? [rise, end(resolved)] : [rise], skipped: [] };
 }
 
 export function digestForPeople({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Digest {

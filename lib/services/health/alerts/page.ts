@@ -15,6 +15,7 @@ import { assumedUrl } from './links';
 import { keyOf, noCluster } from './rounds';
 import { visibleSilences } from './silences';
 import { visibleTargets } from './target-views';
+import { withUncheckedProblems } from './unchecked-problems';
 
 const pastDays = 30;
 const pastMax = 200;
@@ -29,11 +30,14 @@ function pastProblems(
   within: (problem: Problem) => Problem | null,
 ): PastProblem[] {
   const ongoing = new Set(current.map((problem) => keyOf({ ...problem, cluster })));
+  // The newest period of an unchecked problem has ended only for lack of readings.
+  const unchecked = new Set(current.flatMap((one) => (one.unchecked ? keyOf({ ...one, cluster }) : [])));
   return new PeriodStore(metricsDatabase())
     .list(cluster, { from: now - pastDays * 86_400_000, to: now, limit: readMax })
     .flatMap(({ problem: stored, began, seen, ended }) => {
       const problem = within(stored);
-      if (problem === null || (ended === null && ongoing.has(keyOf({ ...problem, cluster })))) return [];
+      const key = keyOf({ ...stored, cluster });
+      if (unchecked.delete(key) || problem === null || (ended === null && ongoing.has(key))) return [];
       return { problem, began, ended: ended ?? seen };
     });
 }
@@ -43,7 +47,7 @@ export function alertsPage(cluster: ClusterSettings): AlertsResponse {
   const { id } = cluster;
   const now = clock.now();
   const viewer = currentViewer(id);
-  const problems = withConsoleProblems(problemsOf(cluster, viewer), id);
+  const problems = withConsoleProblems(withUncheckedProblems(problemsOf(cluster, viewer), id, viewer), id);
   const past = [
     ...pastProblems(id, now, problems, (problem) => problemWithin(problem, viewer)),
     ...pastProblems(noCluster, now, problems, (problem) => consoleProblemWithin(problem, id)),

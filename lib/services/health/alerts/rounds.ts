@@ -1,18 +1,21 @@
 import { createHash } from 'node:crypto';
 import { isOutageKind, subjectOf } from '@/lib/api/problem-kinds';
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, Unchecked } from '@/lib/api/problems';
 import { groupBy } from '@/lib/base/group-by';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import { uncheckedMs } from '@/lib/base/unchecked';
 
 /**
  * The alert state of one receiver. Each problem is sent once when it fires, once more if it becomes critical, and once
  * when it is resolved. A check that could not run is sent again when it fails. The outages of a cluster form one
- * incident, and every other alert is an incident by itself. Pure.
+ * incident, and every other alert is an incident by itself. Only a reading resolves an alert. Without one, it stays
+ * open as unchecked, and ends after a day with that reason. Pure.
  */
 
 /** The `cluster` of the console's own problems. */
 export const noCluster = '';
 
-export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | 'since'> & {
+export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | 'since' | 'unchecked'> & {
   readonly cluster: string;
   readonly kind: string;
   readonly text: string;
@@ -23,6 +26,10 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly link?: string;
   /** A check that found no failure, but could not read everything. */
   readonly cannotRun?: boolean | undefined;
+  /** The znodes or subtrees that must be read to resolve it. They are stored, but never sent. */
+  readonly from?: readonly string[] | undefined;
+  /** A less severe finding behind an unchecked one. It can still open the alert. */
+  readonly checked?: Condition | undefined;
 };
 
 export interface Notice {
@@ -32,16 +39,18 @@ export interface Notice {
   readonly incident: string;
   /** What it means for the incident. */
   readonly event: 'opened' | 'changed' | 'escalated' | 'ended';
+  /** Set if the alert ends because it could not be checked for a day. */
+  readonly expired?: Unchecked | undefined;
   /** The notices that this message to people stands for. */
   readonly covers?: readonly Notice[];
   readonly headline?: Sent['headline'];
 }
 
 /**
- * Why a condition is not reported: it `ended`, an `outage` has replaced or hides it, the console has `noEvidence` either
- * way, or its cluster was `removed`.
+ * Why a condition is not reported: it `ended`, an `outage` has replaced or hides it, its cluster was `removed`, or the
+ * console has `noEvidence` either way, for that reason.
  */
-export type Absence = 'ended' | 'outage' | 'noEvidence' | 'removed';
+export type Absence = 'ended' | 'outage' | 'removed' | { readonly noEvidence: LocalizedText };
 
 /** What the receiver knows of an alert. */
 interface Sent {
@@ -68,6 +77,8 @@ interface AlertState {
   readonly due: Condition | null;
   readonly sent: Sent | null;
   readonly isResolved: boolean;
+  /** Null if a reading shows the problem, or its end. */
+  readonly unchecked: Unchecked | null;
   /** When the check began to fail. Short periods in which it cannot run do not interrupt a failure. */
   readonly failsSince: number | null;
   readonly cannotRunSince: number | null;
@@ -122,7 +133,8 @@ function observed(
   const cannotRunSince = condition.cannotRun ? (one?.cannotRunSince ?? now) : null;
   const isFailureOver = cannotRunSince !== null && now - cannotRunSince >= endsAfterMs;
   const failsSince = isFailureOver ? null : (one?.failsSince ?? (condition.cannotRun ? null : now));
-  const state = { condition, firstAt, lastAt: now, sent, isResolved: false, failsSince, cannotRunSince };
+  const times = { firstAt, lastAt: now, failsSince, cannotRunSince };
+  const state = { ...times, condition, sent, isResolved: false, unchecked: null };
   if (before !== null && condition.cannotRun) {
     const due = { ...condition, tone: before.tone };
     if (before.cannotRun) return { ...state, due };
@@ -142,6 +154,55 @@ function observed(
   return { ...state, due: dueOf(before, condition, mayFire) };
 }
 
+const hasExpired = (unchecked: Unchecked | null | undefined, now: number): boolean =>
+  now - (unchecked?.since ?? now) >= uncheckedMs;
+
+/** Returns the state after a round that reported the condition as unchecked. It neither opens nor escalates an alert. */
+function observedUnchecked(
+  one: AlertState | undefined,
+  condition: Condition,
+  now: number,
+): AlertState | null {
+  if (one === undefined || one.due === null) return null;
+  // Alertmanager takes the severity from the last reading.
+  const last = { ...condition, tone: one.condition.tone, checked: undefined };
+  return { ...one, condition: last, lastAt: now, isResolved: false, unchecked: condition.unchecked ?? null };
+}
+
+/** Returns the state after a round that did not report the condition, or null if nothing remains of it. */
+function missed(one: AlertState, absence: Absence, now: number): AlertState | null {
+  const isRecent = now - one.lastAt < endsAfterMs;
+  // Kinds that take turns must still fire.
+  if (one.due === null) return isRecent && (absence === 'ended' || absence === 'outage') ? one : null;
+  if (absence === 'removed') return { ...one, isResolved: true, unchecked: null };
+  if (absence === 'outage') {
+    const unchecked = isOutageKind(one.condition.kind) ? null : one.unchecked;
+    return { ...one, lastAt: now, isResolved: false, unchecked };
+  }
+  if (absence === 'ended') {
+    // An unchecked condition also disappears after a day, which does not show that it is over.
+    if (hasExpired(one.condition.unchecked, now)) return { ...one, isResolved: !isRecent };
+    const condition = { ...one.condition, unchecked: undefined };
+    return { ...one, condition, isResolved: one.isResolved || !isRecent, unchecked: null };
+  }
+  if (one.isResolved) return one;
+  const unchecked = { since: one.unchecked?.since ?? now, why: absence.noEvidence };
+  return { ...one, lastAt: now, isResolved: hasExpired(unchecked, now), unchecked };
+}
+
+/** Whether a sent alert has changed in a way that must survive a restart. */
+function needsStoring(before: AlertState | undefined, after: AlertState): boolean {
+  if (after.sent !== (before?.sent ?? null)) return true;
+  if (before === undefined || after.sent === null) return false;
+  return (
+    before.unchecked?.since !== after.unchecked?.since ||
+    before.condition.from?.join('\n') !== after.condition.from?.join('\n')
+  );
+}
+
+const uncheckedNotAfter = (unchecked: Unchecked | null, now: number): Unchecked | null =>
+  unchecked && { ...unchecked, since: Math.min(unchecked.since, now) };
+
 /** After the clock was set back, times in the future would keep an alert from firing or resolving. */
 function notAfter(one: AlertState, now: number): AlertState {
   const { firstAt, lastAt, failsSince, cannotRunSince } = one;
@@ -151,6 +212,7 @@ function notAfter(one: AlertState, now: number): AlertState {
     lastAt: Math.min(lastAt, now),
     failsSince: failsSince && Math.min(failsSince, now),
     cannotRunSince: cannotRunSince && Math.min(cannotRunSince, now),
+    unchecked: uncheckedNotAfter(one.unchecked, now),
   };
 }
 
@@ -170,9 +232,15 @@ function noticesOf(alerts: readonly DueAlert[]): Notice[] {
     });
   const resolved = alerts
     .filter(({ isResolved }) => isResolved)
-    .map(({ due }, index): Notice => {
+    .map(({ due, unchecked }, index): Notice => {
       const event = index === alerts.length - 1 ? 'ended' : 'changed';
-      return { status: 'resolved', condition: due, incident, event };
+      return {
+        status: 'resolved',
+        condition: due,
+        incident,
+        event,
+        ...(unchecked && { expired: unchecked }),
+      };
     });
   return [...firing, ...resolved];
 }
@@ -184,7 +252,7 @@ export class AlertRounds {
   /** `stored` are the alerts that the receiver accepted before the console restarted. */
   constructor(stored: readonly SentAlert[], now: number) {
     this.updatedAt = now;
-    for (const { sent: kept, ...condition } of stored) {
+    for (const { sent: kept, unchecked = null, ...condition } of stored) {
       const sent = kept ?? sentOf(condition, incidentId(groupOf(condition), now));
       const due = { ...condition, tone: sent.tone, cannotRun: sent.cannotRun };
       this.known.set(keyOf(condition), {
@@ -194,6 +262,7 @@ export class AlertRounds {
         due,
         sent,
         isResolved: false,
+        unchecked: uncheckedNotAfter(unchecked, now),
         failsSince: null,
         cannotRunSince: null,
       });
@@ -210,29 +279,28 @@ export class AlertRounds {
     isHeldBack: (condition: Condition) => boolean,
     absenceOf: (condition: Condition) => Absence = () => 'ended',
   ): boolean {
-    if (now < this.updatedAt) for (const [key, one] of this.known) this.known.set(key, notAfter(one, now));
+    let hasChanged = false;
+    const change = (key: string, after: AlertState | null): void => {
+      if (after === null) return void this.known.delete(key);
+      hasChanged ||= needsStoring(this.known.get(key), after);
+      this.known.set(key, after);
+    };
+    if (now < this.updatedAt) for (const [key, one] of this.known) change(key, notAfter(one, now));
     this.updatedAt = now;
     const absent = new Map(this.known);
-    let hasChanged = false;
-    for (const condition of conditions) {
-      const key = keyOf(condition);
-      absent.delete(key);
+    for (const reported of conditions) {
+      const key = keyOf(reported);
       const before = this.known.get(key);
-      const after = observed(before, condition, now, isHeldBack(condition));
-      hasChanged ||= after.sent !== (before?.sent ?? null);
-      this.known.set(key, after);
+      const isOver = hasExpired(reported.unchecked, now);
+      const condition =
+        isCritical(before?.due ?? null) && !isOver ? reported : (reported.checked ?? reported);
+      if (isOver && condition === reported) continue;
+      absent.delete(key);
+      if (condition.unchecked === undefined)
+        change(key, observed(before, condition, now, isHeldBack(condition)));
+      else change(key, observedUnchecked(before, condition, now));
     }
-    for (const [key, one] of absent) {
-      const absence = absenceOf(one.condition);
-      const isRecent = now - one.lastAt < endsAfterMs;
-      if (absence === 'ended' && isRecent) continue;
-      if (one.due === null) {
-        // Kinds that take turns must still fire.
-        if (absence !== 'outage' || !isRecent) this.known.delete(key);
-      } else if (absence === 'outage') this.known.set(key, { ...one, lastAt: now, isResolved: false });
-      else if (absence === 'noEvidence') this.known.set(key, { ...one, lastAt: now });
-      else this.known.set(key, { ...one, isResolved: true });
-    }
+    for (const [key, one] of absent) change(key, missed(one, absenceOf(one.condition), now));
     return hasChanged;
   }
 
@@ -250,12 +318,21 @@ export class AlertRounds {
       if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident, headline) });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
-      else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null });
+      else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null, unchecked: null });
     }
   }
 
   /** Returns the alerts that were sent and not yet reported as resolved, each with its last reading. */
   sentAlerts(): SentAlert[] {
-    return [...this.known.values()].flatMap(({ condition, sent }) => (sent ? { ...condition, sent } : []));
+    return [...this.known.values()].flatMap(({ condition, sent, unchecked }) =>
+      sent ? { ...condition, sent, unchecked: unchecked ?? undefined } : [],
+    );
+  }
+
+  /** Returns the open alerts that cannot be checked. */
+  uncheckedAlerts(): Condition[] {
+    return [...this.known.values()].flatMap(({ condition, isResolved, unchecked }) =>
+      unchecked === null || isResolved ? [] : { ...condition, unchecked },
+    );
   }
 }

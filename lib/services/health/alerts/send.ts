@@ -5,6 +5,7 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { type Refused, sendMail } from './mail';
 import { requestTarget, targetTimeoutMs } from './request';
 import type { Condition, Notice } from './rounds';
+import { utcText } from './sentences';
 
 export type MessageTarget = Exclude<AlertTarget, { type: 'alertmanager' }>;
 
@@ -34,11 +35,12 @@ export const firstOfEachCluster = (notices: readonly Notice[]): Notice[] =>
 
 const prefixes = { opened: '', escalated: 'Now critical: ', changed: 'Worse: ', ended: 'Resolved: ' };
 
-function lineOf({ event, label, condition }: Addressed): string {
+function lineOf({ event, expired, label, condition }: Addressed): string {
   // The cut may split a surrogate pair, which is not valid Unicode.
   const text = shortened(condition.text, textCharsMax).replace(/\p{Surrogate}/gu, '');
-  const since = new Date(condition.since).toISOString().replace(/T(.{8}).*/, ' $1 UTC');
-  return `${label}: ${prefixes[event]}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
+  const since = utcText(condition.since);
+  const prefix = expired === undefined ? prefixes[event] : 'Ended: ';
+  return `${label}: ${prefix}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
 }
 
 const withLink = (text: string, { link }: Condition, gap = ' '): string =>
@@ -62,15 +64,17 @@ export function countThatFits(type: MessageTarget['type'], notices: readonly Add
 
 function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unknown {
   if (type === 'slack') return { text: notices.map(slackLine).join('\n') };
-  const alerts = notices.map(({ status, label, condition, incident, event }) => ({
+  const alerts = notices.map(({ status, label, condition, incident, event, expired }) => ({
     status,
     ...condition,
     cannotRun: undefined,
+    from: undefined,
     text: withLink(condition.text, condition),
     label,
     since: new Date(condition.since).toISOString(),
     incident,
     event,
+    reason: expired && 'unchecked',
   }));
   return { alerts };
 }

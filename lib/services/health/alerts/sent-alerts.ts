@@ -45,12 +45,13 @@ function keyOf(target: AlertTarget, to: readonly string[]): string {
 }
 
 const storedCondition = problem
-  .pick({ tone: true, member: true, check: true, target: true, since: true })
+  .pick({ tone: true, member: true, check: true, target: true, since: true, unchecked: true })
   .extend({
     kind: z.string(),
     text: z.string(),
     link: z.string().optional(),
     cannotRun: z.boolean().optional(),
+    from: z.array(z.string()).optional(),
     sent: z
       .object({ tone: problem.shape.tone, incident: z.string(), cannotRun: z.boolean().optional() })
       .extend({ headline: z.string().optional() })

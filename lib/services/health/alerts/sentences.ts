@@ -1,5 +1,5 @@
 import { remainingCauses } from '@/lib/api/causes';
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, Unchecked } from '@/lib/api/problems';
 import { originSentences, problemFigures } from '@/lib/api/problem-figures';
 import { problemKinds } from '@/lib/api/problem-kinds';
 import { withMemberNames } from '@/lib/base/member-names';
@@ -27,6 +27,11 @@ export function shortTextOf(problem: Problem, nameOf: (address: string) => strin
   const place = sentence.includes(path) ? '' : ` (${path})`;
   return `${sentence}${place}${causes.length === 0 ? '' : `. Cause: ${causes.join('. ')}`}`;
 }
+
+export const utcText = (at: number): string => new Date(at).toISOString().replace(/T(.{8}).*/, ' $1 UTC');
+
+export const uncheckedSentenceOf = ({ since, why }: Unchecked): string =>
+  formatMessage(problems.unchecked, 'en', { time: () => utcText(since), why: why.en });
 
 const causesMax = 4;
 

@@ -30,6 +30,7 @@ import { recentOutage, stalledRequests } from './detectors/clients/stalled-reque
 import { stoppedRestart } from './detectors/members/stopped-restart';
 import { stuckLocks } from './detectors/znodes/stuck-locks';
 import { stuckQueues } from './detectors/znodes/stuck-queues';
+import type { readingGaps } from './unchecked/reading-gaps';
 import { systemProblems } from './detectors/znodes/systems';
 import { formerMembers, unlistedVotersDown, unsafeLists } from './detectors/members/tolerance';
 
@@ -60,6 +61,8 @@ interface ProblemRule {
   readonly inRestart?: RestartEffect;
   /** The query that finds the znode or the client behind it. */
   readonly origin?: keyof typeof originFinders;
+  /** The reading without which its absence proves nothing, if the probes of the members are not enough. */
+  readonly needs?: keyof typeof readingGaps;
   /** It rests on response times, which an overloaded console cannot measure. */
   readonly isTimed?: true;
   /** The guided recovery treats its member as failing. */
@@ -69,7 +72,7 @@ interface ProblemRule {
 const nearLimits: ProblemDetector<LimitKind> = ({ limits, trails, answerLimit, now }) =>
   limitProblems(limits, trails, answerLimit, now);
 
-const lensRule = { detect: systemProblems, reveals: 'subtree' } as const;
+const lensRule = { detect: systemProblems, reveals: 'subtree', needs: 'system' } as const;
 
 const rules = {
   tunnel: { detect: outages, reveals: 'members' },
@@ -94,8 +97,8 @@ const rules = {
   },
   recurringStalls: { detect: recurringStalls, reveals: 'members', origin: 'load', isTimed: true },
   dataLost: { detect: lostData, reveals: 'members' },
-  dataDiffers: { detect: disagreements, reveals: 'members' },
-  duplicateId: { detect: identities, reveals: 'members' },
+  dataDiffers: { detect: disagreements, reveals: 'members', needs: 'comparedData' },
+  duplicateId: { detect: identities, reveals: 'members', needs: 'serverId' },
   crashLoop: {
     detect: crashLoops,
     reveals: 'members',
@@ -133,23 +136,23 @@ const rules = {
   clientsAhead: { detect: admissionProblems, reveals: 'members' },
   clientsGone: { detect: missingClients, reveals: 'members' },
   noSessions: { detect: admissionProblems, reveals: 'members', inRestart: 'absence', isTimed: true },
-  unlistedDown: { detect: unlistedVotersDown, reveals: 'members' },
-  twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings' },
-  neededVoter: { detect: unsafeLists, reveals: 'members' },
+  unlistedDown: { detect: unlistedVotersDown, reveals: 'members', needs: 'followers' },
+  twoQuorums: { detect: unsafeLists, reveals: 'members', inRestart: 'newSettings', needs: 'serverLists' },
+  neededVoter: { detect: unsafeLists, reveals: 'members', needs: 'serverLists' },
   notInEnsemble: {
     detect: formerMembers,
     reveals: 'members',
     explains: ['crashLoop', 'hangs', 'slowNetwork', 'settingsDiffer'],
   },
   restartStopped: { detect: stoppedRestart, reveals: 'members' },
-  loginFailed: { detect: failedLogin, reveals: 'members' },
+  loginFailed: { detect: failedLogin, reveals: 'members', needs: 'login' },
   identityUnknown: { detect: unknownIdentity, reveals: 'members' },
   slowConsole: { detect: slowness, reveals: 'members', isTimed: true },
-  largeSession: { detect: largeSessions, reveals: 'members' },
-  heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode },
-  passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient },
+  largeSession: { detect: largeSessions, reveals: 'members', needs: 'ephemeralPaths' },
+  heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode, needs: 'answerBytes' },
+  passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient, needs: 'connects' },
   repeatedElections: { detect: repeatedElections, reveals: 'members' },
-  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load' },
+  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load', needs: 'fsyncCount' },
   slowNetwork: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
   hangs: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load', isTimed: true },
   slowWrites: { detect: slowness, reveals: 'members', inRestart: 'writeDelay', origin: 'load' },
@@ -159,10 +162,11 @@ const rules = {
     explains: ['slowWrites'],
     inRestart: 'delay',
     origin: 'load',
+    needs: 'readCount',
   },
   memberBehind: { detect: disagreements, reveals: 'members', inRestart: 'delay' },
-  filesNearLimit: { detect: overloadProblems, reveals: 'members' },
-  watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm' },
+  filesNearLimit: { detect: overloadProblems, reveals: 'members', needs: 'openFiles' },
+  watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm', needs: 'notifications' },
   refusesClients: {
     detect: admissionProblems,
     reveals: 'members',
@@ -170,16 +174,21 @@ const rules = {
     explainsAll: ['hostAtLimit'],
     origin: 'connections',
   },
-  hostAtLimit: { detect: missingClients, reveals: 'members' },
+  hostAtLimit: { detect: missingClients, reveals: 'members', needs: 'hosts' },
   recentOutage: { detect: recentOutage, reveals: 'members' },
-  breakingConnections: { detect: clientProblems, reveals: 'members', inRestart: 'reconnects' },
-  expiringSessions: { detect: expiringSessions, reveals: 'members' },
+  breakingConnections: {
+    detect: clientProblems,
+    reveals: 'members',
+    inRestart: 'reconnects',
+    needs: 'reconnects',
+  },
+  expiringSessions: { detect: expiringSessions, reveals: 'members', needs: 'expiredSessions' },
   failedHandshakes: { detect: clientProblems, reveals: 'members' },
   refusedLogins: { detect: admissionProblems, reveals: 'members' },
-  deadlock: { detect: stuckLocks, reveals: 'clients' },
-  ownerlessLock: { detect: stuckLocks, reveals: 'clients' },
-  stuckLock: { detect: stuckLocks, reveals: 'clients' },
-  stuckQueue: { detect: stuckQueues, reveals: 'znode', origin: 'queue' },
+  deadlock: { detect: stuckLocks, reveals: 'clients', needs: 'locks' },
+  ownerlessLock: { detect: stuckLocks, reveals: 'clients', needs: 'locks' },
+  stuckLock: { detect: stuckLocks, reveals: 'clients', needs: 'locks' },
+  stuckQueue: { detect: stuckQueues, reveals: 'znode', origin: 'queue', needs: 'queue' },
   clickhouse: lensRule,
   kafka: lensRule,
   curator: lensRule,
@@ -194,28 +203,33 @@ const rules = {
   nifi: lensRule,
   druid: lensRule,
   flink: lensRule,
-  check: { detect: failedChecks, reveals: 'subtreeAndSources' },
+  check: { detect: failedChecks, reveals: 'subtreeAndSources', needs: 'check' },
   closedSubtree: { detect: closedSubtrees, reveals: 'znode', redact: withoutOtherSubtrees },
-  drift: { detect: driftProblems, reveals: 'sources' },
+  drift: { detect: driftProblems, reveals: 'sources', needs: 'comparison' },
   notCompared: { detect: driftProblems, reveals: 'sources' },
   backupFailing: { detect: failedTasks, reveals: 'backups' },
   recorderStopped: { detect: failedTasks, reveals: 'subtree' },
   historyDamaged: { detect: failedTasks, reveals: 'subtree' },
   clusterTaskFailing: { detect: failedTasks, reveals: 'members' },
-  settingsDiffer: { detect: differentSettings, reveals: 'members', inRestart: 'newSettings' },
-  growingFolders: { detect: growingFolderProblems, reveals: 'members' },
-  certificateNearEnd: { detect: nearLimits, reveals: 'members' },
-  sequenceNearEnd: { detect: nearLimits, reveals: 'znode' },
-  answerNearLimit: { detect: nearLimits, reveals: 'znode' },
-  quotaZnodesNearLimit: { detect: nearLimits, reveals: 'znode' },
-  quotaDataNearLimit: { detect: nearLimits, reveals: 'znode' },
-  moreConnections: { detect: growth, reveals: 'members', origin: 'connections' },
-  moreWatches: { detect: growth, reveals: 'members', origin: 'watches' },
-  growingWatches: { detect: growth, reveals: 'members', origin: 'growingWatches' },
-  moreZnodes: { detect: growth, reveals: 'members', origin: 'tree' },
+  settingsDiffer: {
+    detect: differentSettings,
+    reveals: 'members',
+    inRestart: 'newSettings',
+    needs: 'settings',
+  },
+  growingFolders: { detect: growingFolderProblems, reveals: 'members', needs: 'folders' },
+  certificateNearEnd: { detect: nearLimits, reveals: 'members', needs: 'certificate' },
+  sequenceNearEnd: { detect: nearLimits, reveals: 'znode', needs: 'largeZnode' },
+  answerNearLimit: { detect: nearLimits, reveals: 'znode', needs: 'largeZnode' },
+  quotaZnodesNearLimit: { detect: nearLimits, reveals: 'znode', needs: 'quotas' },
+  quotaDataNearLimit: { detect: nearLimits, reveals: 'znode', needs: 'quotas' },
+  moreConnections: { detect: growth, reveals: 'members', origin: 'connections', needs: 'connections' },
+  moreWatches: { detect: growth, reveals: 'members', origin: 'watches', needs: 'watches' },
+  growingWatches: { detect: growth, reveals: 'members', origin: 'growingWatches', needs: 'watchTrend' },
+  moreZnodes: { detect: growth, reveals: 'members', origin: 'tree', needs: 'znodes' },
   newZnodes: { detect: growth, reveals: 'members', origin: 'tree' },
-  moreData: { detect: growth, reveals: 'members', origin: 'tree' },
-  moreEphemerals: { detect: growth, reveals: 'members', origin: 'ephemerals' },
+  moreData: { detect: growth, reveals: 'members', origin: 'tree', needs: 'dataBytes' },
+  moreEphemerals: { detect: growth, reveals: 'members', origin: 'ephemerals', needs: 'ephemerals' },
 } as const satisfies Readonly<Record<ClusterKind, ProblemRule>>;
 
 type ReportedWith<Kind extends ClusterKind> = ReturnType<(typeof rules)[Kind]['detect']>[number]['kind'];

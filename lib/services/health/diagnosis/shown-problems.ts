@@ -1,6 +1,7 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { Problem } from '@/lib/api/problems';
+import { localize } from '@/lib/i18n/localize';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { reasoningWithin } from './evidence/evidence';
 import { ruleOf } from './problem-rules';
@@ -21,10 +22,17 @@ function withoutOthers(problem: Problem): Problem {
   return words?.['others'] === undefined ? problem : { ...problem, words: { ...words, others: 'no' } };
 }
 
+/** The reason can name any znode, also one outside the problem's subtree. */
+function uncheckedWithin(problem: Problem, reach: ClusterPermissions): Problem {
+  const { unchecked } = problem;
+  if (unchecked === undefined || reach.hasAll('read')) return problem;
+  return { ...problem, unchecked: { since: unchecked.since, why: localize('whyUnchecked.withheld') } };
+}
+
 /** Removes hidden znodes and clients from a problem. Returns null if the whole problem is hidden. */
 export function problemWithin(whole: Problem, viewer: Viewer): Problem | null {
   const { reach } = viewer;
-  const problem = reasoningWithin(whole, reach);
+  const problem = uncheckedWithin(reasoningWithin(whole, reach), reach);
   const { kind, words, origin, sources } = problem;
   // The console's own problems name no znode and no client. `consoleProblemWithin` decides who sees them.
   const { reveals, redact } = ruleOf(kind) ?? {};

@@ -1,11 +1,13 @@
 import 'server-only';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { problemKinds } from '@/lib/api/problem-kinds';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { sendsAlerts } from '../alerts/alerts';
 import { visibleSilences } from '../alerts/silences';
 import { withConsoleProblems } from '../alerts/console-problems';
+import { withUncheckedProblems } from '../alerts/unchecked-problems';
 import { backupProblems } from '@/lib/services/bulk/backups/views';
 import { differencesOf, healthOf } from '../diagnosis/diagnosis';
 import { reasoningWithin, verdictEvidence } from '../diagnosis/evidence/evidence';
@@ -49,6 +51,13 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
   const evidence = verdictEvidence(availabilityNow(cluster));
   const { candidates = [] } =
     findings.find((one) => one.tone !== 'note' && one.candidates !== undefined) ?? {};
+  const problems = withUncheckedProblems(
+    findings.filter(({ tone }) => tone !== 'note'),
+    cluster.id,
+    viewer,
+    // The verdict rests only on current readings.
+    ({ kind }) => problemKinds[kind].verdict === 'none',
+  );
   return {
     ...current,
     members: seesTree ? members : members.map(withoutZxid),
@@ -57,10 +66,7 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
     restart: runningRestart(cluster),
     emptyTree: offersSample ? current.emptyTree : null,
     sampleLoaded: offersSample ? current.sampleLoaded : null,
-    problems: withConsoleProblems(
-      findings.filter(({ tone }) => tone !== 'note'),
-      cluster.id,
-    ),
+    problems: withConsoleProblems(problems, cluster.id),
     notes: findings.filter(({ tone }) => tone === 'note'),
     differences: differencesOf(cluster),
     silences: sendsAlerts() && reach.hasAll('members') ? visibleSilences(cluster) : null,

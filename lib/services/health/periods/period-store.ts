@@ -52,7 +52,7 @@ export class PeriodStore {
           subjectOf(problem) ?? '',
           seen,
           ended,
-          JSON.stringify({ ...withoutReasoning(problem), isEndUnknown }),
+          JSON.stringify({ ...withoutReasoning(problem), unchecked: undefined, isEndUnknown }),
         ],
       );
   }
@@ -73,6 +73,16 @@ export class PeriodStore {
       )
       .all(cluster, to, from, limit);
     return rows.map(periodOf);
+  }
+
+  /** Returns the newest period of one problem. */
+  last(cluster: string, kind: string, subject: string | null): Period | null {
+    const row = this.db
+      .prepare<PeriodRow>(
+        `SELECT ${columns} FROM problems WHERE cluster = ? AND kind = ? AND member = ? ORDER BY seen DESC LIMIT 1`,
+      )
+      .get(cluster, kind, subject ?? '');
+    return row === undefined ? null : periodOf(row);
   }
 
   /** Prunes one cluster in each step. */

@@ -9,6 +9,7 @@ import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/pro
 import { isSwitchBetween } from '@/lib/services/core/probes/reading';
 import { noCluster } from '../alerts/rounds';
 import { activeTargets, seesTarget } from '../alerts/targets';
+import { withUncheckedProblems } from '../alerts/unchecked-problems';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { visibleConsoleProblems } from '../alerts/console-problems';
@@ -46,9 +47,10 @@ function memberFigures(cluster: ClusterSettings): MemberFigures[] {
 }
 
 function clusterProblems(cluster: ClusterSettings): ClusterProblem[] {
+  const viewer = currentViewer(cluster.id);
   // In a large fleet this spares the diagnosis of quiet clusters.
-  if (backgroundProblemsOf(cluster).length === 0) return [];
-  return problemsOf(cluster, currentViewer(cluster.id)).map((problem) => ({
+  const found = backgroundProblemsOf(cluster).length === 0 ? [] : problemsOf(cluster, viewer);
+  return withUncheckedProblems(found, cluster.id, viewer).map((problem) => ({
     ...problem,
     cluster: cluster.id,
   }));

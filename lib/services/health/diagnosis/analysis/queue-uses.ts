@@ -23,6 +23,14 @@ export interface QueueUse {
 /** The minimum number of new znodes that counts as a backlog. */
 export const backlogMin = 20;
 
+export const observedMinMs = 15_000;
+/** A queue has producers if it grew within this time. */
+export const stillAddsMs = 600_000;
+
+/** Whether a queue was observed too briefly to show that it is stuck, or that nothing is added any more. */
+export const isUndecided = ({ firstAt, at, added, addedFirst }: QueueUse): boolean =>
+  at - firstAt < (added > addedFirst ? observedMinMs : stillAddsMs);
+
 export function newQueueUse(path: string, stat: Stat, oldestSince: number, at: number): QueueUse {
   const added = nextSequence(stat);
   const entries = stat.numChildren;

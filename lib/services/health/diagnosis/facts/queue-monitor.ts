@@ -1,8 +1,12 @@
 import 'server-only';
+import { LRUCache } from 'lru-cache';
 import pMap from 'p-map';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import { visibleName } from '@/lib/base/visible-name';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { localize } from '@/lib/i18n/localize';
 import { compareSequence, recognise } from '@/lib/services/ensemble/locks/model/names';
 import { joinPath } from '@/lib/protocol/path';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -11,7 +15,14 @@ import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { growthTreeReader } from '../origins/find-origin';
-import { backlogMin, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from '../analysis/queue-uses';
+import {
+  backlogMin,
+  backlogSince,
+  isUndecided,
+  newQueueUse,
+  updateQueueUse,
+  type QueueUse,
+} from '../analysis/queue-uses';
 import { treeGrowth } from '../origins/tree-growth';
 
 /**
@@ -31,10 +42,19 @@ const numberedShare = 0.9;
 /** A queue that has not grown for this time is no longer monitored. */
 const keptMs = 900_000;
 
+/** An older reading of a queue shows that the reads fail. */
+const staleMs = 180_000;
+const outcomesMax = 100;
+
 const isFollowed = ({ isEmptied, at, addedAt }: QueueUse): boolean => !isEmptied && at - addedAt < keptMs;
+
+type Outcome = 'over' | 'hidden' | 'tooLong';
 
 class QueueMonitor {
   private uses: readonly QueueUse[] = [];
+  /** The last reading of each queue that is not monitored any more. */
+  private readonly outcomes = new LRUCache<string, Outcome>({ max: outcomesMax });
+  private resumedAt = -Infinity;
   private followedAt = -Infinity;
   private followedVersion = NaN;
   private searchedAt = -Infinity;
@@ -59,9 +79,40 @@ class QueueMonitor {
     return this.uses;
   }
 
+  /** Also monitors the queue again if nothing has shown that it is consumed, as after a restart of the console. */
+  whyUnchecked(path: string, now: number): LocalizedText | null {
+    const use = this.uses.find((one) => one.path === path);
+    if (use !== undefined)
+      return now - use.at > staleMs || isUndecided(use) ? localize('whyUnchecked.notYet') : null;
+    const outcome = this.outcomes.get(path);
+    if (outcome === 'over') return null;
+    if (!this.reads.isBusy && Math.abs(now - this.resumedAt) >= searchEveryMs.first) {
+      this.resumedAt = now;
+      this.reads.begin(() => this.resume(path));
+    }
+    if (outcome === undefined) return localize('whyUnchecked.notYet');
+    return localize(`whyUnchecked.${outcome}`, { path: visibleName(path) });
+  }
+
+  private async resume(path: string): Promise<void> {
+    const found = await this.queueAt(path);
+    if (typeof found === 'string') this.outcomes.set(path, found);
+    else this.add([found]);
+  }
+
+  private add(queues: readonly QueueUse[]): void {
+    for (const { path } of queues) this.outcomes.delete(path);
+    this.uses = [...queues, ...this.uses].slice(0, queuesMax);
+  }
+
+  private keepFollowed(uses: readonly QueueUse[]): void {
+    for (const use of uses) if (!isFollowed(use)) this.outcomes.set(use.path, 'over');
+    this.uses = uses.filter(isFollowed);
+  }
+
   private followIfChanged(now: number, version: number): void {
     if (version !== this.followedVersion) return this.reads.begin(() => this.follow(now, version));
-    this.uses = this.uses.map((use) => ({ ...use, at: now })).filter(isFollowed);
+    this.keepFollowed(this.uses.map((use) => ({ ...use, at: now })));
   }
 
   private async follow(now: number, version: number): Promise<void> {
@@ -69,9 +120,10 @@ class QueueMonitor {
     const client = clusterSession(this.cluster).use();
     const next = await pMap(this.uses, async (use) => {
       const stat = await shownStat(client, use.path);
-      return updateQueueUse(use, stat === 'hidden' ? null : stat, clock.now());
+      if (stat === 'hidden') this.outcomes.set(use.path, stat);
+      return stat === 'hidden' ? [] : [updateQueueUse(use, stat, clock.now())];
     });
-    this.uses = next.filter(isFollowed);
+    this.keepFollowed(next.flat());
     this.followedVersion = version;
   }
 
@@ -85,23 +137,26 @@ class QueueMonitor {
       .sort(([, left], [, right]) => right - left)
       .slice(0, queuesMax);
     const found = await pMap(parents, ([path]) => this.queueAt(path), { concurrency: 1 });
-    const queues = found.filter((use) => use !== null);
+    const queues = found.filter((use) => typeof use !== 'string');
     this.pauseMs = queues.length > 0 ? searchEveryMs.first : Math.min(searchEveryMs.most, this.pauseMs * 2);
-    this.uses = [...queues, ...this.uses].slice(0, queuesMax);
+    this.add(queues);
     this.searchedVersion = version;
   }
 
-  /** Returns null if the children are not queue entries. */
-  private async queueAt(path: string): Promise<QueueUse | null> {
+  /** Returns `over` if the children are not queue entries. */
+  private async queueAt(path: string): Promise<QueueUse | Outcome> {
     const client = clusterSession(this.cluster).use();
     const stat = await shownStat(client, path);
-    if (stat === null || stat === 'hidden' || stat.numChildren > entriesMax) return null;
+    if (stat === null || stat === 'hidden') return stat ?? 'over';
+    if (stat.numChildren > entriesMax) return 'tooLong';
     const names = await growthTreeReader(this.cluster).children(path);
+    if (names.length === 0 && stat.numChildren > 0) return 'hidden';
     const entries = names.flatMap((name) => recognise(name) ?? []).filter(({ kind }) => kind === 'plain');
-    if (entries.length < names.length * numberedShare) return null;
+    if (entries.length < names.length * numberedShare) return 'over';
     const [oldest] = entries.sort((left, right) => compareSequence(left.sequence, right.sequence));
     const first = oldest === undefined ? null : await shownStat(client, joinPath(path, oldest.name));
-    if (first === null || first === 'hidden' || first.ephemeralOwner !== 0n) return null;
+    if (first === 'hidden') return first;
+    if (first === null || first.ephemeralOwner !== 0n) return 'over';
     return newQueueUse(path, stat, Number(first.ctime), clock.now());
   }
 }
@@ -114,3 +169,9 @@ export const growingQueues = (
   trails: readonly MemberTrail[],
   now: number,
 ): readonly QueueUse[] => monitorOf(cluster).look(trails, now);
+
+export const whyQueueUnchecked = (
+  cluster: ClusterSettings,
+  path: string,
+  now: number,
+): LocalizedText | null => monitorOf(cluster).whyUnchecked(path, now);

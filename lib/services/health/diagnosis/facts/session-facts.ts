@@ -99,6 +99,11 @@ class SessionMonitor {
     return { endings: this.endings.list(), largest: this.largest };
   }
 
+  /** Whether a member has ever listed the ephemerals. */
+  get hasListedEphemerals(): boolean {
+    return (this.ephemerals?.replyBytes ?? 0) > 0;
+  }
+
   private follow(trails: readonly MemberTrail[], now: number): void {
     const { cluster, followedSince } = this;
     if (followedSince === null) return;

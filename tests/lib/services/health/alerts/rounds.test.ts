@@ -99,7 +99,8 @@ test('time without evidence neither resolves an alert nor counts towards one', (
   const rounds = new AlertRounds([slow], 0);
   const young = { ...slow, member: 'zk2' };
   look(rounds, 0, [slow, young]);
-  for (const seconds of [10, 200]) rounds.update([], seconds * 1_000, never, () => 'noEvidence');
+  for (const seconds of [10, 200])
+    rounds.update([], seconds * 1_000, never, () => ({ noEvidence: { en: '', zh: '' } }));
   expect(look(rounds, 210, [young])).toEqual([]);
   expect(look(rounds, 240, [young])).toEqual(['firing']);
   expect(look(rounds, 260, [young])).toEqual(['resolved']);

@@ -1,15 +1,13 @@
 import type { ProblemOf } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import type { ProblemDetector } from '../../facts/facts';
-import type { QueueUse } from '../../analysis/queue-uses';
+import { observedMinMs, stillAddsMs, type QueueUse } from '../../analysis/queue-uses';
 
 /** Finds queues of persistent sequential znodes that have producers but no consumers. Pure. */
 
-const observedMinMs = 15_000;
 const waitMinMs = 60_000;
 /** Many jobs take minutes, and some programs consume their queue on a schedule. */
 const warnsAfterMs = 600_000;
-const stillAddsMs = 600_000;
 
 const isStuck = (
   { isEmptied, oldestSince, firstAt, at, added, addedFirst, addedAt }: QueueUse,

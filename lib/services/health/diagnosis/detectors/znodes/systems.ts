@@ -36,35 +36,45 @@ function namedIn({ label, is }: SystemFinding): 'yes' | 'root' | 'no' {
   return label === name ? 'yes' : 'root';
 }
 
+const byUrgency = (left: SystemFinding, right: SystemFinding): number =>
+  tones[left.tone] - tones[right.tone] ||
+  Number(left.unchecked !== null) - Number(right.unchecked !== null) ||
+  left.since - right.since;
+
+/** Returns null if there are no findings. */
+export function systemProblemOf(system: System, found: readonly SystemFinding[]): ProblemOf<System> | null {
+  const [worst] = [...found].sort(byUrgency);
+  if (worst === undefined) return null;
+  const { tone, since, root, label, is, unchecked } = worst;
+  const advice = adviceOf(worst);
+  return {
+    kind: system,
+    tone,
+    member: null,
+    since,
+    value: found.length,
+    against: null,
+    isCertain: true,
+    words: {
+      system: label,
+      named: namedIn(worst),
+      en: is.en,
+      zh: is.zh,
+      nextEn: advice.en,
+      nextZh: advice.zh,
+      ...commandWords(worst),
+      others: found.length > 1 ? String(found.length - 1) : 'no',
+    },
+    origin: { place: { path: root, count: 0, watches: null }, client: null },
+    ...(unchecked && { unchecked }),
+  };
+}
+
 export const systemProblems: ProblemDetector<System> = ({ systems: findings }) =>
-  systems.flatMap((system): ProblemOf<System>[] => {
-    const found = findings.filter((one) => one.system === system);
-    const [worst] = [...found].sort(
-      (left, right) => tones[left.tone] - tones[right.tone] || left.since - right.since,
-    );
-    if (worst === undefined) return [];
-    const { tone, since, root, label, is } = worst;
-    const advice = adviceOf(worst);
-    return [
-      {
-        kind: system,
-        tone,
-        member: null,
-        since,
-        value: found.length,
-        against: null,
-        isCertain: true,
-        words: {
-          system: label,
-          named: namedIn(worst),
-          en: is.en,
-          zh: is.zh,
-          nextEn: advice.en,
-          nextZh: advice.zh,
-          ...commandWords(worst),
-          others: found.length > 1 ? String(found.length - 1) : 'no',
-        },
-        origin: { place: { path: root, count: 0, watches: null }, client: null },
-      },
-    ];
-  });
+  systems.flatMap(
+    (system) =>
+      systemProblemOf(
+        system,
+        findings.filter((one) => one.system === system),
+      ) ?? [],
+  );

@@ -1,0 +1,21 @@
+import type { LocalizedText } from '@/lib/base/localized-text';
+import type { ClusterSettings } from '@/lib/config/settings';
+
+/** A problem that was reported earlier, and that the diagnosis no longer finds. */
+export interface MissingProblem {
+  readonly kind: string;
+  readonly member: string | null;
+  readonly since: number;
+  readonly check?: string | undefined;
+  /** The znodes or subtrees that it was found in, if they are known. */
+  readonly from?: readonly string[] | undefined;
+  /** False if it was only reported before the console restarted. */
+  readonly isSeen: boolean;
+}
+
+/** Returns why no reading shows that the problem is over, or null if one does. It may start that reading. */
+export type ReadingGap = (
+  cluster: ClusterSettings,
+  problem: MissingProblem,
+  now: number,
+) => LocalizedText | null;

@@ -1,0 +1,83 @@
+import 'server-only';
+import { isSystem } from '@/lib/base/systems';
+import { localize } from '@/lib/i18n/localize';
+import { followLock, whyLocksUnchecked } from '@/lib/services/ensemble/locks/lock-monitor';
+import { clusterChecks } from '../../checks/rounds';
+import { whySystemUnchecked } from '../../lenses/problems';
+import { whyQueueUnchecked } from '../facts/queue-monitor';
+import { whyQuotaUnchecked } from '../facts/quota-uses';
+import { comparisonGap } from './comparison-gap';
+import { largeZnodeGap } from './large-znode-gap';
+import {
+  certificateGap,
+  comparedDataGap,
+  ephemeralPathsGap,
+  foldersGap,
+  hostsGap,
+  loginGap,
+  metricGap,
+  serverIdGap,
+  serverListsGap,
+  settingsGap,
+  trendGap,
+} from './member-gaps';
+import type { ReadingGap } from './reading-gap';
+
+/** The readings that `needs` names in problem-rules.ts, each with the test for whether it is missing. */
+
+/** A lens keeps the findings that it has seen until a reading shows that they are over. */
+const systemGap: ReadingGap = (cluster, { kind, from = null, isSeen }) =>
+  isSeen || !isSystem(kind) ? null : whySystemUnchecked(cluster, kind, from);
+
+/** A check that cannot read its znodes is still reported, so only one without any result is missing. */
+const checkGap: ReadingGap = ({ id }, problem) => {
+  const known = clusterChecks.made(id)?.checks.find(({ check }) => check.name === problem.check);
+  return known?.last === null ? localize('whyUnchecked.notYet') : null;
+};
+
+const queueGap: ReadingGap = (cluster, { from: [path] = [] }, now) =>
+  path === undefined ? null : whyQueueUnchecked(cluster, path, now);
+
+/** If the sessions cannot be listed, the monitor still reads the locks that it is asked to follow. */
+const locksGap: ReadingGap = (cluster, { from }) => {
+  if (from === undefined) return whyLocksUnchecked(cluster);
+  const unread = from.filter((path) => whyLocksUnchecked(cluster, path) !== null);
+  for (const path of unread) followLock(cluster, path);
+  return unread.length === 0 ? null : whyLocksUnchecked(cluster);
+};
+
+const quotasGap: ReadingGap = (cluster, { from }) => whyQuotaUnchecked(cluster, from?.[0]);
+
+export const readingGaps = {
+  system: systemGap,
+  check: checkGap,
+  comparison: comparisonGap,
+  locks: locksGap,
+  quotas: quotasGap,
+  queue: queueGap,
+  largeZnode: largeZnodeGap,
+  certificate: certificateGap,
+  settings: settingsGap,
+  folders: foldersGap,
+  serverLists: serverListsGap,
+  serverId: serverIdGap,
+  comparedData: comparedDataGap,
+  ephemeralPaths: ephemeralPathsGap,
+  hosts: hostsGap,
+  login: loginGap,
+  followers: metricGap('syncedFollowers'),
+  answerBytes: metricGap('answerBytes'),
+  connects: metricGap('connects'),
+  fsyncCount: metricGap('fsyncCount'),
+  readCount: metricGap('readCount'),
+  openFiles: metricGap('openFiles'),
+  notifications: metricGap('notifications'),
+  connections: metricGap('connections'),
+  watches: metricGap('watches'),
+  znodes: metricGap('znodes'),
+  dataBytes: metricGap('dataBytes'),
+  ephemerals: metricGap('ephemerals'),
+  watchTrend: trendGap('watches'),
+  reconnects: trendGap('reconnects'),
+  expiredSessions: trendGap('expiredSessions'),
+} as const satisfies Readonly<Record<string, ReadingGap>>;
