@@ -96,7 +96,12 @@ export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
     const znode = { kind, path, name, isWhole };
     // A role can show a service without its registry.
     const isService = roots.has(parent) || classNameAt(name) > 0;
-    if (!isService || lists.get(path)?.includes('providers') !== true) return [znode];
+    const hasProviders =
+      lists.get(path)?.includes('providers') ??
+      known.registries.some(
+        ({ root, withoutProviders }) => root === parent && !withoutProviders.includes(name),
+      );
+    if (!isService || !hasProviders) return [znode];
     // People look for a Dubbo service to see its providers.
     const providers = {
       ...znode,

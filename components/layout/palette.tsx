@@ -104,7 +104,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
   const t = useTranslations('frame.palette');
   const id = useId();
   const [text, setText] = useState('');
-  const { entries, isLoading } = useEntries(cluster, text, onSheet);
+  const { entries, isLoading, isCut } = useEntries(cluster, text, onSheet);
   const keys = entries.map((entry) => keyOf(cluster, entry));
   const { current, setChosen, enter } = useHighlight({
     text,
@@ -167,7 +167,9 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
           />
         ))}
       </ul>
-      {entries.some(isKnownEntry) && <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>}
+      {(entries.some(isKnownEntry) || (isCut && text !== '')) && (
+        <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>
+      )}
     </>
   );
 }
@@ -176,7 +178,7 @@ function useEntries(
   cluster: string,
   text: string,
   onSheet: () => void,
-): { readonly entries: PaletteEntry[]; readonly isLoading: boolean } {
+): { readonly entries: PaletteEntry[]; readonly isLoading: boolean; readonly isCut: boolean } {
   const t = useTranslations('frame');
   const may = usePermissions(cluster);
   const view = useCluster(cluster);
@@ -212,7 +214,7 @@ function useEntries(
       .map(({ id: other, label }) => ({ id: other, title: label })),
   };
   const isLoading = names.isLoading || suggested.isLoading || named.isLoading;
-  return { entries: paletteEntries(text, sources, known), isLoading };
+  return { entries: paletteEntries(text, sources, known), isLoading, isCut: names.known.isCut };
 }
 
 function keyOf(cluster: string, entry: PaletteEntry): string {

@@ -1,10 +1,19 @@
 'use client';
 
-import { CircleCheck, CircleDashed, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
+import {
+  CircleCheck,
+  CircleDashed,
+  CircleEllipsis,
+  CircleHelp,
+  Info,
+  OctagonAlert,
+  TriangleAlert,
+} from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Time } from '@/components/ui/time';
+import { UncheckedNote } from '@/components/ui/unchecked-note';
 import type { LensView } from '@/lib/api/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { CommandLine } from './command-line';
@@ -15,6 +24,7 @@ const toneStyles = {
   warn: { icon: TriangleAlert, mark: 'text-warn-text' },
   note: { icon: Info, mark: 'text-ink-2' },
   unread: { icon: CircleHelp, mark: 'text-ink-2' },
+  partial: { icon: CircleEllipsis, mark: 'text-ink-2' },
   pending: { icon: CircleDashed, mark: 'text-ink-2' },
   good: { icon: CircleCheck, mark: 'text-good-text' },
 } as const;
@@ -47,7 +57,7 @@ export function FindingList({ cluster, findings }: FindingListProps) {
   const t = useTranslations('lenses');
   return (
     <ul aria-label={t('findings')} className="flex flex-col gap-4">
-      {findings.map(({ tone, text, since, command, dataLoss, path }) => (
+      {findings.map(({ tone, text, since, command, dataLoss, path, unchecked }) => (
         <li key={`${text} ${path}`} className="flex items-start gap-2">
           <ToneIcon tone={tone} />
           <div className="flex min-w-0 flex-col items-start gap-1">
@@ -58,6 +68,7 @@ export function FindingList({ cluster, findings }: FindingListProps) {
             <CommandLine command={command} dataLoss={dataLoss} />
             <p className="flex flex-wrap items-baseline gap-x-3">
               {since !== null && <SinceTime at={since} />}
+              {unchecked !== undefined && <UncheckedNote unchecked={unchecked} />}
               {path !== undefined && (
                 <Link href={pagePaths.tree(cluster, path)} title={path} className="link py-1 text-xs">
                   {t('znode')}

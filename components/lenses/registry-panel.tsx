@@ -1,7 +1,7 @@
 'use client';
 
 import { SearchX } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useDeferredValue, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -21,20 +21,17 @@ interface RegistryPanelProps {
   readonly url: SystemsUrlState;
 }
 
-const typingMs = 150;
 /** Rendering more takes long enough to delay typing, so the user asks for them. */
 const firstRows = 100;
 
-/** Follows a change of the list at once, and a change of the search after a pause in typing. */
-function useSettledQuery({ view, filter }: SystemsUrlState): Pick<SystemsUrlState, 'view' | 'filter'> {
-  const [settled, setSettled] = useState({ view, filter });
-  if (filter === settled.filter && view !== settled.view) setSettled({ view, filter });
-  useEffect(() => {
-    if (filter === settled.filter) return;
-    const timer = setTimeout(() => setSettled({ view, filter }), typingMs);
-    return () => clearTimeout(timer);
-  }, [view, filter, settled.filter]);
-  return settled;
+/** Follows the typed search at once, with one request at a time. Its rows render without delaying the next key. */
+function useListing(cluster: string, root: string, url: SystemsUrlState) {
+  const [asked, setAsked] = useState({ view: url.view, filter: url.filter });
+  const { data, error, refetch, isPlaceholderData } = useRegistry(cluster, root, asked.view, asked.filter);
+  const isOutdated = asked.view !== url.view || asked.filter !== url.filter;
+  if (isOutdated && !isPlaceholderData) setAsked({ view: url.view, filter: url.filter });
+  const all = useDeferredValue(data);
+  return { ...asked, all, error, refetch, isPlaceholderData: isPlaceholderData || all !== data };
 }
 
 const rowCountOf = ({ interfaces, groups, entries }: RegistryListing): number =>
@@ -50,8 +47,7 @@ const firstOf = (listing: RegistryListing): RegistryListing => ({
 /** Lists Dubbo's providers and consumers: by interface, by application, by host, or one by one. */
 export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
   const t = useTranslations('lenses.registry');
-  const { view, filter } = useSettledQuery(url);
-  const { data: all, error, refetch, isPlaceholderData } = useRegistry(cluster, root, view, filter);
+  const { view, filter, all, error, refetch, isPlaceholderData } = useListing(cluster, root, url);
   const [expanded, setExpanded] = useState<string | null>(null);
   const isExpanded = expanded === `${view} ${filter}`;
   const data = useMemo(() => (all === undefined || isExpanded ? all : firstOf(all)), [all, isExpanded]);
@@ -80,7 +76,7 @@ export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
       </div>
       {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} className="m-3" />}
       {data === undefined && error === null && <Skeleton className="m-3 h-40" />}
-      <div role="status" className="border-b border-line px-3 py-1.5 text-xs text-warn-text empty:hidden">
+      <div role="status" className="border-b border-line px-3 py-1.5 text-xs text-ink-2 empty:hidden">
         {shown < total && (
           <p>
             {t('cut', { shown, total })}{' '}

@@ -74,8 +74,10 @@ function InterfaceTable(props: RegistryTableProps) {
     numeric: true,
     phone: 'labelled',
     cell: (row) => {
+      if (row.isPartial && row[side] === 0) return <span className="text-ink-2">{t('unknown')}</span>;
       const figure = (
         <span className={side === 'providers' && row.isUnserved ? 'text-danger-text' : undefined}>
+          {row.isPartial && '≥\u00a0'}
           <Num value={row[side]} />
         </span>
       );

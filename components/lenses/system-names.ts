@@ -22,21 +22,24 @@ export const systemNames = Object.values(names);
 export const systemName = (system: string): string => names[system as System] ?? system;
 
 const ranks = { danger: 0, warn: 1, note: 2 } as const;
-export type SystemState = 'danger' | 'warn' | 'unread' | 'pending' | 'good';
+export type SystemState = 'danger' | 'warn' | 'unread' | 'pending' | 'partial' | 'good';
 
 /** Notes do not count as problems. A system without facts could not be read. */
 export function systemStateOf({
   findings,
   facts,
   isPending,
-}: Pick<LensView, 'findings' | 'facts' | 'isPending'>): SystemState {
-  if (facts.length === 0) return 'unread';
+  hasFailed,
+  unread,
+}: Pick<LensView, 'findings' | 'facts' | 'isPending' | 'hasFailed' | 'unread'>): SystemState {
   const [worst] = findings.map(({ tone }) => tone).sort((left, right) => ranks[left] - ranks[right]);
   if (worst !== undefined && worst !== 'note') return worst;
-  return isPending ? 'pending' : 'good';
+  if (facts.length === 0 || hasFailed) return 'unread';
+  if (isPending) return 'pending';
+  return unread.length > 0 ? 'partial' : 'good';
 }
 
-const states = { danger: 0, warn: 1, unread: 2, pending: 3, good: 4 } as const;
+const states = { danger: 0, warn: 1, unread: 2, pending: 3, partial: 4, good: 5 } as const;
 export const worstFirst = (left: LensView, right: LensView): number =>
   states[systemStateOf(left)] - states[systemStateOf(right)];
 
@@ -45,8 +48,11 @@ export function summaryOf(lenses: readonly LensView[]) {
   const all = lenses
     .map(systemStateOf)
     .map((state) => (state === 'danger' || state === 'warn' ? 'wrong' : state));
-  const state = (['wrong', 'unread', 'pending'] as const).find((one) => all.includes(one)) ?? 'good';
-  return { state, counts: { count: all.filter((one) => one === state).length, total: all.length } } as const;
+  const state =
+    (['wrong', 'unread', 'pending', 'partial'] as const).find((one) => all.includes(one)) ?? 'good';
+  const count = all.filter((one) => one === state).length;
+  const partly = lenses.filter(({ unread, hasFailed }) => hasFailed || unread.length > 0).length;
+  return { state, counts: { count, total: all.length, partly } } as const;
 }
 
 /** The path of a ClickHouse table is often a UUID, so its name is shown too. */

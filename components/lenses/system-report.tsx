@@ -66,14 +66,19 @@ export function SystemReport({ cluster, system, root, hasTables }: SystemReportP
         }
       >
         <div className="flex flex-col gap-4">
-          {(state === 'pending' || data.findings.length === 0) && (
+          {(state === 'pending' || state === 'partial' || data.findings.length === 0) && (
             <p className="flex items-start gap-2 font-semibold">
-              <ToneIcon tone={state === 'pending' ? state : 'good'} />
-              {t(state === 'pending' ? 'pending' : 'healthy')}
+              <ToneIcon tone={state} />
+              {t(state === 'pending' ? 'pending' : state === 'partial' ? 'partlyHealthy' : 'healthy')}
             </p>
           )}
           {data.findings.length > 0 && <FindingList cluster={cluster} findings={data.findings} />}
           <Facts cluster={cluster} facts={data.facts} />
+          {data.caveats.map((text) => (
+            <p key={text} className="text-xs text-ink-2">
+              {text}
+            </p>
+          ))}
         </div>
       </Panel>
       {data.tables
@@ -120,13 +125,10 @@ interface ReportTableProps {
 
 function ReportTable({ cluster, table }: ReportTableProps) {
   const t = useTranslations('lenses');
-  const { label, columns, rows, total } = table;
+  const { label, columns, rows, total, isPartial } = table;
+  const count = rows.length < total ? t('shown', { shown: rows.length, total }) : <Num value={total} />;
   return (
-    <Panel
-      title={label}
-      note={rows.length < total ? t('shown', { shown: rows.length, total }) : <Num value={total} />}
-      flush
-    >
+    <Panel title={label} note={isPartial ? t('partlyShown', { shown: rows.length, total }) : count} flush>
       <Table
         label={label}
         columns={columns.map((head, index) => ({

@@ -5,6 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { ReadablePath } from '@/components/ui/readable-path';
+import { UncheckedNote } from '@/components/ui/unchecked-note';
 import type { LensView } from '@/lib/api/lenses';
 import { formatLabelled } from '@/lib/base/punctuation';
 import { useLenses } from '@/lib/queries/lenses';
@@ -49,8 +50,8 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
 function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens: LensView }) {
   const { system, root, facts, findings } = lens;
   const { locale } = useDisplay();
-  const [worst] = findings;
   const state = systemStateOf(lens);
+  const [worst] = findings;
   return (
     <li data-system={system} className="flex items-start gap-2 px-3 py-2">
       <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />
@@ -65,6 +66,7 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
               .map(({ label, value }) => formatLabelled(label, value, locale))
               .join(' · ')}
         </p>
+        {worst?.unchecked !== undefined && <UncheckedNote unchecked={worst.unchecked} />}
       </div>
     </li>
   );

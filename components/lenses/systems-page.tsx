@@ -23,10 +23,10 @@ import {
   summaryOf,
   systemKeyOf,
   systemLabelOf,
-  systemStateOf,
   systemNames,
   worstFirst,
 } from './system-names';
+import { UnsearchedNote } from './unsearched-note';
 import { useSystemsUrlState, type SystemsUrlState } from './use-systems-url-state';
 
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
@@ -93,7 +93,8 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
         </div>
       )}
       {data !== undefined && (
-        <div className="mt-3 empty:hidden">
+        <div className="mt-3 flex flex-col gap-1 empty:hidden">
+          <UnsearchedNote unsearched={data.unsearched} />
           <PartialNote cluster={cluster} subject="applications" />
         </div>
       )}
@@ -110,7 +111,7 @@ interface SelectedSystemProps {
 function SelectedSystem({ cluster, lens, url }: SelectedSystemProps) {
   const { system, root, findings } = lens;
   const report =
-    systemStateOf(lens) === 'unread' ? (
+    lens.facts.length === 0 ? (
       <Panel title={systemLabelOf(lens)}>
         <FindingList cluster={cluster} findings={findings} />
       </Panel>

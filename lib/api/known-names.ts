@@ -16,9 +16,17 @@ export const knownNamesResponse = z.object({
   ),
   /** Dubbo's registries, the largest first. */
   registries: z.array(
-    z.object({ root: z.string(), hosts: z.array(z.string()), applications: z.array(z.string()) }),
+    z.object({
+      root: z.string(),
+      hosts: z.array(z.string()),
+      applications: z.array(z.string()),
+      /** The children of the root that have no `providers`. A large registry has no list for each interface. */
+      withoutProviders: z.array(z.string()),
+    }),
   ),
   /** The first scan has not ended. */
   isScanning: z.boolean(),
+  /** Some lists were left out, because the reply reached its size limit. */
+  isCut: z.boolean(),
 });
 export type KnownNamesResponse = z.infer<typeof knownNamesResponse>;

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { registryFilterMax, registryViews } from '@/lib/base/registry-filter';
+import { unreadReasons } from '@/lib/base/unread-reasons';
 import { epochMs, hexId, znodePath } from './common';
+import { problem } from './problems';
 
 /**
  * Lenses explain the data that other systems store in ZooKeeper (docs/operate/lenses.md). Texts are in the request's language.
@@ -26,7 +28,23 @@ const finding = z.object({
   /** Null if unknown. */
   since: epochMs.nullable(),
   ...suggestedCommand.shape,
+  /** Its znodes can no longer be read, so it may have ended. It is dropped a day after `since`. */
+  unchecked: problem.shape.unchecked,
 });
+/** The znodes that were left out, by reason. A system with any is not known to be healthy. */
+const unread = z.array(
+  z.object({
+    reason: z.enum(unreadReasons),
+    /** Null for `role`. */
+    count: z.int().nullable(),
+    /** The first ones. Empty for `role`. */
+    paths: z.array(z.string()),
+  }),
+);
+/** The last reading failed, so the facts are those of an earlier one. */
+const hasFailed = z.boolean();
+/** A znode that it derives from was not read. */
+const isPartial = z.boolean();
 /** The system is new, or a finding that is normal for a short time was seen once. It is not known to be healthy. */
 const isPending = z.boolean();
 const fact = z.object({
@@ -35,6 +53,7 @@ const fact = z.object({
   value: z.string(),
   /** When the fact got this value, if a znode shows that. */
   since: epochMs.optional(),
+  isPartial,
 });
 
 export const lensesQuery = z.object({ scan: z.enum(['0', '1']).default('0') });
@@ -49,8 +68,12 @@ export const lensesResponse = z.object({
       /** Most severe first. */
       findings: z.array(finding),
       isPending,
+      hasFailed,
+      unread,
     }),
   ),
+  /** The folders in which the last scan may have missed a system. */
+  unsearched: unread,
   /** When the tree was last scanned for systems. */
   scannedAt: epochMs.nullable(),
   /** A requested scan is running, or waits because the last one read a lot. */
@@ -77,6 +100,10 @@ export const lensReport = z.object({
   title: z.string(),
   readAt: epochMs,
   isPending,
+  hasFailed,
+  unread,
+  /** Sentences about checks that did not run, although their znodes were read. */
+  caveats: z.array(z.string()),
   facts: z.array(z.object({ ...fact.shape, path: z.string().nullable() })),
   findings: z.array(z.object({ ...finding.shape, path: z.string() })),
   tables: z.array(
@@ -86,6 +113,7 @@ export const lensReport = z.object({
       columns: z.array(z.string()),
       rows: z.array(z.array(cell)),
       total: z.int(),
+      isPartial,
     }),
   ),
 });
@@ -115,6 +143,8 @@ const registryInterface = z.object({
   rules: z.int(),
   /** A consumer has no matching provider. */
   isUnserved: z.boolean(),
+  /** Its counts may be too low. */
+  isPartial,
 });
 /** An application or a host. */
 const registryGroup = z.object({
@@ -144,7 +174,7 @@ export const registryListing = z.object({
   view: z.enum(registryViews),
   /** The number of matching rows in each view. The list of the requested view may have only the first ones. */
   totals: z.record(z.enum(registryViews), z.int()),
-  /** False if a list of znodes was too long to read, or is hidden. */
+  /** False if a limit, a mask, an ACL or the caller's role left registrations out. */
   isComplete: z.boolean(),
   /** Only the list of the requested view is filled. */
   interfaces: z.array(registryInterface),
@@ -154,7 +184,11 @@ export const registryListing = z.object({
 export type RegistryListing = z.infer<typeof registryListing>;
 
 /** Keyed by path. */
-export const lensNames = z.object({ names: z.record(z.string(), z.string()) });
+export const lensNames = z.object({
+  names: z.record(z.string(), z.string()),
+  /** Present if there are more names than the reply can hold. */
+  total: z.int().optional(),
+});
 export type LensNames = z.infer<typeof lensNames>;
 
 export const lensWarningsQuery = z.object({ path: znodePath });

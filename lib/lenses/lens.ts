@@ -3,6 +3,7 @@ import type { LocalizedText } from '@/lib/base/localized-text';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 import type { Directory } from './dubbo/directory';
+import type { Sources } from './unread';
 
 /**
  * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
@@ -23,33 +24,45 @@ export interface Znode {
   readonly stat: Stat;
 }
 
-/** Longer lists of children are not read. */
-export const listMax = 1_000;
-
-/**
- * Reads the tree for a lens. Each path is read at most once per round, shared by all lenses. A read that is not allowed
- * throws, and the report of this root fails: hidden znodes must not look missing.
- */
-export interface LensReader {
+export interface LensTools {
   /** When this round began, by the console's clock. */
   readonly now: number;
-  /** Returns null for each znode that does not exist. */
-  znodes(paths: readonly string[]): Promise<readonly (Znode | null)[]>;
-  stats(paths: readonly string[]): Promise<readonly (Stat | null)[]>;
-  /** Returns the sorted names: none if the znode does not exist, and null if there are more than `listMax`. */
-  children(path: string): Promise<readonly string[] | null>;
   /** Decodes a value as the Tree page does. Returns null if no decoder can read it. */
-  text(znode: Znode): Promise<string | null>;
+  readonly text: (znode: Znode) => Promise<string | null>;
   /** Estimates the time of a zxid from the Stats read so far. Returns null if the uncertainty exceeds two minutes. */
-  timeOfZxid(zxid: bigint): number | null;
+  readonly timeOfZxid: (zxid: bigint) => number | null;
   /** Whether the session has a connection, or null if the console has no recent data about it. */
-  isConnected(session: bigint): boolean | null;
-  /** Watches a subtree, so that many small values need not be read again in each round. */
-  follow(path: string): Promise<void>;
+  readonly isConnected: (session: bigint) => boolean | null;
+  /** Watches a large subtree, so that only its changes are read from then on. Call it before reading the subtree. */
+  readonly follow: (path: string) => Promise<void>;
   /** Yields to the event loop. Call it in long loops. */
-  yieldIfDue(): Promise<void>;
-  /** Records a value that is not in the system's format. The report lists such values. */
-  noteDamaged?(path: string): void;
+  readonly yieldIfDue: () => Promise<void>;
+}
+
+/**
+ * Reads the tree for a lens. Each path is read at most once per round, shared by all lenses.
+ *
+ * A limit, a mask, an ACL or a role can leave a znode unread. The reader records that, and the report names it. The
+ * plain methods then throw, so that the znode cannot look missing: `ifRead` and `readEach` confine the loss to one part
+ * of the report. The methods that begin with `some` return the rest, for znodes that do not depend on each other.
+ */
+export interface LensReader extends LensTools {
+  /** Returns null for each znode that does not exist. */
+  readonly znodes: (paths: readonly string[]) => Promise<readonly (Znode | null)[]>;
+  readonly stats: (paths: readonly string[]) => Promise<readonly (Stat | null)[]>;
+  /** Returns all names, sorted, or none if the znode does not exist. */
+  readonly children: (path: string) => Promise<readonly string[]>;
+  /** Returns undefined for each znode that is unread. */
+  readonly someZnodes: (paths: readonly string[]) => Promise<readonly (Znode | null | undefined)[]>;
+  readonly someStats: (paths: readonly string[]) => Promise<readonly (Stat | null | undefined)[]>;
+  /** Returns the names that can be read. A name that is not among them may still exist. */
+  readonly someChildren: (path: string) => Promise<readonly string[]>;
+  /** Records that the lens itself stopped at a limit, at or below this znode. */
+  readonly noteSkipped: (path: string) => void;
+  /** Records a value that is not in the system's format. */
+  readonly noteDamaged: (path: string) => void;
+  /** For znodes that only decide a statement about another one. The report must not show their names or values. */
+  readonly withoutRole: () => LensReader;
 }
 
 export interface Finding {
@@ -66,6 +79,11 @@ export interface Finding {
   readonly path: string;
   /** The state is normal for a short time, as in an election. It is reported only if the next round finds it again. */
   readonly isBrief?: boolean;
+  /**
+   * The subtrees that it derives from, and that can show its end. If one of their znodes becomes unread, the finding
+   * stays open as unchecked. By default, any znode has that effect.
+   */
+  readonly from?: readonly string[];
 }
 
 export interface Fact {
@@ -75,6 +93,8 @@ export interface Fact {
   /** When it got this value. */
   readonly since?: number;
   readonly path?: string;
+  /** An unread znode among these marks the fact as partial. By default, that is any at or below `path`, or else any. */
+  readonly from?: Sources;
 }
 
 export interface Cell {
@@ -93,6 +113,8 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
   /** The number of all items. `rows` may contain only the first or the worst. */
   readonly total: number;
+  /** An unread znode among these marks the table as partial. By default, that is any. */
+  readonly from?: Sources;
 }
 
 /** Shown before a user deletes or changes a znode. */
@@ -147,10 +169,8 @@ export interface Lens {
   readonly emptyBelow?: readonly string[];
   /** For a root with too many sequential children to list: the prefix of their names. */
   readonly numbered?: string;
-  /** Whether the lens handles this list itself if it is too long. The report mentions all other skipped lists. */
-  readonly countsLongLists?: (path: string, root: string) => boolean;
-  /** The maximum number of reads per root and round. The report fails if it needs more. */
-  readonly readsMax: number;
+  /** Other data has the same names. So unread znodes alone are no reason to list a new root for this one. */
+  readonly sharesNames?: boolean;
   /** Returns null for a false match. `wasSeen`: the root was recognised earlier, and may have lost its typical znodes. */
   readonly report: (
     reader: LensReader,

@@ -1,5 +1,7 @@
 import { findRootsAgain, type Folder, type LensRoot } from './find-roots';
-import type { Lens, LensReader } from './lens';
+import type { Lens } from './lens';
+import type { LensSource } from './reading';
+import { Unread } from './unread';
 
 /**
  * Finds new systems between two scans. A new system adds a child to a folder that the last scan saw, which changes that
@@ -64,9 +66,10 @@ export class NewRootFinder {
   }
 
   /** The result can include roots that are known already. */
-  async check(reader: LensReader, lenses: readonly Lens[]): Promise<LensRoot[]> {
+  async check(source: LensSource, lenses: readonly Lens[]): Promise<LensRoot[]> {
     const due = this.takeTurn();
-    const stats = await reader.stats(due.map(({ folder }) => folder.path));
+    const answers = await source.stats(due.map(({ folder }) => folder.path));
+    const stats = answers.map((stat) => (stat instanceof Unread ? null : stat));
     const changed = due
       .flatMap((one, index) => {
         const stat = stats[index] ?? null;
@@ -78,7 +81,7 @@ export class NewRootFinder {
     const roots: LensRoot[] = [];
     const added: Folder[] = [];
     for (const { one, stat } of changed.slice(0, searchesMax)) {
-      const found = await findRootsAgain(reader, lenses, one.folder, stat);
+      const found = await findRootsAgain(source, lenses, one.folder, stat);
       const { path } = one.folder;
       roots.push(...found.roots);
       added.push(...found.folders.filter((folder) => folder.path !== path));

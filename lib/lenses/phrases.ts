@@ -20,6 +20,9 @@ export function listSome(names: readonly string[], max = shownNames): LocalizedT
 
 export const figure = (value: number): LocalizedText =>
   say(formatNumber(value, 'en'), formatNumber(value, 'zh-CN'));
+/** For a count of which a part was not read. A lower bound of zero would say nothing. */
+export const atLeast = (value: number): LocalizedText =>
+  value === 0 ? say('unknown', '未知') : say(`≥ ${figure(value).en}`, `≥ ${figure(value).zh}`);
 export const bytes = (value: number): string => formatBytes(value, 'en');
 
 /** `1 replica`, `2 replicas`. */

@@ -1,27 +1,56 @@
 import { canWork, type Command } from './command';
+import type { Directory } from './dubbo/directory';
 import {
-  listMax,
   say,
-  type Finding,
+  type Fact,
   type Lens,
-  type LensReader,
-  type Memory,
-  type Report,
   type LensText,
   type LocalizedText,
+  type Memory,
+  type Report,
+  type Table,
 } from './lens';
-import { counted, listSome, figure } from './phrases';
+import type { Reading, RoleLimit } from './reading';
+import { affects, ifRead, type Sources, type Unread } from './unread';
+import { unreadNotes } from './unread-notes';
 
 /**
- * Applies three rules to all reports: they offer only commands that can work, they list the data that was skipped, and
- * their texts have a maximum length.
+ * Applies three rules to all reports: they offer only commands that can work, they say what was not read, and their
+ * texts have a maximum length.
  */
+
+/** It may be wrong or too low, because a znode that it derives from was not read. */
+interface Marked {
+  readonly isPartial: boolean;
+}
+
+export interface ReadReport extends Report {
+  /** None if the lens needed a znode that was not read. The report then has only the notes that name it. */
+  readonly facts: readonly (Fact & Marked)[];
+  readonly tables: readonly (Table & Marked)[];
+  readonly directory: (Directory & Marked) | undefined;
+  readonly unread: readonly Unread[];
+}
+
+export interface ReadOptions {
+  /** The root was recognised earlier. */
+  readonly wasSeen?: boolean;
+  readonly memory?: Memory | undefined;
+  readonly role?: RoleLimit;
+}
 
 const textMax = 2_000;
 
 const cut = (text: string): string => (text.length <= textMax ? text : `${text.slice(0, textMax)}…`);
 const cutLocalized = ({ en, zh }: LocalizedText): LocalizedText => say(cut(en), cut(zh));
 const cutText = (text: LensText): LensText => (typeof text === 'string' ? cut(text) : cutLocalized(text));
+/** A registry has tens of thousands of names, and copying them would block the console. */
+function cutNames(names: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  for (const name of names.values())
+    if (name.length > textMax) return new Map([...names].map(([path, one]) => [path, cut(one)]));
+  return names;
+}
+
 /** A truncated command could do something else, so a long one is dropped too. */
 const offered = (command: Command | null): Command | null =>
   command !== null && canWork(command) && command.line.length <= textMax ? command : null;
@@ -35,7 +64,7 @@ function adviceFor(command: Command | null, { en, zh }: LocalizedText): Localize
   );
 }
 
-function bounded({ title, facts, findings, tables, warnings, names, memory, directory }: Report): Report {
+function bounded({ title, facts, findings, tables, warnings, names, memory }: Report): Report {
   return {
     title: cut(title),
     facts: facts.map((fact) => ({ ...fact, value: cutText(fact.value) })),
@@ -57,54 +86,37 @@ function bounded({ title, facts, findings, tables, warnings, names, memory, dire
       ...(commandAt && { commandAt: (path: string) => offered(commandAt(path)) }),
     })),
     memory,
-    directory,
-    names: new Map([...(names ?? [])].map(([path, name]) => [path, cut(name)])),
+    names: cutNames(names ?? new Map()),
   };
 }
 
-function skipNote(kind: string, [path]: readonly string[], is: LocalizedText): Finding[] {
-  const next = say('The figures and findings may be incomplete.', '统计数字和问题列表可能不完整。');
-  return path === undefined ? [] : [{ kind, tone: 'note', is, next, since: null, command: null, path }];
-}
-
-const damagedText = (paths: readonly string[]): LocalizedText =>
-  say(
-    `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${listSome(paths).en}`,
-    `${figure(paths.length).zh} 个节点的数据已损坏或格式未知：${listSome(paths).zh}`,
-  );
-
-const unlistedText = (paths: readonly string[]): LocalizedText =>
-  say(
-    `The console does not list more than ${figure(listMax).en} children, so it skipped ${listSome(paths).en}`,
-    `子节点超过 ${figure(listMax).zh} 个时控制台不会列出，已跳过 ${listSome(paths).zh}`,
-  );
-
+/** Returns null for a false match. */
 export async function readReport(
   lens: Lens,
-  reader: LensReader,
+  reading: Reading,
   root: string,
-  wasSeen: boolean,
-  memory: Memory = new Map(),
-): Promise<Report | null> {
-  const damaged = new Set<string>();
-  const unlisted = new Set<string>();
-  const tracking: LensReader = {
-    ...reader,
-    znodes: (paths) => reader.znodes(paths),
-    stats: (paths) => reader.stats(paths),
-    async children(path) {
-      const names = await reader.children(path);
-      if (names === null && lens.countsLongLists?.(path, root) !== true) unlisted.add(path);
-      return names;
-    },
-    noteDamaged: (path) => void damaged.add(path),
+  { wasSeen = false, memory = new Map(), role }: ReadOptions = {},
+): Promise<ReadReport | null> {
+  const nothing: Report = { title: root, facts: [], findings: [], tables: [], warnings: [], memory };
+  const found = await ifRead(() => lens.report(reading.reader(role), root, wasSeen, memory), nothing);
+  const unread = [...reading.unread.values()];
+  // The znodes that were left out may be those that show the system.
+  const isInDoubt = unread.some(({ reason }) => reason !== 'damaged') && (wasSeen || !lens.sharesNames);
+  if (found === null && !isInDoubt) return null;
+  const own = found ?? nothing;
+  const report = bounded({ ...own, findings: [...own.findings, ...unreadNotes(root, unread)] });
+  const isPartial = (sources: Sources | undefined): boolean => {
+    const isAffected = affects(sources);
+    return unread.some(({ path }) => isAffected(path));
   };
-  const report = await lens.report(tracking, root, wasSeen, memory);
-  if (report === null) return null;
-  const findings = [
-    ...report.findings,
-    ...skipNote('damaged', [...damaged], damagedText([...damaged])),
-    ...skipNote('unlisted', [...unlisted], unlistedText([...unlisted])),
-  ];
-  return bounded({ ...report, findings });
+  return {
+    ...report,
+    facts: report.facts.map(({ from, ...fact }) => ({
+      ...fact,
+      isPartial: isPartial(from ?? (fact.path === undefined ? undefined : [fact.path])),
+    })),
+    tables: report.tables.map(({ from, ...table }) => ({ ...table, isPartial: isPartial(from) })),
+    directory: own.directory && { ...own.directory, isPartial: isPartial(own.directory.from) },
+    unread,
+  };
 }

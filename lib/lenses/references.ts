@@ -19,30 +19,30 @@ export const holderOf = (name: string, { path, stat }: Znode): Holder => ({
   session: stat.ephemeralOwner,
 });
 
-/** Further children are not checked, so that a large system stays cheap. */
-const holdersMax = 200;
-
+/** Leaves out the znodes that are unread. */
 export async function readHolders(
   reader: LensReader,
   parent: string,
   names: readonly string[],
 ): Promise<Holder[]> {
-  const paths = names.slice(0, holdersMax).map((name) => joinPath(parent, name));
-  const stats = await reader.stats(paths);
+  const paths = names.map((name) => joinPath(parent, name));
+  const stats = await reader.someStats(paths);
   return stats.flatMap((stat, index) =>
-    stat === null ? [] : [{ name: names[index]!, path: paths[index]!, session: stat.ephemeralOwner }],
+    stat ? [{ name: names[index]!, path: paths[index]!, session: stat.ephemeralOwner }] : [],
   );
 }
 
 const sequenceOf = (name: string): number => Number(/(\d{10})$/.exec(name)?.[1] ?? 0);
 
-/** Returns the participants of a Curator election in their order, the leader first. */
+/** Returns the participants of a Curator election in their order. The leader is first, and must be readable. */
 export async function readElection(reader: LensReader, parent: string): Promise<Znode[]> {
-  const names = [...((await reader.children(parent)) ?? [])]
-    .sort((left, right) => sequenceOf(left) - sequenceOf(right))
-    .slice(0, holdersMax);
-  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
-  return znodes.filter((znode) => znode !== null);
+  const paths = (await reader.children(parent))
+    .toSorted((left, right) => sequenceOf(left) - sequenceOf(right))
+    .map((name) => joinPath(parent, name));
+  const znodes = await reader.someZnodes(paths);
+  const first = znodes.findIndex((znode) => znode !== null);
+  if (first >= 0) await reader.znodes([paths[first]!]);
+  return znodes.flatMap((znode) => znode ?? []);
 }
 
 /** Chinese has a space after Latin text. */

@@ -46,7 +46,7 @@ const guessedMax = 262_144;
 
 /** Decodes a value and returns it as a JSON object, or null if it is not one. */
 export async function objectIn(
-  reader: Pick<LensReader, 'text' | 'noteDamaged'>,
+  reader: Pick<LensReader, 'text'> & Partial<Pick<LensReader, 'noteDamaged'>>,
   znode: Znode | null,
 ): Promise<Fields | null> {
   if (znode === null || znode.data.length === 0) return null;

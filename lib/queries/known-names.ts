@@ -7,7 +7,7 @@ import { listsKey } from './tree-keys';
 
 const scanningMs = 1_000;
 
-export interface KnownNames extends Pick<KnownNamesResponse, 'lists' | 'registries'> {
+export interface KnownNames extends Pick<KnownNamesResponse, 'lists' | 'registries' | 'isCut'> {
   /** The whole lists that this tab has loaded, by parent. They are newer than the console's. */
   readonly loaded: ReadonlyMap<string, readonly string[]>;
 }
@@ -34,6 +34,6 @@ export function useKnownNames(cluster: string): { readonly known: KnownNames; re
     refetchOnWindowFocus: false,
     retry: false,
   });
-  const known = useMemo(() => ({ lists: [], registries: [], ...data, loaded }), [data, loaded]);
+  const known = useMemo(() => ({ lists: [], registries: [], isCut: false, ...data, loaded }), [data, loaded]);
   return { known, isLoading: isFetching || data?.isScanning === true };
 }

@@ -15,7 +15,15 @@ const company: KnownNames = {
     names: own.map(nodeName),
     hasServices: path === '/dubbo' || path === '/services',
   })),
-  registries: [{ root: '/dubbo', hosts: hostsOf('order'), applications: ['mall-order'] }],
+  registries: [
+    {
+      root: '/dubbo',
+      hosts: hostsOf('order'),
+      applications: ['mall-order'],
+      withoutProviders: ['config', 'mapping', 'metadata'],
+    },
+  ],
+  isCut: false,
   loaded: new Map(),
 };
 const query = interfaceOf('order', 'OrderQuery');
@@ -34,6 +42,13 @@ describe('known names', () => {
 
   test('a service leads to its providers also if a role hides the registry', () => {
     expect(found('OrderQueryService', { ...company, registries: [] })[0]).toBe(`/dubbo/${query}/providers`);
+  });
+
+  test('a service of a large registry, which has no list of its own, leads to its providers if it has them', () => {
+    const large = { ...company, lists: company.lists.filter(({ path }) => path === '/dubbo') };
+    expect(found('OrderQueryService', large)[0]).toBe(`/dubbo/${query}/providers`);
+    const registries = [{ ...company.registries[0]!, withoutProviders: [query] }];
+    expect(found('OrderQueryService', { ...large, registries })).toEqual([`/dubbo/${query}`]);
   });
 
   test('a whole name precedes a part, and a service precedes other znodes', () => {

@@ -1,9 +1,10 @@
 import { lenses } from '@/lib/lenses/all';
 import { findRoots } from '@/lib/lenses/find-roots';
-import { HiddenZnodeError } from '@/lib/lenses/hidden';
-import { listMax, type Finding, type LensReader, type Report, type Znode } from '@/lib/lenses/lens';
+import type { Finding, Report, Znode } from '@/lib/lenses/lens';
+import { Reading, type LensSource } from '@/lib/lenses/reading';
+import { Unread } from '@/lib/lenses/unread';
 import { ZxidTimes } from '@/lib/lenses/zxid-times';
-import { readReport } from '@/lib/lenses/read-report';
+import { readReport, type ReadReport } from '@/lib/lenses/read-report';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
@@ -19,11 +20,13 @@ export interface Planted {
   readonly owner?: bigint;
   /** When it was created and changed. */
   readonly at?: number;
-  /** The number of extra children to report in addition to those in the tree, to simulate a long list. */
+  /** The number of extra children to report in addition to those in the tree, to simulate a list that is too long to read. */
   readonly more?: number;
   /** The number of sequential creates so far. */
   readonly cversion?: number;
+  /** Its ACL hides its value, its Stat and its list of children. */
   readonly isHidden?: boolean;
+  readonly isMasked?: boolean;
 }
 export type Tree = Readonly<Record<string, Planted | string | Uint8Array | null>>;
 
@@ -44,7 +47,7 @@ function bytesOf(data: Planted['data']): Uint8Array {
 const isValue = (one: Tree[string]): one is string | Uint8Array | null =>
   one === null || typeof one === 'string' || one instanceof Uint8Array;
 
-export class TreeLook implements LensReader {
+export class TreeLook implements LensSource {
   /** The distinct paths that were requested. */
   readonly asked = new Set<string>();
   readonly valuesAsked = new Set<string>();
@@ -101,33 +104,37 @@ export class TreeLook implements LensReader {
     }
   }
 
-  private find(path: string): Kept | null {
+  private find(path: string): Kept | null | Unread {
     if (pathError(path) !== null) throw new Error(`A lens asks for ${path}, which is not a valid path`);
     this.asked.add(path);
     const kept = this.kept.get(path) ?? null;
-    if (kept?.planted.isHidden === true) throw new HiddenZnodeError(path);
-    return kept;
+    return kept?.planted.isHidden === true ? new Unread(path, 'acl') : kept;
   }
 
-  async znodes(paths: readonly string[]): Promise<(Znode | null)[]> {
+  async znodes(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
     return paths.map((path) => {
       this.valuesAsked.add(path);
       const kept = this.find(path);
-      return kept === null ? null : { path, data: kept.data, stat: kept.stat };
+      if (kept === null || kept instanceof Unread) return kept;
+      return kept.planted.isMasked === true
+        ? new Unread(path, 'mask')
+        : { path, data: kept.data, stat: kept.stat };
     });
   }
 
-  async stats(paths: readonly string[]): Promise<(Stat | null)[]> {
+  async stats(paths: readonly string[]): Promise<(Stat | null | Unread)[]> {
     return paths.map((path) => {
-      const stat = this.find(path)?.stat ?? null;
-      if (stat !== null) this.moments.record(stat);
-      return stat;
+      const kept = this.find(path);
+      if (kept === null || kept instanceof Unread) return kept;
+      this.moments.record(kept.stat);
+      return kept.stat;
     });
   }
 
-  async children(path: string): Promise<readonly string[] | null> {
+  async children(path: string): Promise<readonly string[] | Unread> {
     const kept = this.find(path);
-    if (kept !== null && kept.stat.numChildren > listMax) return null;
+    if (kept instanceof Unread) return kept;
+    if (kept?.planted.more !== undefined) return new Unread(path, 'limit');
     return [...(this.lists.get(path) ?? [])].sort();
   }
 
@@ -138,7 +145,7 @@ export class TreeLook implements LensReader {
   yieldIfDue = async (): Promise<void> => undefined;
 }
 
-export interface Seen extends Report {
+export interface Seen extends ReadReport {
   readonly system: string;
   readonly root: string;
 }
@@ -149,7 +156,7 @@ export async function seenIn(tree: Tree | TreeLook): Promise<Seen[]> {
   const { roots } = await findRoots(look, lenses);
   const seen: Seen[] = [];
   for (const { lens, path } of roots) {
-    const report = await readReport(lens, look, path, false);
+    const report = await readReport(lens, new Reading(look), path);
     if (report !== null) seen.push({ system: lens.system, root: path, ...report });
   }
   return seen;

@@ -8,9 +8,10 @@ export const lenses = {
   znode: 'Show znode',
   summary: {
     wrong:
-      '{count, plural, one {# of {total, number} has problems} other {# of {total, number} have problems}}',
+      '{count, plural, one {# of {total, number} has problems} other {# of {total, number} have problems}}{partly, plural, =0 {} other {; # not read in full}}',
     unread: '{count, number} of {total, number} could not be read',
     pending: 'Checking {count, number} of {total, number}…',
+    partial: 'No problems in what was read; {count, number} of {total, number} not read in full',
     good: '{total, plural, one {# application, no problems} other {# applications, no problems}}',
   },
   open: 'Show all',
@@ -18,9 +19,13 @@ export const lenses = {
   none: 'No applications found',
   noneVisible: 'No applications are visible to you',
   known: 'The console recognises these applications by their znodes: {names}.',
-  method: 'The console scans the tree regularly, but not below znodes with more than 1,000 children.',
-  reading: 'Scanning the tree for applications. This can take up to 30 seconds.',
+  method: 'The console scans the tree regularly, and watches large applications for changes.',
+  reading: 'Scanning the tree for applications. A large tree can take two minutes.',
   healthy: 'No problems found.',
+  partlyHealthy: 'No problems found in the part that was read.',
+  unsearched:
+    '{reason, select, acl {An ACL does not let the console search {names} for applications.} other {The scan for applications covered only a part of {names}.}}',
+  moreFolders: '{count, number} more',
   pending: 'Checking whether a possible problem persists…',
   findings: 'Problems and notes',
   warnings: 'Effects on applications',
@@ -30,6 +35,7 @@ export const lenses = {
   tree: 'Show in tree',
   changes: 'Show changes',
   shown: '{shown, number} of {total, number}',
+  partlyShown: '{shown, number} of at least {total, number}',
   registry: {
     find: 'Find a Dubbo service, application or host',
     title: 'Providers and consumers',
@@ -56,12 +62,13 @@ export const lenses = {
     },
     interfaces: '{count, plural, one {# interface} other {# interfaces}}',
     more: 'and {count, number} more',
+    unknown: 'Unknown',
     unnamed: 'No name',
     disabled: 'Disabled',
     weightHint: 'The registered weight. A rule can override it.',
     cut: 'The first {shown, number} of {total, number} are listed. Search to see the others.',
     show: 'Show {count, number} rows',
-    incomplete: 'Some registrations are missing, because their list is hidden or has more than 1,000 znodes.',
+    incomplete: 'These lists have only the registrations that could be read.',
     empty: 'Nothing is registered here',
     noMatch: 'Nothing in this list matches “{text}”',
     noMatchNext: 'Try another list, or a part of a name. A whole IP address matches only that host.',
@@ -72,7 +79,7 @@ export const lenses = {
     checks:
       'You can read only part of this cluster. Checks that also read other znodes are hidden, and may be failing.',
     applications:
-      'You can read only part of this cluster. An application is listed only if you can read all of its znodes.',
+      'You can read only part of this cluster. Applications show only the znodes that you can read.',
     permissions: 'Show my permissions',
   },
   tones: {
@@ -80,6 +87,7 @@ export const lenses = {
     warn: 'Warning',
     note: 'Note',
     unread: 'Not read',
+    partial: 'Partly read',
     pending: 'Checking',
     good: 'No problems',
   },

@@ -1,6 +1,7 @@
 import { parentPath } from '@/lib/protocol/path';
 import type { Lens } from '../lens';
-import { discoveryReport, looksLikeInstances, rootOfInstance } from './discovery';
+import { looksLikeInstances, rootOfInstance } from './discovery';
+import { discoveryReport } from './discovery-report';
 import { isLatch, isLongQueue, isQueue, latchReport, queueReport } from './recipes';
 
 export const curator: Lens = {
@@ -13,12 +14,11 @@ export const curator: Lens = {
   rootOfLeaf: rootOfInstance('curator'),
   usualNames: ['services'],
   owns: 'all',
+  sharesNames: true,
   numbered: 'queue-',
-  countsLongLists: (path, root) => path === root,
-  readsMax: 10_000,
   async report(reader, root, wasSeen, memory) {
-    const names = await reader.children(root);
-    if (names === null) return (await isLongQueue(reader, root)) ? queueReport(reader, root) : null;
+    if (await isLongQueue(reader, root)) return queueReport(reader, root);
+    const names = await reader.someChildren(root);
     if (isLatch(names)) return latchReport(reader, root, names);
     return isQueue(names)
       ? queueReport(reader, root)
@@ -34,6 +34,6 @@ export const springcloud: Lens = {
   rootOfLeaf: rootOfInstance('springcloud'),
   usualNames: ['services'],
   owns: 'all',
-  readsMax: 10_000,
+  sharesNames: true,
   report: (reader, root, wasSeen, memory) => discoveryReport(reader, root, 'springcloud', wasSeen, memory),
 };

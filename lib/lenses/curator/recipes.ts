@@ -1,6 +1,7 @@
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { backlogListMax, backlogNames } from '../lists';
 import { createdAt, utf8Text } from '../values';
 import { counted, figure, shorten } from '../phrases';
 import { holderOf, lockFindings, persistentFindings, readElection } from '../references';
@@ -57,8 +58,15 @@ export async function latchReport(
         label: say('Leader', 'Leader'),
         value: isHeld ? shorten(utf8Text(leader)) || '?' : say('none', '无'),
         path: leader.path,
+        from: [],
       },
-      { name: 'participants', label: say('Participants', '参与者'), value: figure(names.length), path: root },
+      {
+        name: 'participants',
+        label: say('Participants', '参与者'),
+        value: figure(names.length),
+        path: root,
+        from: [],
+      },
     ],
     findings,
     tables: [
@@ -67,13 +75,15 @@ export async function latchReport(
         label: say('Participants', '参与者'),
         columns: [say('Participant', '参与者'), say('State', '状态'), say('Since', '加入时间')],
         total: names.length,
-        rows: znodes.map((znode, index): Cell[] => [
-          { text: shorten(utf8Text(znode)) || '?', path: znode.path, session: znode.stat.ephemeralOwner },
-          index === 0 && isHeld
-            ? { text: say('leads', 'Leader'), tone: 'good' }
-            : { text: say('waits', '等待中') },
-          { text: '', at: createdAt(znode.stat) },
-        ]),
+        rows: znodes
+          .slice(0, 200)
+          .map((znode, index): Cell[] => [
+            { text: shorten(utf8Text(znode)) || '?', path: znode.path, session: znode.stat.ephemeralOwner },
+            index === 0 && isHeld
+              ? { text: say('leads', 'Leader'), tone: 'good' }
+              : { text: say('waits', '等待中') },
+            { text: '', at: createdAt(znode.stat) },
+          ]),
       },
     ],
     warnings: [
@@ -94,13 +104,14 @@ const itemPath = (root: string, number: number): string =>
   joinPath(root, `queue-${String(number).padStart(10, '0')}`);
 
 export async function isLongQueue(reader: LensReader, root: string): Promise<boolean> {
-  const [stat = null] = await reader.stats([root]);
-  const [newest = null] = stat === null ? [] : await reader.stats([itemPath(root, nextSequence(stat) - 1)]);
-  return newest !== null;
+  const [stat] = await reader.someStats([root]);
+  if (!stat || stat.numChildren <= backlogListMax) return false;
+  const [newest] = await reader.someStats([itemPath(root, nextSequence(stat) - 1)]);
+  return Boolean(newest);
 }
 
 export async function queueReport(reader: LensReader, root: string): Promise<Report | null> {
-  const names = await reader.children(root);
+  const names = await backlogNames(reader, root);
   const [stat = null] = await reader.stats([root]);
   if (stat === null) return null;
   // Consumers take items in order, so the count identifies the first item of a list that is too long to read.
@@ -108,12 +119,14 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
     names?.[0] === undefined
       ? itemPath(root, nextSequence(stat) - stat.numChildren)
       : joinPath(root, names[0]);
-  const [oldest = null] = await reader.stats([first]);
+  const [oldest = null] = await reader.someStats([first]);
   const since = oldest === null ? null : createdAt(oldest);
   const isLate = since !== null && reader.now - since >= stuckMs;
   return {
     title: root,
-    facts: [{ name: 'items', label: say('Items', '元素'), value: figure(stat.numChildren), path: root }],
+    facts: [
+      { name: 'items', label: say('Items', '元素'), value: figure(stat.numChildren), path: root, from: [] },
+    ],
     findings: isLate
       ? [
           {

@@ -1,3 +1,4 @@
+import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type Memory } from '../lens';
 import { listSome } from '../phrases';
 
@@ -6,19 +7,20 @@ import { listSome } from '../phrases';
 const rememberedMs = 86_400_000;
 /** Members delete empty containers every minute. A znode that stayed empty for longer was deleted on purpose. */
 const containerMs = 300_000;
-const rememberedMax = 1_000;
 
-/** `served` services have an instance, and `listed` ones have a znode. */
+/** `served` services have an instance, `listed` ones have a znode, and nothing is known of `unread` ones. */
 export function remember(
   before: Memory,
   served: ReadonlySet<string>,
   listed: ReadonlySet<string>,
+  unread: ReadonlySet<string>,
   now: number,
 ): Memory {
   const memory = new Map([...served].map((name) => [name, { seenAt: now, emptyAt: null as number | null }]));
   for (const [name, { seenAt, emptyAt }] of before) {
-    if (served.has(name) || memory.size >= rememberedMax) continue;
-    if (listed.has(name)) memory.set(name, { seenAt, emptyAt: now });
+    if (served.has(name)) continue;
+    if (unread.has(name)) memory.set(name, { seenAt, emptyAt });
+    else if (listed.has(name)) memory.set(name, { seenAt, emptyAt: now });
     else if (now - seenAt < rememberedMs && (emptyAt ?? seenAt) - seenAt < containerMs)
       memory.set(name, { seenAt, emptyAt });
   }
@@ -27,7 +29,7 @@ export function remember(
 
 /** The same kind as for an empty service, which this one may have been a round earlier. */
 export function unservedFindings(
-  path: string,
+  root: string,
   empty: readonly string[],
   vanished: readonly string[],
 ): Finding[] {
@@ -51,7 +53,8 @@ export function unservedFindings(
             ),
       since: null,
       command: null,
-      path,
+      path: empty[0] === undefined ? root : joinPath(root, empty[0]),
+      from: [...empty, ...vanished].map((name) => joinPath(root, name)),
       isBrief: true,
     },
   ];

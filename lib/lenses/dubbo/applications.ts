@@ -1,6 +1,6 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
 import type { LensReader } from '../lens';
+import { readEach } from '../lists';
 import { isName, utf8Text } from '../values';
 
 /**
@@ -8,17 +8,7 @@ import { isName, utf8Text } from '../values';
  * names its applications, which are registered in `services` next to the registry.
  */
 
-const applicationsMax = 5;
-
-/** Returns the znodes whose children are the instances that provide an interface. */
-export async function applicationPaths(reader: LensReader, root: string, name: string): Promise<string[]> {
-  if (root === '/' || !isName(name)) return [];
-  const [mapping = null] = await reader.znodes([joinPath(root, `mapping/${name}`)]);
-  return utf8Text(mapping)
-    .split(',', applicationsMax)
-    .filter(isName)
-    .map((application) => joinPath(parentPath(root), `services/${application}`));
-}
+export const servicesOf = (root: string): string => joinPath(parentPath(root), 'services');
 
 export interface Instance {
   readonly application: string;
@@ -29,16 +19,31 @@ export interface Instance {
 
 export interface Instances {
   readonly instances: readonly Instance[];
-  /** A list was too long to read, or is hidden. */
+  /** The mapping, and the applications that it names. */
+  readonly sources: readonly string[];
+  /** One of the sources is unread. */
   readonly isPartial: boolean;
 }
 
-export async function readInstances(reader: LensReader, applications: readonly string[]): Promise<Instances> {
-  const lists = await Promise.all(applications.map((at) => reader.children(at)));
-  const instances = applications.flatMap((parent, index) =>
-    (lists[index] ?? []).map((address) => ({ application: nodeName(parent), address, parent })),
+export const noInstances: Instances = { instances: [], sources: [], isPartial: false };
+
+/** Returns the instances that provide an interface. */
+export async function readInstances(reader: LensReader, root: string, name: string): Promise<Instances> {
+  if (root === '/' || !isName(name)) return noInstances;
+  const path = joinPath(root, `mapping/${name}`);
+  const [mapping] = await reader.someZnodes([path]);
+  const applications = utf8Text(mapping ?? null)
+    .split(',')
+    .filter(isName)
+    .map((application) => joinPath(servicesOf(root), application));
+  const lists = await readEach(reader, applications, async (parent) =>
+    (await reader.children(parent)).map((address) => ({ application: nodeName(parent), address, parent })),
   );
-  return { instances, isPartial: lists.includes(null) };
+  return {
+    instances: lists.flat(),
+    sources: [path, ...applications],
+    isPartial: mapping === undefined || lists.length < applications.length,
+  };
 }
 
 /** Returns the interfaces that only `mapping` names, because they have no consumer and no provider by interface. */
@@ -46,16 +51,7 @@ export async function readMappedOnly(
   reader: LensReader,
   root: string,
   known: ReadonlySet<string>,
-): Promise<(Instances & { readonly name: string })[] | null> {
-  const names = await ifAllowed(() => reader.children(joinPath(root, 'mapping')), null);
-  if (names === null) return null;
-  const read = async (name: string) => readInstances(reader, await applicationPaths(reader, root, name));
-  return Promise.all(
-    names
-      .filter((name) => !known.has(name))
-      .map(async (name) => ({
-        name,
-        ...(await ifAllowed(() => read(name), { instances: [], isPartial: true })),
-      })),
-  );
+): Promise<(Instances & { readonly name: string })[]> {
+  const names = (await reader.someChildren(joinPath(root, 'mapping'))).filter((name) => !known.has(name));
+  return readEach(reader, names, async (name) => ({ name, ...(await readInstances(reader, root, name)) }));
 }

@@ -1,3 +1,5 @@
+import type { Sources } from '../unread';
+
 /** The providers and consumers of a registry, with only the fields that its lists show. */
 
 export interface Registered {
@@ -21,6 +23,8 @@ export interface InterfaceSummary {
   readonly versions: string[];
   readonly rules: number;
   readonly isUnserved: boolean;
+  /** One of its counts may be too low. */
+  readonly isPartial: boolean;
 }
 
 export interface Directory {
@@ -28,5 +32,6 @@ export interface Directory {
   readonly interfaces: readonly InterfaceSummary[];
   readonly providers: readonly Registered[];
   readonly consumers: readonly Registered[];
-  readonly isComplete: boolean;
+  /** An unread znode among these marks the lists as incomplete. */
+  readonly from: Sources;
 }

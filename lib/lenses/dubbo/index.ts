@@ -1,7 +1,9 @@
 import { parentPath } from '@/lib/protocol/path';
-import { discoveryReport, looksLikeInstances, rootOfInstance } from '../curator/discovery';
+import { looksLikeInstances, rootOfInstance } from '../curator/discovery';
+import { discoveryReport } from '../curator/discovery-report';
 import type { Lens } from '../lens';
-import { categories, registryReport } from './registry';
+import { categories } from './read-interface';
+import { registryReport } from './registry';
 
 const isInterface = (names: readonly string[]): boolean =>
   names.length > 0 &&
@@ -17,7 +19,7 @@ export const dubbo: Lens = {
   rootOfLeaf: rootOfInstance('dubbo'),
   usualNames: ['dubbo', 'services'],
   owns: 'all',
-  readsMax: 20_000,
+  sharesNames: true,
   report: async (reader, root, wasSeen, memory) =>
     (await registryReport(reader, root)) ?? discoveryReport(reader, root, 'dubbo', wasSeen, memory),
 };

@@ -18,7 +18,6 @@ interface Group {
 export interface Listing {
   readonly view: RegistryView;
   readonly totals: Record<RegistryView, number>;
-  readonly isComplete: boolean;
   readonly interfaces: InterfaceSummary[];
   readonly groups: Group[];
   readonly entries: Registered[];
@@ -78,7 +77,6 @@ export function listRegistry(directory: Directory, view: RegistryView, filter: s
       providers: providers.length,
       consumers: consumers.length,
     },
-    isComplete: directory.isComplete,
     interfaces: view === 'interfaces' ? interfaces.slice(0, listedMax) : [],
     groups: field === null ? [] : groupsOf(field, providers, consumers),
     entries: (view === 'providers' ? providers : view === 'consumers' ? consumers : []).slice(0, listedMax),

@@ -11,6 +11,8 @@ import { isEnabled, parameterOf, variantOf, type Entry } from './entries';
 export interface Interface {
   readonly name: string;
   readonly path: string;
+  /** The subtrees that show whether it has a provider. */
+  readonly sources: readonly string[];
   readonly providers: readonly Entry[];
   readonly consumers: readonly Entry[];
   readonly overrides: readonly Entry[];
@@ -21,17 +23,16 @@ export interface Interface {
   readonly addresses: readonly string[];
   /** The providers that are registered only by application. */
   readonly instances: readonly Instance[];
-  /** A list of providers, consumers or instances was too long to read. */
+  /** Its providers of both kinds were read, so a missing one is a fact. */
+  readonly areProvidersRead: boolean;
+  /** One of its counts may be too low. */
   readonly isPartial: boolean;
-  /** The counts include lists that are too long to read. */
   readonly providerCount: number;
   readonly consumerCount: number;
 }
 
-const statsMax = 5_000;
-
-const hasNoProvider = ({ providerCount, consumerCount }: Interface): boolean =>
-  providerCount === 0 && consumerCount > 0;
+const hasNoProvider = ({ areProvidersRead, providerCount, consumerCount }: Interface): boolean =>
+  areProvidersRead && providerCount === 0 && consumerCount > 0;
 export const isUnserved = (one: Interface): boolean => hasNoProvider(one) || one.unmatched.length > 0;
 
 function withoutProvider(interfaces: readonly Interface[]): Finding[] {
@@ -56,12 +57,13 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
       since: null,
       command: null,
       path: joinPath(first.path, 'providers'),
+      from: found.flatMap(({ sources }) => sources),
       isBrief: true,
     },
   ];
 }
 
-function mismatch({ name, providers, unmatched }: Interface): Finding {
+function mismatch({ name, providers, unmatched, sources }: Interface): Finding {
   const withProtocol = unmatched.some((one) => parameterOf(one, 'protocol') !== '');
   const variants = (entries: readonly Entry[]) =>
     listSome([...new Set(entries.map((one) => variantOf(one, withProtocol)))]);
@@ -83,6 +85,7 @@ function mismatch({ name, providers, unmatched }: Interface): Finding {
     since: null,
     command: null,
     path: unmatched[0]!.path,
+    from: sources,
     isBrief: true,
   };
 }
@@ -94,10 +97,11 @@ export const unservedFindings = (interfaces: readonly Interface[]): Finding[] =>
 
 /** Only one process can listen at an address, so the entries with earlier timestamps are left over. */
 function replaced({ providers }: Interface): Entry[] {
+  if (new Set(providers.map(({ address }) => address)).size === providers.length) return [];
   const keyOf = (one: Entry) => `${one.address} ${variantOf(one, true)}`;
   const startOf = (one: Entry) => Number(parameterOf(one, 'timestamp'));
   return [...groupBy(providers, keyOf).values()].flatMap((own) => {
-    const newest = Math.max(...own.map(startOf));
+    const newest = own.reduce((latest, one) => Math.max(latest, startOf(one)), -Infinity);
     return own.filter((one) => startOf(one) < newest);
   });
 }
@@ -127,6 +131,7 @@ function persistentFinding(persistent: readonly Entry[], old: readonly Entry[]):
     since: null,
     command: null,
     path: (old[0] ?? persistent[0])!.path,
+    from: persistent.map(({ path }) => path),
   };
 }
 
@@ -152,9 +157,8 @@ export async function registrationFindings(
   interfaces: readonly Interface[],
 ): Promise<Finding[]> {
   const replacedEntries = new Set(interfaces.flatMap(replaced));
-  const all = interfaces.flatMap(({ providers }) => providers);
-  const checked = [...new Set([...replacedEntries, ...all])].slice(0, statsMax);
-  const stats = await reader.stats(checked.map(({ path }) => path));
+  const checked = interfaces.flatMap(({ providers }) => providers);
+  const stats = await reader.someStats(checked.map(({ path }) => path));
   const persistent = checked.filter((_, index) => stats[index]?.ephemeralOwner === 0n);
   const ephemeral = checked.filter((_, index) => (stats[index]?.ephemeralOwner ?? 0n) !== 0n);
   const isOld = (one: Entry): boolean => replacedEntries.has(one);

@@ -1,4 +1,4 @@
-import { joinPath } from '@/lib/protocol/path';
+import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import type { Instance, Instances } from './applications';
 import type { Directory, InterfaceSummary, Registered } from './directory';
@@ -21,7 +21,16 @@ function hostOf(address: string, hasPort: boolean): string {
     : address;
 }
 
+/** An entry stays the same object from round to round. */
+const rows = new WeakMap<Entry, Registered>();
+
 function fromUrl(name: string, entry: Entry, isProvider: boolean): Registered {
+  const row = rows.get(entry) ?? rowOf(name, entry, isProvider);
+  rows.set(entry, row);
+  return row;
+}
+
+function rowOf(name: string, entry: Entry, isProvider: boolean): Registered {
   // A user and a password can precede the host.
   const address = cut(entry.address.slice(entry.address.lastIndexOf('@') + 1));
   const field = (key: string): string => cut(parameterOf(entry, key));
@@ -58,29 +67,39 @@ const summaryOf = (one: Interface): InterfaceSummary => ({
   versions: [...new Set(one.providers.map((entry) => cut(parameterOf(entry, 'version'))))].filter(Boolean),
   rules: one.overrides.length,
   isUnserved: isUnserved(one),
+  isPartial: one.isPartial,
 });
 
-/** `mapped` has the interfaces without a znode of their own, or is null if they could not be listed. */
+/** Rules, and the Stats of single providers, do not change who is registered. */
+const isRegistration = (root: string, path: string): boolean =>
+  !isWithin(path, joinPath(root, 'config')) &&
+  !['routers', 'configurators'].includes(nodeName(path)) &&
+  (path === '/' || nodeName(parentPath(path)) !== 'providers');
+
+/** `mapped` has the interfaces without a znode of their own. */
 export async function directoryOf(
   reader: LensReader,
+  root: string,
   interfaces: readonly Interface[],
-  mapped: readonly (Instances & { readonly name: string })[] | null,
+  mapped: readonly (Instances & { readonly name: string })[],
 ): Promise<Directory> {
   const providers: Registered[] = [];
   const consumers: Registered[] = [];
-  let isComplete = mapped !== null;
-  for (const one of [
-    ...interfaces,
-    ...(mapped ?? []).map((own) => ({ ...own, providers: [], consumers: [] })),
-  ]) {
-    const isFull = providers.length + consumers.length >= registeredMax;
-    if (one.isPartial || isFull) isComplete = false;
-    if (isFull) break;
+  const summaries: InterfaceSummary[] = [];
+  for (const one of interfaces) {
+    summaries.push(summaryOf(one));
+    await reader.yieldIfDue();
+  }
+  for (const one of [...interfaces, ...mapped.map((own) => ({ ...own, providers: [], consumers: [] }))]) {
+    if (providers.length + consumers.length >= registeredMax) {
+      reader.noteSkipped(root);
+      break;
+    }
     for (const entry of one.providers) providers.push(fromUrl(one.name, entry, true));
     for (const instance of one.instances) providers.push(fromInstance(one.name, instance));
     for (const entry of one.consumers) consumers.push(fromUrl(one.name, entry, false));
     await reader.yieldIfDue();
   }
-  const summaries = interfaces.map(summaryOf).sort((left, right) => +right.isUnserved - +left.isUnserved);
-  return { interfaces: summaries, providers, consumers, isComplete };
+  summaries.sort((left, right) => +right.isUnserved - +left.isUnserved);
+  return { interfaces: summaries, providers, consumers, from: (path) => isRegistration(root, path) };
 }

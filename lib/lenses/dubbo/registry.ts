@@ -1,67 +1,22 @@
 import { dubboFolders } from '@/lib/base/registry-filter';
-import { joinPath } from '@/lib/protocol/path';
+import { nodeName, parentPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { readEach } from '../lists';
 import { createdAt } from '../values';
-import { applicationPaths, readInstances, readMappedOnly } from './applications';
-import type { InterfaceSummary } from './directory';
-import { decoded, entryOf, serves, variantOf, type Entry } from './entries';
+import { readMappedOnly, servicesOf } from './applications';
+import type { Directory } from './directory';
+import type { Entry } from './entries';
 import { isUnserved, registrationFindings, unservedFindings, type Interface } from './providers';
 import { directoryOf } from './read-directory';
+import { readInterface } from './read-interface';
 import { routeFindings, ruleFindings } from './rules';
-import { listSome, figure, shorten } from '../phrases';
+import { atLeast, listSome, figure, shorten } from '../phrases';
 
 /** Dubbo's registry by interface (ZookeeperRegistry.java). The data is in the znode names, which are encoded URLs. */
 
-const interfacesMax = 1_000;
-export const categories = ['providers', 'consumers', 'configurators', 'routers'] as const;
-
-/** Hundreds of providers and consumers have only a few variants, so each variant is compared once. */
-function unmatchedOf(providers: readonly Entry[], consumers: readonly Entry[]): Entry[] {
-  const offers = [...new Map(providers.map((one) => [variantOf(one, true), one])).values()];
-  return consumers.filter((consumer) => !offers.some((provider) => serves(provider, consumer)));
-}
-
-async function readInterface(reader: LensReader, root: string, encoded: string): Promise<Interface | null> {
-  const path = joinPath(root, encoded);
-  const name = decoded(encoded);
-  const own = (await reader.children(path)) ?? [];
-  let hasLongList = false;
-  const entriesIn = async (category: string): Promise<Entry[]> => {
-    const parent = joinPath(path, category);
-    const names = own.includes(category) ? await reader.children(parent) : [];
-    hasLongList ||= names === null && (category === 'providers' || category === 'consumers');
-    return (names ?? []).flatMap((one) => entryOf(parent, one) ?? []);
-  };
-  const countAt = async (paths: readonly string[]): Promise<number> =>
-    (await reader.stats(paths)).reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
-  if (!own.some((category) => category === 'providers' || category === 'consumers')) return null;
-  const [providers = [], consumers = [], overrides = [], routers = []] = await Promise.all(
-    categories.map(entriesIn),
-  );
-  const direct = await countAt([joinPath(path, 'providers')]);
-  const unmatched = direct > 0 && providers.length === direct ? unmatchedOf(providers, consumers) : [];
-  const applications = direct > 0 && unmatched.length === 0 ? [] : await applicationPaths(reader, root, name);
-  const { instances, isPartial } = await readInstances(reader, applications);
-  const listed = new Set(providers.map(({ address }) => address));
-  // The znodes do not show the versions of an instance that is registered only by application.
-  const others = instances.filter(({ address }) => !listed.has(address));
-  const isKnown = others.length === 0 && !isPartial;
-  return {
-    name,
-    path,
-    providers,
-    consumers,
-    overrides,
-    routers,
-    unmatched: isKnown ? unmatched : [],
-    addresses: [...listed, ...others.map(({ address }) => address)],
-    instances: others,
-    isPartial: isPartial || hasLongList,
-    providerCount: direct > 0 ? direct + others.length : await countAt(applications),
-    consumerCount: await countAt([joinPath(path, 'consumers')]),
-  };
-}
+/** From this size on, a watch reports the changes, so the registry is not read in each round. */
+const watchThreshold = { interfaces: 50, providers: 300 };
 
 const isDisabled = ({ protocol, parameters }: Entry): boolean =>
   protocol === 'override' &&
@@ -73,7 +28,7 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
   const found = rules.filter(({ rule }) => isDisabled(rule));
   const [first] = found;
   if (first === undefined) return [];
-  const [stat = null] = await reader.stats([first.rule.path]);
+  const [stat = null] = await reader.someStats([first.rule.path]);
   const names = listSome([...new Set(found.map(({ name }) => name))]);
   return [
     {
@@ -87,11 +42,12 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
       since: stat === null ? null : createdAt(stat),
       command: null,
       path: first.rule.path,
+      from: found.map(({ rule }) => rule.path),
     },
   ];
 }
 
-function interfaceTable(interfaces: readonly InterfaceSummary[]): Report['tables'][number] {
+function interfaceTable({ interfaces, from }: Directory): Report['tables'][number] {
   return {
     name: 'interfaces',
     label: say('Interfaces', '接口'),
@@ -103,39 +59,81 @@ function interfaceTable(interfaces: readonly InterfaceSummary[]): Report['tables
       say('Rules', '规则'),
     ],
     total: interfaces.length,
+    from,
     rows: interfaces
       .slice(0, 200)
       .map((one): Cell[] => [
         { text: one.name, path: one.path },
-        { text: figure(one.providers), tone: one.isUnserved ? 'danger' : undefined },
-        { text: figure(one.consumers) },
+        {
+          text: (one.isPartial ? atLeast : figure)(one.providers),
+          tone: one.isUnserved ? 'danger' : undefined,
+        },
+        { text: (one.isPartial ? atLeast : figure)(one.consumers) },
         { text: one.versions.join(', ') },
         { text: String(one.rules) },
       ]),
   };
 }
 
+/** An unread list may have URLs. */
+const isRegistered = ({ providers, consumers, isPartial }: Interface): boolean =>
+  isPartial || providers.length + consumers.length > 0;
+
+async function readInterfaces(reader: LensReader, root: string): Promise<Interface[]> {
+  const names = (await reader.someChildren(root)).filter((name) => !dubboFolders.includes(name));
+  const read = (part: readonly string[]) =>
+    readEach(reader, part, (name) => readInterface(reader, root, name));
+  const follow = async (): Promise<void> => {
+    await reader.follow(root);
+    if (root !== '/') await reader.follow(servicesOf(root));
+  };
+  const first = await read(names.slice(0, watchThreshold.interfaces));
+  if (first.length > 0 && names.length > watchThreshold.interfaces) await follow();
+  const interfaces = [...first, ...(await read(names.slice(watchThreshold.interfaces)))];
+  const providers = interfaces.reduce((sum, one) => sum + one.providers.length, 0);
+  if (providers >= watchThreshold.providers) await follow();
+  return interfaces;
+}
+
+async function namesOf(reader: LensReader, interfaces: readonly Interface[]): Promise<Map<string, string>> {
+  const names = new Map<string, string>();
+  for (const { providers, consumers } of interfaces) {
+    for (const { path, address } of [...providers, ...consumers]) names.set(path, address);
+    await reader.yieldIfDue();
+  }
+  return names;
+}
+
 export async function registryReport(reader: LensReader, root: string): Promise<Report | null> {
-  const names = ((await reader.children(root)) ?? []).filter((name) => !dubboFolders.includes(name));
-  const read = await Promise.all(
-    names.slice(0, interfacesMax).map((name) => readInterface(reader, root, name)),
-  );
-  const interfaces = read.filter((one) => one !== null);
-  const isDubbo = interfaces.some(({ providers, consumers }) => providers.length + consumers.length > 0);
-  if (!isDubbo) return null;
+  const interfaces = await readInterfaces(reader, root);
+  if (!interfaces.some(isRegistered)) return null;
   const providers = new Set(interfaces.flatMap((one) => one.addresses));
   const mapped = await readMappedOnly(reader, root, new Set(interfaces.map(({ name }) => name)));
-  const directory = await directoryOf(reader, interfaces, mapped);
+  const directory = await directoryOf(reader, root, interfaces, mapped);
+  const { from } = directory;
   return {
     title: root,
     directory,
     facts: [
-      { name: 'interfaces', label: say('Interfaces', '接口'), value: figure(interfaces.length), path: root },
-      { name: 'providers', label: say('Provider addresses', '提供者地址'), value: figure(providers.size) },
+      {
+        name: 'interfaces',
+        label: say('Interfaces', '接口'),
+        value: figure(interfaces.length),
+        path: root,
+        from: (path) =>
+          path === root || (parentPath(path) === root && !dubboFolders.includes(nodeName(path))),
+      },
+      {
+        name: 'providers',
+        label: say('Provider addresses', '提供者地址'),
+        value: figure(providers.size),
+        from,
+      },
       {
         name: 'unserved',
         label: say('Without a provider', '无提供者'),
         value: figure(interfaces.filter(isUnserved).length),
+        from,
       },
     ],
     findings: [
@@ -145,12 +143,8 @@ export async function registryReport(reader: LensReader, root: string): Promise<
       ...(await ruleFindings(reader, root)),
       ...(await registrationFindings(reader, interfaces)),
     ],
-    tables: [interfaceTable(directory.interfaces)],
-    names: new Map(
-      interfaces
-        .flatMap((one) => [...one.providers, ...one.consumers])
-        .map(({ path, address }) => [path, address]),
-    ),
+    tables: [interfaceTable(directory)],
+    names: await namesOf(reader, interfaces),
     warnings: [
       {
         at: `${root}/*/providers/*`,

@@ -1,5 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
+import { readEach } from '../lists';
 import { changedAt, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
 import { firstFindings } from '../references';
@@ -8,9 +9,6 @@ import type { Interface } from './providers';
 
 /** Rules of the configuration centre (TreePathDynamicConfiguration.java): `config/<group>/<application>.configurators`, as YAML. */
 
-const groupsMax = 20;
-const rulesMax = 500;
-
 /** A top-level `enabled: false` disables the whole rule. */
 export const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
 const switchesOff = (text: string): boolean =>
@@ -18,16 +16,13 @@ const switchesOff = (text: string): boolean =>
 
 export async function ruleFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const parent = joinPath(root, 'config');
-  const groups = ((await reader.children(parent)) ?? [])
-    .slice(0, groupsMax)
-    .map((name) => joinPath(parent, name));
-  const lists = await Promise.all(groups.map((group) => reader.children(group)));
-  const paths = groups.flatMap((group, index) =>
-    (lists[index] ?? [])
+  const groups = (await reader.someChildren(parent)).map((name) => joinPath(parent, name));
+  const lists = await readEach(reader, groups, async (group) =>
+    (await reader.someChildren(group))
       .filter((name) => name.endsWith('.configurators'))
       .map((name) => joinPath(group, name)),
   );
-  const rules = (await reader.znodes(paths.slice(0, rulesMax))).filter((znode) => znode !== null);
+  const rules = (await reader.someZnodes(lists.flat())).flatMap((znode) => znode ?? []);
   const found = rules.filter((znode) => isInForce(utf8Text(znode)) && switchesOff(utf8Text(znode)));
   const [first] = found;
   if (first === undefined) return [];
@@ -44,6 +39,7 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
       since: changedAt(first.stat),
       command: null,
       path: first.path,
+      from: found.map(({ path }) => path),
     },
   ];
 }
@@ -67,7 +63,7 @@ function blocksAll(rule: Entry, { addresses }: Interface): boolean {
 
 export function routeFindings(interfaces: readonly Interface[]): Finding[] {
   const findings = interfaces.flatMap((one): Finding[] => {
-    const isListed = one.addresses.length > 0 && one.consumerCount > 0;
+    const isListed = one.areProvidersRead && one.addresses.length > 0 && one.consumerCount > 0;
     const rule = isListed ? one.routers.find((router) => blocksAll(router, one)) : undefined;
     if (rule === undefined) return [];
     const [name, text] = [shorten(one.name, 200), shorten(decoded(parameterOf(rule, 'rule')))];
@@ -86,6 +82,7 @@ export function routeFindings(interfaces: readonly Interface[]): Finding[] {
         since: null,
         command: null,
         path: rule.path,
+        from: one.sources,
         isBrief: true,
       },
     ];

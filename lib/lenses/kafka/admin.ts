@@ -12,20 +12,23 @@ const notificationsMax = 1_000;
 
 export async function readController(reader: LensReader, root: string): Promise<Controller> {
   const at = (name: string) => joinPath(root, name);
-  const [controller = null, epoch = null, migration = null] = await reader.znodes([
+  const [controller, epoch = null, migration] = await reader.someZnodes([
     at('controller'),
     at('controller_epoch'),
     at('migration'),
   ]);
-  const progress = await fieldsIn(reader, migration);
+  const [migrationStat] = await reader.withoutRole().someStats([at('migration')]);
+  const progress = await fieldsIn(reader, migration ?? null);
   const kraft = numberOf(progress['kraft_controller_id']);
   return {
-    id: numberOf((await fieldsIn(reader, controller))['brokerid']),
+    id: numberOf((await fieldsIn(reader, controller ?? null))['brokerid']),
     epoch: epoch === null ? null : numberOf(new TextDecoder().decode(epoch.data)),
-    since: controller === null ? null : createdAt(controller.stat),
+    since: controller ? createdAt(controller.stat) : null,
     session: controller?.stat.ephemeralOwner ?? null,
     kraft: kraft !== null && kraft >= 0 ? kraft : null,
     isCopied: (numberOf(progress['kraft_metadata_offset']) ?? -1) > 0,
+    isRead: controller !== undefined,
+    mayMigrate: migration === undefined && migrationStat !== null,
   };
 }
 
@@ -53,6 +56,7 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
         path: joinPath(root, 'migration'),
       },
     ];
+  if (!controller.isRead || controller.mayMigrate) return [];
   if (session === 0n)
     return lockFindings(reader, say('The controller', 'Controller'), {
       name: `broker ${id ?? '?'}`,
@@ -99,16 +103,16 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
 export async function deletionFindings(
   reader: LensReader,
   { root, topics, isGone }: Cluster,
-  names: readonly string[],
 ): Promise<Finding[]> {
   const parent = joinPath(root, 'admin/delete_topics');
-  const stats = await reader.stats(names.map((name) => joinPath(parent, name)));
+  const names = await reader.someChildren(parent);
+  const stats = await reader.someStats(names.map((name) => joinPath(parent, name)));
   const waiting = names.flatMap((name, index) => {
     const stat = stats[index] ?? null;
     return stat === null ? [] : [{ name, since: createdAt(stat) }];
   });
   if (waiting.length === 0) return [];
-  const since = Math.min(...waiting.map((one) => one.since));
+  const since = waiting.reduce((least, one) => Math.min(least, one.since), Infinity);
   const shown = listSome(waiting.map(({ name }) => shorten(name)));
   const replicas = topics.flatMap(({ isDeleted, partitions }) =>
     isDeleted ? [...partitions.values()].flat() : [],
@@ -140,12 +144,12 @@ export async function deletionFindings(
 /** A broker reports a failed disk here, and the controller deletes the report once it has handled it. */
 export async function diskFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   const parent = joinPath(cluster.root, 'log_dir_event_notification');
-  const names = (await reader.children(parent)) ?? [];
-  const znodes = await reader.znodes(names.slice(-20).map((name) => joinPath(parent, name)));
+  const names = await reader.someChildren(parent);
+  const znodes = await reader.someZnodes(names.map((name) => joinPath(parent, name)));
   const found = new Map<number, Finding>();
   for (const znode of znodes) {
-    const broker = numberOf((await fieldsIn(reader, znode))['broker']);
-    if (znode === null || broker === null || found.has(broker)) continue;
+    const broker = numberOf((await fieldsIn(reader, znode ?? null))['broker']);
+    if (!znode || broker === null || found.has(broker)) continue;
     found.set(broker, {
       kind: `disk ${broker}`,
       tone: 'danger',
@@ -169,7 +173,7 @@ export async function diskFindings(reader: LensReader, cluster: Cluster): Promis
 export async function oldRequests(reader: LensReader, { root, isGone }: Cluster): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const name of ['reassign_partitions', 'preferred_replica_election']) {
-    const [znode = null] = await reader.znodes([joinPath(root, `admin/${name}`)]);
+    const [znode = null] = await reader.someZnodes([joinPath(root, `admin/${name}`)]);
     const entries = listOf((await fieldsIn(reader, znode))['partitions']);
     const gone = [...new Set(entries.flatMap((one) => numbersOf(fieldsOf(one)?.['replicas'])))].filter(
       isGone,
@@ -201,7 +205,7 @@ export async function oldRequests(reader: LensReader, { root, isGone }: Cluster)
 
 export async function backlogFindings(reader: LensReader, { root }: Cluster): Promise<Finding[]> {
   const path = joinPath(root, 'isr_change_notification');
-  const count = (await reader.stats([path]))[0]?.numChildren ?? 0;
+  const count = (await reader.someStats([path]))[0]?.numChildren ?? 0;
   if (count <= notificationsMax) return [];
   return [
     {

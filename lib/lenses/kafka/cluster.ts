@@ -1,5 +1,7 @@
+import { joinPath } from '@/lib/protocol/path';
 import type { Preconditions } from '../command';
-import type { Broker, Partition, Topic } from './partitions';
+import type { Broker } from './brokers';
+import type { Partition, Topic } from './partitions';
 
 export interface Controller {
   /** The broker that the znode names. It may be gone. */
@@ -12,16 +14,24 @@ export interface Controller {
   readonly kraft: number | null;
   /** KRaft has copied the metadata. */
   readonly isCopied: boolean;
+  /** The controller's znode was read. */
+  readonly isRead: boolean;
+  /** The znode of a migration exists or is hidden, and its value is unread. */
+  readonly mayMigrate: boolean;
 }
 
 export interface Cluster {
   readonly root: string;
   readonly controller: Controller;
   readonly brokers: readonly Broker[];
+  /** Also counts the brokers that are unread. Null if their list is unread. */
+  readonly registered: number | null;
   /** Migrated brokers are not registered in ZooKeeper, so during a migration no broker counts as gone. */
   readonly isGone: (broker: number) => boolean;
   readonly topics: readonly Topic[];
   readonly partitions: readonly Partition[];
+  /** No topic and no partition's state is unread. */
+  readonly isWhole: boolean;
   /** For `--bootstrap-server`. */
   readonly address: string;
   /** The cluster is migrating to KRaft. */
@@ -41,6 +51,15 @@ export const toChange = (cluster: Cluster): Preconditions => ({
   ...toRead(cluster),
   'a controller is active': hasController(cluster),
 });
+
+/** The subtrees that a finding about these partitions derives from. */
+export function sourcesOf({ root }: Cluster, partitions: readonly Partition[]): string[] {
+  const topics = new Set(partitions.map(({ topic }) => topic.path));
+  return [
+    ...topics,
+    ...['brokers/ids', 'migration', 'admin/delete_topics'].map((name) => joinPath(root, name)),
+  ];
+}
 
 export const partitionName = ({ topic, id }: Partition): string => `${topic.name}-${id}`;
 export const oldestChange = (partitions: readonly Partition[]): number =>

@@ -3,7 +3,15 @@ import { harmless, shell } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, joinSentences, listSome, figure, shorten } from '../phrases';
 import { addressFindings, firstFindings, persistentFindings } from '../references';
-import { isUnderReplicated, oldestChange, partitionName, toChange, toRead, type Cluster } from './cluster';
+import {
+  isUnderReplicated,
+  oldestChange,
+  partitionName,
+  sourcesOf,
+  toChange,
+  toRead,
+  type Cluster,
+} from './cluster';
 import { leaderFindings } from './leaders';
 import type { Partition } from './partitions';
 
@@ -97,6 +105,7 @@ function underReplicated(cluster: Cluster): Finding[] {
       since: oldestChange(under),
       command: harmless(list('--under-replicated-partitions'), toRead(cluster)),
       path: first(under),
+      from: sourcesOf(cluster, under),
       isBrief: true,
     });
   return findings;
@@ -119,22 +128,22 @@ async function lostAt(
   { root, brokers }: Cluster,
   missing: number,
 ): Promise<number | null> {
-  const [ids = null] = await reader.stats([joinPath(root, 'brokers/ids')]);
+  const [ids = null] = await reader.someStats([joinPath(root, 'brokers/ids')]);
   if (ids === null || missing !== 1 || brokers.some(({ czxid }) => czxid === ids.pzxid)) return null;
   return reader.timeOfZxid(ids.pzxid);
 }
 
 async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
-  const { brokers, root, topics } = cluster;
+  const { brokers, root, topics, isWhole } = cluster;
   const found = missingBrokers(cluster);
   const since = await lostAt(reader, cluster, found.size);
   const used = new Set(topics.flatMap(({ partitions }) => [...partitions.values()].flat()));
   // A broker that loses meta.properties can come back with a generated id, and then has no replica.
-  const unused = brokers.filter(({ id }) => !used.has(id)).map(({ id }) => String(id));
+  const unused = brokers.filter(({ id }) => isWhole && !used.has(id)).map(({ id }) => String(id));
   const others = listSome(unused);
   const findings = [...found].map(([id, replicas]): Finding => ({
     kind: `broker ${id}`,
-    tone: brokers.length === 0 ? 'danger' : 'warn',
+    tone: cluster.registered === 0 ? 'danger' : 'warn',
     is: say(
       `Broker ${id} is not registered. It has replicas of ${counted(replicas, 'partition')}`,
       `Broker ${id} 未注册。该 Broker 上有 ${figure(replicas).zh} 个分区的副本`,
@@ -153,7 +162,7 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
     ),
     since,
     command: harmless('kafka-server-start.sh -daemon config/server.properties', {
-      'it cannot be running with another id': unused.length === 0,
+      'it cannot be running with another id': brokers.every((one) => used.has(one.id)),
     }),
     path: joinPath(root, 'brokers/ids'),
     isBrief: true,
@@ -203,7 +212,7 @@ function notPreferred(cluster: Cluster): Finding[] {
       preferred !== undefined && leader !== preferred && alive.has(preferred) && inSync.includes(preferred)
     );
   });
-  if (moved.length === 0 || moved.length * 10 < led.length) return [];
+  if (!cluster.isWhole || moved.length === 0 || moved.length * 10 < led.length) return [];
   return [
     {
       kind: 'notPreferred',
@@ -265,7 +274,8 @@ export async function partitionFindings(reader: LensReader, cluster: Cluster): P
   return [
     ...leaderFindings(cluster),
     ...underReplicated(cluster),
-    ...(cluster.isMigrating ? [] : [...(await missing(reader, cluster)), ...staleSessions(reader, cluster)]),
+    ...(await missing(reader, cluster)),
+    ...(cluster.isMigrating ? [] : staleSessions(reader, cluster)),
     ...registrations(cluster),
     ...impossibleMinimum(cluster),
     ...reassignments(cluster),

@@ -1,17 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
-import { harmless, shell } from '../command';
-import {
-  listMax,
-  say,
-  type Cell,
-  type Fact,
-  type Finding,
-  type Lens,
-  type LensReader,
-  type Report,
-  type Table,
-} from '../lens';
-import { counted, figure, shorten } from '../phrases';
+import { say, type Cell, type Fact, type Lens, type LensReader, type Report, type Table } from '../lens';
+import { atLeast, counted, figure, shorten } from '../phrases';
 import {
   backlogFindings,
   controllerFindings,
@@ -20,41 +9,23 @@ import {
   oldRequests,
   readController,
 } from './admin';
-import { hasController, isOffline, isUnderReplicated, toRead, type Cluster } from './cluster';
+import { readBrokers } from './brokers';
+import { hasController, isOffline, isUnderReplicated, type Cluster } from './cluster';
 import { missingBrokers, partitionFindings } from './findings';
-import { partitionsMax, readBrokers, readPartitions, readTopics, type Partition } from './partitions';
+import { plannedIn, readTopics, type Partition } from './partitions';
 import { warningsOf } from './warnings';
 
 /** Kafka up to 3.9, based on core/src/main/scala/kafka/zk/ZkData.scala. Kafka 4.0 and later do not use ZooKeeper. */
 
-/** From this many partitions on, a watch reports their changes, so they are not read in each round. */
-const watchThreshold = 500;
 const rowsMax = 100;
 
-function tooManyTopics(cluster: Cluster, total: number): Finding {
-  const { root, address } = cluster;
-  return {
-    kind: 'topics',
-    tone: 'note',
-    is: say(
-      `Kafka has ${figure(total).en} topics. That is too many to list, so their partitions were not checked`,
-      `Kafka 有 ${figure(total).zh} 个 Topic。数量过多，无法列出，因此没有检查分区`,
-    ),
-    next: say(
-      'Kafka’s own tools can check them. To list partitions with a problem:',
-      '可用 Kafka 自带的工具检查。列出异常分区：',
-    ),
-    since: null,
-    command: harmless(
-      shell`kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
-      toRead(cluster),
-    ),
-    path: joinPath(root, 'brokers/topics'),
-  };
-}
+const below = ({ root }: Cluster, ...names: string[]): string[] => names.map((name) => joinPath(root, name));
+/** The znodes that decide the state of brokers and partitions. */
+const stateSources = (cluster: Cluster): string[] =>
+  below(cluster, 'brokers/ids', 'brokers/topics', 'migration', 'admin/delete_topics');
 
 function brokerTable(cluster: Cluster): Table {
-  const { brokers, partitions, root, controller } = cluster;
+  const { brokers, partitions, root, controller, isWhole } = cluster;
   const leads = new Map<number, number>();
   for (const { leader } of partitions) leads.set(leader, (leads.get(leader) ?? 0) + 1);
   const missing = [...missingBrokers(cluster)];
@@ -64,7 +35,7 @@ function brokerTable(cluster: Cluster): Table {
     id === controller.id
       ? { text: say('controller', 'Controller'), tone: 'good', session }
       : { text: say('registered', '已注册'), tone: 'good', session },
-    { text: figure(leads.get(id) ?? 0) },
+    { text: isWhole ? figure(leads.get(id) ?? 0) : atLeast(leads.get(id) ?? 0) },
     { text: rack ?? '' },
     { text: '', at: since },
   ]);
@@ -88,11 +59,12 @@ function brokerTable(cluster: Cluster): Table {
       say('Registered', '注册时间'),
     ],
     total: brokers.length + missing.length,
+    from: stateSources(cluster),
     rows: [...down, ...alive].slice(0, rowsMax),
   };
 }
 
-function partitionTable(partitions: readonly Partition[]): Table {
+function partitionTable(cluster: Cluster, partitions: readonly Partition[]): Table {
   const offline = partitions.filter(isOffline);
   const found = [...offline, ...partitions.filter(isUnderReplicated)];
   return {
@@ -106,6 +78,7 @@ function partitionTable(partitions: readonly Partition[]): Table {
       say('Changed', '变更时间'),
     ],
     total: found.length,
+    from: stateSources(cluster),
     rows: found
       .slice(0, rowsMax)
       .map(({ topic, id, path, leader, inSync, replicas, changedAt }) => [
@@ -118,8 +91,10 @@ function partitionTable(partitions: readonly Partition[]): Table {
   };
 }
 
-function migrationFacts({ root, brokers: { length }, controller: { kraft, isCopied } }: Cluster): Fact[] {
-  if (kraft === null) return [];
+function migrationFacts(cluster: Cluster): Fact[] {
+  const { root, registered: length } = cluster;
+  const { kraft, isCopied } = cluster.controller;
+  if (kraft === null || length === null) return [];
   const copied =
     length === 0
       ? say('metadata copied; no broker uses ZooKeeper', '元数据已迁移；没有 Broker 使用 ZooKeeper')
@@ -138,103 +113,119 @@ function migrationFacts({ root, brokers: { length }, controller: { kraft, isCopi
   ];
 }
 
-function factsOf(cluster: Cluster, topics: number, partitions: number): Fact[] {
-  const { root, brokers, controller } = cluster;
-  const missing = missingBrokers(cluster).size;
-  const read = cluster.partitions.length;
-  const ofAll = partitions > partitionsMax ? ` (${figure(read).en} / ${figure(partitions).en})` : '';
+function controllerFacts(cluster: Cluster): Fact[] {
+  const { root, controller } = cluster;
+  const { id, kraft, since, epoch, isRead, mayMigrate } = controller;
+  const active = hasController(cluster) ? String(id ?? '?') : say('none', '无');
+  const holder: Fact = {
+    name: 'controller',
+    label: say('Controller', 'Controller'),
+    value: kraft === null ? active : `KRaft ${kraft}`,
+    path: joinPath(root, 'controller'),
+    since: hasController(cluster) ? (since ?? undefined) : undefined,
+    from: (path) => below(cluster, 'brokers/ids').includes(path),
+  };
   return [
-    {
-      name: 'brokers',
-      label: say('Brokers', 'Broker'),
-      value: say(
-        `${brokers.length} of ${brokers.length + missing}`,
-        `${brokers.length} / ${brokers.length + missing}`,
-      ),
-      path: joinPath(root, 'brokers/ids'),
-    },
-    {
-      name: 'controller',
-      label: say('Controller', 'Controller'),
-      value:
-        controller.kraft !== null
-          ? `KRaft ${controller.kraft}`
-          : !hasController(cluster)
-            ? say('none', '无')
-            : String(controller.id ?? '?'),
-      path: joinPath(root, 'controller'),
-      since: hasController(cluster) ? (controller.since ?? undefined) : undefined,
-    },
+    ...(kraft !== null || (isRead && !mayMigrate) ? [holder] : []),
     {
       name: 'controllerEpoch',
       label: say('Controller epoch', 'Controller epoch'),
-      value: String(controller.epoch ?? ''),
-    },
-    {
-      name: 'topics',
-      label: say('Topics', 'Topic'),
-      value: figure(topics),
-      path: joinPath(root, 'brokers/topics'),
-    },
-    { name: 'partitions', label: say('Partitions', '分区'), value: `${figure(partitions).en}${ofAll}` },
-    {
-      name: 'offline',
-      label: say('Without a leader', '无 Leader'),
-      value: figure(cluster.partitions.filter(isOffline).length),
-    },
-    {
-      name: 'underReplicated',
-      label: say('Under-replicated', '副本不足'),
-      value: figure(cluster.partitions.filter(isUnderReplicated).length),
+      value: String(epoch ?? ''),
+      from: below(cluster, 'controller_epoch'),
     },
   ];
 }
 
+function brokerFacts(cluster: Cluster): Fact[] {
+  const { root, registered } = cluster;
+  if (registered === null) return [];
+  const total = registered + missingBrokers(cluster).size;
+  return [
+    {
+      name: 'brokers',
+      label: say('Brokers', 'Broker'),
+      value: say(`${registered} of ${total}`, `${registered} / ${total}`),
+      path: joinPath(root, 'brokers/ids'),
+      from: stateSources(cluster),
+    },
+  ];
+}
+
+function topicFacts(cluster: Cluster, listed: number): Fact[] {
+  const path = joinPath(cluster.root, 'brokers/topics');
+  return [
+    { name: 'topics', label: say('Topics', 'Topic'), value: figure(listed), path, from: (at) => at === path },
+    {
+      name: 'partitions',
+      label: say('Partitions', '分区'),
+      value: figure(plannedIn(cluster.topics)),
+      from: below(cluster, 'brokers/topics', 'admin/delete_topics'),
+    },
+  ];
+}
+
+const partitionFacts = (cluster: Cluster): Fact[] => [
+  {
+    name: 'offline',
+    label: say('Without a leader', '无 Leader'),
+    value: figure(cluster.partitions.filter(isOffline).length),
+    from: stateSources(cluster),
+  },
+  {
+    name: 'underReplicated',
+    label: say('Under-replicated', '副本不足'),
+    value: figure(cluster.partitions.filter(isUnderReplicated).length),
+    from: stateSources(cluster),
+  },
+];
+
 async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const [ids = null, topicsStat = null] = await reader.stats([
-    joinPath(root, 'brokers/ids'),
-    joinPath(root, 'brokers/topics'),
-  ]);
-  if (ids === null || topicsStat === null) return null;
+  const signs = ['brokers/ids', 'brokers/topics'].map((name) => joinPath(root, name));
+  if ((await reader.withoutRole().someStats(signs)).includes(null)) return null;
   const controller = await readController(reader, root);
-  const brokers = await readBrokers(reader, root);
-  const address = brokers.find((broker) => broker.address !== null)?.address ?? 'HOST:9092';
-  const names = await reader.children(joinPath(root, 'brokers/topics'));
-  const deleted = (await reader.children(joinPath(root, 'admin/delete_topics'))) ?? [];
-  const topics = await readTopics(reader, root, names ?? [], new Set(deleted));
-  const planned = topics.reduce((sum, { partitions }) => sum + partitions.size, 0);
-  if (planned >= watchThreshold) await reader.follow(joinPath(root, 'brokers/topics'));
-  const { partitions: written, total } = await readPartitions(reader, topics);
+  const { brokers, registered } = await readBrokers(reader, root);
+  const { listed, topics, partitions: written, isWhole } = await readTopics(reader, root);
   const isMigrating = controller.kraft !== null;
-  const registered = new Set(brokers.map(({ id }) => id));
-  const isListed = ids.numChildren <= listMax;
-  const isGone = (id: number): boolean => !isMigrating && isListed && !registered.has(id);
+  const mayMigrate = isMigrating || controller.mayMigrate;
+  const isGone = (id: number): boolean => !mayMigrate && registered?.has(id) === false;
   // KRaft's `controller` is persistent, and nothing marks a finished migration. Without brokers, states may be stale.
-  const isMigrated = isMigrating && brokers.length === 0;
+  const isStale = mayMigrate && (registered?.size ?? 0) === 0;
   // Only the controller records that a partition lost its leader, and it may be gone or stuck.
   const partitions = written.map((one) =>
     one.leader >= 0 && isGone(one.leader) ? { ...one, leader: -1 } : one,
   );
-  const cluster: Cluster = { root, controller, brokers, isGone, topics, partitions, address, isMigrating };
+  const cluster: Cluster = {
+    root,
+    controller,
+    brokers,
+    registered: registered?.size ?? null,
+    isGone,
+    topics,
+    partitions,
+    isWhole,
+    address: brokers.find((broker) => broker.address !== null)?.address ?? 'HOST:9092',
+    isMigrating,
+  };
   const findings = [
     ...controllerFindings(reader, cluster),
-    ...(isMigrated ? [] : await partitionFindings(reader, cluster)),
-    ...(names === null ? [tooManyTopics(cluster, topicsStat.numChildren)] : []),
+    ...(isStale ? [] : await partitionFindings(reader, cluster)),
     ...(await diskFindings(reader, cluster)),
-    ...(await deletionFindings(reader, cluster, deleted)),
+    ...(await deletionFindings(reader, cluster)),
     ...(await oldRequests(reader, cluster)),
     ...(await backlogFindings(reader, cluster)),
   ];
-  const facts = factsOf(cluster, topicsStat.numChildren, total);
-  const isJudged = names !== null && !isMigrated;
+  await reader.yieldIfDue();
   return {
     title: root,
     facts: [
       ...migrationFacts(cluster),
-      ...facts.filter(({ name }) => isJudged || !['offline', 'underReplicated'].includes(name)),
+      ...brokerFacts(cluster),
+      ...controllerFacts(cluster),
+      ...topicFacts(cluster, listed),
+      ...(isStale ? [] : partitionFacts(cluster)),
     ],
     findings,
-    tables: [brokerTable(cluster), partitionTable(isMigrated ? [] : partitions)],
+    tables: [brokerTable(cluster), partitionTable(cluster, isStale ? [] : partitions)],
     warnings: warningsOf(cluster),
     names: new Map(brokers.flatMap(({ path, address: at }) => (at === null ? [] : [[path, at]]))),
   };
@@ -268,7 +259,5 @@ export const kafka: Lens = {
     'log_dir_event_notification',
     'migration',
   ],
-  countsLongLists: (path, root) => path === joinPath(root, 'brokers/topics'),
-  readsMax: partitionsMax + 10_000,
   report,
 };

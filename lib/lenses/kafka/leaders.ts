@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LocalizedText } from '../lens';
 import { counted, figure, joinSentences, listSome } from '../phrases';
-import { isOffline, oldestChange, partitionName, toChange, type Cluster } from './cluster';
+import { isOffline, oldestChange, partitionName, sourcesOf, toChange, type Cluster } from './cluster';
 import type { Partition } from './partitions';
 
 /** Partitions without a leader, and which election can give them one (Election.scala, PartitionStateMachine.scala). */
@@ -106,15 +106,17 @@ function offline(cluster: Cluster): Finding[] {
       since: found.some(isStale) ? null : oldestChange(found),
       command,
       path: first.path,
+      from: sourcesOf(cluster, found),
       isBrief: true,
     },
   ];
 }
 
 /** The controller refuses to change a state that a controller with a higher epoch wrote. */
-function newerEpochs({ root, controller: { epoch }, partitions, isMigrating }: Cluster): Finding[] {
+function newerEpochs({ root, controller, partitions, isMigrating }: Cluster): Finding[] {
+  const { epoch, mayMigrate } = controller;
   const found = partitions.filter((one) => epoch !== null && (one.epoch ?? 0) > epoch);
-  if (found.length === 0 || isMigrating) return [];
+  if (found.length === 0 || isMigrating || mayMigrate) return [];
   const highest = found.reduce((most, one) => Math.max(most, one.epoch!), 0);
   const names = listSome(found.map(partitionName));
   return [

@@ -1,8 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
-import { ifAllowed } from '../hidden';
+import { ifRead } from '../unread';
 import type { LensReader } from '../lens';
-import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn, textOf } from '../values';
-import { listenersOf } from './broker';
+import { changedAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn } from '../values';
 
 /** Topics and the state of their partitions, based on ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
 
@@ -15,7 +14,7 @@ export interface Topic {
   readonly adding: ReadonlyMap<number, readonly number[]>;
   readonly removing: ReadonlyMap<number, readonly number[]>;
   readonly isDeleted: boolean;
-  /** Null if no znode sets it. Each broker's configuration file then applies. */
+  /** Null if it is unread, or if no znode sets it. Each broker's configuration file then applies. */
   readonly minInSync: number | null;
 }
 
@@ -35,8 +34,18 @@ export interface Partition {
   readonly changedAt: number;
 }
 
-export const partitionsMax = 60_000;
-const batch = 1_000;
+export interface Topics {
+  /** The number of names that could be listed. */
+  readonly listed: number;
+  readonly topics: readonly Topic[];
+  readonly partitions: readonly Partition[];
+  /** No topic and no partition's state is unread. */
+  readonly isWhole: boolean;
+}
+
+/** From this many topics or partitions on, a watch reports their changes, so they are not read in each round. */
+const watchThreshold = { topics: 100, partitions: 500 };
+const batchSize = 200;
 
 function replicasIn(value: unknown): ReadonlyMap<number, readonly number[]> {
   const entries = Object.entries(fieldsOf(value) ?? {}).flatMap(([key, ids]): [number, number[]][] => {
@@ -46,140 +55,111 @@ function replicasIn(value: unknown): ReadonlyMap<number, readonly number[]> {
   return new Map(entries);
 }
 
-async function minInSyncAt(reader: LensReader, paths: readonly string[]): Promise<(number | null)[]> {
-  const znodes = await reader.znodes(paths);
-  return Promise.all(
-    znodes.map(async (znode) =>
-      numberOf(fieldsOf((await fieldsIn(reader, znode))['config'])?.['min.insync.replicas']),
-    ),
-  );
+/** Returns undefined for each setting that is unread. */
+async function minInSyncAt(
+  reader: LensReader,
+  paths: readonly string[],
+): Promise<(number | null | undefined)[]> {
+  const settings: (number | null | undefined)[] = [];
+  for (const znode of await reader.someZnodes(paths)) {
+    const config = fieldsOf((await fieldsIn(reader, znode ?? null))['config']);
+    settings.push(znode === undefined ? undefined : numberOf(config?.['min.insync.replicas']));
+  }
+  return settings;
 }
 
-export async function readTopics(
+/** Returns for each topic whether it is being deleted, or undefined if that is unread. */
+async function deletionsOf(
   reader: LensReader,
   root: string,
   names: readonly string[],
-  deleted: ReadonlySet<string>,
-): Promise<Topic[]> {
-  const parent = joinPath(root, 'brokers/topics');
-  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
-  // Secured clusters restrict access to the broker settings.
-  const [fallback = null] = await ifAllowed(
-    () => minInSyncAt(reader, [joinPath(root, 'config/brokers/<default>')]),
-    [],
-  );
-  const own = await minInSyncAt(
-    reader,
-    names.map((name) => joinPath(root, `config/topics/${name}`)),
-  );
+): Promise<(boolean | undefined)[]> {
+  const parent = joinPath(root, 'admin/delete_topics');
+  const deleted = await ifRead(async () => new Set(await reader.children(parent)), null);
+  if (deleted !== null) return names.map((name) => deleted.has(name));
+  const stats = await reader.someStats(names.map((name) => joinPath(parent, name)));
+  return stats.map((stat) => (stat === undefined ? undefined : stat !== null));
+}
+
+async function readBatch(reader: LensReader, root: string, names: readonly string[]): Promise<Topic[]> {
+  const znodes = await reader.someZnodes(names.map((name) => joinPath(root, `brokers/topics/${name}`)));
+  const deletions = await deletionsOf(reader.withoutRole(), root, names);
+  const [fallback = null, ...own] = await minInSyncAt(reader, [
+    joinPath(root, 'config/brokers/<default>'),
+    ...names.map((name) => joinPath(root, `config/topics/${name}`)),
+  ]);
   const topics: Topic[] = [];
   for (const [index, znode] of znodes.entries()) {
-    const fields = await objectIn(reader, znode);
-    if (znode === null || fields === null) continue;
-    const name = names[index]!;
+    const fields = await objectIn(reader, znode ?? null);
+    const isDeleted = deletions[index];
+    if (!znode || fields === null || isDeleted === undefined) continue;
     topics.push({
-      name,
+      name: names[index]!,
       path: znode.path,
       changedAt: changedAt(znode.stat),
       partitions: replicasIn(fields['partitions']),
       adding: replicasIn(fields['adding_replicas']),
       removing: replicasIn(fields['removing_replicas']),
-      isDeleted: deleted.has(name),
-      minInSync: own[index] ?? fallback,
+      isDeleted,
+      minInSync: own[index] === undefined ? null : (own[index] ?? fallback),
     });
   }
   return topics;
 }
 
-interface PartitionLocation {
-  readonly topic: Topic;
-  readonly id: number;
-  readonly path: string;
-}
-
-/** Takes an evenly spaced sample if there are too many partitions. */
-function locationsOf(topics: readonly Topic[]): {
-  readonly places: PartitionLocation[];
-  readonly total: number;
-} {
-  const all = topics.flatMap((topic) =>
-    [...topic.partitions.keys()].map((id): PartitionLocation => ({
+/** If a partition has no leader, `inSync` lists the last replicas that had all data. */
+async function readPartitions(reader: LensReader, topics: readonly Topic[]): Promise<Partition[]> {
+  const places = topics.flatMap((topic) => [...topic.partitions.keys()].map((id) => ({ topic, id })));
+  const znodes = await reader.someZnodes(
+    places.map(({ topic, id }) => joinPath(topic.path, `partitions/${id}/state`)),
+  );
+  const partitions: Partition[] = [];
+  for (const [index, znode] of znodes.entries()) {
+    if (znode === undefined) continue;
+    const fields = await objectIn(reader, znode);
+    const leader = numberOf(fields?.['leader']);
+    if (znode !== null && leader === null) {
+      reader.noteDamaged(znode.path);
+      continue;
+    }
+    const { topic, id } = places[index]!;
+    const added = topic.adding.get(id) ?? [];
+    partitions.push({
       topic,
       id,
-      path: joinPath(topic.path, `partitions/${id}/state`),
-    })),
-  );
-  const step = Math.max(1, all.length / partitionsMax);
-  const count = Math.min(all.length, partitionsMax);
-  const places =
-    step === 1 ? all : Array.from({ length: count }, (_, index) => all[Math.floor(index * step)]!);
-  return { places, total: all.length };
-}
-
-/** If a partition has no leader, `inSync` lists the last replicas that had all data. */
-export async function readPartitions(
-  reader: LensReader,
-  topics: readonly Topic[],
-): Promise<{ readonly partitions: Partition[]; readonly total: number }> {
-  const { places, total } = locationsOf(topics);
-  const partitions: Partition[] = [];
-  for (let from = 0; from < places.length; from += batch) {
-    const part = places.slice(from, from + batch);
-    const znodes = await reader.znodes(part.map(({ path }) => path));
-    for (const [index, znode] of znodes.entries()) {
-      const fields = await objectIn(reader, znode);
-      const leader = numberOf(fields?.['leader']);
-      if (znode !== null && leader === null) continue;
-      const { topic, id, path } = part[index]!;
-      const added = topic.adding.get(id) ?? [];
-      partitions.push({
-        topic,
-        id,
-        path: znode === null ? topic.path : path,
-        replicas: (topic.partitions.get(id) ?? []).filter((replica) => !added.includes(replica)),
-        leader: leader ?? -1,
-        namedLeader: leader,
-        epoch: numberOf(fields?.['controller_epoch']),
-        inSync: numbersOf(fields?.['isr']),
-        changedAt: znode === null ? topic.changedAt : changedAt(znode.stat),
-      });
-    }
-    await reader.yieldIfDue();
-  }
-  return { partitions, total };
-}
-
-export interface Broker {
-  readonly id: number;
-  readonly path: string;
-  /** `host:port` of its first endpoint. */
-  readonly address: string | null;
-  readonly endpoints: readonly string[];
-  readonly rack: string | null;
-  readonly since: number;
-  readonly czxid: bigint;
-  readonly session: bigint;
-}
-
-/** Removes the scheme from an endpoint such as `SSL://h:9093`. */
-export async function readBrokers(reader: LensReader, root: string): Promise<Broker[]> {
-  const parent = joinPath(root, 'brokers/ids');
-  const names = (await reader.children(parent)) ?? [];
-  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
-  const brokers: Broker[] = [];
-  for (const [index, znode] of znodes.entries()) {
-    const id = numberOf(names[index]);
-    if (znode === null || id === null) continue;
-    const fields = await fieldsIn(reader, znode);
-    brokers.push({
-      id,
-      path: znode.path,
-      ...listenersOf(fields),
-      rack: textOf(fields['rack']),
-      since: createdAt(znode.stat),
-      czxid: znode.stat.czxid,
-      session: znode.stat.ephemeralOwner,
+      path: znode?.path ?? topic.path,
+      replicas: (topic.partitions.get(id) ?? []).filter((replica) => !added.includes(replica)),
+      leader: leader ?? -1,
+      namedLeader: leader,
+      epoch: numberOf(fields?.['controller_epoch']),
+      inSync: numbersOf(fields?.['isr']),
+      changedAt: znode === null ? topic.changedAt : changedAt(znode.stat),
     });
+    if (index % batchSize === 0) await reader.yieldIfDue();
   }
-  return brokers.sort((left, right) => left.id - right.id);
+  return partitions;
+}
+
+export const plannedIn = (topics: readonly Topic[]): number =>
+  topics.reduce((sum, { partitions }) => sum + partitions.size, 0);
+
+export async function readTopics(reader: LensReader, root: string): Promise<Topics> {
+  const parent = joinPath(root, 'brokers/topics');
+  const all = await ifRead(() => reader.children(parent), null);
+  const names = all ?? (await reader.someChildren(parent));
+  if (names.length >= watchThreshold.topics) {
+    await reader.follow(parent);
+    await reader.follow(joinPath(root, 'config/topics'));
+  }
+  const topics: Topic[] = [];
+  const partitions: Partition[][] = [];
+  for (let from = 0; from < names.length; from += batchSize) {
+    const batch = await readBatch(reader, root, names.slice(from, from + batchSize));
+    if (plannedIn(batch) >= watchThreshold.partitions) await reader.follow(parent);
+    topics.push(...batch);
+    partitions.push(await readPartitions(reader, batch));
+  }
+  const read = partitions.flat();
+  const isWhole = topics.length === all?.length && read.length === plannedIn(topics);
+  return { listed: names.length, topics, partitions: read, isWhole };
 }

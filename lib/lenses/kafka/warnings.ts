@@ -1,3 +1,4 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { always, destructive, harmless, namesBelow, shell, type Command } from '../command';
 import { say, type Warning } from '../lens';
@@ -17,16 +18,18 @@ function kraftWarning(root: string, kraft: number): Warning {
   };
 }
 
-function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
+function brokerWarnings({ brokers, partitions, isWhole }: Cluster): Warning[] {
   const running = brokers.filter(({ session }) => session !== 0n);
+  const led = groupBy(partitions, ({ leader }) => leader);
+  const least = isWhole ? say('', '') : say('at least ', '至少 ');
   return running.map(({ id, path }) => {
-    const leads = partitions.filter(({ leader }) => leader === id).length;
+    const leads = led.get(id)?.length ?? 0;
     return {
       at: path,
       tone: 'danger',
       text: say(
-        `Broker ${id} is running. Without this znode, Kafka treats it as dead: ${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again until it restarts. To stop it, run on its host:`,
-        `Broker ${id} 正在运行。一旦缺少此节点，Kafka 会判定它宕机：${figure(leads).zh} 个分区将切换或失去 Leader，Broker 也要重启后才会重新注册。如需停止 Broker，请在所在主机上执行：`,
+        `Broker ${id} is running. Without this znode, Kafka treats it as dead: ${least.en}${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again until it restarts. To stop it, run on its host:`,
+        `Broker ${id} 正在运行。一旦缺少此节点，Kafka 会判定它宕机：${least.zh}${figure(leads).zh} 个分区将切换或失去 Leader，Broker 也要重启后才会重新注册。如需停止 Broker，请在所在主机上执行：`,
       ),
       command: harmless('kafka-server-stop.sh', always),
     };
@@ -67,7 +70,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
   const { root, topics } = cluster;
   const { id, kraft } = cluster.controller;
   const at = (path: string) => joinPath(root, path);
-  const topic = topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
+  const topic = cluster.isWhole && topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
   return [
     ...(kraft === null ? [] : [kraftWarning(root, kraft)]),
     ...brokerWarnings(cluster),

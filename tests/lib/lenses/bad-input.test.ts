@@ -115,7 +115,7 @@ describe('a list that is too long to read is not treated as empty', () => {
     ['solr', '/solr/collections'],
   ] as const)('%s at %s', async (system, path) => {
     const seen = await onlySeen({ ...exampleTree(system, 'healthy'), [path]: { more: 2_000 } });
-    expect(seen.findings).toMatchObject([{ kind: 'unlisted', tone: 'note', path }]);
+    expect(seen.findings).toMatchObject([{ kind: 'unread limit', tone: 'note', path }]);
   });
 
   test('ledgers with too few copies are counted', async () => {

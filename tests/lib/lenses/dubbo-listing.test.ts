@@ -4,7 +4,8 @@ import { exactFilter, type RegistryView } from '@/lib/base/registry-filter';
 import { dubbo } from '@/lib/lenses/dubbo';
 import type { Directory } from '@/lib/lenses/dubbo/directory';
 import { listedMax, listRegistry } from '@/lib/lenses/dubbo/listing';
-import { readReport } from '@/lib/lenses/read-report';
+import { readReport, type ReadReport } from '@/lib/lenses/read-report';
+import { Reading } from '@/lib/lenses/reading';
 import { TreeLook, type Tree } from '../../support/lens-tree';
 import { expectLinear } from '../../support/work';
 
@@ -16,9 +17,9 @@ const provider = (service: string, address: string, parameters = 'application=sh
 const consumer = (service: string, host: string, parameters = 'application=web'): Tree =>
   registered(service, 'consumers', `consumer://${host}/${service}?${parameters}`);
 
-async function directoryIn(...parts: readonly Tree[]): Promise<Directory> {
+async function directoryIn(...parts: readonly Tree[]): Promise<NonNullable<ReadReport['directory']>> {
   const reader = new TreeLook(Object.assign({}, ...parts) as Tree);
-  return (await readReport(dubbo, reader, '/dubbo', false))!.directory!;
+  return (await readReport(dubbo, new Reading(reader), '/dubbo'))!.directory!;
 }
 
 const rowsOf = (directory: Directory, filter: string, view: RegistryView = 'providers'): string[] =>
@@ -60,14 +61,14 @@ test('lists providers that are registered only by application, with or without a
   });
   expect(rowsOf(directory, '10.0.0.1')).toEqual(['a.Used 10.0.0.1:20880', 'a.Unused 10.0.0.1:20880']);
   expect(directory.providers[1]).toMatchObject({ path: '/services/shop/10.0.0.1:20880', weight: null });
-  expect(directory.isComplete).toBe(true);
+  expect(directory.isPartial).toBe(false);
 });
 
 test.each<[string, Tree]>([
-  ['a list is too long to read', { '/dubbo/a.Many/providers': { more: 1_001 } }],
+  ['a list is too long to read', { '/dubbo/a.Many/providers': { more: 100_001 } }],
   ['a mapping is hidden', { '/dubbo/mapping/a.Hidden': { data: 'shop', isHidden: true } }],
 ])('is marked as incomplete if %s', async (_, tree) => {
-  expect((await directoryIn(provider('a.One', '10.0.0.1:1'), tree)).isComplete).toBe(false);
+  expect((await directoryIn(provider('a.One', '10.0.0.1:1'), tree)).isPartial).toBe(true);
 });
 
 test('a long list is cut and counted, with work that grows linearly', async () => {

@@ -133,15 +133,15 @@ test('reads each of 50,000 partitions once and watches the topics', async () => 
   const look = new TreeLook(kafkaOf([1, 2, 3], topics));
   const seen = await onlySeen(look);
   expect(factsOf(seen)).toMatchObject({ partitions: '50,000', underReplicated: '1' });
-  expect(look.followed).toEqual(['/brokers/topics']);
+  expect(new Set(look.followed)).toEqual(new Set(['/brokers/topics', '/config/topics']));
   expect(look.asked.size).toBeLessThan(50_400);
 });
 
 test('reports that partitions were not checked if there are too many topics to list', async () => {
-  const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()], { '/brokers/topics': { more: 4_999 } }));
-  expect(sentences(seen)).toEqual([
-    'Kafka has 5,000 topics. That is too many to list, so their partitions were not checked',
-  ]);
+  const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()], { '/brokers/topics': { more: 100_000 } }));
+  expect(sentences(seen)).toEqual(['The console reached its size limit, and did not read /brokers/topics']);
+  const exact = seen.facts.filter(({ isPartial }) => !isPartial).map(({ name }) => name);
+  expect(exact).toEqual(['controller', 'controllerEpoch']);
 });
 
 test('skips damaged values and reports them in a note', async () => {
@@ -159,7 +159,9 @@ test('skips damaged values and reports them in a note', async () => {
 
 test('tolerates unreadable broker settings', async () => {
   const hidden = { '/config/brokers/<default>': { isHidden: true } };
-  expect((await onlySeen(kafkaOf([1, 2, 3], [orders()], hidden))).findings).toEqual([]);
+  const { findings, facts } = await onlySeen(kafkaOf([1, 2, 3], [orders()], hidden));
+  expect(findings).toMatchObject([{ kind: 'unread acl', tone: 'note', path: '/config/brokers/<default>' }]);
+  expect(facts.filter(({ isPartial }) => isPartial)).toEqual([]);
 });
 
 test('detects Kafka and ClickHouse in the same tree', async () => {

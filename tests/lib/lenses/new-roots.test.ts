@@ -9,7 +9,8 @@ import { examples, exampleTree } from '../../support/lens-trees/examples';
 /** As on a server, `pzxid` changes only with the children. These trees only grow. */
 class GrowingLook extends TreeLook {
   override async stats(paths: readonly string[]): Promise<(Stat | null)[]> {
-    return (await super.stats(paths)).map((stat) => stat && { ...stat, pzxid: BigInt(stat.numChildren) });
+    const stats = (await super.stats(paths)) as (Stat | null)[];
+    return stats.map((stat) => stat && { ...stat, pzxid: BigInt(stat.numChildren) });
   }
 }
 

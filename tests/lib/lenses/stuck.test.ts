@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { curator } from '@/lib/lenses/curator';
 import type { Memory } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
+import { Reading } from '@/lib/lenses/reading';
 import {
   factsOf,
   findingOf,
@@ -162,13 +163,8 @@ describe('a service whose znode disappears', () => {
     let memory: Memory | undefined;
     let last: string[] | null = null;
     for (const [tree, minutes] of [[{ ...billing, ...search }, 0] as const, ...rounds]) {
-      const report = await readReport(
-        curator,
-        new TreeLook(tree, minutesAgo(-minutes)),
-        '/services',
-        minutes > 0,
-        memory,
-      );
+      const reading = new Reading(new TreeLook(tree, minutesAgo(-minutes)));
+      const report = await readReport(curator, reading, '/services', { wasSeen: minutes > 0, memory });
       memory = report?.memory;
       last = report && sentences(report);
     }

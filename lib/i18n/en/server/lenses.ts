@@ -1,5 +1,12 @@
 export const lenses = {
-  notRead: 'This could not be read: {why}',
+  notRead: 'This could not be read, because {why}.',
+  atLeast: '≥ {count}',
+  noneRead: 'none in the part that was read',
+  partial: '{value} (partly read)',
+  missedEvents:
+    'The connection was interrupted again. Changes in that time may be missing until the next full reading.',
+  sessionsOff: 'The check for disconnected processes is off, because {why}.',
+  unreadRoot: '{name} may use this znode. The console could not read its data at {root}.',
   partlyRead: 'Only {read, number} of {total, number} were read',
   rootBelow: '{name} stores its data at {root}. Deleting this znode deletes that data too.',
   command: '{next} {line}',

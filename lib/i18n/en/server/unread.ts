@@ -1,7 +1,6 @@
-/** Why the data of an application could not be read. */
+/** Why the data of an application could not be read. Each text follows "because". */
 export const unread = {
-  hidden: 'The console may not read {path}.',
-  tooManyReads: 'This needs more than {max} reads.',
-  disconnected: 'The console has no session with the cluster.',
-  timeout: 'The member did not answer in time.',
+  disconnected: 'the console has no session with the cluster',
+  timeout: 'the member did not answer in time',
+  gone: '{path} does not exist',
 } as const;

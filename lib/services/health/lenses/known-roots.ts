@@ -1,13 +1,14 @@
 import { groupBy } from '@/lib/base/group-by';
 import { lenses } from '@/lib/lenses/all';
 import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
-import type { LensReader } from '@/lib/lenses/lens';
 import { NewRootFinder } from '@/lib/lenses/new-roots';
+import type { LensSource } from '@/lib/lenses/reading';
+import type { Unread } from '@/lib/lenses/unread';
 
 /** The possible roots of a cluster's systems: those of the last scan, and those that appeared since. */
 
-/** The limit for each system. Further roots are counted but not read. */
-export const rootsMax = 1_000;
+/** For each system, because every root has a report in memory. Further roots are counted but not read. */
+export const rootsMax = 5_000;
 /** A false match may be a system that is still creating its znodes, so it is read again after a growing pause. */
 const falseMatchMs = { least: 5_000, most: 120_000 };
 
@@ -17,6 +18,8 @@ export class KnownRoots {
   all: readonly LensRoot[] = [];
   /** The number of roots of each system that has more than `rootsMax`. */
   readonly overLimit = new Map<string, number>();
+  /** The folders that the last scan did not search to their end. */
+  unsearched: readonly Unread[] = [];
   private readonly falseMatches = new Map<string, { readonly at: number; readonly pauseMs: number }>();
   private readonly finder = new NewRootFinder();
   private treeSize: string | null = null;
@@ -29,8 +32,8 @@ export class KnownRoots {
   }
 
   /** Adds the roots that have appeared since the last scan, and returns them. */
-  async check(reader: LensReader): Promise<LensRoot[]> {
-    const found = await this.finder.check(reader, lenses);
+  async check(source: LensSource): Promise<LensRoot[]> {
+    const found = await this.finder.check(source, lenses);
     const known = new Set(this.all.map(keyOf));
     const added = found.filter((root) => !known.has(keyOf(root)) && !this.overLimit.has(root.lens.system));
     if (added.length > 0) this.keep([...this.all, ...added]);
@@ -38,17 +41,18 @@ export class KnownRoots {
   }
 
   /**
-   * `seen` roots stay while they exist: a system without servers may no longer match, just when users need it.
+   * `seen` roots stay until they are known to be gone: a system without servers may no longer match, just when users need it.
    * `remembered` roots stay in any case.
    */
-  async scan(reader: LensReader, seen: readonly LensRoot[], remembered: readonly LensRoot[]): Promise<void> {
+  async scan(source: LensSource, seen: readonly LensRoot[], remembered: readonly LensRoot[]): Promise<void> {
     // A scan skips parts of a large tree, so it could miss what a check finds.
-    const added = await this.check(reader);
-    const { roots, folders } = await findRoots(reader, lenses);
+    const added = await this.check(source);
+    const { roots, folders, unsearched } = await findRoots(source, lenses);
+    this.unsearched = unsearched;
     this.finder.reset(folders);
     const keys = new Set(roots.map(keyOf));
     const others = [...seen, ...added].filter((root) => !keys.has(keyOf(root)));
-    const stats = await reader.stats(others.map(({ path }) => path));
+    const stats = await source.stats(others.map(({ path }) => path));
     this.overLimit.clear();
     this.keep([...roots, ...others.filter((_, index) => (stats[index] ?? null) !== null), ...remembered]);
     const kept = new Set(this.all.map(keyOf));

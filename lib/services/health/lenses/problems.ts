@@ -1,9 +1,15 @@
 import 'server-only';
 import type { System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
 import type { LocalizedText } from '@/lib/lenses/lens';
-import { clusterLenses, type SeenFinding, type SeenRoot } from './rounds';
+import { affects } from '@/lib/lenses/unread';
+import { unreadClause } from '@/lib/lenses/unread-notes';
+import { nodeName, parentPath } from '@/lib/protocol/path';
+import type { SeenFinding } from './open-findings';
+import { clusterLenses } from './rounds';
+import type { SeenRoot } from './seen-root';
 
 /** The lens findings that need action. They become problems of the cluster. */
 
@@ -17,7 +23,13 @@ export interface SystemFinding {
   readonly is: LocalizedText;
   readonly next: LocalizedText;
   readonly command: Command | null;
+  readonly unchecked: SeenFinding['unchecked'];
+  /** The subtrees that it derives from, or null for all of the system. */
+  readonly from: readonly string[] | null;
 }
+
+/** They are stored with an alert. */
+const sourcesMax = 20;
 
 function labelOf({ lens, path, report }: SeenRoot, { is }: SeenFinding): string {
   // Many findings already name their root, by its path or by its title.
@@ -29,11 +41,46 @@ export function systemFindings(cluster: ClusterSettings): SystemFinding[] {
   const roots = clusterLenses.made(cluster.id)?.list() ?? [];
   return roots.flatMap((root) =>
     root.findings.flatMap((finding) => {
-      const { tone, is, next, command, since, seen } = finding;
+      const { tone, is, next, command, since, seen, unchecked } = finding;
       if (tone === 'note') return [];
       const { lens, path } = root;
       const label = labelOf(root, finding);
-      return [{ system: lens.system, label, root: path, tone, since: since ?? seen, is, next, command }];
+      const from = finding.from !== undefined && finding.from.length <= sourcesMax ? finding.from : null;
+      const began = since ?? seen;
+      return [
+        { system: lens.system, label, root: path, tone, since: began, is, next, command, unchecked, from },
+      ];
     }),
   );
+}
+
+function whyRootUnchecked(root: SeenRoot, from: readonly string[] | null): LocalizedText | null {
+  const { path, report, fault, isPending } = root;
+  if (fault !== null || report === null) return fault;
+  const isAffected = affects(report.facts.length === 0 ? undefined : (from ?? undefined));
+  const unread = report.unread.filter((one) => isAffected(one.path));
+  if (unread.length > 0) return unreadClause(path, unread);
+  // A service's znode disappears with its last instance, and only the earlier process remembered it.
+  const gone = from?.find((at) => parentPath(at) === path && report.memory?.has(nodeName(at)) === false);
+  if (gone !== undefined) return localize('unread.gone', { path: gone });
+  return isPending ? localize('whyUnchecked.notYet') : null;
+}
+
+/** For an alert from before a restart: says why the readings since then cannot show that it is over. */
+export function whySystemUnchecked(
+  cluster: ClusterSettings,
+  system: System,
+  from: readonly string[] | null,
+): LocalizedText | null {
+  const lenses = clusterLenses.made(cluster.id);
+  if (lenses?.hasRead !== true) return localize('whyUnchecked.notYet');
+  const own = lenses.list().filter(({ lens }) => lens.system === system);
+  const isAffected = affects(from ?? undefined);
+  const candidates = own.length > 0 ? own : lenses.list().filter(({ isRecognised }) => !isRecognised);
+  const [why = null] = candidates
+    .filter(({ path }) => isAffected(path))
+    .flatMap((root) => whyRootUnchecked(root, from) ?? []);
+  // An ACL may now hide the root from the scan.
+  const hidden = lenses.roots.unsearched.filter(({ path, reason }) => reason === 'acl' && isAffected(path));
+  return why ?? (own.length === 0 && hidden.length > 0 ? localize('whyUnchecked.withheld') : null);
 }

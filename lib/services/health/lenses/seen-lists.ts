@@ -1,11 +1,11 @@
-import { minuteMs } from '@/lib/base/duration';
+import { hourMs } from '@/lib/base/duration';
 import { joinPath } from '@/lib/protocol/path';
 
 /** The lists of children as the lenses last read them. Unlike their cache it outlives a round, so a list can be outdated. */
 
 const namesMax = 300_000;
-/** Twice the longest pause between scans. An older list is no longer visited. */
-const keptMs = 30 * minuteMs;
+/** Twice the longest pause between rounds. An older list is no longer visited. */
+const keptMs = 2 * hourMs;
 
 export class SeenLists {
   private readonly lists = new Map<string, { readonly names: readonly string[]; readonly at: number }>();
@@ -26,6 +26,10 @@ export class SeenLists {
 
   sweep(now: number): void {
     for (const [path, { at }] of this.lists) if (Math.abs(now - at) > keptMs) this.forget(path);
+  }
+
+  namesOf(path: string): readonly string[] {
+    return this.lists.get(path)?.names ?? [];
   }
 
   entries(): [path: string, names: readonly string[]][] {

@@ -2,28 +2,35 @@ import 'server-only';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { LensCell, LensesResponse, LensNames, LensReport, SuggestedCommand } from '@/lib/api/lenses';
+import { groupBy } from '@/lib/base/group-by';
 import { inLanguage } from '@/lib/base/localized-text';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
 import type { Cell, LensText } from '@/lib/lenses/lens';
+import type { ReadReport } from '@/lib/lenses/read-report';
+import type { Unread } from '@/lib/lenses/unread';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { currentPermissions } from '@/lib/services/core/access/decide';
+import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { rootsMax } from './known-roots';
-import { clusterLenses, type SeenFinding, type SeenRoot } from './rounds';
+import type { SeenFinding } from './open-findings';
+import { clusterLenses } from './rounds';
+import type { SeenRoot } from './seen-root';
+import { reachableRoots, visibleRoots } from './visible-roots';
 
-/** A lens report covers the whole subtree of its root, so the caller needs permission to read all of it. */
+/** The replies about the systems of a cluster, in the caller's language. */
 
 /** The first request may arrive before the first round has finished. */
 const readyMs = 25_000;
 /** A longer scan goes on after the response. */
 const scanMs = 10_000;
 const namesMax = 5_000;
+const unreadPathsMax = 10;
 
 /** An empty list would wrongly suggest that there is no system. */
-export async function requireRead(cluster: ClusterSettings): Promise<void> {
+async function requireRead(cluster: ClusterSettings): Promise<void> {
   if (await clusterLenses(cluster).ready(readyMs)) return;
   throw new ApiError(
     'DISCONNECTED',
@@ -31,24 +38,35 @@ export async function requireRead(cluster: ClusterSettings): Promise<void> {
   );
 }
 
+/** Returns the part of a system that the caller may read. Without any, the caller does not learn whether it exists. */
+export async function visibleRootAt(
+  cluster: ClusterSettings,
+  root: string,
+  system: string | undefined,
+): Promise<SeenRoot | undefined> {
+  const requireWhole = (): void => requirePermission(cluster, 'read', { below: [root] });
+  if (!currentPermissions(cluster.id).leads('read', root)) requireWhole();
+  await requireRead(cluster);
+  const [seen] = await visibleRoots(
+    cluster,
+    ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
+  );
+  if (seen === undefined) requireWhole();
+  return seen;
+}
+
 const textIn = (locale: Locale, text: LensText): string =>
   typeof text === 'string' ? text : inLanguage(text, locale);
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
-export const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
-  tones[left.tone] - tones[right.tone];
-
-export const visibleRoots = (cluster: ClusterSettings, access: ClusterPermissions): SeenRoot[] =>
-  clusterLenses(cluster)
-    .list()
-    .filter(({ path }) => access.below('read', path));
+const worstFirst = (left: SeenFinding, right: SeenFinding): number => tones[left.tone] - tones[right.tone];
 
 /** Uses the last scan. Scans pause while a cluster has no application and no viewer, so a viewer resumes them. */
 export function applicationCount(cluster: ClusterSettings): number {
   const lenses = clusterLenses.made(cluster.id);
   if (lenses === undefined) return 0;
   if (clusterSession(cluster).isHeld) lenses.start();
-  return visibleRoots(cluster, currentPermissions(cluster.id)).length;
+  return reachableRoots(cluster).length;
 }
 
 export const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
@@ -66,12 +84,47 @@ function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensRe
     since: finding.since,
     ...commandIn(locale, finding.command),
     path: finding.path,
+    unchecked: finding.unchecked ?? undefined,
   }));
   return [...failed, ...found];
 }
 
+/** A partial count is only a lower bound, and a lower bound of zero is no count. */
+function valueOf({ value, isPartial }: ReadReport['facts'][number], locale: Locale): string {
+  const text = textIn(locale, value);
+  if (!isPartial || text === '' || text.startsWith('≥')) return text;
+  // A name or an id is a plain string.
+  if (typeof value === 'string' || !/^[\d,]+$/.test(text))
+    return textIn(locale, localize('lenses.partial', { value: text }));
+  return textIn(
+    locale,
+    text === '0' ? localize('lenses.noneRead') : localize('lenses.atLeast', { count: text }),
+  );
+}
+
+const factsOf = ({ report }: SeenRoot, locale: Locale): LensReport['facts'] =>
+  (report?.facts ?? []).map((fact) => ({
+    name: fact.name,
+    label: textIn(locale, fact.label),
+    value: valueOf(fact, locale),
+    path: fact.path ?? null,
+    since: fact.since,
+    isPartial: fact.isPartial,
+  }));
+
+const unreadView = (unread: readonly Unread[]): LensReport['unread'] =>
+  [...groupBy(unread, ({ reason }) => reason)].map(([reason, own]) => {
+    const paths = reason === 'role' ? [] : own.map(({ path }) => path).sort();
+    return { reason, count: reason === 'role' ? null : own.length, paths: paths.slice(0, unreadPathsMax) };
+  });
+
+function coverageOf({ report, fault, isPending }: SeenRoot) {
+  const unread = unreadView(report?.unread ?? []);
+  return { isPending, hasFailed: fault !== null, unread };
+}
+
 /** Adds one note for each system that has too many roots to read. */
-function unread(
+function overLimit(
   cluster: ClusterSettings,
   access: ClusterPermissions,
   locale: Locale,
@@ -80,7 +133,8 @@ function unread(
   return [...clusterLenses(cluster).roots.overLimit].map(([system, total]) => {
     const text = textIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
     const findings = [{ tone: 'note' as const, text, since: null, ...noCommand }];
-    return { system, root: '/', facts: [], findings, isPending: false };
+    const unread = [{ reason: 'limit' as const, count: total - rootsMax, paths: [] }];
+    return { system, root: '/', facts: [], findings, isPending: false, hasFailed: false, unread };
   });
 }
 
@@ -92,19 +146,16 @@ export async function listLenses(
   await requireRead(cluster);
   if (scans) await clusterLenses(cluster).scan(scanMs);
   const access = currentPermissions(cluster.id);
-  const known = visibleRoots(cluster, access).map((root) => ({
+  const known = (await visibleRoots(cluster)).map((root) => ({
     system: root.lens.system,
     root: root.path,
-    facts: (root.report?.facts ?? []).map(({ name, label, value, since }) => ({
-      name,
-      since,
-      label: textIn(locale, label),
-      value: textIn(locale, value),
-    })),
+    facts: factsOf(root, locale).map(({ path: _, ...fact }) => fact),
     findings: findingsOf(root, locale),
-    isPending: root.isPending,
+    ...coverageOf(root),
   }));
-  return { lenses: [...known, ...unread(cluster, access, locale)], ...clusterLenses(cluster).scanState };
+  const { roots, scanState } = clusterLenses(cluster);
+  const unsearched = unreadView(roots.unsearched.filter(({ path }) => access.at('read', path)));
+  return { lenses: [...known, ...overLimit(cluster, access, locale)], unsearched, ...scanState };
 }
 
 export async function lensReportOf(
@@ -112,11 +163,8 @@ export async function lensReportOf(
   { system, path: root }: { readonly system?: string | undefined; readonly path: string },
   locale: Locale,
 ): Promise<LensReport> {
-  await requireRead(cluster);
   const access = currentPermissions(cluster.id);
-  const seen = visibleRoots(cluster, access).find(
-    ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
-  );
+  const seen = await visibleRootAt(cluster, root, system);
   if (seen === undefined)
     throw new ApiError('NO_NODE', `No such application was found at ${root}.`, { path: root });
   const { lens, path, report, at } = seen;
@@ -132,33 +180,30 @@ export async function lensReportOf(
     root: path,
     title: report?.title ?? path,
     readAt: at,
-    isPending: seen.isPending,
-    facts: (report?.facts ?? []).map((fact) => ({
-      name: fact.name,
-      label: textIn(locale, fact.label),
-      value: textIn(locale, fact.value),
-      path: fact.path ?? null,
-      since: fact.since,
-    })),
+    ...coverageOf(seen),
+    caveats: seen.caveats.map((text) => textIn(locale, text)),
+    facts: factsOf(seen, locale),
     findings: findingsOf(seen, locale),
-    tables: (report?.tables ?? []).map(({ name, label, columns, rows, total }) => ({
+    tables: (report?.tables ?? []).map(({ name, label, columns, rows, total, isPartial }) => ({
       name,
       label: textIn(locale, label),
       columns: columns.map((column) => textIn(locale, column)),
       rows: rows.map((row) => row.map(cellOf)),
       total,
+      isPartial,
     })),
   };
 }
 
-export function lensNamesOf(cluster: ClusterSettings): LensNames {
-  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
-  const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
-  return { names: Object.fromEntries(names.slice(0, namesMax)) };
+export async function lensNamesOf(cluster: ClusterSettings): Promise<LensNames> {
+  const names = (await visibleRoots(cluster)).flatMap(({ report }) => [...(report?.names ?? [])]);
+  const total = names.length > namesMax ? names.length : undefined;
+  return { names: Object.fromEntries(names.slice(0, namesMax)), total };
 }
 
-/** Returns a function that looks up a znode's label in the last reports. */
+/** Returns a function that looks up a znode's label in the last reports. A label can derive from any znode of its root. */
 export function lensLabels(cluster: ClusterSettings): (path: string) => string | undefined {
-  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
+  const access = currentPermissions(cluster.id);
+  const roots = reachableRoots(cluster).filter(({ path }) => access.below('read', path));
   return (path) => roots.find(({ report }) => report?.names?.has(path))?.report?.names?.get(path);
 }

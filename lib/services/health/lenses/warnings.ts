@@ -9,9 +9,9 @@ import type { Locale } from '@/lib/i18n/locale';
 import { localize } from '@/lib/i18n/localize';
 import type { Warning } from '@/lib/lenses/lens';
 import { isDescendant, isWithin } from '@/lib/protocol/path';
-import { currentPermissions } from '@/lib/services/core/access/decide';
-import type { SeenRoot } from './rounds';
-import { commandIn, visibleRoots } from './views';
+import type { SeenRoot } from './seen-root';
+import { commandIn } from './views';
+import { visibleRoots } from './visible-roots';
 
 /** Says how writes affect the applications that use their znodes. */
 
@@ -22,7 +22,7 @@ export interface PathWrite {
   readonly path: string;
 }
 
-type Kind = Warning | 'rootBelow' | 'aclUsed';
+type Kind = Warning | 'rootBelow' | 'aclUsed' | 'unreadRoot';
 
 const warningsMax = 5;
 
@@ -36,6 +36,9 @@ function appliesTo(warning: Warning, path: string): boolean {
 /** The most specific warning comes first in a report. */
 function kindOf({ path: root, report }: SeenRoot, { op, path }: PathWrite): Kind | undefined {
   const own = report?.warnings.find((warning) => appliesTo(warning, path));
+  // A root at `/` shares the tree with everything else.
+  const isUnread = (report?.facts.length ?? 0) === 0 && root !== '/' && isWithin(path, root);
+  if (isUnread && op === 'delete') return 'unreadRoot';
   if (op === 'acl') return own && 'aclUsed';
   if (op !== 'delete') return op === 'set' || (op === 'create' && own?.coversCreates) ? own : undefined;
   // The root also gets the warning of a system that uses the root itself.
@@ -51,7 +54,7 @@ function warningOf(
   const own: Omit<Warning, 'at'> =
     typeof kind === 'string'
       ? {
-          tone: kind === 'aclUsed' ? 'warn' : 'danger',
+          tone: kind === 'rootBelow' ? 'danger' : 'warn',
           text: localize(`lenses.${kind}`, { name, root }),
           command: null,
         }
@@ -66,7 +69,7 @@ export async function lensWarningsOf(
   locale: Locale,
   signal?: AbortSignal,
 ): Promise<LensWarnings> {
-  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
+  const roots = await visibleRoots(cluster);
   // Two topmost paths are enough to know that no command fits all of them.
   const found = new Map(roots.map((root) => [root, new Map<Kind, string[]>()]));
   const slice = new TimeSlice();

@@ -1,18 +1,21 @@
 import 'server-only';
-import { ZxidTimes } from '@/lib/lenses/zxid-times';
-import { HiddenZnodeError } from '@/lib/lenses/hidden';
-import { listMax, type Znode } from '@/lib/lenses/lens';
+import { isConnectionFault } from '@/lib/client/faults';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isSameStat } from '@/lib/data/subtree/kept-znodes';
+import { Pacer } from '@/lib/data/subtree/pace';
+import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import type { Znode } from '@/lib/lenses/lens';
+import { Unread } from '@/lib/lenses/unread';
+import { ZxidTimes } from '@/lib/lenses/zxid-times';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isWithin, parentPath } from '@/lib/protocol/path';
-import { Pacer } from '@/lib/data/subtree/pace';
 import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
-import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
-import type { TreeSource } from '@/lib/data/subtree/source';
 import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
-import { clock } from '@/lib/config/clock';
+import { PathCache } from './path-cache';
 import { SeenLists } from './seen-lists';
 
 /**
@@ -23,30 +26,42 @@ import { SeenLists } from './seen-lists';
 
 /** Leaves time for plans and searches, and for the console's other work. */
 const readsPerSecond = 4_000;
-const batchSize = 200;
-const cachedMax = 300_000;
+/** A list arrives in one reply, whose size is unknown before. No Java client can read a longer one by default. */
+export const listMax = 100_000;
+/** A large reply costs as much as one read for each part of this size. */
+const bytesPerRead = 2_048;
 
-type PathCache<T> = Map<string, Promise<T>>;
-/** Returns one result for each path. An error concerns only that path. */
-type ReadAll<T> = (tree: TreeSource, paths: readonly string[]) => Promise<(T | HiddenZnodeError)[]>;
+interface List {
+  /** The list is current while its znode has this Stat. */
+  readonly stat: Stat;
+  readonly names: Promise<readonly string[] | Unread>;
+}
+
+const noNames: readonly string[] = [];
 
 export class LensZnodeCache {
   /** Reads since the console started, including those that `KeptTree` answered. */
   requests = 0;
+  /** The reads that delay the next round. */
+  cost = 0;
+  /** While it is set, reads below the watches cost nothing, because they happen once and not in each round. */
+  isFilling = false;
   zxidTimes = new ZxidTimes();
   readonly seenLists = new SeenLists();
-  private readonly values: PathCache<Znode | null> = new Map();
-  private readonly statCache: PathCache<Stat | null> = new Map();
-  private readonly lists: PathCache<readonly string[]> = new Map();
+  /** The subtrees whose changes are reported through `changed`. */
+  readonly watched = new Set<string>();
+  private readonly values = new PathCache((paths) => this.readValues(paths));
+  private readonly statCache = new PathCache((paths) => this.readStats(paths));
+  private readonly lists = new Map<string, List>();
+  /** The number of children of each list whose reply was too large. Another attempt would close the connection again. */
+  private readonly tooLarge = new Map<string, number>();
   private readonly pace = new Pacer(readsPerSecond);
   /** A watch event can be newer than the version that a round began with. */
-  private readonly kept = new KeptTree((path) => !this.watched.some((top) => isWithin(path, top)));
+  private readonly kept = new KeptTree((path) => !this.isWatched(path));
   private readonly trees = new OpenTrees(
     () => this.isStopped(),
     (cluster, cancelled) => this.kept.open(cluster, cancelled),
   );
-  /** The subtrees whose changes are reported through `changed`. */
-  readonly watched: string[] = [];
   /** Entries from the recorder's copy can be older than a watch event that has already arrived. */
   private hasCopied = false;
   private isInRound = false;
@@ -56,13 +71,18 @@ export class LensZnodeCache {
     private readonly isStopped: () => boolean,
   ) {}
 
+  /** The number of Stats and values. */
+  get size(): number {
+    return this.values.size + this.statCache.size;
+  }
+
   /** Call this before the first read of a round. */
   beginRound(): void {
     this.isInRound = true;
   }
 
   /** Names the part of the round that reads next, so that the znodes that it read last time are compared together. */
-  beginPass(kind: 'scan' | 'check' | 'reports' | 'newRoots'): void {
+  beginPass(kind: 'scan' | 'check' | 'reports' | 'newRoots' | 'watchedRoots'): void {
     this.kept.beginPass(kind);
   }
 
@@ -75,111 +95,137 @@ export class LensZnodeCache {
   }
 
   changed(path: string): void {
-    this.values.delete(path);
-    this.statCache.delete(path);
-    this.lists.delete(path);
-    if (path === '/') return;
-    const parent = parentPath(path);
     // The parent's cached value includes a Stat, which is now stale too.
-    this.values.delete(parent);
-    this.statCache.delete(parent);
-    this.lists.delete(parent);
-  }
-
-  /** Evicts everything outside these subtrees. */
-  keepOnly(tops: readonly string[]): void {
-    if (tops.length === 0 || this.hasCopied || this.values.size + this.statCache.size > cachedMax) {
-      this.hasCopied = false;
-      this.zxidTimes = new ZxidTimes();
-      for (const cache of [this.values, this.statCache, this.lists]) cache.clear();
-      return;
+    for (const stale of path === '/' ? [path] : [path, parentPath(path)]) {
+      this.values.evict(stale);
+      this.statCache.evict(stale);
     }
-    for (const cache of [this.values, this.statCache, this.lists])
-      for (const path of cache.keys()) if (!tops.some((top) => isWithin(path, top))) cache.delete(path);
+    this.lists.delete(path);
   }
 
-  znodes(paths: readonly string[]): Promise<(Znode | null)[]> {
-    const masked = paths.find((path) => isMaskedByUser(this.cluster.id, path));
-    if (masked !== undefined) return Promise.reject(new HiddenZnodeError(masked));
-    return this.read(paths, this.values, async (tree, part) =>
-      (await readZnodes(tree, part, { data: true })).map((node) => {
-        if (node === null) return null;
-        const { path, data, stat, readable } = node;
-        if (!readable || stat === null) return new HiddenZnodeError(path);
-        this.zxidTimes.record(stat);
-        // The value is a view of a whole batch, which the cache must not keep alive.
-        return { path, data: new Uint8Array(data ?? []), stat };
-      }),
-    );
+  /** Evicts the Stats and values in a subtree. Its lists stay, because their new Stats show whether they are current. */
+  evictBelow(top: string): void {
+    for (const cache of [this.values, this.statCache]) cache.evictSome((path) => isWithin(path, top));
   }
 
-  stats(paths: readonly string[]): Promise<(Stat | null)[]> {
-    return this.read(paths, this.statCache, async (tree, part) =>
-      (await readZnodeStats(tree, part)).map((stat, at) => {
-        if (stat === 'hidden') return new HiddenZnodeError(part[at]!);
-        if (stat !== null) this.zxidTimes.record(stat);
-        return stat;
-      }),
-    );
+  /** Evicts everything that no watch keeps current. Returns true if that was all of it. */
+  evictUnwatched(): boolean {
+    const isAll = this.watched.size === 0 || this.hasCopied;
+    this.hasCopied = false;
+    if (isAll) this.zxidTimes = new ZxidTimes();
+    // A round begins with the root's Stat, which must reach a member.
+    const isStale = (path: string): boolean => isAll || path === '/' || !this.isWatched(path);
+    for (const cache of [this.values, this.statCache]) cache.evictSome(isStale);
+    for (const path of this.lists.keys()) if (isStale(path)) this.lists.delete(path);
+    return isAll;
   }
 
-  /** Returns null if the list is too long to read. */
-  async children(path: string): Promise<readonly string[] | null> {
-    try {
-      const names = await this.list(path);
-      this.seenLists.note(path, names ?? [], clock.now());
-      return names;
-    } catch (error) {
-      if (error instanceof HiddenZnodeError) this.seenLists.note(path, [], clock.now());
-      throw error;
+  /** Evicts about this many of the oldest Stats and values, and as many that an ACL refused. */
+  evictOldest(count: number, refused: number): void {
+    const { size } = this;
+    for (const cache of [this.values, this.statCache]) {
+      const share = cache.size / Math.max(1, size);
+      cache.evictSome((_, answer) => answer instanceof Unread, refused);
+      cache.evictSome(() => true, Math.ceil(count * share));
     }
   }
 
-  private async list(path: string): Promise<readonly string[] | null> {
-    const [stat = null] = await this.stats([path]);
-    if (stat === null || stat.numChildren === 0) return [];
-    if (stat.numChildren > listMax) return null;
-    const [names = []] = await this.read([path], this.lists, async (tree) => {
-      try {
-        return [((await tree.children(path)) ?? []).toSorted()];
-      } catch (error) {
-        throw isKeeperError(error, 'NOAUTH') ? new HiddenZnodeError(path) : error;
-      }
-    });
+  async znodes(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
+    const masked = paths.filter((path) => isMaskedByUser(this.cluster.id, path));
+    this.kept.noteUse(paths);
+    if (masked.length === 0) return this.values.read(paths);
+    // A mask hides the value, but not whether the znode exists.
+    const stats = await this.stats(masked);
+    const answers = new Map<string, Znode | null | Unread>(
+      masked.map((path, index) => [path, stats[index] === null ? null : new Unread(path, 'mask')]),
+    );
+    const others = paths.filter((path) => !answers.has(path));
+    (await this.values.read(others)).forEach((answer, index) => answers.set(others[index]!, answer));
+    return paths.map((path) => answers.get(path) ?? null);
+  }
+
+  stats(paths: readonly string[]): Promise<(Stat | null | Unread)[]> {
+    this.kept.noteUse(paths);
+    return this.statCache.read(paths);
+  }
+
+  async children(path: string): Promise<readonly string[] | Unread> {
+    const names = await this.list(path);
+    this.seenLists.note(path, names instanceof Unread ? noNames : names, clock.now());
     return names;
   }
 
-  /** Reads each path once for all callers. Failures are not cached. */
-  private async read<T>(paths: readonly string[], cache: PathCache<T>, readAll: ReadAll<T>): Promise<T[]> {
-    const answers: Promise<T>[] = [];
-    for (let from = 0; from < paths.length; from += batchSize) {
-      const part = paths.slice(from, from + batchSize);
-      this.kept.noteUse(part);
-      const missing = [...new Set(part.filter((path) => !cache.has(path)))];
-      const batch = this.readBatch(missing, readAll);
-      missing.forEach((path, at) => {
-        const answer = batch.then((results) => {
-          const result = results[at] as T | HiddenZnodeError;
-          if (result instanceof HiddenZnodeError) throw result;
-          return result;
-        });
-        cache.set(path, answer);
-        answer.catch(() => cache.delete(path));
-      });
-      for (const path of part) answers.push(cache.get(path)!);
-      await batch;
-    }
-    return Promise.all(answers);
+  private isWatched(path: string): boolean {
+    for (const top of this.watched) if (isWithin(path, top)) return true;
+    return false;
   }
 
-  private async readBatch<T>(paths: readonly string[], readAll: ReadAll<T>): ReturnType<ReadAll<T>> {
-    if (paths.length === 0) return [];
+  private async list(path: string): Promise<readonly string[] | Unread> {
+    const [stat = null] = await this.stats([path]);
+    if (stat instanceof Unread) return stat;
+    if (stat === null || stat.numChildren === 0) {
+      this.lists.delete(path);
+      return noNames;
+    }
+    if (stat.numChildren > listMax || stat.numChildren >= (this.tooLarge.get(path) ?? Infinity) / 2)
+      return new Unread(path, 'limit');
+    const known = this.lists.get(path);
+    if (known !== undefined && isSameStat(known.stat, stat)) return known.names;
+    const names = this.readList(path, stat);
+    this.lists.set(path, { stat, names });
+    names.catch(() => this.lists.delete(path));
+    return names;
+  }
+
+  private async readList(path: string, { numChildren }: Stat): Promise<readonly string[] | Unread> {
+    const tree = await this.treeFor([path]);
+    try {
+      const names = ((await tree.children(path)) ?? noNames).toSorted();
+      this.spend(path, names.reduce((sum, name) => sum + name.length, 0) / bytesPerRead);
+      return names;
+    } catch (error) {
+      if (isKeeperError(error, 'NOAUTH')) return new Unread(path, 'acl');
+      if (!isConnectionFault(error, 'tooLarge')) throw error;
+      this.tooLarge.set(path, numChildren);
+      return new Unread(path, 'limit');
+    }
+  }
+
+  private async readValues(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
+    const nodes = await readZnodes(await this.treeFor(paths), paths, { data: true });
+    return nodes.map((node) => {
+      if (node === null) return null;
+      const { path, data, stat, readable } = node;
+      if (!readable || stat === null) return new Unread(path, 'acl');
+      this.zxidTimes.record(stat);
+      this.spend(path, Math.floor(stat.dataLength / bytesPerRead));
+      // The value is a view of a whole batch, which the cache must not keep alive.
+      return { path, data: new Uint8Array(data ?? []), stat };
+    });
+  }
+
+  private async readStats(paths: readonly string[]): Promise<(Stat | null | Unread)[]> {
+    const stats = await readZnodeStats(await this.treeFor(paths), paths);
+    return stats.map((stat, at) => {
+      if (stat === 'hidden') return new Unread(paths[at]!, 'acl');
+      if (stat !== null) this.zxidTimes.record(stat);
+      return stat;
+    });
+  }
+
+  private spend(path: string, reads: number): void {
+    if (!(this.isFilling && this.isWatched(path))) this.cost += reads;
+  }
+
+  /** Returns the round's tree when the pace allows these reads. */
+  private async treeFor(paths: readonly string[]): Promise<TreeSource> {
     this.requests += paths.length;
+    for (const path of paths) this.spend(path, 1);
     await this.pace.wait(paths.length);
     // A lens that has failed may leave reads behind, which must not open a tree that nobody closes.
     if (!this.isInRound) throw new Error('The round has ended.');
     const tree = await this.trees.of(this.cluster);
     this.hasCopied ||= tree.origin.source === 'recorder';
-    return readAll(tree, paths);
+    return tree;
   }
 }

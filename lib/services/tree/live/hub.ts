@@ -123,10 +123,15 @@ export class LiveHub {
     if (kind !== undefined) this.coalescer.push(event.path, kind, event.zxid);
   }
 
-  /** Watches a subtree for background work. The caller must hold the session. False if members cannot watch it. */
-  async follow(path: string, follower: Follower): Promise<boolean> {
+  /** Watches a subtree for background work. The caller must hold the session. */
+  async follow(path: string, follower: Follower): Promise<void> {
     this.followers.add(follower);
-    return (await this.upstream.subscribe({ path, mode: 'subtree' }).state).active;
+    await this.upstream.subscribe({ path, mode: 'subtree' }).state;
+  }
+
+  /** False if the members cannot watch a subtree. */
+  isFollowing(path: string): boolean {
+    return this.upstream.stateOf({ path, mode: 'subtree' }).active;
   }
 
   private async readStat(path: string): Promise<Stat | null> {

@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { LensesResponse, LensWarnings } from '@/lib/api/lenses';
-import { unread } from '@/lib/i18n/zh-CN/server/unread';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { cluster } from '../../../support/console-host';
@@ -12,7 +11,7 @@ import { asUser, loginWith } from '../../../support/people';
 import { askRoute, routes } from '../../../support/routes';
 import { serviceScene, type ServiceScene } from '../../../support/service-scene';
 
-/** Lenses on a real server. Roots are found, read, and shown only to users who may read their whole subtree. */
+/** Lenses on a real server. Roots are found, read, and shown as far as the user may read them. */
 
 const table = '/clickhouse/tables/01/hits';
 /** The console may not read this table's definition. */
@@ -69,7 +68,10 @@ describe('existing systems', () => {
     ]);
     const [kafka, failed, clickhouse] = lenses;
     expect(failed!.findings).toMatchObject([
-      { tone: 'note', text: `This could not be read: The console may not read ${closed}/metadata.` },
+      {
+        tone: 'note',
+        text: `An ACL does not let the console read ${closed}/metadata. The figures and findings cover only the rest.`,
+      },
     ]);
     expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });
     expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
@@ -78,14 +80,18 @@ describe('existing systems', () => {
     expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
     const [chinese, hidden] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
     expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
-    expect(hidden!.findings[0]!.text).toContain(unread.hidden.replace('{path}', `${closed}/metadata`));
+    expect(hidden!.findings[0]!.text).toContain(`ACL 不允许控制台读取 ${closed}/metadata`);
   });
 
-  test('shows a system only to users who may read all of it', async () => {
+  test('shows a system as far as the user may read it', async () => {
     expect((await lensesFor('ann')).map(({ system }) => system)).toEqual(['clickhouse', 'clickhouse']);
-    expect(await lensesFor('bob')).toEqual([]);
-    expect(await ask('lenses/names', 'bob')).toEqual({ names: {} });
-    expect(await ask('lenses/warnings', 'bob', 'path=/brokers/ids/1')).toEqual({ warnings: [] });
+    const [kafka, ...others] = await lensesFor('bob');
+    expect(others).toEqual([]);
+    expect(kafka!.unread).toEqual([{ reason: 'role', count: null, paths: [] }]);
+    expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
+    expect(kafka!.facts.map(({ name }) => name)).not.toContain('controller');
+    expect(await ask('lenses/names', 'ann')).not.toHaveProperty(['names', '/brokers/ids/1']);
+    expect(await ask('lenses/warnings', 'ann', 'path=/brokers/ids/1')).toEqual({ warnings: [] });
     const { warnings } = await ask<LensWarnings>('lenses/warnings', 'operator', 'path=/brokers/ids/1');
     expect(warnings).toMatchObject([{ system: 'kafka', tone: 'danger' }]);
   });

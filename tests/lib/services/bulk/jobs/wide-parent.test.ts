@@ -9,6 +9,7 @@ import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withTree } from '@/lib/services/core/trees/source';
 import { runCheck } from '@/lib/services/health/checks/rounds';
+import type { Znode } from '@/lib/lenses/lens';
 import { LensZnodeCache } from '@/lib/services/health/lenses/znode-cache';
 import { setRecorder } from '@/lib/services/history/recorder/control';
 import { leafName, startLeader, writeLargeTree } from '../../../../bench/large-tree';
@@ -109,7 +110,14 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
     const [names, [znode]] = await Promise.all([cache.children('/small'), cache.znodes(['/small/a'])]);
     cache.endRound();
     const listed = (await page(10_000)).body;
-    return { read, moved, wrong: checked.wrong, names, value: Buffer.from(znode!.data).toString(), listed };
+    return {
+      read,
+      moved,
+      wrong: checked.wrong,
+      names,
+      value: Buffer.from((znode as Znode).data).toString(),
+      listed,
+    };
   };
   // The console reads the member if the recorder is behind, or silent for a second (docs/use/recorder.md).
   await expect.poll(work, patiently).toMatchObject({

@@ -5,7 +5,7 @@ import { registryListingOf } from '@/lib/services/health/lenses/registry';
 export const GET = clusterGet(
   {
     permission: 'read',
-    where: ({ query }) => ({ below: [query.path] }),
+    where: 'somewhere',
     query: registryQuery,
     reply: registryListing,
   },

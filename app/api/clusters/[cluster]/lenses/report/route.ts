@@ -6,7 +6,7 @@ import { lensReportOf } from '@/lib/services/health/lenses/views';
 export const GET = clusterGet(
   {
     permission: 'read',
-    where: ({ query }) => ({ below: [query.path] }),
+    where: 'somewhere',
     query: lensQuery,
     reply: lensReport,
   },

@@ -1,0 +1,118 @@
+import { uncheckedMs } from '@/lib/base/unchecked';
+import { say, type Finding, type LocalizedText } from '@/lib/lenses/lens';
+import type { ReadReport } from '@/lib/lenses/read-report';
+import { affects, type Unread } from '@/lib/lenses/unread';
+import { unreadClause } from '@/lib/lenses/unread-notes';
+
+/**
+ * Follows the findings of one root from reading to reading. A finding ends only if a reading shows that: each of its
+ * sources that was read while it was open is still read. Otherwise it stays open as unchecked, for a day. Pure.
+ */
+
+/** A requested scan can follow a round at once, and must not confirm a transient finding. */
+const briefMs = 3_000;
+
+export interface SeenFinding extends Omit<Finding, 'since'> {
+  /** When it began, according to the znodes, or else when it appeared between two rounds. */
+  readonly since: number | null;
+  /** When the console first found it. */
+  readonly seen: number;
+  readonly unchecked: { readonly since: number; readonly why: LocalizedText } | null;
+}
+
+interface Open {
+  /** As the last reading that had it showed it. */
+  finding: Finding;
+  readonly seen: number;
+  /** It was not there at the first reading. */
+  readonly isNew: boolean;
+  isConfirmed: boolean;
+  /** Its sources that became unread, and the finding as it was before. */
+  doubt: { readonly finding: Finding; readonly unread: readonly Unread[] } | null;
+  uncheckedSince: number | null;
+}
+
+/** The earlier advice may be outdated, and its command could do harm. */
+const uncheckedNext = say(
+  'It may have ended. Check that with the application’s own tools.',
+  '问题可能已经消失。请用应用自带的工具确认。',
+);
+
+/** Returns the unread znodes that still hide a part of what `earlier` hid. */
+function stillUnread(earlier: readonly Unread[], now: ReadonlyMap<string, Unread>): Unread[] {
+  const same = earlier.flatMap(({ path }) => now.get(path) ?? []);
+  if (same.length > 0 || earlier.length === 0) return same;
+  const isAffected = affects(earlier.map(({ path }) => path));
+  return [...now.values()].filter(({ path }) => isAffected(path));
+}
+
+export class OpenFindings {
+  private readonly open = new Map<string, Open>();
+  /** At the last reading. Null before the first one. */
+  private unread: ReadonlyMap<string, Unread> | null = null;
+
+  constructor(private readonly root: string) {}
+
+  /** Leaves out a transient finding that has only just appeared. */
+  read({ facts, findings, unread }: ReadReport, now: number): SeenFinding[] {
+    if (facts.length === 0) {
+      const notes = findings.map((note) => ({ ...note, seen: now, unchecked: null }));
+      return [...this.fail(unreadClause(this.root, unread), now), ...notes];
+    }
+    const before = this.unread;
+    this.unread = new Map(unread.map((one) => [one.path, one]));
+    const added = unread.filter(({ path }) => before?.has(path) !== true);
+    for (const open of this.open.values()) this.updateDoubt(open, added, this.unread);
+    const found = findings.flatMap((finding) => this.confirm(finding, now, before !== null) ?? []);
+    const kinds = new Set(findings.map(({ kind }) => kind));
+    const unchecked = [...this.open].flatMap(([kind, open]) => {
+      if (kinds.has(kind)) return [];
+      const why = open.doubt && unreadClause(this.root, open.doubt.unread);
+      return this.keep(open, open.doubt?.finding ?? open.finding, why, now) ?? [];
+    });
+    return [...found, ...unchecked];
+  }
+
+  /** The root could not be read at all. */
+  fail(why: LocalizedText, now: number): SeenFinding[] {
+    return [...this.open.values()].flatMap((open) => this.keep(open, open.finding, why, now) ?? []);
+  }
+
+  private updateDoubt(open: Open, added: readonly Unread[], all: ReadonlyMap<string, Unread>): void {
+    const kept = stillUnread(open.doubt?.unread ?? [], all);
+    const finding = kept.length > 0 ? open.doubt!.finding : open.finding;
+    const isAffected = affects(open.finding.from);
+    const unread = [...new Set([...kept, ...added.filter(({ path }) => isAffected(path))])];
+    open.doubt = unread.length === 0 ? null : { finding, unread };
+  }
+
+  private confirm(finding: Finding, now: number, isNew: boolean): SeenFinding | null {
+    const open = this.open.get(finding.kind) ?? {
+      finding,
+      seen: now,
+      isNew,
+      isConfirmed: false,
+      doubt: null,
+      uncheckedSince: null,
+    };
+    this.open.set(finding.kind, open);
+    open.finding = finding;
+    open.uncheckedSince = null;
+    open.isConfirmed ||= finding.isBrief !== true || now < open.seen || now - open.seen >= briefMs;
+    return open.isConfirmed ? this.seenOf(open, finding) : null;
+  }
+
+  /** Keeps a finding that this reading did not show, if there is a reason why it could not. */
+  private keep(open: Open, finding: Finding, why: LocalizedText | null, now: number): SeenFinding | null {
+    const since = Math.min(now, open.uncheckedSince ?? now);
+    open.uncheckedSince = since;
+    if (why !== null && open.isConfirmed && finding.tone !== 'note' && now - since < uncheckedMs)
+      return { ...this.seenOf(open, finding), next: uncheckedNext, command: null, unchecked: { since, why } };
+    this.open.delete(finding.kind);
+    return null;
+  }
+
+  private seenOf({ seen, isNew }: Open, finding: Finding): SeenFinding {
+    return { ...finding, since: finding.since ?? (isNew ? seen : null), seen, unchecked: null };
+  }
+}
