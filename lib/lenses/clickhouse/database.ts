@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type Report } from '../lens';
+import { exactly } from '../listing';
 import { numberOf, utf8Text } from '../values';
 import { figure, listSome, shorten } from '../phrases';
 
@@ -14,9 +15,9 @@ async function inactiveFindings(
   names: readonly string[],
 ): Promise<Finding[]> {
   const parent = joinPath(root, 'replicas');
-  const stats = await reader.stats(names.map((name) => joinPath(parent, `${name}/active`)));
+  const stats = await reader.someStats(names.map((name) => joinPath(parent, `${name}/active`)));
   const inactive = names.filter((_, index) => stats[index] === null);
-  if (inactive.length === 0 || inactive.length === names.length) return [];
+  if (inactive.length === 0 || !stats.some(Boolean)) return [];
   const shown = listSome(inactive);
   return [
     {
@@ -33,28 +34,42 @@ async function inactiveFindings(
       since: null,
       command: null,
       path: joinPath(parent, inactive[0]!),
+      from: [parent],
       isBrief: true,
     },
   ];
 }
 
 export async function databaseReport(reader: LensReader, root: string): Promise<Report | null> {
-  const [newest = null] = await reader.znodes([joinPath(root, 'max_log_ptr')]);
+  const newestPath = joinPath(root, 'max_log_ptr');
+  const [newest] = await reader.someZnodes([newestPath]);
   const parent = joinPath(root, 'replicas');
-  const names = ((await reader.children(parent)) ?? []).filter((name) => name.includes('|'));
-  const last = numberOf(utf8Text(newest));
-  if (last === null || names.length === 0) return null;
-  const pointers = await reader.znodes(names.map((name) => joinPath(parent, `${name}/log_ptr`)));
+  const names = (await reader.someChildren(parent)).filter((name) => name.includes('|'));
+  const last = numberOf(utf8Text(newest ?? null));
+  if ((last === null && newest !== undefined) || names.length === 0) return null;
+  const pointers = await reader.someZnodes(names.map((name) => joinPath(parent, `${name}/log_ptr`)));
   const replicas = names.map((name, index) => {
     const own = numberOf(utf8Text(pointers[index] ?? null));
-    return { name, path: joinPath(parent, name), behind: own === null ? null : Math.max(0, last - own) };
+    return {
+      name,
+      path: joinPath(parent, name),
+      behind: own === null || last === null ? null : Math.max(0, last - own),
+    };
   });
   const late = replicas.filter(({ behind }) => behind !== null && behind > behindMax);
   return {
     title: root,
     facts: [
-      { name: 'replicas', label: say('Replicas', '副本'), value: figure(replicas.length), path: parent },
-      { name: 'queries', label: say('Newest query', '最新语句编号'), value: figure(last) },
+      {
+        name: 'replicas',
+        label: say('Replicas', '副本'),
+        value: figure(replicas.length),
+        path: parent,
+        from: exactly(parent),
+      },
+      ...(last === null
+        ? []
+        : [{ name: 'queries', label: say('Newest query', '最新语句编号'), value: figure(last), from: [] }]),
     ],
     findings: [
       ...(await inactiveFindings(reader, root, names)),
@@ -72,6 +87,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         since: null,
         command: null,
         path,
+        from: [newestPath, joinPath(path, 'log_ptr')],
         isBrief: true,
       })),
     ],

@@ -1,7 +1,11 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { nextSequence } from '@/lib/base/sequence-numbers';
+import type { Stat } from '@/lib/protocol/data';
 import { always, harmless } from '../command';
-import { say, type Finding, type LensReader, type Report, type Znode } from '../lens';
+import { say, type Fact, type Finding, type LensReader, type Report, type Znode } from '../lens';
+import { exactly } from '../listing';
+import { backlogListMax, readEach } from '../lists';
+import { firstFindings } from '../references';
 import { createdAt, linesOf, utf8Text } from '../values';
 import { listSome, figure, shorten } from '../phrases';
 import { quoted } from './sql';
@@ -9,7 +13,11 @@ import { quoted } from './sql';
 /** The queue of `ON CLUSTER` queries (DDLTask.cpp, DDLWorker.cpp): each host of a query answers below `finished`. */
 
 const stuckMs = 600_000;
-const readMax = 200;
+/** Twice the number that ClickHouse keeps by default (max_tasks_in_queue). */
+const readMax = 2_000;
+/** A query changes only while it runs, so a watch saves most reads of a longer queue. */
+const followedMin = 200;
+const findingsMax = 10;
 export const queryName = 'query-';
 
 interface Query {
@@ -19,7 +27,6 @@ interface Query {
   /** The hosts that have not started the query, and those that are running it. */
   readonly notStarted: readonly string[];
   readonly working: readonly string[];
-  readonly hosts: number;
 }
 
 /** Decodes a name such as `h%2E1:9000`. */
@@ -46,17 +53,15 @@ async function queryOf(reader: LensReader, znode: Znode): Promise<Query | null> 
   const query = lines.get('query');
   if (query === undefined || !lines.has('version')) return null;
   const hosts = hostsIn(lines.get('hosts') ?? '');
-  const [finished, active] = await Promise.all(
-    ['finished', 'active'].map(async (part) => (await reader.children(joinPath(znode.path, part))) ?? hosts),
-  );
-  const open = hosts.filter((host) => !finished!.includes(host));
+  const finished = new Set(await reader.children(joinPath(znode.path, 'finished')));
+  const open = hosts.filter((host) => !finished.has(host));
+  const active = new Set(open.length === 0 ? [] : await reader.children(joinPath(znode.path, 'active')));
   return {
     path: znode.path,
     what: firstWords(query),
     since: createdAt(znode.stat),
-    notStarted: open.filter((host) => !active!.includes(host)).map(readableHost),
-    working: open.filter((host) => active!.includes(host)).map(readableHost),
-    hosts: hosts.length,
+    notStarted: open.filter((host) => !active.has(host)).map(readableHost),
+    working: open.filter((host) => active.has(host)).map(readableHost),
   };
 }
 
@@ -88,51 +93,73 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
       always,
     ),
     path,
+    from: [path],
   };
 }
 
-/** Returns the newest names. If the list is too long to read, they are derived from the sequence number. */
-async function newestNames(reader: LensReader, root: string): Promise<{ names: string[]; total: number }> {
-  const names = await reader.children(root);
-  if (names !== null) {
-    const queries = names.filter((name) => name.startsWith(queryName));
-    return { names: queries.slice(-readMax), total: queries.length };
-  }
-  const [stat = null] = await reader.stats([root]);
-  if (stat === null) return { names: [], total: 0 };
+interface Queue {
+  readonly total: number;
+  /** The newest queries, each undefined if it is unread. */
+  readonly znodes: readonly (Znode | undefined)[];
+  readonly paths: readonly string[];
+}
+
+/** The names of a long queue are derived from its sequence number, so some of them may not exist. */
+function newestNames(stat: Stat): string[] {
   const next = nextSequence(stat);
   const count = Math.min(next, readMax);
-  const numbers = Array.from({ length: count }, (_, index) => next - count + index);
-  return {
-    names: numbers.map((number) => `${queryName}${String(number).padStart(10, '0')}`),
-    total: stat.numChildren,
-  };
+  return Array.from(
+    { length: count },
+    (_, index) => queryName + String(next - count + index).padStart(10, '0'),
+  );
+}
+
+async function readQueue(reader: LensReader, root: string): Promise<Queue> {
+  const [stat = null] = await reader.stats([root]);
+  const count = stat?.numChildren ?? 0;
+  if (count >= followedMin) await reader.follow(root);
+  const isLong = stat !== null && count > backlogListMax;
+  const names = isLong ? newestNames(stat) : await reader.someChildren(root);
+  const paths = names.filter((name) => name.startsWith(queryName)).map((name) => joinPath(root, name));
+  const znodes = (await reader.someZnodes(paths)).filter((znode) => znode !== null);
+  if (isLong && znodes.length < count) reader.noteSkipped(root);
+  return { total: isLong ? count : znodes.length, znodes, paths };
+}
+
+/** Queries can contain passwords, so a mask may hide all their values. */
+async function looksLikeQueue(reader: LensReader, { znodes, paths }: Queue): Promise<boolean> {
+  if (!znodes.includes(undefined)) return false;
+  const [finished] = await reader.someStats([joinPath(paths.at(-1)!, 'finished')]);
+  return Boolean(finished);
 }
 
 export async function ddlReport(reader: LensReader, root: string): Promise<Report | null> {
-  const { names, total } = await newestNames(reader, root);
-  const znodes = await reader.znodes(names.map((name) => joinPath(root, name)));
-  const queries: Query[] = [];
-  for (const znode of znodes) {
-    const query = znode === null ? null : await queryOf(reader, znode);
-    if (query !== null) queries.push(query);
-  }
-  if (queries.length === 0) return null;
+  const queue = await readQueue(reader, root);
+  const znodes = queue.znodes.filter((znode) => znode !== undefined);
+  const queries = await readEach(reader, znodes, (znode) => queryOf(reader, znode));
+  if (queries.length === 0 && !(await looksLikeQueue(reader, queue))) return null;
   const open = queries.filter(({ notStarted, working }) => notStarted.length + working.length > 0);
   const late = open.filter(({ since }) => reader.now - since >= stuckMs);
-  const ofAll = total > queries.length ? ` (${figure(queries.length).en} / ${figure(total).en})` : '';
+  const newest = late.slice(-findingsMax - 1).reverse();
+  const facts: Fact[] = [
+    {
+      name: 'queries',
+      label: say('Queries', '语句'),
+      value: figure(queue.total),
+      path: root,
+      from: exactly(root),
+    },
+  ];
+  if (open.length > 0 || queries.length >= queue.total)
+    facts.push({
+      name: 'waiting',
+      label: say('Pending queries', '未完成的语句'),
+      value: figure(open.length),
+    });
   return {
     title: 'ON CLUSTER',
-    facts: [
-      {
-        name: 'queries',
-        label: say('Queries', '语句'),
-        value: `${figure(queries.length).en}${ofAll}`,
-        path: root,
-      },
-      { name: 'waiting', label: say('Pending queries', '未完成的语句'), value: figure(open.length) },
-    ],
-    findings: late.slice(-10).map(waitFinding),
+    facts,
+    findings: firstFindings(newest.map(waitFinding), findingsMax, late.length),
     tables: [
       {
         name: 'queries',

@@ -1,4 +1,5 @@
 import type { Lens } from '../lens';
+import { backlogNames } from '../lists';
 import { databaseReport } from './database';
 import { ddlReport, queryName } from './ddl';
 import { tableReport } from './table';
@@ -16,10 +17,8 @@ export const clickhouse: Lens = {
   usualNames: ['clickhouse'],
   owns: 'all',
   numbered: queryName,
-  countsLongLists: () => true,
-  readsMax: 5_000,
   async report(reader, root) {
-    const names = await reader.children(root);
+    const names = await backlogNames(reader.withoutRole(), root);
     if (names === null || names.some((name) => name.startsWith(queryName))) return ddlReport(reader, root);
     return names.includes('max_log_ptr') ? databaseReport(reader, root) : tableReport(reader, root);
   },

@@ -1,6 +1,7 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { say, type Finding, type LensReader, type Report } from '../lens';
+import { readListing } from '../listing';
 import { beganAt, linesOf, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
 import { firstFindings } from '../references';
@@ -9,58 +10,66 @@ import { quoted, type Table } from './sql';
 
 /** `ALTER … DELETE` and `UPDATE`, which each replica executes separately (ReplicatedMergeTreeMutationEntry.cpp). */
 
-export interface Mutation {
+interface Mutation {
   readonly path: string;
   readonly since: number;
   readonly command: string;
+  /** The replicas that have not finished it. */
+  readonly behind: readonly Replica[];
 }
 
-interface Waiting {
-  readonly mutation: Mutation;
-  /** The replicas that have not finished it. */
-  readonly replicas: readonly Replica[];
+export interface PendingMutations {
+  /** Those that were read, the oldest first. */
+  readonly mutations: readonly Mutation[];
+  readonly total: number;
+  /** Whether all names and all pointers were read. */
+  readonly isAll: boolean;
 }
 
 const stuckMs = 600_000;
-/** ClickHouse also keeps finished mutations, so only the newest are read. */
-const readMax = 100;
+/** By default, ClickHouse rejects further mutations (number_of_mutations_to_throw). */
+const readMax = 1_000;
 const findingsMax = 5;
 
-export async function readMutations(reader: LensReader, root: string): Promise<Mutation[]> {
+/** ClickHouse also keeps finished mutations. Their names show that, so their values are not read. */
+export async function readMutations(
+  reader: LensReader,
+  { root, hasAllReplicas }: Table,
+  replicas: readonly Replica[],
+): Promise<PendingMutations> {
   const parent = joinPath(root, 'mutations');
-  const names = (await reader.children(parent)) ?? [];
-  const znodes = await reader.znodes(names.slice(-readMax).map((name) => joinPath(parent, name)));
-  return znodes.flatMap((znode): Mutation[] => {
-    if (znode === null) return [];
+  const { names, isAll } = await readListing(reader, parent);
+  const pointers = replicas.flatMap(({ mutationPointer }) => mutationPointer ?? []);
+  // Names have ten digits, so they sort numerically. An empty pointer sorts first.
+  const [slowest] = pointers.toSorted();
+  const pending = slowest === undefined ? [] : names.filter((name) => slowest < name);
+  if (pending.length > readMax) reader.noteSkipped(parent);
+  const znodes = await reader.someZnodes(pending.slice(0, readMax).map((name) => joinPath(parent, name)));
+  const mutations = znodes.flatMap((znode): Mutation[] => {
+    if (!znode) return [];
+    const name = nodeName(znode.path);
     const lines = linesOf(utf8Text(znode));
     return [
       {
         path: znode.path,
         since: beganAt(znode.stat, lines.get('create time')),
         command: shorten(lines.get('commands') ?? ''),
+        behind: replicas.filter(({ mutationPointer }) => mutationPointer !== null && mutationPointer < name),
       },
     ];
   });
+  const hasAllPointers = hasAllReplicas && pointers.length === replicas.length;
+  return { mutations, total: pending.length, isAll: isAll && (hasAllPointers || names.length === 0) };
 }
-
-export const waitingMutations = (mutations: readonly Mutation[], replicas: readonly Replica[]): Waiting[] =>
-  mutations.flatMap((mutation) => {
-    const name = nodeName(mutation.path);
-    // Names have ten digits, so they sort numerically. An empty pointer sorts first.
-    const behind = replicas.filter(({ mutationPointer }) => mutationPointer < name);
-    return behind.length === 0 ? [] : [{ mutation, replicas: behind }];
-  });
 
 export function mutationFindings(
   reader: LensReader,
   table: Table,
-  mutations: readonly Mutation[],
-  replicas: readonly Replica[],
+  { mutations }: PendingMutations,
 ): Finding[] {
-  const late = waitingMutations(mutations, replicas).filter(
-    ({ mutation }) => reader.now - mutation.since >= stuckMs,
-  );
-  const findings = late.map(({ mutation, replicas: behind }): Finding => {
+  const late = mutations.filter(({ since }) => reader.now - since >= stuckMs);
+  const findings = late.slice(0, findingsMax + 1).map((mutation): Finding => {
+    const { behind } = mutation;
     const id = nodeName(mutation.path);
     const names = listSome(behind.map(({ name }) => name));
     const isRunning = behind.some(({ isActive }) => isActive);
@@ -85,16 +94,13 @@ export function mutationFindings(
         'an active replica is running it': isRunning,
       }),
       path: mutation.path,
+      from: [mutation.path, joinPath(table.root, 'replicas')],
     };
   });
-  return firstFindings(findings, findingsMax);
+  return firstFindings(findings, findingsMax, late.length);
 }
 
-export function mutationRows(
-  mutations: readonly Mutation[],
-  replicas: readonly Replica[],
-): Report['tables'][number] {
-  const waiting = waitingMutations(mutations, replicas);
+export function mutationRows({ mutations, total }: PendingMutations): Report['tables'][number] {
   return {
     name: 'mutations',
     label: say('Pending mutations', '未完成的 Mutation'),
@@ -104,14 +110,14 @@ export function mutationRows(
       say('Command', '命令'),
       say('Waits for', '等待的副本'),
     ],
-    total: waiting.length,
-    rows: waiting
+    total,
+    rows: mutations
       .slice(0, 50)
-      .map(({ mutation, replicas: behind }) => [
+      .map((mutation) => [
         { text: nodeName(mutation.path), path: mutation.path },
         { text: '', at: mutation.since },
         { text: mutation.command },
-        { text: listSome(behind.map(({ name }) => name)) },
+        { text: listSome(mutation.behind.map(({ name }) => name)) },
       ]),
   };
 }

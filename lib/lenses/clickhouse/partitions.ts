@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
+import { backlogNames } from '../lists';
 import { counted, figure } from '../phrases';
 import type { Replica } from './replica';
 import type { Table } from './sql';
@@ -22,19 +23,23 @@ export async function partitionFindings(
   const [stat = null] = await reader.stats([path]);
   const replica = replicas.find(({ isActive, queue }) => isActive && queue === 0);
   if (stat === null || stat.numChildren < staleMin || replica === undefined) return [];
-  const partitions = await reader.children(path);
-  const parts = await reader.children(joinPath(replica.path, 'parts'));
-  if (partitions === null || parts === null) return [];
-  const used = new Set(parts.map(partitionOf));
-  const stale = partitions.filter((partition) => !used.has(partition));
-  if (stale.length < staleMin) return [];
+  const partsPath = joinPath(replica.path, 'parts');
+  const parts = await backlogNames(reader, partsPath);
+  if (parts === null) {
+    // A healthy table can have this many parts, so they matter only if the counts already show leftovers.
+    if (stat.numChildren - (replica.parts ?? 0) >= staleMin) reader.noteSkipped(partsPath);
+    return [];
+  }
+  // Each partition in use has a znode in block_numbers, so that list need not be read.
+  const stale = stat.numChildren - new Set(parts.map(partitionOf)).size;
+  if (stale < staleMin) return [];
   return [
     {
       kind: 'partitions',
       tone: 'note',
       is: say(
-        `${name}: ${counted(stale.length, 'dropped partition')} left znodes in block_numbers`,
-        `${name}：${figure(stale.length).zh} 个已删除的分区在 block_numbers 下有残留节点`,
+        `${name}: ${counted(stale, 'dropped partition')} left znodes in block_numbers`,
+        `${name}：${figure(stale).zh} 个已删除的分区在 block_numbers 下有残留节点`,
       ),
       next: say(
         'They are harmless, but use memory. Do not delete those of a partition that may get data again soon.',
@@ -43,6 +48,7 @@ export async function partitionFindings(
       since: null,
       command: null,
       path,
+      from: [path, joinPath(root, 'replicas')],
     },
   ];
 }

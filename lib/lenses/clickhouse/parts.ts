@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type LensReader, type LocalizedText } from '../lens';
+import { backlogNames } from '../lists';
 import { listSome } from '../phrases';
 import { isName } from '../values';
 
@@ -10,8 +11,6 @@ interface Source {
   readonly path: string;
   readonly isActive: boolean;
 }
-
-const sourcesMax = 10;
 
 /** Part names look like `202601_0_5_1`: partition, first block, last block, level, and optionally a mutation. */
 function rangeOf(part: string): { partition: string; first: number; last: number } | null {
@@ -26,18 +25,29 @@ export async function missingSource(
   replicas: readonly Source[],
 ): Promise<LocalizedText | null> {
   const wanted = rangeOf(part);
-  if (wanted === null || !isName(part) || replicas.length > sourcesMax) return null;
-  const exact = await reader.stats(replicas.map(({ path }) => joinPath(path, `parts/${part}`)));
-  if (replicas.some(({ isActive }, index) => isActive && exact[index] !== null)) return null;
-  const lists = await Promise.all(replicas.map(({ path }) => reader.children(joinPath(path, 'parts'))));
-  if (lists.includes(null)) return null;
+  if (wanted === null || !isName(part)) return null;
+  const active = replicas.filter(({ isActive }) => isActive);
+  for (const { path } of active) {
+    const [exact] = await reader.stats([joinPath(path, `parts/${part}`)]);
+    if (exact !== null) return null;
+  }
   // A merge replaces parts with one that covers their blocks.
   const covers = (name: string): boolean => {
     const own = rangeOf(name);
     return own?.partition === wanted.partition && own.first <= wanted.first && own.last >= wanted.last;
   };
-  const holders = replicas.filter((_, index) => lists[index]!.some(covers));
-  if (holders.some(({ isActive }) => isActive)) return null;
+  const holders: Source[] = [];
+  for (const replica of [...active, ...replicas.filter(({ isActive }) => !isActive)]) {
+    const path = joinPath(replica.path, 'parts');
+    const parts = await backlogNames(reader, path);
+    if (parts === null) {
+      reader.noteSkipped(path);
+      return null;
+    }
+    if (!parts.some(covers)) continue;
+    if (replica.isActive) return null;
+    holders.push(replica);
+  }
   if (holders.length === 0)
     return say(`No replica has the part ${part} any more.`, `所有副本上都已没有 Part ${part}。`);
   const names = listSome(holders.map(({ name }) => name));

@@ -1,3 +1,4 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, figure, shorten } from '../phrases';
@@ -9,16 +10,15 @@ import type { Table } from './sql';
 /** Whether the replicas of a table can work together: their registrations, their addresses and their insert quorum. */
 
 /** One server can have several replicas of a table, under different names and with one session. */
-const isSameServer = (one: Replica, other: Replica): boolean =>
-  one.interserver === other.interserver &&
-  one.session === other.session &&
-  (one.database !== other.database || one.table !== other.table);
+function oneForEachServer(active: readonly Replica[]): Replica[] {
+  const servers = groupBy(active, ({ interserver, session }) => `${session} ${interserver}`);
+  return [...servers.values()].flatMap((own) =>
+    own.filter(({ database, table }) => database === own[0]!.database && table === own[0]!.table),
+  );
+}
 
 export function registrationFindings(table: Table, replicas: readonly Replica[]): Finding[] {
-  const active = replicas.filter(({ isActive }) => isActive);
-  const servers = active.filter(
-    (one, index) => !active.slice(0, index).some((other) => isSameServer(one, other)),
-  );
+  const servers = oneForEachServer(replicas.filter(({ isActive }) => isActive));
   const findings = [
     ...persistentFindings(
       say('A replica', '有副本'),
@@ -37,6 +37,7 @@ export function registrationFindings(table: Table, replicas: readonly Replica[])
   ];
   return findings.map((one) => ({
     ...one,
+    from: [joinPath(table.root, 'replicas')],
     is: say(`${table.name}: ${one.is.en}`, `${table.name}：${one.is.zh}`),
   }));
 }
@@ -47,8 +48,9 @@ export async function quorumFindings(
   table: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
+  if (!table.hasAllReplicas) return [];
   const active = replicas.filter(({ isActive }) => isActive).length;
-  const [status = null] = await reader.znodes([joinPath(table.root, 'quorum/status')]);
+  const [status = null] = await reader.someZnodes([joinPath(table.root, 'quorum/status')]);
   const lines = linesOf(utf8Text(status));
   const required = numberOf(lines.get('required_number_of_replicas')) ?? 0;
   if (status === null || required <= active) return [];
@@ -68,6 +70,7 @@ export async function quorumFindings(
       since: createdAt(status.stat),
       command: null,
       path: status.path,
+      from: [status.path, joinPath(table.root, 'replicas')],
       isBrief: true,
     },
   ];

@@ -1,6 +1,9 @@
+import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, type Command, type Preconditions } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
+import { backlogNames } from '../lists';
+import { ifRead } from '../unread';
 import { createdAt, linesOf, numberOf, utf8Text } from '../values';
 import { counted, joinSentences, listSome, figure, shorten } from '../phrases';
 import { missingSource } from './parts';
@@ -8,11 +11,12 @@ import { quoted, type Table } from './sql';
 
 /** One replica of a table, and the problems that ClickHouse documents (docs/en/operations/system-tables/replicas.md). */
 
+/** A field is also null if its znode is unread. */
 export interface Replica {
   readonly path: string;
   readonly name: string;
   readonly isActive: boolean;
-  readonly isLost: boolean;
+  readonly isLost: boolean | null;
   /** The session that owns `is_active`. Zero if that znode is persistent, which keeps the replica from starting. */
   readonly session: bigint | null;
   /** When it became inactive, estimated from zxids. */
@@ -24,10 +28,10 @@ export interface Replica {
   readonly table: string | null;
   /** The next log entry that it copies; null before the first. */
   readonly pointer: number | null;
-  readonly queue: number;
-  readonly parts: number;
+  readonly queue: number | null;
+  readonly parts: number | null;
   /** The last mutation that it finished; empty before the first. */
-  readonly mutationPointer: string;
+  readonly mutationPointer: string | null;
   readonly columnsLength: number | null;
 }
 
@@ -36,23 +40,28 @@ const queueMax = 20;
 /** A part that has not been fetched after this time is stuck. */
 const fetchMs = 600_000;
 
-export async function readReplica(reader: LensReader, parent: string, name: string): Promise<Replica> {
+const childCount = (stat: Stat | null | undefined): number | null =>
+  stat === undefined ? null : (stat?.numChildren ?? 0);
+
+/** Returns null if `is_active` is unread, because every statement about a replica depends on it. */
+export async function readReplica(reader: LensReader, parent: string, name: string): Promise<Replica | null> {
   const path = joinPath(parent, name);
   const at = (part: string) => joinPath(path, part);
-  const [host = null, pointer = null, lost = null, mutation = null] = await reader.znodes(
+  const [host = null, pointer = null, lost, mutation] = await reader.someZnodes(
     ['host', 'log_pointer', 'is_lost', 'mutation_pointer'].map(at),
   );
-  const [own = null, active = null, queue = null, parts = null, columns = null] = await reader.stats([
+  const [own = null, active, queue, parts, columns] = await reader.someStats([
     path,
     ...['is_active', 'queue', 'parts', 'columns'].map(at),
   ]);
+  if (active === undefined) return null;
   const lines = linesOf(utf8Text(host));
   const port = lines.get('tcp_port');
   return {
     path,
     name,
     isActive: active !== null && active.ephemeralOwner !== 0n,
-    isLost: utf8Text(lost).trim() === '1',
+    isLost: lost === undefined ? null : utf8Text(lost).trim() === '1',
     session: active?.ephemeralOwner ?? null,
     downSince: active !== null || own === null ? null : reader.timeOfZxid(own.pzxid),
     host: lines.has('host') ? `${lines.get('host')}${port === undefined ? '' : `:${port}`}` : null,
@@ -60,9 +69,9 @@ export async function readReplica(reader: LensReader, parent: string, name: stri
     database: lines.get('database') ?? null,
     table: lines.get('table') ?? null,
     pointer: numberOf(utf8Text(pointer)),
-    queue: queue?.numChildren ?? 0,
-    parts: parts?.numChildren ?? 0,
-    mutationPointer: utf8Text(mutation).trim(),
+    queue: childCount(queue),
+    parts: childCount(parts),
+    mutationPointer: mutation === undefined ? null : utf8Text(mutation).trim(),
     columnsLength: columns?.dataLength ?? null,
   };
 }
@@ -78,12 +87,19 @@ export const dropReplica = (root: string, { name, isActive }: Replica, needs: Pr
     { ...needs, 'the replica is not active': !isActive },
   );
 
+export const entriesBehind = ({ next }: Table, { pointer }: Replica): number | null =>
+  next === null || pointer === null ? null : Math.max(0, next - pointer);
+
+/** Returns the znodes that a finding about a replica derives from. */
+const sourcesIn = ({ path }: Replica, ...names: readonly string[]): string[] =>
+  ['is_active', ...names].map((name) => joinPath(path, name));
+
 const hostOf = ({ host, name }: Replica): string => shorten(host ?? name);
 
 function downFinding(table: Table, replica: Replica, replicas: readonly Replica[]): Finding {
-  const isOnly = !replicas.some(({ isActive }) => isActive);
-  const { name, pointer, downSince } = replica;
-  const lag = pointer === null ? 0 : Math.max(0, table.next - pointer);
+  const isOnly = table.hasAllReplicas && !replicas.some(({ isActive }) => isActive);
+  const { name, downSince } = replica;
+  const lag = entriesBehind(table, replica) ?? 0;
   const host = hostOf(replica);
   const shown = shorten(name);
   const hasLag = lag > 0;
@@ -106,10 +122,11 @@ function downFinding(table: Table, replica: Replica, replicas: readonly Replica[
     since: downSince,
     command: dropReplica(table.root, replica, {
       'another replica is active and has the data': replicas.some(
-        ({ isActive, isLost }) => isActive && !isLost,
+        ({ isActive, isLost }) => isActive && isLost === false,
       ),
     }),
     path: replica.path,
+    from: sourcesIn(replica),
     isBrief: true,
   };
 }
@@ -122,8 +139,10 @@ const whyHint = (replica: Replica) =>
   say(`This query on ${hostOf(replica)} shows why:`, `在 ${hostOf(replica)} 上查询原因：`);
 
 function lagFinding(table: Table, replica: Replica): Finding[] {
+  if (replica.pointer === null || table.next === null) return [];
+  const from = [...sourcesIn(replica, 'log_pointer'), joinPath(table.root, 'log')];
   // ClickHouse also counts from the newest entry to the next one to copy.
-  const behind = replica.pointer === null ? 0 : table.next - 1 - replica.pointer;
+  const behind = table.next - 1 - replica.pointer;
   if (behind < -1 && table.next > 0)
     return [
       {
@@ -140,6 +159,7 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
         since: null,
         command: null,
         path: joinPath(replica.path, 'log_pointer'),
+        from,
         isBrief: true,
       },
     ];
@@ -156,6 +176,7 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
       since: null,
       command: harmless(failuresSql(table), always),
       path: joinPath(replica.path, 'log_pointer'),
+      from,
       isBrief: true,
     },
   ];
@@ -167,15 +188,18 @@ async function queueFinding(
   replica: Replica,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
-  if (replica.queue === 0) return [];
+  if (replica.queue === null || replica.queue === 0) return [];
   const path = joinPath(replica.path, 'queue');
-  // If the queue is too long to list, its oldest task is not read.
-  const names = await reader.children(path);
-  const [oldest = null] = names?.[0] === undefined ? [] : await reader.znodes([joinPath(path, names[0])]);
+  // The length of a long queue says enough, so its oldest task is not read.
+  const [first] = (await ifRead(() => backlogNames(reader, path), null)) ?? [];
+  const [oldest = null] = first === undefined ? [] : await reader.someZnodes([joinPath(path, first)]);
   const since = oldest === null ? null : createdAt(oldest.stat);
   const shown = shorten(replica.name);
   const part = /^get\n(.+)$/m.exec(utf8Text(oldest))?.[1];
-  const cause = part === undefined ? null : await missingSource(reader, part, replicas);
+  const cause =
+    part === undefined || !table.hasAllReplicas
+      ? null
+      : await ifRead(() => missingSource(reader, part, replicas), null);
   const common = {
     next: joinSentences(cause, whyHint(replica)),
     command: harmless(failuresSql(table), always),
@@ -192,6 +216,7 @@ async function queueFinding(
           `${table.name}：副本 ${shown} 的队列积压了 ${figure(replica.queue).zh} 个任务`,
         ),
         isBrief: true,
+        from: sourcesIn(replica, 'queue'),
         ...common,
       },
     ];
@@ -206,6 +231,7 @@ async function queueFinding(
         `${table.name}：副本 ${shown} 无法拉取 Part ${shorten(part)}`,
       ),
       isBrief: !isLate,
+      from: isLate ? sourcesIn(replica, 'queue') : [joinPath(table.root, 'replicas')],
       ...common,
     },
   ];
@@ -213,7 +239,7 @@ async function queueFinding(
 
 /** A lost replica clones one that is not lost (cloneReplicaIfNeeded), so none of these can start. */
 function allLostFinding(table: Table, replicas: readonly Replica[]): Finding {
-  const [fullest] = [...replicas].sort((left, right) => right.parts - left.parts);
+  const [fullest] = [...replicas].sort((left, right) => (right.parts ?? 0) - (left.parts ?? 0));
   const names = listSome(replicas.map(({ name }) => name));
   return {
     kind: 'allLost',
@@ -229,11 +255,13 @@ function allLostFinding(table: Table, replicas: readonly Replica[]): Finding {
     since: null,
     command: null,
     path: joinPath(fullest!.path, 'is_lost'),
+    from: replicas.flatMap((replica) => sourcesIn(replica, 'is_lost')),
   };
 }
 
 function lostFinding(table: Table, replica: Replica, replicas: readonly Replica[]): Finding {
-  const sources = replicas.filter(({ isLost }) => !isLost);
+  const sources = replicas.filter(({ isLost }) => isLost === false);
+  const areAllKnown = table.hasAllReplicas && replicas.every(({ isLost }) => isLost !== null);
   const hasSource = sources.some(({ isActive }) => isActive);
   const names = listSome(sources.map(({ name }) => name));
   const shown = shorten(replica.name);
@@ -244,21 +272,23 @@ function lostFinding(table: Table, replica: Replica, replicas: readonly Replica[
       `${table.name}: the replica ${shown} is marked as lost`,
       `${table.name}：副本 ${shown} 已标记为丢失`,
     ),
-    next: hasSource
-      ? say(
-          'It copies all data from another replica when it starts. If it is already running, trigger that with:',
-          '副本启动时会从其他副本全量同步。如果已在运行，可手动触发：',
-        )
-      : say(
-          `It can recover only from ${names.en}, which is not active. Start ClickHouse there first.`,
-          `只能从 ${names.zh} 恢复，但来源副本不活跃。请先启动对应主机上的 ClickHouse。`,
-        ),
+    next:
+      hasSource || !areAllKnown
+        ? say(
+            'It copies all data from another replica when it starts. If it is already running, trigger that with:',
+            '副本启动时会从其他副本全量同步。如果已在运行，可手动触发：',
+          )
+        : say(
+            `It can recover only from ${names.en}, which is not active. Start ClickHouse there first.`,
+            `只能从 ${names.zh} 恢复，但来源副本不活跃。请先启动对应主机上的 ClickHouse。`,
+          ),
     since: null,
     command:
       table.sqlName === null
         ? null
         : harmless(`SYSTEM RESTART REPLICA ${table.sqlName}`, { 'an active replica is not lost': hasSource }),
     path: joinPath(replica.path, 'is_lost'),
+    from: sourcesIn(replica, 'is_lost'),
   };
 }
 
@@ -271,7 +301,8 @@ export async function replicaFindings(
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
   const inactive = replicas.filter(({ isActive }) => !isActive);
-  if (replicas.length > 0 && replicas.every(({ isLost }) => isLost)) return [allLostFinding(table, replicas)];
+  if (table.hasAllReplicas && replicas.length > 0 && replicas.every(({ isLost }) => isLost === true))
+    return [allLostFinding(table, replicas)];
   const findings = inactive.slice(0, listedMax).map((replica) => downFinding(table, replica, replicas));
   const rest = inactive.slice(listedMax);
   if (rest.length > 0) {
@@ -284,11 +315,13 @@ export async function replicaFindings(
       since: null,
       command: null,
       path: joinPath(table.root, 'replicas'),
+      from: [joinPath(table.root, 'replicas')],
       isBrief: true,
     });
   }
   for (const replica of replicas) {
-    if (replica.isLost) findings.push(lostFinding(table, replica, replicas));
+    await reader.yieldIfDue();
+    if (replica.isLost === true) findings.push(lostFinding(table, replica, replicas));
     if (!replica.isActive) continue;
     findings.push(...lagFinding(table, replica), ...(await queueFinding(reader, table, replica, replicas)));
   }

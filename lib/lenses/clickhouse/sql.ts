@@ -8,8 +8,10 @@ export interface Table {
   readonly sqlName: string | null;
   /** The condition that finds the table in ClickHouse's system tables. */
   readonly where: string;
-  /** The sequence number of the next log entry. */
-  readonly next: number;
+  /** The sequence number of the next log entry, or null if the log is unread. */
+  readonly next: number | null;
+  /** False if a replica is unread. Nothing can then be said about all replicas, or about none. */
+  readonly hasAllReplicas: boolean;
 }
 
 export const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;

@@ -5,7 +5,11 @@ import { always, destructive, harmless } from '../command';
 import { say, type Finding, type LensReader, type Report, type Warning } from '../lens';
 import { changedAt, utf8Text } from '../values';
 import { counted, listSome, figure, shorten } from '../phrases';
-import { mutationFindings, mutationRows, readMutations, waitingMutations } from './mutations';
+import { readListing } from '../listing';
+import { readEach } from '../lists';
+import { ifRead } from '../unread';
+import { factsOf, tablesOf } from './facts';
+import { mutationFindings, readMutations } from './mutations';
 import { partitionFindings } from './partitions';
 import { quorumFindings, registrationFindings } from './peers';
 import { dropReplica, readReplica, replicaFindings, type Replica } from './replica';
@@ -16,7 +20,6 @@ import { quoted, tableName, type Table } from './sql';
  * only counts and pointers are read.
  */
 
-const replicasMax = 100;
 /** An ALTER normally reaches all replicas within this time. */
 const alterMs = 600_000;
 
@@ -27,9 +30,7 @@ async function nextEntry(reader: LensReader, path: string, stat: Stat | null): P
   if (stat === null) return 0;
   const counted = nextSequence(stat);
   if (stat.numChildren > 200) return counted;
-  const numbers = ((await reader.children(path)) ?? [])
-    .map(numberIn)
-    .filter((number) => !Number.isNaN(number));
+  const numbers = (await reader.children(path)).map(numberIn).filter((number) => !Number.isNaN(number));
   return Math.max(counted, ...numbers.map((number) => number + 1));
 }
 
@@ -47,8 +48,8 @@ function nameOf(root: string, replicas: readonly Replica[]): Pick<Table, 'name' 
 /** Counts the znodes of the first two levels from their parents' Stats. The result is a lower bound. */
 async function znodeCount(reader: LensReader, root: string): Promise<number> {
   const parts = ['log', 'blocks', 'async_blocks', 'block_numbers', 'mutations', 'quorum'];
-  const stats = await reader.stats(parts.map((part) => joinPath(root, part)));
-  return stats.reduce((sum, stat) => sum + (stat === null ? 0 : 1 + stat.numChildren), 1);
+  const stats = await reader.someStats(parts.map((part) => joinPath(root, part)));
+  return stats.reduce((sum, stat) => sum + (stat ? 1 + stat.numChildren : 0), 1);
 }
 
 async function orphan(reader: LensReader, root: string, isDropping: boolean): Promise<Finding> {
@@ -72,6 +73,7 @@ async function orphan(reader: LensReader, root: string, isDropping: boolean): Pr
     since: null,
     command: null,
     path: root,
+    from: [joinPath(root, 'replicas'), joinPath(root, 'dropped')],
   };
 }
 
@@ -80,16 +82,18 @@ async function columnFindings(
   table: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
-  const [columns = null] = await reader.znodes([joinPath(table.root, 'columns')]);
+  const path = joinPath(table.root, 'columns');
+  const [columns = null] = await reader.someStats([path]);
   if (columns === null) return [];
-  const isLate = reader.now - changedAt(columns.stat) >= alterMs;
+  const isLate = reader.now - changedAt(columns) >= alterMs;
   // A replica that has copied the whole log and has an empty queue will not apply anything more.
-  const isIdle = ({ queue, pointer }: Replica): boolean => queue === 0 && pointer === table.next;
+  const isIdle = ({ queue, pointer }: Replica): boolean =>
+    queue === 0 && pointer !== null && pointer === table.next;
   const behind = replicas.filter(
     (one) =>
       one.isActive &&
       (isLate || isIdle(one)) &&
-      (one.columnsLength ?? columns.stat.dataLength) !== columns.stat.dataLength,
+      (one.columnsLength ?? columns.dataLength) !== columns.dataLength,
   );
   if (behind.length === 0) return [];
   const names = listSome(behind.map(({ name }) => name));
@@ -105,19 +109,20 @@ async function columnFindings(
         'Its columns differ from the table’s. This query shows why:',
         '副本的列与表结构不一致。查询原因：',
       ),
-      since: changedAt(columns.stat),
+      since: changedAt(columns),
       command: harmless(
         `SELECT replica_name, last_exception FROM system.replication_queue WHERE ${table.where} AND type = 'ALTER_METADATA'`,
         { 'a task is queued': !behind.every(isIdle) },
       ),
       path: behind[0]!.path,
       isBrief: !isLate,
+      from: [path, joinPath(table.root, 'replicas'), joinPath(table.root, 'log')],
     },
   ];
 }
 
-function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]): Warning[] {
-  const ofReplicas = replicas.flatMap((one): Warning[] => {
+function replicaWarnings({ root, name, sqlName }: Table, replicas: readonly Replica[]): Warning[] {
+  return replicas.flatMap((one): Warning[] => {
     const { path, name: replica, isActive } = one;
     const at = `${path}/**`;
     if (!isActive)
@@ -154,114 +159,78 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
       },
     ];
   });
-  const active = replicas.filter(({ isActive }) => isActive).length;
-  return [
-    ...ofReplicas,
-    {
-      at: `${root}/**`,
-      tone: active > 0 ? 'danger' : 'warn',
-      text: say(
-        `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they are read-only until you restore them with:' : 'A server that returns needs these znodes.'}`,
-        `这里保存着 ClickHouse 表 ${name}，有 ${active} 个活跃副本。${active > 0 ? '一旦缺少这些节点，副本会变为只读，需用以下命令恢复：' : 'ClickHouse 实例重新上线时需要这些节点。'}`,
-      ),
-      command: active > 0 && sqlName !== null ? harmless(`SYSTEM RESTORE REPLICA ${sqlName}`, always) : null,
-    },
-  ];
 }
 
-function tableOf(table: Table, replicas: readonly Replica[]): Report['tables'][number] {
+function tableWarning({ root, name, sqlName, hasAllReplicas }: Table, replicas: readonly Replica[]): Warning {
+  const active = replicas.filter(({ isActive }) => isActive).length;
+  const command =
+    active > 0 && sqlName !== null ? harmless(`SYSTEM RESTORE REPLICA ${sqlName}`, always) : null;
+  if (!hasAllReplicas)
+    return {
+      at: `${root}/**`,
+      tone: 'danger',
+      text: say(
+        `ClickHouse keeps the table ${name} here. Without these znodes, its active replicas become read-only. To restore them:`,
+        `这里保存着 ClickHouse 表 ${name}。一旦缺少这些节点，活跃的副本会变为只读。如需恢复，请执行：`,
+      ),
+      command,
+    };
   return {
-    name: 'replicas',
-    label: say('Replicas', '副本'),
-    columns: [
-      say('Replica', '副本'),
-      say('Host', '主机'),
-      say('State', '状态'),
-      say('Log entries behind', '落后日志数'),
-      say('Queue', '队列'),
-      say('Parts', 'Part 数'),
-    ],
-    total: replicas.length,
-    rows: replicas.map((replica) => [
-      { text: replica.name, path: replica.path },
-      { text: replica.host ?? '' },
-      replica.isActive
-        ? replica.isLost
-          ? { text: say('lost, recovering', '已丢失，恢复中'), tone: 'warn' }
-          : { text: say('active', '活跃'), tone: 'good', session: replica.session ?? undefined }
-        : { text: say('not active', '不活跃'), tone: 'warn' },
-      { text: replica.pointer === null ? '' : figure(Math.max(0, table.next - replica.pointer)) },
-      { text: figure(replica.queue), path: joinPath(replica.path, 'queue') },
-      { text: figure(replica.parts), path: joinPath(replica.path, 'parts') },
-    ]),
+    at: `${root}/**`,
+    tone: active > 0 ? 'danger' : 'warn',
+    text: say(
+      `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they are read-only until you restore them with:' : 'A server that returns needs these znodes.'}`,
+      `这里保存着 ClickHouse 表 ${name}，有 ${active} 个活跃副本。${active > 0 ? '一旦缺少这些节点，副本会变为只读，需用以下命令恢复：' : 'ClickHouse 实例重新上线时需要这些节点。'}`,
+    ),
+    command,
   };
 }
 
-const looksDropped = async (reader: LensReader, root: string): Promise<boolean> => {
-  const [dropped, lock] = await reader.stats([joinPath(root, 'dropped'), joinPath(root, 'dropped/lock')]);
-  return dropped !== null && dropped !== undefined && (lock ?? null) === null;
-};
+async function looksDropped(reader: LensReader, root: string): Promise<boolean> {
+  const [dropped, lock] = await reader.someStats([joinPath(root, 'dropped'), joinPath(root, 'dropped/lock')]);
+  return Boolean(dropped) && lock === null;
+}
+
+/** If `metadata` is unread, a name that only ClickHouse uses decides. */
+async function isTable(reader: LensReader, root: string): Promise<boolean> {
+  const [metadata] = await reader.someZnodes([joinPath(root, 'metadata')]);
+  if (metadata === undefined) return (await reader.children(root)).includes('block_numbers');
+  return utf8Text(metadata).startsWith('metadata format version:');
+}
 
 export async function tableReport(reader: LensReader, root: string): Promise<Report | null> {
-  const [metadata = null] = await reader.znodes([joinPath(root, 'metadata')]);
-  if (!utf8Text(metadata).startsWith('metadata format version:')) return null;
-  const names = await reader.children(joinPath(root, 'replicas'));
+  if (!(await isTable(reader.withoutRole(), root))) return null;
+  const listing = await readListing(reader, joinPath(root, 'replicas'));
+  const replicas = await readEach(reader, listing.names, (name) => readReplica(reader, listing.path, name));
   const logPath = joinPath(root, 'log');
-  const [log = null, replicasStat = null] = await reader.stats([logPath, joinPath(root, 'replicas')]);
-  const total = replicasStat?.numChildren ?? 0;
-  const read = (names ?? []).slice(0, replicasMax);
-  const replicas = await Promise.all(
-    read.map((name) => readReplica(reader, joinPath(root, 'replicas'), name)),
-  );
-  const next = await nextEntry(reader, logPath, log);
-  const table: Table = { root, next, ...nameOf(root, replicas) };
-  const mutations = await readMutations(reader, root);
+  const [log] = await reader.someStats([logPath]);
+  const table: Table = {
+    root,
+    next: log === undefined ? null : await ifRead(() => nextEntry(reader, logPath, log), null),
+    hasAllReplicas: listing.isAll && replicas.length === listing.names.length,
+    ...nameOf(root, replicas),
+  };
+  const pending = await readMutations(reader, table, replicas);
   const isDropping = await looksDropped(reader, root);
-  const isOrphan = total === 0 || isDropping;
+  const isOrphan = (table.hasAllReplicas && replicas.length === 0) || isDropping;
   const findings = [
     ...(isOrphan ? [await orphan(reader, root, isDropping)] : []),
     ...registrationFindings(table, replicas),
     ...(await replicaFindings(reader, table, replicas)),
-    ...(total > replicas.length ? [] : await quorumFindings(reader, table, replicas)),
+    ...(await quorumFindings(reader, table, replicas)),
     ...(await columnFindings(reader, table, replicas)),
-    ...(await partitionFindings(reader, table, replicas)),
-    ...mutationFindings(reader, table, mutations, replicas),
+    ...(await ifRead(() => partitionFindings(reader, table, replicas), [])),
+    ...mutationFindings(reader, table, pending),
   ];
-  const active = replicas.filter(({ isActive }) => isActive).length;
-  const ofAll = total > replicas.length ? ` (${figure(replicas.length).en} / ${figure(total).en})` : '';
+  const state = { table, replicas, log, pending };
   const parent = parentPath(root);
   const isIdAbove = /^[0-9a-f]{8}-[0-9a-f-]{27}$/i.test(nodeName(parent));
   return {
     title: table.name,
-    facts: [
-      { name: 'table', label: say('Table', '表'), value: table.name },
-      {
-        name: 'replicas',
-        label: say('Active replicas', '活跃副本'),
-        value: say(`${active} of ${replicas.length}${ofAll}`, `${active} / ${replicas.length}${ofAll}`),
-        path: joinPath(root, 'replicas'),
-      },
-      {
-        name: 'log',
-        label: say('Log entries', '日志条数'),
-        value: figure(log?.numChildren ?? 0),
-        path: logPath,
-      },
-      {
-        name: 'queue',
-        label: say('Queued tasks', '排队任务'),
-        value: figure(replicas.reduce((sum, { queue }) => sum + queue, 0)),
-      },
-      {
-        name: 'mutations',
-        label: say('Pending mutations', '未完成的 Mutation'),
-        value: figure(waitingMutations(mutations, replicas).length),
-        path: joinPath(root, 'mutations'),
-      },
-    ],
+    facts: factsOf(state),
     findings,
-    tables: [tableOf(table, replicas), mutationRows(mutations, replicas)],
-    warnings: warningsOf(table, replicas),
+    tables: tablesOf(state),
+    warnings: [...replicaWarnings(table, replicas), tableWarning(table, replicas)],
     names: new Map([[isIdAbove ? parent : root, table.name]]),
   };
 }

@@ -147,7 +147,10 @@ test('reads the end of a queue that is too long to be listed', async () => {
     [queue]: { more: 1_999, cversion: 8_000 },
   });
   const seen = await onlySeen(look);
-  expect(sentences(seen)).toEqual(['DROP TABLE b ON CLUSTER is waiting: ch3:9000 did not answer']);
+  expect(sentences(seen)).toEqual([
+    'DROP TABLE b ON CLUSTER is waiting: ch3:9000 did not answer',
+    `The console reached its size limit, and did not read ${queue}`,
+  ]);
 });
 
 test('never lists the znodes of parts and blocks', async () => {
