@@ -1,41 +1,39 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, shell, namesBelow, type Preconditions } from '../command';
 import {
   say,
   type Cell,
+  type Fact,
   type Finding,
   type Lens,
   type LensReader,
   type Report,
   type Warning,
-  type Znode,
 } from '../lens';
-import { fieldsIn, isName, textOf } from '../values';
+import { countFacts, derivedFrom, readListing, type Listing } from '../listing';
+import { ifRead, type Sources } from '../unread';
+import { isName } from '../values';
 import { bytes, counted, figure, shorten } from '../phrases';
-import {
-  firstFindings,
-  holderOf,
-  lockFindings,
-  loopbackFindings,
-  persistentFindings,
-  readHolders,
-} from '../references';
+import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
 import { readCollections, type Collection, type Replica, type Shard } from './collections';
-import { leaderlessFinding, readLeaders, type Leadership } from './leaders';
+import { leaderlessFinding, leaderSources, readLeaders, type Leadership } from './leaders';
 import { linkFindings } from './links';
 import { curl, hostOf, sameZooKeeper } from './nodes';
+import { overseerFindings, readOverseer, type Overseer } from './overseer';
 
 /** Based on ZkStateReader.java and ShardTerms.java. As in Solr, a replica is up only if its node is in `live_nodes`. */
 
-const queueMax = 1_000;
 /** By default, ZooKeeper rejects values above about a megabyte. */
 const stateBytesMax = 900_000;
 const findingsMax = 5;
 
-function apiOf(collections: readonly Collection[]): string {
-  const replicas = collections.flatMap(({ shards }) => shards.flatMap((shard) => shard.replicas));
-  const url = replicas.find(({ isLive, url: at }) => isLive && at !== '')?.url;
-  return url ?? 'http://HOST:8983/solr';
+function apiOf(shards: readonly Shard[]): string {
+  for (const { replicas } of shards) {
+    const replica = replicas.find(({ isLive, url }) => isLive && url !== '');
+    if (replica !== undefined) return replica.url;
+  }
+  return 'http://HOST:8983/solr';
 }
 
 interface ShardReplica {
@@ -43,16 +41,18 @@ interface ShardReplica {
   readonly replica: Replica;
 }
 
-function nodeFindings(root: string, entries: readonly ShardReplica[]): Finding[] {
-  const down = new Map<string, number>();
-  for (const { replica } of entries)
-    if (!replica.isLive && replica.node !== '') down.set(replica.node, (down.get(replica.node) ?? 0) + 1);
-  return [...down].map(([node, replicas]): Finding => ({
+/** Returns the replicas that pass the test. */
+const replicasWith = (shards: readonly Shard[], test: (replica: Replica) => boolean): ShardReplica[] =>
+  shards.flatMap((shard) => shard.replicas.filter(test).map((replica) => ({ shard, replica })));
+
+function nodeFindings(nodes: Listing, shards: readonly Shard[]): Finding[] {
+  const down = replicasWith(shards, ({ isLive, node }) => !isLive && node !== '');
+  return [...groupBy(down, ({ replica }) => replica.node)].map(([node, own]): Finding => ({
     kind: `node ${node}`,
     tone: 'warn',
     is: say(
-      `The node ${shorten(hostOf(node))} is not live. It has ${counted(replicas, 'replica')}`,
-      `实例 ${shorten(hostOf(node))} 已离线。该实例上有 ${figure(replicas).zh} 个副本`,
+      `The node ${shorten(hostOf(node))} is not live. It has ${counted(own.length, 'replica')}`,
+      `实例 ${shorten(hostOf(node))} 已离线。该实例上有 ${figure(own.length).zh} 个副本`,
     ),
     next: say(
       `Check that Solr is running there and can reach ZooKeeper. ${sameZooKeeper.en}`,
@@ -60,14 +60,16 @@ function nodeFindings(root: string, entries: readonly ShardReplica[]): Finding[]
     ),
     since: null,
     command: null,
-    path: joinPath(root, 'live_nodes'),
+    // A role may cover a collection, but not the list of nodes.
+    path: nodes.isAll ? nodes.path : own[0]!.shard.path,
+    from: [nodes.path, ...new Set(own.flatMap(({ shard }) => shard.from))],
     isBrief: true,
   }));
 }
 
-function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
-  const unhealthy = entries.filter(({ replica }) => replica.isLive && replica.state !== 'active');
-  return unhealthy.map(({ shard, replica }): Finding => {
+function replicaFindings(root: string, shards: readonly Shard[]): Finding[] {
+  const unhealthy = replicasWith(shards, ({ isLive, state }) => isLive && state !== 'active');
+  const findings = unhealthy.slice(0, findingsMax + 1).map(({ shard, replica }): Finding => {
     const { state, core, url } = replica;
     const name = shorten(core);
     const isRecovering = state === 'recovering';
@@ -99,81 +101,11 @@ function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
             { 'its address is known': url !== '' },
           ),
       path: shard.path,
+      from: leaderSources(root, shard),
       isBrief: true,
     };
   });
-}
-
-interface Overseer {
-  readonly znode: Znode | null;
-  readonly node: string | null;
-  readonly isActive: boolean;
-}
-
-async function overseerOf(
-  reader: LensReader,
-  znode: Znode | null,
-  nodes: readonly string[],
-): Promise<Overseer> {
-  // The id of a leader begins with its session: `93064219964014594-10.0.0.1:8983_solr-n_0000000001`.
-  const node = /^-?\d+-(.+)-n_\d+$/.exec(textOf((await fieldsIn(reader, znode))['id']) ?? '')?.[1] ?? null;
-  const isHeld = znode !== null && znode.stat.ephemeralOwner !== 0n;
-  return { znode, node, isActive: isHeld && (node === null || nodes.includes(node)) };
-}
-
-async function overseerFindings(
-  reader: LensReader,
-  root: string,
-  { znode, node, isActive }: Overseer,
-): Promise<Finding[]> {
-  const queues = ['queue', 'queue-work', 'collection-queue-work'].map((name) =>
-    joinPath(root, `overseer/${name}`),
-  );
-  const stats = await reader.stats(queues);
-  const waiting = stats.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
-  const host = shorten(hostOf(node ?? '?'));
-  const findings = lockFindings(reader, say('The overseer', 'Overseer'), znode && holderOf(host, znode));
-  if (!isActive && findings.length === 0)
-    findings.push({
-      kind: 'overseer',
-      tone: 'warn',
-      is: say(
-        'Solr has no overseer, so collections cannot be changed',
-        'Solr 没有 Overseer，无法修改 Collection',
-      ),
-      next:
-        znode !== null
-          ? say(
-              `The overseer’s znode names ${host}, which is not live. No other node can take over until its session ends. Check whether Solr is still running there.`,
-              `记录 Overseer 的节点指向已离线的 ${host}。它的会话结束之前，其他实例无法接管。请检查对应主机上的 Solr 是否仍在运行。`,
-            )
-          : say(
-              'Check that Solr is running, and read the logs of its nodes.',
-              '请检查 Solr 是否在运行，并查看各实例的日志。',
-            ),
-      since: null,
-      command: null,
-      path: joinPath(root, 'overseer_elect'),
-      isBrief: true,
-    });
-  if (waiting > queueMax)
-    findings.push({
-      kind: 'queue',
-      tone: 'danger',
-      is: say(
-        `${figure(waiting).en} messages are waiting for Solr’s overseer`,
-        `${figure(waiting).zh} 条消息等待 Solr 的 Overseer 处理`,
-      ),
-      next: say(
-        `Changes to replicas and collections are queued behind them. ${isActive ? `Read the Solr log on ${host}.` : 'They wait until there is an overseer.'}`,
-        `副本和 Collection 的变更都排在这些消息之后。${isActive ? `请查看 ${host} 上的 Solr 日志。` : '选出 Overseer 后才会处理。'}`,
-      ),
-      since: null,
-      command: null,
-      path: queues[stats.findIndex((stat) => (stat?.numChildren ?? 0) > 0)]!,
-      isBrief: true,
-    });
-  return findings;
+  return firstFindings(findings, findingsMax, unhealthy.length);
 }
 
 async function collectionFindings(
@@ -182,12 +114,14 @@ async function collectionFindings(
   collections: readonly Collection[],
   toChange: Preconditions,
 ): Promise<Finding[]> {
-  const named = collections.filter(({ config }) => config !== null && isName(config));
-  const sets = await reader.stats(named.map(({ config }) => joinPath(root, `configs/${config}`)));
-  const orphans = named.filter((_, index) => (sets[index] ?? null) === null);
+  const configPath = (config: string): string => joinPath(root, `configs/${config}`);
+  const used = [...new Set(collections.flatMap(({ config }) => config ?? []))].filter(isName);
+  const sets = await reader.withoutRole().someStats(used.map(configPath));
+  const missing = new Set(used.filter((_, index) => sets[index] === null));
+  const orphans = collections.filter(({ config }) => config !== null && missing.has(config));
   return [
     ...firstFindings(
-      orphans.map(({ name, config, path }): Finding => ({
+      orphans.map(({ name, config, path, from }): Finding => ({
         kind: `config ${name}`,
         tone: 'warn',
         is: say(
@@ -201,6 +135,7 @@ async function collectionFindings(
           always,
         ),
         path,
+        from: [...from, configPath(config!)],
       })),
       findingsMax,
     ),
@@ -225,11 +160,12 @@ async function collectionFindings(
           toChange,
         ),
         path: one.path,
+        from: one.from,
       })),
   ];
 }
 
-function tablesOf(shards: readonly Leadership[]): Report['tables'] {
+function tablesOf(shards: readonly Leadership[], from: Sources): Report['tables'] {
   const sorted = [...shards].sort(
     (left, right) => Number(right.leader === null) - Number(left.leader === null),
   );
@@ -239,6 +175,7 @@ function tablesOf(shards: readonly Leadership[]): Report['tables'] {
       label: say('Shards', '分片'),
       columns: [say('Shard', '分片'), say('Leader', 'Leader'), say('Replicas up', '在线副本')],
       total: shards.length,
+      from,
       rows: sorted.slice(0, 200).map(({ shard, leader }): Cell[] => {
         const up = shard.replicas.filter(({ isLive, state }) => isLive && state === 'active').length;
         return [
@@ -300,74 +237,85 @@ function warningsOf(root: string, api: string, toChange: Preconditions): Warning
   ];
 }
 
-async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const nodes = await reader.children(joinPath(root, 'live_nodes'));
-  const [elect = null, leader = null] = await reader.znodes([
+function overseerFacts(root: string, overseer: Overseer | null): Fact[] {
+  if (overseer === null) return [];
+  const value = overseer.isActive ? shorten(hostOf(overseer.node ?? '?')) : say('none', '无');
+  const path = joinPath(root, 'overseer_elect');
+  return [{ name: 'overseer', label: say('Overseer', 'Overseer'), value, path, from: [] }];
+}
+
+async function registrationFindings(reader: LensReader, { path, names }: Listing): Promise<Finding[]> {
+  const holders = await readHolders(reader, path, names);
+  const announced = holders.map((one) => ({
+    name: hostOf(one.name),
+    address: hostOf(one.name),
+    path: one.path,
+  }));
+  return derivedFrom(
+    [path],
+    [
+      ...persistentFindings(say('A node', '有 Solr 实例'), holders),
+      ...loopbackFindings(announced, 'SOLR_HOST'),
+    ],
+  );
+}
+
+async function isSolr(reader: LensReader, root: string, nodes: readonly string[]): Promise<boolean> {
+  const [elect, queue] = await reader.someStats([
     joinPath(root, 'overseer_elect'),
-    joinPath(root, 'overseer_elect/leader'),
+    joinPath(root, 'overseer/queue'),
   ]);
-  const [queue = null] = await reader.stats([joinPath(root, 'overseer/queue')]);
-  const isBare = elect === null || (elect.stat.numChildren === 0 && queue === null);
-  if (nodes === null || (isBare && !nodes.some((name) => name.includes('_')))) return null;
-  const collections = await readCollections(reader, root, new Set(nodes));
-  const api = apiOf(collections);
-  const [all = null] = await reader.stats([joinPath(root, 'collections')]);
-  const entries = collections.flatMap(({ shards }) =>
-    shards.flatMap((shard) => shard.replicas.map((replica) => ({ shard, replica }))),
-  );
-  const shards = await readLeaders(
-    reader,
-    root,
-    collections.flatMap((one) => one.shards),
-  );
-  const leaderless = shards.filter((one) => one.leader === null);
-  const noLeader = new Set(leaderless.map(({ shard }) => shard));
+  const isBare = elect === null || (elect?.numChildren === 0 && queue === null);
+  return !isBare || nodes.some((name) => name.includes('_'));
+}
+
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const nodes = await readListing(reader, joinPath(root, 'live_nodes'));
+  const liveNames = await ifRead(() => reader.withoutRole().children(nodes.path), null);
+  if (!(await isSolr(reader.withoutRole(), root, liveNames ?? []))) return null;
+  const live = liveNames && new Set(liveNames);
+  const read = await readCollections(reader, root, live);
+  const shards = read.collections.flatMap((one) => one.shards);
+  const api = apiOf(shards);
+  const leaders = await readLeaders(reader, root, shards);
+  const leaderless = leaders.filter(({ leader }) => leader === null);
   const explained = await Promise.all(
     leaderless.slice(0, findingsMax + 1).map((one) => leaderlessFinding(reader, root, one, api)),
   );
-  const overseer = await overseerOf(reader, leader, nodes);
-  const toChange = { 'a node is live': nodes.length > 0, 'an overseer is active': overseer.isActive };
-  const holders = await readHolders(reader, joinPath(root, 'live_nodes'), nodes);
-  const announced = holders.map(({ name, path }) => ({ name: hostOf(name), address: hostOf(name), path }));
+  const overseer = await readOverseer(reader, root, live);
+  const toChange = {
+    'a node is live': live && live.size > 0,
+    'an overseer is active': overseer && overseer.isActive,
+  };
+  const hasAllLeaders = read.hasAllShards && leaders.length === shards.length;
+  const from = hasAllLeaders ? [] : [read.listing.path, nodes.path, joinPath(root, 'clusterstate.json')];
+  const facts = [
+    ...countFacts('nodes', say('Live nodes', '在线实例'), nodes),
+    ...overseerFacts(root, overseer),
+    ...countFacts('collections', say('Collections', 'Collection'), read.listing),
+  ];
+  if (leaderless.length > 0 || hasAllLeaders)
+    facts.push({
+      name: 'leaderless',
+      label: say('Shards without a leader', '无 Leader 的分片'),
+      value: String(leaderless.length),
+      from,
+    });
+  // A replica cannot recover before its shard has a leader.
+  const withLeader = leaders.filter(({ leader }) => leader !== null).map(({ shard }) => shard);
   return {
     title: root,
-    facts: [
-      {
-        name: 'nodes',
-        label: say('Live nodes', '在线实例'),
-        value: String(nodes.length),
-        path: joinPath(root, 'live_nodes'),
-      },
-      {
-        name: 'overseer',
-        label: say('Overseer', 'Overseer'),
-        value: overseer.isActive ? shorten(hostOf(overseer.node ?? '?')) : say('none', '无'),
-        path: joinPath(root, 'overseer_elect'),
-      },
-      {
-        name: 'collections',
-        label: say('Collections', 'Collection'),
-        value: figure(all?.numChildren ?? 0),
-        path: joinPath(root, 'collections'),
-      },
-      {
-        name: 'leaderless',
-        label: say('Shards without a leader', '无 Leader 的分片'),
-        value: String(noLeader.size),
-      },
-    ],
+    facts,
     findings: [
       ...firstFindings(explained, findingsMax, leaderless.length),
-      ...firstFindings(nodeFindings(root, entries), findingsMax),
-      // A replica cannot recover before its shard has a leader.
-      ...firstFindings(replicaFindings(entries.filter(({ shard }) => !noLeader.has(shard))), findingsMax),
+      ...firstFindings(nodeFindings(nodes, shards), findingsMax),
+      ...replicaFindings(root, withLeader),
       ...(await overseerFindings(reader, root, overseer)),
-      ...persistentFindings(say('A node', '有 Solr 实例'), holders),
-      ...loopbackFindings(announced, 'SOLR_HOST'),
-      ...(await collectionFindings(reader, root, collections, toChange)),
-      ...(await linkFindings(reader, root, collections)),
+      ...(await registrationFindings(reader, nodes)),
+      ...(await collectionFindings(reader, root, read.collections, toChange)),
+      ...(await linkFindings(reader, root, read)),
     ],
-    tables: tablesOf(shards),
+    tables: tablesOf(leaders, from),
     warnings: warningsOf(root, api, toChange),
   };
 }
@@ -395,6 +343,5 @@ export const solr: Lens = {
     'packages.json',
     'security.json',
   ],
-  readsMax: 20_000,
   report,
 };

@@ -2,6 +2,8 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive } from '../command';
 import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
 import { joinSentences, listSome, shorten } from '../phrases';
+import { readEach } from '../lists';
+import { ifRead } from '../unread';
 import { fieldsIn, textOf } from '../values';
 import { mayLead, type Replica, type Shard } from './collections';
 import { curl, hostOf, sameZooKeeper } from './nodes';
@@ -10,9 +12,6 @@ import { curl, hostOf, sameZooKeeper } from './nodes';
  * A shard's leader is recorded twice: it holds an ephemeral znode, and the collection's state marks it. Solr needs both
  * to name the same live, active replica (ZkController.getLeader, ZkStateReader.getLeader).
  */
-
-/** Further shards are judged by the collection's state alone. */
-const shardsMax = 5_000;
 
 export interface Leadership {
   readonly shard: Shard;
@@ -51,8 +50,8 @@ async function leadershipOf(
   own: Znode | null,
 ): Promise<Leadership> {
   // Before Solr 5.5, the shard's folder itself is the leader's znode.
-  const [folder = null] = own === null ? await reader.znodes([path]) : [];
-  const znode = own ?? ((folder?.stat.ephemeralOwner ?? 0n) === 0n ? null : folder);
+  const [folder = null] = own === null ? await reader.stats([path]) : [];
+  const [znode = null] = (folder?.ephemeralOwner ?? 0n) === 0n ? [own] : await reader.znodes([path]);
   const marked = shard.replicas.find(({ isLeader }) => isLeader);
   const fields = await fieldsIn(reader, znode);
   const [id, core, node] = ['core_node_name', 'core', 'node_name'].map((name) => textOf(fields[name]));
@@ -73,24 +72,30 @@ async function leadershipOf(
   return { shard, znode, conflict, leader: conflict === null ? holder! : null };
 }
 
+const leaderFolder = (root: string, { collection, name }: Shard): string =>
+  joinPath(root, `collections/${collection}/leaders/${name}`);
+
+/** Leaves out the shards whose leader's znode is unread. */
 export async function readLeaders(
   reader: LensReader,
   root: string,
   shards: readonly Shard[],
 ): Promise<Leadership[]> {
-  const paths = shards
-    .slice(0, shardsMax)
-    .map(({ collection, name }) => joinPath(root, `collections/${collection}/leaders/${name}`));
-  const znodes = await reader.znodes(paths.map((path) => joinPath(path, 'leader')));
-  const read = await Promise.all(
-    paths.map((path, index) => leadershipOf(reader, path, shards[index]!, znodes[index] ?? null)),
+  const znodes = await reader.someZnodes(
+    shards.map((shard) => joinPath(leaderFolder(root, shard), 'leader')),
   );
-  const others = shards.slice(shardsMax).map((shard) => {
-    const leader = shard.replicas.find((one) => one.isLeader && isUp(one)) ?? null;
-    return { shard, leader, conflict: null, znode: null };
+  return readEach(reader, [...shards.entries()], async ([index, shard]) => {
+    const own = znodes[index];
+    return own === undefined ? null : leadershipOf(reader, leaderFolder(root, shard), shard, own);
   });
-  return [...read, ...others];
 }
+
+/** Returns the znodes that decide whether a shard has a leader. */
+export const leaderSources = (root: string, shard: Shard): string[] => [
+  ...shard.from,
+  leaderFolder(root, shard),
+  joinPath(root, 'live_nodes'),
+];
 
 type Advice = Pick<Finding, 'next' | 'command'> & { readonly reason: LocalizedText | null };
 const plain = (next: LocalizedText, reason: LocalizedText | null = null): Advice => ({
@@ -126,7 +131,7 @@ async function adviceFor(
   { shard, conflict, znode }: Leadership,
   api: string,
 ): Promise<Advice> {
-  const { replicas, collection, name } = shard;
+  const { replicas } = shard;
   const readLogs = say('Read the Solr logs of the shard’s nodes.', '请查看此分片所在各实例的 Solr 日志。');
   if (conflict !== null) {
     const remove = say(
@@ -152,6 +157,17 @@ async function adviceFor(
       ? readLogs
       : joinSentences(say(`Start Solr on ${down.en}.`, `请在 ${down.zh} 上启动 Solr。`), sameZooKeeper);
   if (!replicas.some((one) => one.isLive && one.mayLead)) return plain(start);
+  return ifRead(() => electionAdvice(reader, root, shard, start, api), plain(start));
+}
+
+async function electionAdvice(
+  reader: LensReader,
+  root: string,
+  shard: Shard,
+  start: LocalizedText,
+  api: string,
+): Promise<Advice> {
+  const { collection, name } = shard;
   const [election = null] = await reader.stats([
     joinPath(root, `collections/${collection}/leader_elect/${name}/election`),
   ]);
@@ -187,6 +203,7 @@ export async function leaderlessFinding(
     since: null,
     command,
     path: znode?.path ?? shard.path,
+    from: leaderSources(root, shard),
     isBrief: true,
   };
 }

@@ -1,16 +1,20 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
+import { readEach } from '../lists';
 import { listSome, shorten } from '../phrases';
 import { firstFindings } from '../references';
+import { ifRead } from '../unread';
 import { fieldsIn, fieldsOf, textOf } from '../values';
-import type { Collection } from './collections';
+import type { Collection, Collections } from './collections';
 
 /** Whether a request finds its way: from an alias to a collection, to its state, and to the shard for a document. */
 
 const findingsMax = 5;
 const common = { since: null, command: null, isBrief: true } as const;
 
-async function aliasFindings(reader: LensReader, root: string, names: readonly string[]): Promise<Finding[]> {
+async function aliasFindings(reader: LensReader, root: string): Promise<Finding[]> {
+  const parent = joinPath(root, 'collections');
+  const names = await reader.withoutRole().children(parent);
   const path = joinPath(root, 'aliases.json');
   const [znode = null] = await reader.znodes([path]);
   const aliases = fieldsOf((await fieldsIn(reader, znode))['collection']) ?? {};
@@ -32,6 +36,7 @@ async function aliasFindings(reader: LensReader, root: string, names: readonly s
           '访问此别名的请求会失败。请创建 Collection，或修改别名。',
         ),
         path,
+        from: [path, parent],
         ...common,
       },
     ];
@@ -39,36 +44,28 @@ async function aliasFindings(reader: LensReader, root: string, names: readonly s
 }
 
 /** `solr zk linkconfig` creates a collection's znode before the collection, but without children. */
-async function statelessFindings(
-  reader: LensReader,
-  root: string,
-  names: readonly string[],
-): Promise<Finding[]> {
-  const paths = names.map((name) => joinPath(root, `collections/${name}`));
-  const lists = await Promise.all(paths.map((path) => reader.children(path)));
-  return names.flatMap((name, index): Finding[] =>
-    !lists[index]?.length || lists[index].includes('state.json')
-      ? []
-      : [
-          {
-            kind: `state ${name}`,
-            tone: 'warn',
-            is: say(
-              `The collection ${shorten(name)} has no state.json`,
-              `Collection ${shorten(name)} 缺少 state.json`,
-            ),
-            next: say(
-              'Solr cannot find the collection. If it should exist, restore that znode before any node restarts: older releases delete the cores of unknown collections.',
-              'Solr 找不到这个 Collection。如果仍需要它，请在任何实例重启之前恢复该节点：旧版本会删除未知 Collection 的 Core。',
-            ),
-            path: paths[index]!,
-            ...common,
-          },
-        ],
-  );
+async function statelessFinding(reader: LensReader, root: string, name: string): Promise<Finding | null> {
+  const path = joinPath(root, `collections/${name}`);
+  const children = await reader.children(path);
+  if (children.length === 0 || children.includes('state.json')) return null;
+  return {
+    kind: `state ${name}`,
+    tone: 'warn',
+    is: say(
+      `The collection ${shorten(name)} has no state.json`,
+      `Collection ${shorten(name)} 缺少 state.json`,
+    ),
+    next: say(
+      'Solr cannot find the collection. If it should exist, restore that znode before any node restarts: older releases delete the cores of unknown collections.',
+      'Solr 找不到这个 Collection。如果仍需要它，请在任何实例重启之前恢复该节点：旧版本会删除未知 Collection 的 Core。',
+    ),
+    path,
+    from: [path, joinPath(root, 'clusterstate.json')],
+    ...common,
+  };
 }
 
-function rangeFinding({ name, path, uncovered }: Collection): Finding {
+function rangeFinding({ name, path, from, uncovered }: Collection): Finding {
   const shards = listSome(uncovered);
   return {
     kind: `range ${name}`,
@@ -82,6 +79,7 @@ function rangeFinding({ name, path, uncovered }: Collection): Finding {
       '这个范围内的文档无法写入和查询。请查看 Overseer 的日志，确认分片拆分是否失败。',
     ),
     path,
+    from,
     ...common,
   };
 }
@@ -89,18 +87,11 @@ function rangeFinding({ name, path, uncovered }: Collection): Finding {
 export async function linkFindings(
   reader: LensReader,
   root: string,
-  collections: readonly Collection[],
+  { collections, stateless }: Collections,
 ): Promise<Finding[]> {
-  const names = await reader.children(joinPath(root, 'collections'));
-  if (names === null) return [];
-  const read = new Set(collections.map(({ name }) => name));
   return [
     collections.filter(({ uncovered }) => uncovered.length > 0).map(rangeFinding),
-    await statelessFindings(
-      reader,
-      root,
-      names.filter((name) => !read.has(name)),
-    ),
-    await aliasFindings(reader, root, names),
+    await readEach(reader, stateless, (name) => statelessFinding(reader, root, name)),
+    await ifRead(() => aliasFindings(reader, root), []),
   ].flatMap((findings) => firstFindings(findings, findingsMax));
 }
