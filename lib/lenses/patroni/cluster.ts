@@ -1,3 +1,4 @@
+import { joinPath } from '@/lib/protocol/path';
 import { numberOf, type Fields } from '../values';
 
 export interface Member {
@@ -21,24 +22,33 @@ export interface Member {
 export interface Cluster {
   readonly root: string;
   readonly scope: string;
-  readonly config: Fields;
+  /** Null if it is unread. */
+  readonly config: Fields | null;
   readonly configChangedAt: number | null;
   /** The name in the leader's znode. That member may be gone. */
   readonly leader: string | null;
   /** The session that holds the leader's znode. */
   readonly leaderSession: bigint | null;
+  /** If the leader's znode is unread, `leader` and `leaderSession` are null although there may be a leader. */
+  readonly isLockRead: boolean;
+  /** The members that were read. */
   readonly members: readonly Member[];
-  /** With `failsafe_mode`, the leader keeps a list of all members. These are the ones that are not registered. */
-  readonly missing: readonly string[];
-  /** Whether the `initialize` znode exists. */
-  readonly isInitialized: boolean;
-  /** Names are in lower case, because Patroni compares them so. */
+  /** The names of the members whose znode is unread, or null if their list is incomplete. */
+  readonly unreadMembers: readonly string[] | null;
+  /**
+   * With `failsafe_mode`, the leader keeps a list of all members. These are the ones that are not registered, or null if
+   * that is unknown.
+   */
+  readonly missing: readonly string[] | null;
+  /** Whether the `initialize` znode exists, or null if it is unread. */
+  readonly isInitialized: boolean | null;
+  /** Names are in lower case, because Patroni compares them so. Null if the mode or its znode is unread. */
   readonly sync: {
     readonly isOn: boolean;
     readonly leader: string;
     readonly standbys: readonly string[];
     readonly changedAt: number | null;
-  };
+  } | null;
   /** The last position of a leader in the write-ahead log. */
   readonly end: number | null;
 }
@@ -57,7 +67,22 @@ export const isCandidate = (member: Member): boolean =>
 export const leaderOf = ({ leader, members }: Cluster): Member | null =>
   members.find(({ name }) => name === leader) ?? null;
 
+export const hasAllMembers = ({ unreadMembers }: Cluster): boolean => unreadMembers?.length === 0;
+
+/** Whether the lock names a member, or null if that is unknown. */
+export function hasLeader(cluster: Cluster): boolean | null {
+  const { isLockRead, leader, unreadMembers } = cluster;
+  if (!isLockRead) return null;
+  if (leader === null) return false;
+  return leaderOf(cluster) !== null || (unreadMembers && unreadMembers.includes(leader));
+}
+
+/** Returns the paths of these children of the root. */
+export const pathsIn = ({ root }: Cluster, ...names: readonly string[]): string[] =>
+  names.map((name) => joinPath(root, name));
+
 export const lagOf = ({ end }: Cluster, { location }: Member): number =>
   end === null || location === null ? 0 : Math.max(0, end - location);
+/** If the settings are unread, no lag is known to be too high. */
 export const lagMaxOf = ({ config }: Cluster): number =>
-  numberOf(config['maximum_lag_on_failover']) ?? defaultLagMax;
+  config === null ? Infinity : (numberOf(config['maximum_lag_on_failover']) ?? defaultLagMax);

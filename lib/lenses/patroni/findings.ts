@@ -1,16 +1,19 @@
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, shell } from '../command';
-import { say, type Finding, type LensReader, type Warning } from '../lens';
+import { say, type Finding, type LensReader, type LocalizedText, type Warning } from '../lens';
 import { changedAt, fieldsIn, isTrue, textOf } from '../values';
 import { bytes, listSome, shorten } from '../phrases';
 import {
+  hasAllMembers,
   hasData,
+  hasLeader,
   isCandidate,
   isPrimary,
   isRunning,
   lagMaxOf,
   lagOf,
   leaderOf,
+  pathsIn,
   type Cluster,
   type Member,
 } from './cluster';
@@ -28,7 +31,7 @@ const busyStates = [
 function stateFindings(cluster: Cluster, member: Member): Finding[] {
   const { scope, leader, members } = cluster;
   const name = shorten(member.name);
-  const common = { since: null, path: member.path, isBrief: true } as const;
+  const common = { since: null, path: member.path, from: [member.path], isBrief: true } as const;
   const restart = harmless(shell`patronictl restart ${scope} ${member.name}`, {
     'the member has data': hasData(member),
   });
@@ -53,6 +56,7 @@ function stateFindings(cluster: Cluster, member: Member): Finding[] {
           ),
       command: restart,
       ...common,
+      from: hasData(member) ? [member.path] : pathsIn(cluster, 'members'),
     });
   if (member.pendingRestart)
     findings.push({
@@ -72,9 +76,11 @@ function stateFindings(cluster: Cluster, member: Member): Finding[] {
 function replicationFindings(cluster: Cluster, member: Member): Finding[] {
   const { scope } = cluster;
   const leader = leaderOf(cluster);
-  if (member === leader || isPrimary(member)) return [];
+  const mayBeLeader = cluster.isLockRead ? member === leader : member.role !== 'replica';
+  if (mayBeLeader || isPrimary(member)) return [];
   const name = shorten(member.name);
-  const common = { since: null, path: member.path, isBrief: true } as const;
+  const from = pathsIn(cluster, 'leader', 'members', 'config', 'status', 'optime');
+  const common = { since: null, path: member.path, from, isBrief: true } as const;
   const findings: Finding[] = [];
   const timeline = leader?.timeline ?? null;
   const [lag, lagMax] = [lagOf(cluster, member), lagMaxOf(cluster)];
@@ -136,8 +142,12 @@ export const memberFindings = (cluster: Cluster, member: Member): Finding[] => [
   ...replicationFindings(cluster, member),
 ];
 
-export function missingMembers({ root, scope, members, missing }: Cluster): Finding[] {
-  if (missing.length === 0 || members.length === 0) return [];
+/** Whether it is certain that no member is registered. */
+const isEmpty = (cluster: Cluster): boolean => hasAllMembers(cluster) && cluster.members.length === 0;
+
+export function missingMembers(cluster: Cluster): Finding[] {
+  const { root, scope, missing } = cluster;
+  if (missing === null || missing.length === 0 || isEmpty(cluster)) return [];
   const shown = listSome(missing);
   return [
     {
@@ -158,38 +168,22 @@ export function missingMembers({ root, scope, members, missing }: Cluster): Find
         always,
       ),
       path: joinPath(root, 'members'),
+      from: pathsIn(cluster, 'failsafe', 'members'),
       isBrief: true,
     },
   ];
 }
 
-export async function modeFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
-  const { root, scope, config, configChangedAt, members, sync } = cluster;
-  const [failover = null] = await reader.znodes([joinPath(root, 'failover')]);
-  const hasMember = { 'a member is running': members.length > 0 };
-  const hasStandby = members.some((one) => isRunning(one) && sync.standbys.includes(one.name.toLowerCase()));
+function syncFindings(cluster: Cluster): Finding[] {
+  const { root, scope, config, members, unreadMembers, sync } = cluster;
+  if (sync === null || !sync.isOn || hasLeader(cluster) !== true) return [];
+  const isStandby = (name: string): boolean => sync.standbys.includes(name.toLowerCase());
+  const isUnknown = unreadMembers?.some(isStandby) ?? sync.standbys.length > 0;
+  if (isUnknown || members.some((one) => isRunning(one) && isStandby(one.name))) return [];
   const named = listSome(sync.standbys);
-  const planned = textOf((await fieldsIn(reader, failover))['scheduled_at']);
-  const findings: Finding[] = [];
-  if (isTrue(config['pause']))
-    findings.push({
-      kind: 'pause',
-      tone: 'warn',
-      is: say(
-        `Patroni is paused for ${scope}: automatic failover is disabled`,
-        `${scope} 的 Patroni 已暂停：不会自动故障转移`,
-      ),
-      next: say(
-        'Pause is meant for maintenance. When that is over, resume it:',
-        '暂停模式用于维护。维护结束后，请取消暂停：',
-      ),
-      since: configChangedAt,
-      command: harmless(shell`patronictl resume ${scope}`, hasMember),
-      path: joinPath(root, 'config'),
-    });
-  const isStrict = isTrue(config['synchronous_mode_strict']);
-  if (sync.isOn && leaderOf(cluster) !== null && !hasStandby)
-    findings.push({
+  const isStrict = isTrue(config?.['synchronous_mode_strict']);
+  return [
+    {
       kind: 'sync',
       tone: isStrict ? 'danger' : 'warn',
       is:
@@ -211,8 +205,36 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       since: sync.standbys.length === 0 ? sync.changedAt : null,
       command: null,
       path: joinPath(root, 'sync'),
+      from: pathsIn(cluster, 'sync', 'config', 'leader', 'members'),
       isBrief: true,
+    },
+  ];
+}
+
+export async function modeFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
+  const { root, scope, config, configChangedAt, members } = cluster;
+  const [failover = null] = await reader.someZnodes([joinPath(root, 'failover')]);
+  const hasMember = { 'a member is running': members.length > 0 };
+  const planned = textOf((await fieldsIn(reader, failover))['scheduled_at']);
+  const findings: Finding[] = [];
+  if (isTrue(config?.['pause']))
+    findings.push({
+      kind: 'pause',
+      tone: 'warn',
+      is: say(
+        `Patroni is paused for ${scope}: automatic failover is disabled`,
+        `${scope} 的 Patroni 已暂停：不会自动故障转移`,
+      ),
+      next: say(
+        'Pause is meant for maintenance. When that is over, resume it:',
+        '暂停模式用于维护。维护结束后，请取消暂停：',
+      ),
+      since: configChangedAt,
+      command: harmless(shell`patronictl resume ${scope}`, hasMember),
+      path: joinPath(root, 'config'),
+      from: pathsIn(cluster, 'config'),
     });
+  findings.push(...syncFindings(cluster));
   if (planned !== null)
     findings.push({
       kind: 'planned',
@@ -225,28 +247,41 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       since: failover === null ? null : changedAt(failover.stat),
       command: harmless(shell`patronictl flush ${scope} switchover`, hasMember),
       path: joinPath(root, 'failover'),
+      from: pathsIn(cluster, 'failover'),
     });
   return findings;
 }
 
+function initializeText(cluster: Cluster): LocalizedText {
+  const { scope } = cluster;
+  const leader = shorten(cluster.leader ?? '');
+  switch (hasLeader(cluster)) {
+    case true:
+      return say(
+        `${leader} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data directory can create a new, empty database.`,
+        `${leader} 是 ${scope} 的 Leader，会重新写入此节点。如果它在写入前停止，数据目录为空的实例可能新建一个空库。`,
+      );
+    case false:
+      return say(
+        `${scope} has no leader now. Without this znode, a member with an empty data directory creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,
+        `${scope} 目前没有 Leader。一旦缺少此节点，数据目录为空的实例会新建一个空库，保有旧数据的实例则会拒绝启动（“system ID mismatch”）。`,
+      );
+    case null:
+      return say(
+        `Without this znode and without a leader, a member of ${scope} with an empty data directory creates a new, empty database.`,
+        `如果缺少此节点，且 ${scope} 没有 Leader，数据目录为空的实例会新建一个空库。`,
+      );
+  }
+}
+
 /** Describes how ha.py reacts to each deletion (_run_cycle and bootstrap). */
 export function warningsOf(cluster: Cluster): Warning[] {
-  const { root, scope, members } = cluster;
-  const leader = leaderOf(cluster)?.name ?? null;
-  const hasLeader = leader !== null;
+  const { root, scope, members, leader } = cluster;
   return [
     {
       at: joinPath(root, 'initialize'),
-      tone: hasLeader ? 'warn' : 'danger',
-      text: hasLeader
-        ? say(
-            `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data directory can create a new, empty database.`,
-            `${shorten(leader)} 是 ${scope} 的 Leader，会重新写入此节点。如果它在写入前停止，数据目录为空的实例可能新建一个空库。`,
-          )
-        : say(
-            `${scope} has no leader now. Without this znode, a member with an empty data directory creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,
-            `${scope} 目前没有 Leader。一旦缺少此节点，数据目录为空的实例会新建一个空库，保有旧数据的实例则会拒绝启动（“system ID mismatch”）。`,
-          ),
+      tone: hasLeader(cluster) === true ? 'warn' : 'danger',
+      text: initializeText(cluster),
       command: null,
     },
     {
@@ -257,7 +292,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
         `${scope} 的 Leader 会降级或重新抢锁，可能引发故障转移。如需切换 Leader，请执行：`,
       ),
       command: harmless(shell`patronictl switchover ${scope}`, {
-        'there is a leader': hasLeader,
+        'there is a leader': hasLeader(cluster),
         'another member may lead': members.some((one) => one.name !== leader && isCandidate(one)),
       }),
     },
@@ -284,7 +319,7 @@ export function warningsOf(cluster: Cluster): Warning[] {
           'It deletes the cluster’s settings and history from ZooKeeper. A member with an empty data directory can then create a new, empty database.',
           '执行后会从 ZooKeeper 中删除集群的配置和历史。之后，数据目录为空的实例可能新建一个空库。',
         ),
-        { 'no member is running': members.length === 0 },
+        { 'no member is running': isEmpty(cluster) },
       ),
     },
   ];

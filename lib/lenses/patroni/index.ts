@@ -1,5 +1,7 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { say, type Cell, type Lens, type LensReader, type Report } from '../lens';
+import { say, type Cell, type Fact, type Lens, type LensReader, type Report, type Znode } from '../lens';
+import { derivedFrom, readListing } from '../listing';
+import { ifRead } from '../unread';
 import {
   changedAt,
   createdAt,
@@ -15,7 +17,7 @@ import {
 } from '../values';
 import { bytes, shorten } from '../phrases';
 import { addressFindings, persistentFindings } from '../references';
-import { lagOf, leaderOf, type Cluster, type Member } from './cluster';
+import { hasAllMembers, hasLeader, lagOf, pathsIn, type Cluster, type Member } from './cluster';
 import { memberFindings, missingMembers, modeFindings, warningsOf } from './findings';
 import { leaderFindings } from './leader';
 
@@ -33,6 +35,8 @@ const known = [
   'status',
   'sync',
 ];
+const rowsMax = 200;
+
 /** Extracts the host from a URL such as `postgres://10.0.0.1:5432/postgres`. */
 const hostIn = (url: string): string => /^[a-z]+:\/\/(?:[^@/]*@)?([^/?]+)/.exec(url)?.[1] ?? '';
 
@@ -48,13 +52,16 @@ function isDetached(fields: Fields): boolean {
   );
 }
 
-async function readMembers(reader: LensReader, root: string): Promise<Member[]> {
-  const parent = joinPath(root, 'members');
-  const names = (await reader.children(parent)) ?? [];
-  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
+async function readMembers(
+  reader: LensReader,
+  root: string,
+): Promise<Pick<Cluster, 'members' | 'unreadMembers'>> {
+  const { path, names, isAll } = await readListing(reader, joinPath(root, 'members'));
+  const znodes = await reader.someZnodes(names.map((name) => joinPath(path, name)));
   const members: Member[] = [];
   for (const znode of znodes) {
-    if (znode === null) continue;
+    if (!znode) continue;
+    await reader.yieldIfDue();
     const fields = await fieldsIn(reader, znode);
     const tags = fieldsOf(fields['tags']) ?? {};
     members.push({
@@ -72,7 +79,7 @@ async function readMembers(reader: LensReader, root: string): Promise<Member[]> 
       session: znode.stat.ephemeralOwner,
     });
   }
-  return members;
+  return { members, unreadMembers: isAll ? names.filter((_, index) => znodes[index] === undefined) : null };
 }
 
 function memberTable(cluster: Cluster): Report['tables'][number] {
@@ -90,23 +97,31 @@ function memberTable(cluster: Cluster): Report['tables'][number] {
       say('Since', '起始时间'),
     ],
     total: members.length,
-    rows: members.map((member): Cell[] => [
+    from: pathsIn(cluster, 'members', 'leader', 'status', 'optime'),
+    rows: members.slice(0, rowsMax).map((member): Cell[] => [
       { text: member.name, path: member.path, session: member.session },
       { text: member.host },
       { text: member.role, tone: member.name === leader ? 'good' : undefined },
       { text: member.state },
       { text: String(member.timeline ?? '') },
-      { text: member.name === leader || member.location === null ? '' : bytes(lagOf(cluster, member)) },
+      {
+        text:
+          member.name === leader || member.location === null || cluster.end === null
+            ? ''
+            : bytes(lagOf(cluster, member)),
+      },
       { text: '', at: member.since },
     ]),
   };
 }
 
 async function endOfLog(reader: LensReader, root: string): Promise<number | null> {
-  const [status = null, optime = null] = await reader.znodes([
+  const [status, optime = null] = await reader.someZnodes([
     joinPath(root, 'status'),
     joinPath(root, 'optime/leader'),
   ]);
+  // An upgrade leaves an outdated position in the older znode.
+  if (status === undefined) return null;
   return numberOf((await fieldsIn(reader, status))['optime']) ?? numberOf(utf8Text(optime));
 }
 
@@ -124,72 +139,105 @@ async function readSync(reader: LensReader, root: string, config: Fields): Promi
   };
 }
 
-async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const [configNode = null, leaderNode = null, history = null, failsafe = null, initialize = null] =
-    await reader.znodes(
-      ['config', 'leader', 'history', 'failsafe', 'initialize'].map((name) => joinPath(root, name)),
-    );
-  const config = await fieldsIn(reader, configNode);
-  const members = await readMembers(reader, root);
+async function readMissing(
+  reader: LensReader,
+  root: string,
+  { members, unreadMembers }: Pick<Cluster, 'members' | 'unreadMembers'>,
+): Promise<string[] | null> {
+  const [failsafe] = await reader.someZnodes([joinPath(root, 'failsafe')]);
+  if (failsafe === undefined || unreadMembers === null) return null;
+  const registered = new Set([...members.map(({ name }) => name), ...unreadMembers]);
+  return Object.keys(await fieldsIn(reader, failsafe)).filter((name) => !registered.has(name));
+}
+
+/** `lock` and `history` are undefined if they are unread. */
+function factsOf(
+  cluster: Cluster,
+  lock: Znode | null | undefined,
+  history: Znode | null | undefined,
+): Fact[] {
+  const { root, members, unreadMembers } = cluster;
+  const membersPath = joinPath(root, 'members');
+  const isLed = cluster.leaderSession === 0n ? false : hasLeader(cluster);
+  const count = members.length + (unreadMembers?.length ?? 0);
+  const timeline = members.reduce((highest, one) => Math.max(highest, one.timeline ?? 0), 0);
+  const facts: Fact[] = [
+    { name: 'cluster', label: say('Cluster', '集群'), value: cluster.scope, path: root, from: [] },
+  ];
+  if (isLed !== null)
+    facts.push({
+      name: 'leader',
+      label: say('Leader', 'Leader'),
+      value: isLed ? cluster.leader! : say('none', '无'),
+      path: joinPath(root, 'leader'),
+      since: isLed && lock ? createdAt(lock.stat) : undefined,
+      from: [],
+    });
+  if (count > 0 || unreadMembers !== null)
+    facts.push({
+      name: 'members',
+      label: say('Members', '实例'),
+      value: String(count),
+      path: membersPath,
+      from: unreadMembers === null ? [membersPath] : [],
+    });
+  if (timeline > 0 || hasAllMembers(cluster))
+    facts.push({
+      name: 'timeline',
+      label: say('Timeline', '时间线'),
+      value: String(timeline),
+      from: [membersPath],
+    });
+  if (history !== undefined)
+    facts.push({
+      name: 'failovers',
+      label: say('Leader changes', 'Leader 切换次数'),
+      value: String(listOf(jsonOf(utf8Text(history))).length),
+      path: joinPath(root, 'history'),
+      from: [],
+    });
+  return facts;
+}
+
+async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
+  const [configNode, lock, history] = await reader.someZnodes(
+    ['config', 'leader', 'history'].map((name) => joinPath(root, name)),
+  );
+  const [initialize] = await reader.someStats([joinPath(root, 'initialize')]);
+  const config = configNode === undefined ? null : await fieldsIn(reader, configNode);
+  const registered = await readMembers(reader, root);
+  const { members, unreadMembers } = registered;
   const isPatroni =
-    (config['ttl'] !== undefined && config['loop_wait'] !== undefined) ||
+    (config?.['ttl'] !== undefined && config['loop_wait'] !== undefined) ||
     members.some(({ host, role }) => host !== '' && role !== '');
-  if (!isPatroni) return null;
-  const leader = utf8Text(leaderNode).trim();
+  const isInDoubt = config === null || unreadMembers?.length !== 0;
+  if (!isPatroni && !(isInDoubt && (wasSeen || initialize))) return null;
+  const leader = utf8Text(lock ?? null).trim();
   const cluster: Cluster = {
     root,
     scope: shorten(nodeName(root)),
     config,
-    configChangedAt: configNode === null ? null : changedAt(configNode.stat),
+    configChangedAt: configNode ? changedAt(configNode.stat) : null,
     leader: leader === '' ? null : leader,
-    leaderSession: leaderNode?.stat.ephemeralOwner ?? null,
-    members,
-    missing: Object.keys(await fieldsIn(reader, failsafe)).filter(
-      (name) => !members.some((one) => one.name === name),
-    ),
-    isInitialized: initialize !== null,
-    sync: await readSync(reader, root, config),
+    leaderSession: lock?.stat.ephemeralOwner ?? null,
+    isLockRead: lock !== undefined,
+    ...registered,
+    missing: await readMissing(reader, root, registered),
+    isInitialized: initialize === undefined ? null : initialize !== null,
+    sync: config && (await ifRead(() => readSync(reader, root, config), null)),
     end: await endOfLog(reader, root),
   };
-  const leading = cluster.leaderSession === 0n ? null : leaderOf(cluster);
-  const failovers = listOf(jsonOf(utf8Text(history)));
+  const announced = members.map((one) => ({ ...one, address: one.host }));
   return {
     title: nodeName(root),
-    facts: [
-      { name: 'cluster', label: say('Cluster', '集群'), value: cluster.scope, path: root },
-      {
-        name: 'leader',
-        label: say('Leader', 'Leader'),
-        value: leading?.name ?? say('none', '无'),
-        path: joinPath(root, 'leader'),
-        since: leaderNode === null || leading === null ? undefined : createdAt(leaderNode.stat),
-      },
-      {
-        name: 'members',
-        label: say('Members', '实例'),
-        value: String(members.length),
-        path: joinPath(root, 'members'),
-      },
-      {
-        name: 'timeline',
-        label: say('Timeline', '时间线'),
-        value: String(Math.max(0, ...members.map(({ timeline }) => timeline ?? 0))),
-      },
-      {
-        name: 'failovers',
-        label: say('Leader changes', 'Leader 切换次数'),
-        value: String(failovers.length),
-        path: joinPath(root, 'history'),
-      },
-    ],
+    facts: factsOf(cluster, lock, history),
     findings: [
       ...leaderFindings(reader, cluster),
       ...missingMembers(cluster),
-      ...persistentFindings(say('A member', '有 Patroni 实例'), members),
-      ...addressFindings(
-        members.map((one) => ({ ...one, address: one.host })),
-        'postgresql.connect_address',
-      ),
+      ...derivedFrom(pathsIn(cluster, 'members'), [
+        ...persistentFindings(say('A member', '有 Patroni 实例'), members),
+        ...addressFindings(announced, 'postgresql.connect_address'),
+      ]),
       ...members.flatMap((member) => memberFindings(cluster, member)),
       ...(await modeFindings(reader, cluster)),
     ],
@@ -210,6 +258,5 @@ export const patroni: Lens = {
       : null,
   usualNames: ['service'],
   owns: known,
-  readsMax: 2_000,
   report,
 };

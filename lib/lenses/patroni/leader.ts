@@ -1,17 +1,20 @@
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, shell } from '../command';
 import { say, type Finding, type LensReader, type LocalizedText } from '../lens';
+import { derivedFrom } from '../listing';
 import { joinSentences, listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
 import { isTrue } from '../values';
 import {
+  hasAllMembers,
   hasData,
+  hasLeader,
   isCandidate,
   isPrimary,
   isRunning,
   lagMaxOf,
   lagOf,
-  leaderOf,
+  pathsIn,
   type Cluster,
   type Member,
 } from './cluster';
@@ -50,7 +53,7 @@ function withoutData({ root, scope, members, missing, isInitialized }: Cluster):
           `${names.en} is creating its data directory. Wait for it.`,
           `${names.zh} 正在创建数据目录，请等待。`,
         )
-      : isInitialized
+      : isInitialized === true
         ? say(
             'While the initialize znode exists, the members wait for a leader and create no new database. Start a member that still has the data, or restore a backup. Only to start again with an empty database, remove the cluster:',
             '只要 initialize 节点还在，各实例就会等待 Leader，不会新建数据库。请启动仍有数据的实例，或从备份恢复。只有打算从空库重新开始，才移除集群：',
@@ -72,12 +75,17 @@ function withoutData({ root, scope, members, missing, isInitialized }: Cluster):
       {
         'initialize exists': isInitialized,
         'no member is creating its data': busy.length === 0,
-        'no known member is away': missing.length === 0,
+        'no known member is away': missing && missing.length === 0,
       },
     ),
-    path: isInitialized ? joinPath(root, 'initialize') : root,
+    path: isInitialized === true ? joinPath(root, 'initialize') : root,
   };
 }
+
+const seeLogs = say(
+  'Patroni’s logs show why it has not elected one.',
+  '尚未选出 Leader 的原因见 Patroni 的日志。',
+);
 
 function whyNoElection(cluster: Cluster): LocalizedText {
   const { members, config, sync } = cluster;
@@ -89,8 +97,9 @@ function whyNoElection(cluster: Cluster): LocalizedText {
     const names = namesOf(running);
     return say(`The tag nofailover excludes ${names.en}.`, `${names.zh} 带有 nofailover 标签，不参与选举。`);
   }
-  if (isTrue(config['pause']))
+  if (isTrue(config?.['pause']))
     return say('Patroni is paused, so it elects none.', 'Patroni 已暂停，不会选举。');
+  if (config === null || sync === null) return seeLogs;
   const allowed = [sync.leader, ...sync.standbys];
   const isSync = sync.isOn && sync.leader !== '' && config['synchronous_mode'] !== 'quorum';
   const eligible = candidates.filter(({ name }) => !isSync || allowed.includes(name.toLowerCase()));
@@ -101,11 +110,7 @@ function whyNoElection(cluster: Cluster): LocalizedText {
       `同步模式下，Patroni 只从以下实例中选举，但它们都不可用：${names.zh}。`,
     );
   }
-  if (eligible.some((one) => isPrimary(one) || lagOf(cluster, one) <= lagMaxOf(cluster)))
-    return say(
-      'Patroni’s logs show why it has not elected one.',
-      '尚未选出 Leader 的原因见 Patroni 的日志。',
-    );
+  if (eligible.some((one) => isPrimary(one) || lagOf(cluster, one) <= lagMaxOf(cluster))) return seeLogs;
   const names = namesOf(eligible);
   return say(
     `Patroni elects none, because ${names.en} ${eligible.length === 1 ? 'is' : 'are'} too far behind (maximum_lag_on_failover). Start the last leader if you can.`,
@@ -115,6 +120,10 @@ function whyNoElection(cluster: Cluster): LocalizedText {
 
 function leaderless(cluster: Cluster): Finding {
   const { root, scope, members } = cluster;
+  if (!hasAllMembers(cluster)) {
+    const is = say(`${scope} has no leader`, `${scope} 没有 Leader`);
+    return { ...common, is, next: seeLogs, command: null, path: root };
+  }
   if (members.length === 0) return allStopped(cluster);
   if (!members.some(hasData)) return withoutData(cluster);
   const primaries = members.filter(isPrimary);
@@ -152,13 +161,15 @@ function leaderless(cluster: Cluster): Finding {
 
 export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] {
   const { root, scope, leader, leaderSession, members } = cluster;
-  if (leader === null || leaderSession === null) return [leaderless(cluster)];
+  if (!cluster.isLockRead) return [];
   const path = joinPath(root, 'leader');
+  if (leader === null || leaderSession === null) return derivedFrom([path], [leaderless(cluster)]);
   const name = shorten(leader);
   const role = say(`The leader of ${scope}`, `${scope} 的 Leader`);
   const lock = lockFindings(reader, role, { name, path, session: leaderSession });
-  if (lock.length > 0) return lock;
-  if (leaderOf(cluster) === null)
+  if (lock.length > 0) return derivedFrom([path], lock);
+  const from = pathsIn(cluster, 'leader', 'members');
+  if (hasLeader(cluster) === false)
     return [
       {
         ...common,
@@ -172,6 +183,7 @@ export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] 
         ),
         command: null,
         path,
+        from,
       },
     ];
   const others = members.filter((one) => one.name !== leader && isPrimary(one));
@@ -191,6 +203,7 @@ export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] 
       ),
       command: null,
       path: others[0]!.path,
+      from,
     },
   ];
 }
