@@ -1,9 +1,11 @@
+import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, shell } from '../command';
-import { say, type Finding, type LensReader, type Report, type Znode } from '../lens';
+import { say, type Fact, type Finding, type LensReader, type Report } from '../lens';
+import { derivedFrom } from '../listing';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
 import { shorten } from '../phrases';
-import { holderOf, lockFindings } from '../references';
+import { lockFindings } from '../references';
 
 /**
  * The active node of HDFS or YARN, based on ActiveStandbyElector.java. The lock disappears when the active node stops.
@@ -17,6 +19,8 @@ interface Active {
   readonly host: string | null;
 }
 
+const serviceOf = (isYarn: boolean): string => (isYarn ? 'ResourceManager' : 'NameNode');
+
 function activeIn(fields: Fields): Active | null {
   const id = textOf(fields['namenodeId']) ?? textOf(fields['rmId']);
   const host = textOf(fields['hostname']);
@@ -24,8 +28,9 @@ function activeIn(fields: Fields): Active | null {
   return id === null ? null : { id, host: host === null ? null : `${host}:${port ?? ''}` };
 }
 
-function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean): Report['warnings'] {
-  const service = isYarn ? 'ResourceManager' : 'NameNode';
+/** `isHeld` is null if it is unknown whether a NameNode holds the lock. */
+function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean | null): Report['warnings'] {
+  const service = serviceOf(isYarn);
   return [
     {
       at: joinPath(root, 'ActiveStandbyElectorLock'),
@@ -55,7 +60,7 @@ function warningsOf(root: string, name: string, isYarn: boolean, isHeld: boolean
               'It deletes the record of which NameNode must be fenced. Stop all NameNodes and failover controllers first.',
               '执行后会删除待隔离 NameNode 的记录。请先停止所有 NameNode 和 ZKFC。',
             ),
-            { 'no NameNode holds the lock': !isHeld },
+            { 'no NameNode holds the lock': isHeld === false },
           ),
     },
   ];
@@ -86,7 +91,7 @@ function fencingFindings(
   name: string,
   active: Active,
   last: Active,
-  lock: Znode,
+  lock: Stat,
   crumbPath: string,
 ): Finding[] {
   if (active.id === last.id)
@@ -104,10 +109,79 @@ function fencingFindings(
         `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${shorten(active.id)} shows why it fails. Check whether ${shorten(last.id)} is still running:`,
         `隔离（fencing）成功之前，NameNode 都无法切换为 Active。失败原因见 ${shorten(active.id)} 的 ZKFC 日志。请检查 ${shorten(last.id)} 是否仍在运行：`,
       ),
-      since: createdAt(lock.stat),
+      since: createdAt(lock),
       command: harmless(shell`hdfs haadmin -getServiceState ${last.id}`, always),
       path: crumbPath,
       isBrief: true,
+    },
+  ];
+}
+
+function noActiveFinding(root: string, name: string, isYarn: boolean, last: Active | null): Finding {
+  const service = serviceOf(isYarn);
+  const tool = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
+  return {
+    kind: 'active',
+    tone: 'danger',
+    is: say(
+      `${name} has no active ${service}${last === null ? '' : `. The last one was ${shorten(last.id)}`}`,
+      `${name} 没有 Active ${service}${last === null ? '' : `。上一个是 ${shorten(last.id)}`}`,
+    ),
+    next: isYarn
+      ? say(
+          'Start a ResourceManager. To show the state of each:',
+          '请启动 ResourceManager。查看各 ResourceManager 的状态：',
+        )
+      : say(
+          'Check that a NameNode and its failover controller (zkfc) are running. To show the state of each:',
+          '请检查 NameNode 和对应的 ZKFC 是否在运行。查看各 NameNode 的状态：',
+        ),
+    since: null,
+    command: harmless(`${tool} -getAllServiceState`, always),
+    path: root,
+    isBrief: true,
+  };
+}
+
+interface Election {
+  /** Undefined if it is unread. A mask hides only the value, so it leaves this Stat. */
+  readonly lock: Stat | null | undefined;
+  readonly active: Active | null;
+  readonly last: Active | null;
+  readonly isYarn: boolean;
+  readonly hasAllValues: boolean;
+}
+
+async function readElection(reader: LensReader, root: string, paths: readonly string[]): Promise<Election> {
+  const [lock, crumb] = await reader.someZnodes(paths);
+  const [stat] = lock === undefined ? await reader.someStats(paths.slice(0, 1)) : [lock && lock.stat];
+  const lockData = await fieldsIn(reader, lock ?? null);
+  const crumbData = await fieldsIn(reader, crumb ?? null);
+  const active = activeIn(lockData);
+  const last = activeIn(crumbData);
+  const isYarn =
+    (active ?? last) === null
+      ? nodeName(parentPath(root)).includes('yarn')
+      : textOf(lockData['rmId'] ?? crumbData['rmId']) !== null;
+  return { lock: stat, active, last, isYarn, hasAllValues: lock !== undefined && crumb !== undefined };
+}
+
+/** Returns no fact if the lock or the name of its holder is unread. */
+function activeFacts(root: string, election: Election, hasActive: boolean): Fact[] {
+  const { lock, active, isYarn, hasAllValues } = election;
+  if (lock === undefined || (hasActive && active === null && !hasAllValues)) return [];
+  const service = serviceOf(isYarn);
+  const host = active?.host ?? '';
+  return [
+    {
+      name: 'active',
+      label: say(`Active ${service}`, `Active ${service}`),
+      value: hasActive
+        ? `${shorten(active?.id ?? '')}${host === '' ? '' : ` (${shorten(host)})`}`
+        : say('none', '无'),
+      path: lock === null ? root : joinPath(root, 'ActiveStandbyElectorLock'),
+      since: lock === null || !hasActive ? undefined : createdAt(lock),
+      from: hasActive && !isYarn ? [root] : [],
     },
   ];
 }
@@ -117,75 +191,40 @@ export async function electionReport(
   root: string,
   wasSeen: boolean,
 ): Promise<Report | null> {
-  const [lockPath, crumbPath] = [
-    joinPath(root, 'ActiveStandbyElectorLock'),
-    joinPath(root, 'ActiveBreadCrumb'),
-  ];
-  const [lock = null, crumb = null] = await reader.znodes([lockPath, crumbPath]);
-  const [lockData, crumbData] = [await fieldsIn(reader, lock), await fieldsIn(reader, crumb)];
-  const [active, last] = [activeIn(lockData), activeIn(crumbData)];
-  const parent = nodeName(parentPath(root));
-  const isEmpty = (await reader.children(root))?.length === 0;
-  if (active === null && last === null && !wasSeen && !(isEmpty && usualParents.includes(parent)))
-    return null;
-  const isYarn =
-    (active ?? last) === null
-      ? parent.includes('yarn')
-      : textOf(lockData['rmId'] ?? crumbData['rmId']) !== null;
+  const lockPath = joinPath(root, 'ActiveStandbyElectorLock');
+  const crumbPath = joinPath(root, 'ActiveBreadCrumb');
+  const election = await readElection(reader, root, [lockPath, crumbPath]);
+  const { lock, active, last, isYarn, hasAllValues } = election;
+  const isNamed = (active ?? last) !== null;
+  const isUsual = usualParents.includes(nodeName(parentPath(root)));
+  const isEmpty = (await reader.withoutRole().children(root)).length === 0;
+  if (!isNamed && !wasSeen && !(isUsual && (isEmpty || !hasAllValues))) return null;
   const name = shorten(nodeName(root));
-  const service = isYarn ? 'ResourceManager' : 'NameNode';
-  const tool = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
-  const isHeld = lock !== null && lock.stat.ephemeralOwner !== 0n;
+  const service = serviceOf(isYarn);
+  const isHeld = lock ? lock.ephemeralOwner !== 0n : false;
   const findings: Finding[] = [];
-  if (lock === null)
-    findings.push({
-      kind: 'active',
-      tone: 'danger',
-      is: say(
-        `${name} has no active ${service}${last === null ? '' : `. The last one was ${shorten(last.id)}`}`,
-        `${name} 没有 Active ${service}${last === null ? '' : `。上一个是 ${shorten(last.id)}`}`,
-      ),
-      next: isYarn
-        ? say(
-            'Start a ResourceManager. To show the state of each:',
-            '请启动 ResourceManager。查看各 ResourceManager 的状态：',
-          )
-        : say(
-            'Check that a NameNode and its failover controller (zkfc) are running. To show the state of each:',
-            '请检查 NameNode 和对应的 ZKFC 是否在运行。查看各 NameNode 的状态：',
-          ),
-      since: null,
-      command: harmless(`${tool} -getAllServiceState`, always),
-      path: root,
-      isBrief: true,
-    });
+  if (lock === null) findings.push(noActiveFinding(root, name, isYarn, last));
   // ResourceManagers fence each other through their store, not through the breadcrumb.
-  else if (!isYarn && isHeld && active !== null && last !== null)
+  else if (lock && !isYarn && isHeld && active !== null && last !== null)
     findings.push(...fencingFindings(name, active, last, lock, crumbPath));
   const hasActive = isHeld && findings.length === 0;
-  findings.push(
-    ...lockFindings(
-      reader,
-      say(`The active ${service} of ${name}`, `${name} 的 Active ${service}`),
-      lock && holderOf(active?.id ?? '', lock),
-    ),
-  );
+  const role = say(`The active ${service} of ${name}`, `${name} 的 Active ${service}`);
+  const holder = lock ? { name: active?.id ?? '', path: lockPath, session: lock.ephemeralOwner } : null;
+  findings.push(...derivedFrom([lockPath], lockFindings(reader, role, holder)));
+  const isServiceKnown = isNamed || isUsual || hasAllValues;
   return {
     title: nodeName(root),
     facts: [
-      { name: 'service', label: say('Service', '服务'), value: isYarn ? 'YARN' : 'HDFS' },
       {
-        name: 'active',
-        label: say(`Active ${service}`, `Active ${service}`),
-        value: !hasActive
-          ? say('none', '无')
-          : `${shorten(active?.id ?? '')}${(active?.host ?? '') === '' ? '' : ` (${shorten(active!.host!)})`}`,
-        path: lock === null ? root : lockPath,
-        since: lock === null || !hasActive ? undefined : createdAt(lock.stat),
+        name: 'service',
+        label: say('Service', '服务'),
+        value: isYarn ? 'YARN' : 'HDFS',
+        from: isServiceKnown ? [] : [root],
       },
+      ...activeFacts(root, election, hasActive),
     ],
     findings,
     tables: [],
-    warnings: warningsOf(root, name, isYarn, isHeld),
+    warnings: warningsOf(root, name, isYarn, lock !== undefined && isServiceKnown ? isHeld : null),
   };
 }

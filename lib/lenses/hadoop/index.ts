@@ -14,9 +14,8 @@ export const hadoop: Lens = {
   owns: 'all',
   // An orderly stop removes both the lock and the breadcrumb.
   emptyBelow: usualParents,
-  readsMax: 2_000,
   async report(reader, root, wasSeen) {
-    const names = (await reader.children(root)) ?? [];
+    const names = await reader.withoutRole().children(root);
     return names.includes('RMAppRoot') ? storeReport(reader, root) : electionReport(reader, root, wasSeen);
   },
 };

@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive } from '../command';
-import { ifAllowed } from '../hidden';
-import { say, type Finding, type LensReader, type Report } from '../lens';
+import { say, type Fact, type Finding, type LensReader, type Report } from '../lens';
+import { readListing } from '../listing';
 import { figure } from '../phrases';
 
 /** The state of YARN's ResourceManager (ZKRMStateStore.java). Its applications often make an ensemble grow. */
@@ -9,28 +9,47 @@ import { figure } from '../phrases';
 /** The default of `yarn.resourcemanager.max-completed-applications` in Hadoop 2. Later releases lowered it. */
 const applicationsMax = 10_000;
 
-async function countBelow(reader: LensReader, path: string): Promise<number> {
-  const [own = null] = await reader.stats([path]);
-  const levels = ['1', '2', '3', '4'].map((level) => joinPath(path, `HIERARCHIES/${level}`));
-  const parents = (
-    await Promise.all(
-      levels.map(async (level) =>
-        ((await reader.children(level)) ?? []).map((name) => joinPath(level, name)),
-      ),
-    )
-  ).flat();
-  const split = await reader.stats(parents);
-  const hasLevels = (await reader.stats([joinPath(path, 'HIERARCHIES')]))[0] !== null;
-  const direct = Math.max(0, (own?.numChildren ?? 0) - (hasLevels ? 1 : 0));
-  return split.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), direct);
+/** If some znodes are unread, `count` is a lower bound. */
+interface Count {
+  readonly count: number;
+  readonly isAll: boolean;
+}
+
+/** With `appid-node.split-index`, applications are grouped in folders by the start of their ids. */
+async function countSplit(reader: LensReader, level: string): Promise<Count> {
+  const [stat] = await reader.someStats([level]);
+  if (!stat) return { count: 0, isAll: stat === null };
+  // YARN deletes an empty folder, so their number alone shows that there are too many applications.
+  if (stat.numChildren > applicationsMax) {
+    reader.noteSkipped(level);
+    return { count: stat.numChildren, isAll: false };
+  }
+  const { names, isAll } = await readListing(reader, level);
+  const folders = await reader.someStats(names.map((name) => joinPath(level, name)));
+  return {
+    count: folders.reduce((sum, folder) => sum + (folder?.numChildren ?? 0), 0),
+    isAll: isAll && !folders.includes(undefined),
+  };
+}
+
+async function countApplications(reader: LensReader, path: string): Promise<Count> {
+  const top = joinPath(path, 'HIERARCHIES');
+  const [own, hierarchies] = await reader.someStats([path, top]);
+  const direct = Math.max(0, (own?.numChildren ?? 0) - (hierarchies === null ? 0 : 1));
+  const levels = await Promise.all(
+    ['1', '2', '3', '4'].map((name) => countSplit(reader, joinPath(top, name))),
+  );
+  return {
+    count: levels.reduce((sum, { count }) => sum + count, direct),
+    isAll: own !== undefined && levels.every(({ isAll }) => isAll),
+  };
 }
 
 export async function storeReport(reader: LensReader, root: string): Promise<Report | null> {
   const applications = joinPath(root, 'RMAppRoot');
-  // Only YARN can read a secured store.
-  const count = await ifAllowed(() => countBelow(reader, applications), null);
+  const { count, isAll } = await countApplications(reader, applications);
   const findings: Finding[] =
-    count === null || count <= applicationsMax
+    count <= applicationsMax
       ? []
       : [
           {
@@ -54,19 +73,23 @@ export async function storeReport(reader: LensReader, root: string): Promise<Rep
               always,
             ),
             path: applications,
+            from: [applications],
           },
         ];
+  const facts: Fact[] = [
+    { name: 'service', label: say('Service', '服务'), value: 'YARN ResourceManager', from: [] },
+  ];
+  // Only YARN can read a secured store.
+  if (count > 0 || isAll)
+    facts.push({
+      name: 'applications',
+      label: say('Applications', '应用'),
+      value: figure(count),
+      path: applications,
+    });
   return {
     title: 'YARN',
-    facts: [
-      { name: 'service', label: say('Service', '服务'), value: 'YARN ResourceManager' },
-      {
-        name: 'applications',
-        label: say('Applications', '应用'),
-        value: count === null ? say('hidden', '已隐藏') : figure(count),
-        path: applications,
-      },
-    ],
+    facts,
     findings,
     tables: [],
     warnings: [
