@@ -1,9 +1,22 @@
+import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
-import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type Table,
+  type Znode,
+} from '../lens';
+import { derivedFrom, exactly, readListing } from '../listing';
+import { ifRead } from '../unread';
 import { changedAt } from '../values';
 import { counted, figure, listSome, shorten } from '../phrases';
-import { holderOf, lockFindings, persistentFindings, readElection } from '../references';
+import { holderOf, lockFindings, persistentFindings, readElection, type Holder } from '../references';
 
 /** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
@@ -11,37 +24,39 @@ const abandonedMs = 86_400_000;
 /** The names in Flink 2 and in Flink 1. */
 const planFolders = ['execution-plans', 'jobgraphs'];
 const hasPlans = (names: readonly string[]): boolean => planFolders.some((name) => names.includes(name));
+const jobRowsMax = 100;
+const componentRowsMax = 200;
 const jobId = /^[0-9a-f]{32}$/;
 
 /** The address is embedded in a serialized Java object. */
 const addressIn = (text: string | null): string =>
   /(?:pekko|akka|https?)[\w.+-]*:\/\/[^"\\\s]+/.exec(text ?? '')?.[0] ?? '';
 
-interface Component {
-  readonly name: string;
-  readonly path: string;
-  readonly address: string;
-  readonly since: number;
-  readonly session: bigint;
+interface Component extends Holder {
+  readonly znode: Znode;
 }
 
-async function readComponents(reader: LensReader, root: string): Promise<Component[]> {
-  const parent = joinPath(root, 'leader');
-  const names = ((await reader.children(parent)) ?? []).filter((name) => name !== 'latch');
-  const znodes = await reader.znodes(names.map((name) => joinPath(parent, `${name}/connection_info`)));
-  const components: Component[] = [];
-  for (const [index, znode] of znodes.entries()) {
-    if (znode === null) continue;
-    const address = addressIn(await reader.text(znode));
-    components.push({
-      name: names[index]!,
-      path: znode.path,
-      address,
-      since: changedAt(znode.stat),
-      session: znode.stat.ephemeralOwner,
-    });
-  }
-  return components;
+interface Components {
+  /** The components that have published an address. */
+  readonly published: readonly Component[];
+  /** The names of those that have not. A component whose znode is unread is in neither list. */
+  readonly silent: readonly string[];
+  readonly isAll: boolean;
+}
+
+async function readComponents(reader: LensReader, root: string): Promise<Components> {
+  const listing = await readListing(reader, joinPath(root, 'leader'));
+  const names = listing.names.filter((name) => name !== 'latch');
+  const znodes = await reader.someZnodes(
+    names.map((name) => joinPath(listing.path, `${name}/connection_info`)),
+  );
+  return {
+    published: znodes.flatMap((znode, index) =>
+      znode ? [{ ...holderOf(names[index]!, znode), znode }] : [],
+    ),
+    silent: names.filter((_, index) => znodes[index] === null),
+    isAll: listing.isAll && !znodes.includes(undefined),
+  };
 }
 
 /** The JobManager that holds the latch publishes the address of each component, in its own session. */
@@ -49,23 +64,27 @@ async function leaderFindings(
   reader: LensReader,
   root: string,
   plans: string,
-  components: readonly Component[],
+  { published, silent }: Components,
 ): Promise<Finding[]> {
   const parent = joinPath(root, 'leader');
-  const holders = (await readElection(reader, joinPath(parent, 'latch'))).map((znode) => holderOf('', znode));
+  const latch = joinPath(parent, 'latch');
+  const holders = (await ifRead(() => readElection(reader, latch), [])).map((znode) => holderOf('', znode));
   const [leader = null] = holders;
   const findings = [
-    ...lockFindings(reader, say('The leading JobManager', 'Leader JobManager'), leader),
-    ...persistentFindings(say('A standby JobManager', '有备用 JobManager'), holders.slice(1)),
-    ...persistentFindings(say('A component', '有组件'), components),
+    ...derivedFrom(
+      [latch],
+      [
+        ...lockFindings(reader, say('The leading JobManager', 'Leader JobManager'), leader),
+        ...persistentFindings(say('A standby JobManager', '有备用 JobManager'), holders.slice(1)),
+      ],
+    ),
+    ...derivedFrom([parent], persistentFindings(say('A component', '有组件'), published)),
   ];
   if (leader === null || leader.session === 0n) return findings;
-  const jobs = ((await reader.children(plans)) ?? []).map((id) => `job-${id}`);
+  const jobs = (await reader.someChildren(plans)).map((id) => `job-${id}`);
   const expected = new Set(['dispatcher', 'resource_manager', 'rest_server', ...jobs]);
-  const published = components.filter(({ session }) => session === leader.session).map(({ name }) => name);
-  const missing = ((await reader.children(parent)) ?? []).filter(
-    (name) => expected.has(name) && !published.includes(name),
-  );
+  const outdated = published.filter(({ session }) => session !== leader.session).map(({ name }) => name);
+  const missing = [...silent, ...outdated].filter((name) => expected.has(name)).sort();
   if (missing.length === 0) return findings;
   const names = listSome(missing);
   findings.push({
@@ -82,51 +101,43 @@ async function leaderFindings(
     since: null,
     command: null,
     path: joinPath(parent, missing[0]!),
+    from: [parent, plans, ...planFolders.map((name) => joinPath(root, name))],
     isBrief: true,
   });
   return findings;
 }
 
-function findingsOf(
-  reader: LensReader,
-  root: string,
-  participants: number,
-  jobs: number,
-  changed: number | null,
-): Finding[] {
-  if (participants > 0 || jobs === 0) return [];
+function stoppedFinding(reader: LensReader, root: string, jobs: number, changed: number | null): Finding {
   const isAbandoned = changed !== null && reader.now - changed > abandonedMs;
-  return [
-    {
-      kind: 'leader',
-      tone: isAbandoned ? 'note' : 'danger',
-      is: isAbandoned
-        ? say(
-            `This Flink cluster has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
-            `此 Flink 集群已至少一天没有运行，仍保留着 ${figure(jobs).zh} 个作业`,
-          )
-        : say(
-            `No JobManager is running, and ${counted(jobs, 'job is waiting', 'jobs are waiting')}`,
-            `没有正在运行的 JobManager，${figure(jobs).zh} 个作业在等待`,
-          ),
-      next: isAbandoned
-        ? say(
-            'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
-            '如果集群已换用其他 high-availability.cluster-id 重新部署，请删除这棵子树，以及 high-availability.storageDir 中对应的文件。',
-          )
-        : say(
-            'A job resumes from its latest checkpoint, if it has one. Start a JobManager:',
-            '有 Checkpoint 的作业会从最近的 Checkpoint 恢复。请启动 JobManager：',
-          ),
-      since: changed,
-      command: isAbandoned ? null : harmless('bin/jobmanager.sh start', always),
-      path: root,
-      isBrief: true,
-    },
-  ];
+  return {
+    kind: 'leader',
+    tone: isAbandoned ? 'note' : 'danger',
+    is: isAbandoned
+      ? say(
+          `This Flink cluster has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
+          `此 Flink 集群已至少一天没有运行，仍保留着 ${figure(jobs).zh} 个作业`,
+        )
+      : say(
+          `No JobManager is running, and ${counted(jobs, 'job is waiting', 'jobs are waiting')}`,
+          `没有正在运行的 JobManager，${figure(jobs).zh} 个作业在等待`,
+        ),
+    next: isAbandoned
+      ? say(
+          'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
+          '如果集群已换用其他 high-availability.cluster-id 重新部署，请删除这棵子树，以及 high-availability.storageDir 中对应的文件。',
+        )
+      : say(
+          'A job resumes from its latest checkpoint, if it has one. Start a JobManager:',
+          '有 Checkpoint 的作业会从最近的 Checkpoint 恢复。请启动 JobManager：',
+        ),
+    since: changed,
+    command: isAbandoned ? null : harmless('bin/jobmanager.sh start', always),
+    path: root,
+    isBrief: true,
+  };
 }
 
-function warningsOf(root: string, participants: number): Report['warnings'] {
+function warningsOf(root: string, participants: number | null): Report['warnings'] {
   return [
     {
       at: `${root}/**`,
@@ -135,85 +146,123 @@ function warningsOf(root: string, participants: number): Report['warnings'] {
         'Flink records running jobs and their checkpoints here. Without this znode, a JobManager that starts or takes over cannot resume them. To cancel a job:',
         '这里记录着 Flink 运行中的作业和 Checkpoint。一旦缺少此节点，JobManager 启动或接管后无法恢复作业。如需取消作业，请执行：',
       ),
-      command: harmless('bin/flink stop JOB', { 'a JobManager is running': participants > 0 }),
+      command: harmless('bin/flink stop JOB', { 'a JobManager is running': (participants ?? 0) > 0 }),
     },
   ];
 }
 
-async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const names = (await reader.children(root)) ?? [];
-  // An upgrade leaves both folders.
-  const folders = planFolders.filter((name) => names.includes(name)).map((name) => joinPath(root, name));
-  const kept = await reader.stats(folders);
-  const plans =
-    folders.find((_, index) => (kept[index]?.numChildren ?? 0) > 0) ?? folders[0] ?? joinPath(root, 'jobs');
-  const [latch = null, graphs = null, jobs = null] = await reader.stats([
-    joinPath(root, 'leader/latch'),
-    plans,
-    joinPath(root, 'jobs'),
-  ]);
-  const components = await readComponents(reader, root);
-  const ids = (await reader.children(joinPath(root, 'jobs'))) ?? [];
-  // The latch is a container, so ZooKeeper deletes it after the last JobManager stops.
-  if (latch === null && components.length === 0 && !(hasPlans(names) && ids.some((id) => jobId.test(id))))
-    return null;
-  const participants = latch?.numChildren ?? Number(components.some(({ session }) => session !== 0n));
-  const waiting = graphs?.numChildren ?? 0;
-  const checkpoints = await reader.stats(
-    ids.slice(0, 100).map((id) => joinPath(root, `jobs/${id}/checkpoints`)),
-  );
-  // Only checkpoints show when a cluster last ran. All other znodes are written when it starts.
-  const stopped = ids.filter((_, index) => participants === 0 && (checkpoints[index]?.numChildren ?? 0) > 0);
-  const counters = await reader.stats(
-    stopped.map((id) => joinPath(root, `jobs/${id}/checkpoint_id_counter`)),
-  );
+/** Returns null if that is unknown. Only checkpoints show it: all other znodes are written when a cluster starts. */
+async function lastRunOf(reader: LensReader, root: string): Promise<number | null> {
+  const parent = joinPath(root, 'jobs');
+  const jobs = (await reader.children(parent)).map((id) => joinPath(parent, id));
+  const checkpoints = await reader.stats(jobs.map((job) => joinPath(job, 'checkpoints')));
+  const withCheckpoints = jobs.filter((_, index) => (checkpoints[index]?.numChildren ?? 0) > 0);
+  const counters = await reader.stats(withCheckpoints.map((job) => joinPath(job, 'checkpoint_id_counter')));
   const times = counters.flatMap((stat) => (stat === null ? [] : [changedAt(stat)]));
-  const changed = times.length === 0 ? null : Math.max(...times);
+  return times.length === 0 ? null : times.reduce((latest, time) => Math.max(latest, time));
+}
+
+async function componentTable(
+  reader: LensReader,
+  root: string,
+  { published, isAll }: Components,
+): Promise<Table> {
+  const rows: Cell[][] = [];
+  for (const { name, path, znode } of published.slice(0, componentRowsMax))
+    rows.push([
+      { text: name, path },
+      { text: shorten(addressIn(await reader.text(znode)), 200) },
+      { text: '', at: changedAt(znode.stat) },
+    ]);
+  return {
+    name: 'components',
+    label: say('Leaders', 'Leader'),
+    columns: [say('Component', '组件'), say('Address', '地址'), say('Since', '起始时间')],
+    total: published.length,
+    rows,
+    from: isAll ? [] : [joinPath(root, 'leader')],
+  };
+}
+
+async function jobTable(reader: LensReader, parent: string, ids: readonly string[]): Promise<Table> {
+  const shown = ids.slice(0, jobRowsMax);
+  const checkpoints = await reader.someStats(shown.map((id) => joinPath(parent, `${id}/checkpoints`)));
+  return {
+    name: 'jobs',
+    label: say('Jobs', '作业'),
+    columns: [say('Job', '作业'), say('Checkpoints kept', '保留的 Checkpoint')],
+    total: ids.length,
+    rows: shown.map((id, index): Cell[] => [
+      { text: id, path: joinPath(parent, id) },
+      { text: checkpoints[index] === undefined ? '' : String(checkpoints[index]?.numChildren ?? 0) },
+    ]),
+    from: [parent],
+  };
+}
+
+interface Plans {
+  readonly path: string;
+  /** The number of jobs that a JobManager would resume, or null if it is unread. */
+  readonly count: number | null;
+}
+
+async function readPlans(reader: LensReader, root: string, names: readonly string[]): Promise<Plans> {
+  // An upgrade leaves both folders.
+  const kept = planFolders.filter((name) => names.includes(name));
+  const folders = (kept.length > 0 ? kept : ['jobs']).map((name) => joinPath(root, name));
+  const stats = await reader.someStats(folders);
+  const used = stats.findIndex((stat) => (stat?.numChildren ?? 0) > 0);
+  if (used >= 0) return { path: folders[used]!, count: stats[used]!.numChildren };
+  return { path: folders[0]!, count: stats.includes(undefined) ? null : 0 };
+}
+
+/** Returns the number of JobManagers, or null if it is unknown. */
+function participantsOf(latch: Stat | null | undefined, { published, isAll }: Components): number | null {
+  if (latch !== null) return latch?.numChildren ?? null;
+  if (published.some(({ session }) => session !== 0n)) return 1;
+  return isAll ? 0 : null;
+}
+
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const names = await reader.withoutRole().children(root);
+  const plans = await readPlans(reader, root, names);
+  const [latch] = await reader.someStats([joinPath(root, 'leader/latch')]);
+  const components = await readComponents(reader, root);
+  const jobs = await readListing(reader, joinPath(root, 'jobs'));
+  const hasComponents = components.published.length > 0 || !components.isAll;
+  // The latch is a container, so ZooKeeper deletes it after the last JobManager stops.
+  if (latch === null && !hasComponents && !(hasPlans(names) && jobs.names.some((id) => jobId.test(id))))
+    return null;
+  const participants = participantsOf(latch, components);
+  const waiting = plans.count ?? 0;
+  const findings = await leaderFindings(reader, root, plans.path, components);
+  if (participants === 0 && waiting > 0)
+    findings.unshift(
+      stoppedFinding(reader, root, waiting, await ifRead(() => lastRunOf(reader, root), null)),
+    );
+  const facts: Fact[] = [];
+  if (participants !== null)
+    facts.push({
+      name: 'jobManagers',
+      label: say('JobManagers', 'JobManager'),
+      value: String(participants),
+      path: joinPath(root, 'leader'),
+      from: [],
+    });
+  const count = Math.max(waiting, jobs.names.length);
+  if (count > 0 || (plans.count !== null && jobs.isAll))
+    facts.push({
+      name: 'jobs',
+      label: say('Jobs', '作业'),
+      value: figure(count),
+      path: plans.path,
+      from: exactly(jobs.path, ...planFolders.map((name) => joinPath(root, name))),
+    });
   return {
     title: root,
-    facts: [
-      {
-        name: 'jobManagers',
-        label: say('JobManagers', 'JobManager'),
-        value: String(participants),
-        path: joinPath(root, 'leader'),
-      },
-      {
-        name: 'jobs',
-        label: say('Jobs', '作业'),
-        value: figure(Math.max(waiting, jobs?.numChildren ?? 0)),
-        path: plans,
-      },
-    ],
-    findings: [
-      ...findingsOf(reader, root, participants, waiting, changed),
-      ...(await leaderFindings(reader, root, plans, components)),
-    ],
-    tables: [
-      {
-        name: 'components',
-        label: say('Leaders', 'Leader'),
-        columns: [say('Component', '组件'), say('Address', '地址'), say('Since', '起始时间')],
-        total: components.length,
-        rows: components.map(({ name, path, address, since }): Cell[] => [
-          { text: name, path },
-          { text: shorten(address, 200) },
-          { text: '', at: since },
-        ]),
-      },
-      {
-        name: 'jobs',
-        label: say('Jobs', '作业'),
-        columns: [say('Job', '作业'), say('Checkpoints kept', '保留的 Checkpoint')],
-        total: ids.length,
-        rows: ids
-          .slice(0, 100)
-          .map((id, index): Cell[] => [
-            { text: id, path: joinPath(root, `jobs/${id}`) },
-            { text: String(checkpoints[index]?.numChildren ?? 0) },
-          ]),
-      },
-    ],
+    facts,
+    findings,
+    tables: [await componentTable(reader, root, components), await jobTable(reader, jobs.path, jobs.names)],
     warnings: warningsOf(root, participants),
   };
 }
@@ -228,6 +277,5 @@ export const flink: Lens = {
       : null,
   usualNames: ['flink'],
   owns: ['leader', 'jobs', ...planFolders],
-  readsMax: 2_000,
   report,
 };
