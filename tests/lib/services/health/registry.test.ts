@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { KnownNamesResponse } from '@/lib/api/known-names';
 import type { RegistryListing } from '@/lib/api/lenses';
+import { hourMs } from '@/lib/base/duration';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { SeenLists } from '@/lib/services/health/lenses/seen-lists';
 import { fillCompany } from '../../../support/company';
@@ -60,8 +61,19 @@ test('lists the services of a host with their weights', async () => {
   expect((await listing('operator', 'filter=10.20.1.1')).totals.providers).toBe(0);
 });
 
-test('needs read for the whole registry, and omits instances that the user may not read', async () => {
-  expect((await ask('lenses/registry', 'bob', 'path=/dubbo')).status).toBe(403);
+test('a role with a part of the registry gets its rows, marked as incomplete', async () => {
+  const filter = `filter=interface=${interfaceOf('pay', 'Payment')}`;
+  for (const view of ['providers', 'consumers']) {
+    const { entries, isComplete } = await listing('bob', `view=${view}`);
+    expect(entries).not.toEqual([]);
+    expect(entries).toEqual((await listing('operator', `view=${view}&${filter}`)).entries);
+    expect(isComplete).toBe(false);
+  }
+  expect((await ask('lenses/registry', 'bob', 'path=/services')).status).toBe(403);
+  expect((await ask('lenses/report', 'bob', 'path=/config')).status).toBe(403);
+});
+
+test('omits instances that the user may not read', async () => {
   expect((await listing('operator', 'filter=ByApplication')).totals.providers).toBe(3);
   expect((await listing('ann', 'filter=ByApplication')).totals).toMatchObject({ providers: 0, hosts: 0 });
   expect((await ask('lenses/registry', 'operator', 'path=/kafka')).code).toBe('NO_NODE');
@@ -90,7 +102,11 @@ test('a user with part of the tree gets only its names', async () => {
     '/dubbo': [payment],
     [`/dubbo/${payment}`]: ['configurators', 'consumers', 'providers', 'routers'],
   });
-  expect(registries).toEqual([]);
+  const rows = [
+    ...(await listing('bob', 'view=providers')).entries,
+    ...(await listing('bob', 'view=consumers')).entries,
+  ];
+  expect(registries.map(({ hosts }) => hosts)).toEqual([[...new Set(rows.map(({ host }) => host))]]);
 });
 
 test('the lists below a deleted znode are forgotten, and so are those that are no longer read', () => {
@@ -99,8 +115,8 @@ test('the lists below a deleted znode are forgotten, and so are those that are n
   seen.note('/a', ['x'], 0);
   seen.note('/a/x', ['y'], 0);
   seen.note('/b', ['z'], 0);
-  seen.note('/', ['b'], 3_600_000);
+  seen.note('/', ['b'], 3 * hourMs);
   expect(seen.entries().map(([path]) => path)).toEqual(['/b', '/']);
-  seen.sweep(3_600_000);
+  seen.sweep(3 * hourMs);
   expect(seen.entries()).toEqual([['/', ['b']]]);
 });

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { lenses } from '@/lib/lenses/all';
+import { findRoots } from '@/lib/lenses/find-roots';
+import { factsOf, onlySeen, seenIn, sentences, TreeLook, type Tree } from '../../support/lens-tree';
+import { held, times } from '../../support/lens-trees/generated/parts';
+import { dubboPath, instanceOf } from '../../support/lens-trees/generated/services';
+import { kafkaOf, topicOf } from '../../support/lens-trees/kafka';
+
+// Installations above each former cap, with the problem in the last place.
+
+const all = (parts: readonly Tree[]): Tree =>
+  Object.fromEntries(parts.flatMap((part) => Object.entries(part)));
+const named = (index: number): string => `shop.Task${String(index).padStart(5, '0')}`;
+const provider = (name: string, address = '10.0.0.1:20880'): Tree => ({
+  [dubboPath('provider', name, address, 'version=1')]: held(null),
+});
+const consumer = (name: string): Tree => ({
+  [dubboPath('consumer', name, '10.0.0.2', 'version=1')]: held(null),
+});
+
+test('Dubbo with 5,000 interfaces', async () => {
+  const tree = all([
+    ...times(5_100).map((index) => provider(named(index))),
+    { [dubboPath('provider', 'z.Old', '10.0.0.7:20880', 'version=1')]: null },
+    consumer('z.Lost'),
+  ]);
+  const look = new TreeLook(tree);
+  const seen = await onlySeen(look);
+  expect(sentences(seen)).toEqual([
+    'z.Lost has no provider, and 1 consumer needs one',
+    'Providers are registered with persistent znodes: 10.0.0.7:20880',
+  ]);
+  expect(factsOf(seen)).toMatchObject({ interfaces: '5,102' });
+  expect(new Set(look.followed)).toEqual(new Set(['/dubbo', '/services']));
+});
+
+test('a mapping counts all of its applications', async () => {
+  const mapping = { '/dubbo/mapping/a.Moved': 'a,b,c,d,e,f,new', '/services/new/10.0.0.1:20880': held(null) };
+  const seen = await seenIn({ ...consumer('a.Moved'), ...mapping });
+  expect(seen.flatMap(sentences)).toEqual([]);
+});
+
+test('a masked mapping leaves its interface undecided, and the others checked', async () => {
+  const masked = { '/dubbo/mapping/a.Masked': { data: 'shop', isMasked: true } };
+  const seen = await onlySeen(all([consumer('a.Masked'), consumer('a.Lost'), masked]));
+  expect(sentences(seen)).toEqual([
+    'a.Lost has no provider, and 1 consumer needs one',
+    'A mask hides /dubbo/mapping/a.Masked',
+  ]);
+  expect(seen.directory!.interfaces.map(({ isPartial }) => isPartial)).toEqual([false, true]);
+});
+
+test('a masked rule marks no count of the registry', async () => {
+  const rule = { '/dubbo/config/dubbo/shop.configurators': { data: 'enabled: true', isMasked: true } };
+  const { facts, directory, unread } = await onlySeen({ ...provider('a.One'), ...rule });
+  expect(unread).toMatchObject([{ reason: 'mask' }]);
+  expect([...facts, directory!].filter(({ isPartial }) => isPartial)).toEqual([]);
+});
+
+test('Kafka with 5,000 topics', async () => {
+  const lost = topicOf('z', { partitions: [[3]], states: { 0: { leader: -1, isr: [3] } } });
+  const topics = times(5_000).map((index) => topicOf(`t${index}`, { partitions: [[1]] }));
+  const seen = await onlySeen(kafkaOf([1, 2], [all(topics), lost]));
+  expect(sentences(seen)).toEqual([
+    '1 partition has no leader: z-0',
+    'Broker 3 is not registered. It has replicas of 1 partition',
+  ]);
+  expect(factsOf(seen)).toMatchObject({ brokers: '2 of 3', partitions: '5,001' });
+});
+
+test('1,200 services with 6,000 instances', async () => {
+  const instances = times(6_000).map((index) => instanceOf(`s${index % 1_200}`, `pod-${index}`));
+  const seen = await onlySeen(all([...instances, { '/services/z': { cversion: 2 } }]));
+  expect(sentences(seen)).toEqual(['No instance of z is registered']);
+  expect(factsOf(seen)).toEqual({ services: '1,200', instances: '6,000' });
+});
+
+test('services whose values are all masked are listed once, as unread', async () => {
+  const seen = await seenIn({ '/services/shop/10.0.0.1:20880': { data: '{}', isMasked: true } });
+  expect(seen).toMatchObject([{ root: '/services', facts: [], unread: [{ reason: 'mask' }] }]);
+});
+
+test('a large registry does not use up the scan, and a folder that is abandoned is named', async () => {
+  const tree = all([
+    ...times(2_000).map((index) => provider(named(index))),
+    ...times(300).map((index) => ({ [`/users/u${index}/name`]: 'x' })),
+  ]);
+  const { roots, unsearched } = await findRoots(new TreeLook(tree), lenses, 3_000);
+  expect(roots.map(({ path }) => path)).toEqual(['/dubbo']);
+  expect(unsearched).toMatchObject([{ path: '/users', reason: 'limit' }]);
+});

@@ -1,0 +1,92 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { hourMs } from '@/lib/base/duration';
+import { kafka } from '@/lib/lenses/kafka';
+import { say } from '@/lib/lenses/lens';
+import { readReport } from '@/lib/lenses/read-report';
+import { Reading } from '@/lib/lenses/reading';
+import { OpenFindings, type SeenFinding } from '@/lib/services/health/lenses/open-findings';
+import { TreeLook, type Planted } from '../../../support/lens-tree';
+import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
+
+const names = ['a', 'b', 'c'];
+
+interface World {
+  readonly offline?: readonly string[];
+  readonly masked?: readonly string[];
+  readonly isCutOff?: boolean;
+}
+
+/** Returns a function that reads a Kafka some hours later, and returns the finding about leaders. */
+function reader() {
+  const open = new OpenFindings('/');
+  let now = 0;
+  return async (
+    { offline = [], masked = [], isCutOff }: World,
+    hours = 1,
+  ): Promise<SeenFinding | undefined> => {
+    now += hours * hourMs;
+    const topics = names.map((name) =>
+      topicOf(name, {
+        partitions: [[1]],
+        states: { 0: { leader: offline.includes(name) ? -1 : 1, isr: [1] } },
+      }),
+    );
+    const tree = { ...kafkaOf([1], topics) };
+    for (const name of masked) {
+      const path = `/brokers/topics/${name}/partitions/0/state`;
+      tree[path] = { ...(tree[path] as Planted), isMasked: true };
+    }
+    const report = await readReport(kafka, new Reading(new TreeLook(tree)), '/');
+    const findings = isCutOff ? open.fail(say('of an outage', '故障'), now) : open.read(report!, now);
+    return findings.find(({ kind }) => kind === 'offline');
+  };
+}
+
+test('an unchecked finding has no command, and ends after a day', async () => {
+  const read = reader();
+  expect(await read({ offline: ['a'] })).toBeUndefined();
+  expect((await read({ offline: ['a'] }))?.command).not.toBeNull();
+  expect(await read({ masked: ['a'] })).toMatchObject({
+    command: null,
+    unchecked: { since: 3 * hourMs, why: { en: 'a mask hides /brokers/topics/a/partitions/0/state' } },
+  });
+  expect(await read({ masked: ['a'] }, 23.9)).toBeDefined();
+  expect(await read({ masked: ['a'] }, 0.1)).toBeUndefined();
+});
+
+test('a mask of another topic does not keep it open', async () => {
+  const read = reader();
+  await read({ offline: ['a'] });
+  await read({ offline: ['a'] });
+  expect(await read({ masked: ['b'] })).toBeUndefined();
+});
+
+test('a finding ends exactly when each partition that it named was seen with a leader', async () => {
+  const world = fc.record({
+    offline: fc.subarray(names),
+    masked: fc.subarray(names),
+    isCutOff: fc.integer({ min: 0, max: 5 }).map((draw) => draw === 0),
+  });
+  const property = fc.asyncProperty(fc.array(world, { maxLength: 12 }), async (worlds) => {
+    const read = reader();
+    /** The partitions that were offline when they were last read. */
+    let suspects = new Set<string>();
+    let readings = 0;
+    for (const one of worlds) {
+      const seen = one.isCutOff ? [] : names.filter((name) => !one.masked.includes(name));
+      const found = seen.filter((name) => one.offline.includes(name));
+      suspects = new Set([...[...suspects].filter((name) => !seen.includes(name)), ...found]);
+      if (found.length > 0) readings += 1;
+      // A transient finding needs two readings in a row.
+      if (suspects.size === 0 || (readings === 1 && found.length === 0)) {
+        suspects.clear();
+        readings = 0;
+      }
+      const finding = await read(one);
+      const state = finding === undefined ? 'none' : finding.unchecked === null ? 'checked' : 'unchecked';
+      expect(state).toBe(readings < 2 ? 'none' : found.length > 0 ? 'checked' : 'unchecked');
+    }
+  });
+  await fc.assert(property, { numRuns: 300 });
+});
