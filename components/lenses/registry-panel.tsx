@@ -1,7 +1,7 @@
 'use client';
 
 import { SearchX } from 'lucide-react';
-import { useDeferredValue, useMemo, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -23,6 +23,17 @@ interface RegistryPanelProps {
 
 /** Rendering more takes long enough to delay typing, so the user asks for them. */
 const firstRows = 100;
+/** Until the user pauses, only the rows in view are rendered. */
+const typing = { rows: 20, pauseMs: 400 };
+
+function useIsTyping(filter: string): boolean {
+  const [settled, setSettled] = useState(filter);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(filter), typing.pauseMs);
+    return () => clearTimeout(timer);
+  }, [filter]);
+  return settled !== filter;
+}
 
 /** Follows the typed search at once, with one request at a time. Its rows render without delaying the next key. */
 function useListing(cluster: string, root: string, url: SystemsUrlState) {
@@ -37,11 +48,11 @@ function useListing(cluster: string, root: string, url: SystemsUrlState) {
 const rowCountOf = ({ interfaces, groups, entries }: RegistryListing): number =>
   interfaces.length + groups.length + entries.length;
 
-const firstOf = (listing: RegistryListing): RegistryListing => ({
+const firstOf = (listing: RegistryListing, count: number): RegistryListing => ({
   ...listing,
-  interfaces: listing.interfaces.slice(0, firstRows),
-  groups: listing.groups.slice(0, firstRows),
-  entries: listing.entries.slice(0, firstRows),
+  interfaces: listing.interfaces.slice(0, count),
+  groups: listing.groups.slice(0, count),
+  entries: listing.entries.slice(0, count),
 });
 
 /** Lists Dubbo's providers and consumers: by interface, by application, by host, or one by one. */
@@ -50,9 +61,11 @@ export function RegistryPanel({ cluster, root, url }: RegistryPanelProps) {
   const { view, filter, all, error, refetch, isPlaceholderData } = useListing(cluster, root, url);
   const [expanded, setExpanded] = useState<string | null>(null);
   const isExpanded = expanded === `${view} ${filter}`;
-  const data = useMemo(() => (all === undefined || isExpanded ? all : firstOf(all)), [all, isExpanded]);
+  const rowsMax = isExpanded ? Infinity : firstRows;
+  const rendered = useDeferredValue(useIsTyping(url.filter) ? typing.rows : rowsMax);
+  const data = useMemo(() => all && firstOf(all, rendered), [all, rendered]);
   const loaded = all === undefined ? 0 : rowCountOf(all);
-  const shown = data === undefined ? 0 : rowCountOf(data);
+  const shown = Math.min(loaded, rowsMax);
   const total = data?.totals[data.view] ?? 0;
   const options = registryViews.map((value) => ({
     value,
