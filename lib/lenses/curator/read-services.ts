@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
+import { readListing } from '../listing';
 import { readEach } from '../lists';
-import { ifRead } from '../unread';
 import { objectIn } from '../values';
 import { instanceOf, looksLikeInstances, type Instance } from './discovery';
 
@@ -33,8 +33,7 @@ const watchThreshold = { services: 50, instances: 300 };
 
 async function readService(reader: LensReader, root: string, name: string): Promise<Service> {
   const parent = joinPath(root, name);
-  const all = await ifRead(() => reader.children(parent), null);
-  const ids = all ?? (await reader.someChildren(parent));
+  const { names: ids, isAll } = await readListing(reader, parent);
   const paths = ids.map((id) => joinPath(parent, id));
   const znodes = await reader.someZnodes(paths);
   const instances: Instance[] = [];
@@ -46,7 +45,7 @@ async function readService(reader: LensReader, root: string, name: string): Prom
     if (fields === null && znode.data.length > 0) damaged.push(znode.path);
   }
   const unread = paths.filter((_, index) => znodes[index] === undefined);
-  return { name, ids, isListed: all !== null, instances, unread, damaged };
+  return { name, ids, isListed: isAll, instances, unread, damaged };
 }
 
 async function readAll(reader: LensReader, root: string, names: readonly string[]): Promise<Service[]> {

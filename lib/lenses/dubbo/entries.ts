@@ -29,50 +29,6 @@ export function entryOf(parent: string, name: string): Entry | null {
   };
 }
 
-/** The parameters that the lens uses. */
-const keptNames = [
-  'application',
-  'version',
-  'group',
-  'weight',
-  'protocol',
-  'ext.protocol',
-  'enabled',
-  'disabled',
-  'timestamp',
-  'rule',
-  'force',
-].flatMap((name) => [name, `default.${name}`]);
-
-/** A part of a string keeps the whole one in memory. */
-const copyOf = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
-
-class KeptParameters {
-  /** Names and values in turn. */
-  private readonly pairs: readonly string[];
-
-  constructor(all: Entry['parameters']) {
-    this.pairs = keptNames.filter((name) => all.has(name)).flatMap((name) => [name, copyOf(all.get(name)!)]);
-  }
-
-  get(name: string): string | null {
-    for (let at = 0; at < this.pairs.length; at += 2) if (this.pairs[at] === name) return this.pairs[at + 1]!;
-    return null;
-  }
-
-  has(name: string): boolean {
-    return this.get(name) !== null;
-  }
-}
-
-/** Drops the parameters that the lens does not use. They would take most of a large registry's memory. */
-export const compact = ({ path, protocol, address, parameters }: Entry): Entry => ({
-  path,
-  protocol,
-  address: copyOf(address),
-  parameters: new KeptParameters(parameters),
-});
-
 /** Before 2.7, the defaults of an application have the prefix `default.`. */
 export const parameterOf = ({ parameters }: Entry, name: string): string =>
   parameters.get(name) || parameters.get(`default.${name}`) || '';

@@ -1,6 +1,7 @@
 import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
+import { derivedFrom } from '../listing';
 import { counted, figure, listSome, shorten } from '../phrases';
 import { firstFindings, isLoopback, loopbackFindings } from '../references';
 import type { Instance } from './applications';
@@ -176,6 +177,9 @@ export async function registrationFindings(
   return [
     ...(persistent.length > 0 ? [persistentFinding(persistent, persistent.filter(isOld))] : []),
     ...(ephemeral.some(isOld) ? [twiceFinding(ephemeral.filter(isOld))] : []),
-    ...loopbackFindings(announced, 'DUBBO_IP_TO_REGISTRY'),
+    ...derivedFrom(
+      remote.map(({ path }) => path),
+      loopbackFindings(announced, 'DUBBO_IP_TO_REGISTRY'),
+    ),
   ];
 }

@@ -1,8 +1,9 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
-import { ifRead } from '../unread';
+import { readListing } from '../listing';
 import { noInstances, readInstances } from './applications';
-import { compact, decoded, entryOf, serves, variantOf, type Entry } from './entries';
+import { compact } from './compact-entry';
+import { decoded, entryOf, serves, variantOf, type Entry } from './entries';
 import type { Interface } from './providers';
 
 /** Reads the providers, consumers and rules of one interface. */
@@ -37,10 +38,9 @@ interface Category {
 const noCategory: Category = { count: 0, entries: [], isWhole: true };
 
 async function readCategory(reader: LensReader, parent: string): Promise<Category> {
-  const all = await ifRead(() => reader.children(parent), null);
-  const names = all ?? (await reader.someChildren(parent));
+  const { names, isAll } = await readListing(reader, parent);
   await reader.yieldIfDue();
-  return { count: names.length, entries: entriesOf(parent, names), isWhole: all !== null };
+  return { count: names.length, entries: entriesOf(parent, names), isWhole: isAll };
 }
 
 /** Returns null for a znode that is not an interface. */

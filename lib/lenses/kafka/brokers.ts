@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
-import { ifRead } from '../unread';
+import { readListing } from '../listing';
 import { createdAt, fieldsIn, numberOf, textOf } from '../values';
 import { listenersOf } from './broker';
 
@@ -27,8 +27,7 @@ export interface Brokers {
 
 export async function readBrokers(reader: LensReader, root: string): Promise<Brokers> {
   const parent = joinPath(root, 'brokers/ids');
-  const all = await ifRead(() => reader.children(parent), null);
-  const names = all ?? (await reader.someChildren(parent));
+  const { names, isAll } = await readListing(reader, parent);
   const znodes = await reader.someZnodes(names.map((name) => joinPath(parent, name)));
   const brokers: Broker[] = [];
   for (const [index, znode] of znodes.entries()) {
@@ -47,9 +46,9 @@ export async function readBrokers(reader: LensReader, root: string): Promise<Bro
       session: stat.ephemeralOwner,
     });
   }
+  const ids = names.flatMap((name, index) => (znodes[index] === null ? [] : (numberOf(name) ?? [])));
   return {
     brokers: brokers.sort((left, right) => left.id - right.id),
-    registered:
-      all && new Set(all.flatMap((name, index) => (znodes[index] === null ? [] : (numberOf(name) ?? [])))),
+    registered: isAll ? new Set(ids) : null,
   };
 }

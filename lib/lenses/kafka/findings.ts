@@ -17,13 +17,17 @@ import type { Partition } from './partitions';
 
 const first = (partitions: readonly Partition[]): string => partitions[0]!.path;
 
+const settingsOf = (root: string): string[] =>
+  ['config/topics', 'config/brokers/<default>'].map((name) => joinPath(root, name));
+
 /** In-sync replicas above the minimum. The minimum is capped at the number of replicas (effectiveMinIsr). */
 function spareOf({ topic, replicas, inSync }: Partition): number | null {
   return topic.minInSync === null ? null : inSync.length - Math.min(topic.minInSync, replicas.length);
 }
 
 /** Newer releases cap the minimum at the number of replicas, and the znodes do not show the release. */
-function impossibleMinimum({ topics }: Cluster): Finding[] {
+function impossibleMinimum(cluster: Cluster): Finding[] {
+  const { root, topics } = cluster;
   const found = topics.filter(
     ({ minInSync, partitions, isDeleted }) =>
       !isDeleted && minInSync !== null && [...partitions.values()].some(({ length }) => length < minInSync),
@@ -45,6 +49,7 @@ function impossibleMinimum({ topics }: Cluster): Finding[] {
       since: null,
       command: null,
       path: found[0]!.path,
+      from: [...found.map(({ path }) => path), ...settingsOf(root), ...sourcesOf(cluster, [])],
     },
   ];
 }
@@ -71,6 +76,7 @@ function underReplicated(cluster: Cluster): Finding[] {
       since: oldestChange(below),
       command: harmless(list('--under-min-isr-partitions'), toRead(cluster)),
       path: first(below),
+      from: [...sourcesOf(cluster, below), ...settingsOf(cluster.root)],
       isBrief: true,
     });
   if (atMinimum.length > 0)
@@ -88,6 +94,7 @@ function underReplicated(cluster: Cluster): Finding[] {
       since: oldestChange(atMinimum),
       command: harmless(list('--at-min-isr-partitions'), toRead(cluster)),
       path: first(atMinimum),
+      from: [...sourcesOf(cluster, atMinimum), ...settingsOf(cluster.root)],
       isBrief: true,
     });
   if (under.length > 0)

@@ -1,5 +1,14 @@
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Cell, type Fact, type Lens, type LensReader, type Report, type Table } from '../lens';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type Table,
+} from '../lens';
 import { atLeast, counted, figure, shorten } from '../phrases';
 import {
   backlogFindings,
@@ -23,6 +32,15 @@ const below = ({ root }: Cluster, ...names: string[]): string[] => names.map((na
 /** The znodes that decide the state of brokers and partitions. */
 const stateSources = (cluster: Cluster): string[] =>
   below(cluster, 'brokers/ids', 'brokers/topics', 'migration', 'admin/delete_topics');
+
+/** Few findings depend on the settings, which are the usual place for a mask. Those name their own sources. */
+function withSources(cluster: Cluster, findings: readonly Finding[]): Finding[] {
+  const common = below(cluster, 'brokers', 'admin', 'controller', 'controller_epoch', 'migration');
+  return findings.map((one) => ({
+    ...one,
+    from: one.from ?? (one.path === cluster.root ? common : [...common, one.path]),
+  }));
+}
 
 function brokerTable(cluster: Cluster): Table {
   const { brokers, partitions, root, controller, isWhole } = cluster;
@@ -224,7 +242,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...topicFacts(cluster, listed),
       ...(isStale ? [] : partitionFacts(cluster)),
     ],
-    findings,
+    findings: withSources(cluster, findings),
     tables: [brokerTable(cluster), partitionTable(cluster, isStale ? [] : partitions)],
     warnings: warningsOf(cluster),
     names: new Map(brokers.flatMap(({ path, address: at }) => (at === null ? [] : [[path, at]]))),

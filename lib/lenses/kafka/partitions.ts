@@ -1,6 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { ifRead } from '../unread';
 import type { LensReader } from '../lens';
+import { readListing } from '../listing';
 import { changedAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn } from '../values';
 
 /** Topics and the state of their partitions, based on ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
@@ -145,8 +146,7 @@ export const plannedIn = (topics: readonly Topic[]): number =>
 
 export async function readTopics(reader: LensReader, root: string): Promise<Topics> {
   const parent = joinPath(root, 'brokers/topics');
-  const all = await ifRead(() => reader.children(parent), null);
-  const names = all ?? (await reader.someChildren(parent));
+  const { names, isAll } = await readListing(reader, parent);
   if (names.length >= watchThreshold.topics) {
     await reader.follow(parent);
     await reader.follow(joinPath(root, 'config/topics'));
@@ -160,6 +160,6 @@ export async function readTopics(reader: LensReader, root: string): Promise<Topi
     partitions.push(await readPartitions(reader, batch));
   }
   const read = partitions.flat();
-  const isWhole = topics.length === all?.length && read.length === plannedIn(topics);
+  const isWhole = isAll && topics.length === names.length && read.length === plannedIn(topics);
   return { listed: names.length, topics, partitions: read, isWhole };
 }

@@ -67,13 +67,21 @@ function alterConfigAt(cluster: Cluster, config: string, path: string): Command 
 }
 
 export function warningsOf(cluster: Cluster): Warning[] {
-  const { root, topics } = cluster;
-  const { id, kraft } = cluster.controller;
-  const at = (path: string) => joinPath(root, path);
-  const topic = cluster.isWhole && topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
+  const { root, topics, isWhole, controller } = cluster;
+  const topic = isWhole && topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
   return [
-    ...(kraft === null ? [] : [kraftWarning(root, kraft)]),
+    ...(controller.kraft === null ? [] : [kraftWarning(root, controller.kraft)]),
     ...brokerWarnings(cluster),
+    // These keep their cluster in memory until the next round.
+    ...folderWarnings({ ...cluster, topics: [], partitions: [] }, topic),
+  ];
+}
+
+function folderWarnings(cluster: Cluster, topic: string): Warning[] {
+  const { root } = cluster;
+  const { id } = cluster.controller;
+  const at = (path: string) => joinPath(root, path);
+  return [
     {
       at: at('controller'),
       tone: 'warn',

@@ -1,5 +1,6 @@
 export const lenses = {
   notRead: 'This could not be read, because {why}.',
+  uncheckedNext: 'It may have ended. Check that with the application’s own tools.',
   atLeast: '≥ {count}',
   noneRead: 'none in the part that was read',
   partial: '{value} (partly read)',

@@ -1,5 +1,6 @@
 import { uncheckedMs } from '@/lib/base/unchecked';
-import { say, type Finding, type LocalizedText } from '@/lib/lenses/lens';
+import { localize } from '@/lib/i18n/localize';
+import type { Finding, LocalizedText } from '@/lib/lenses/lens';
 import type { ReadReport } from '@/lib/lenses/read-report';
 import { affects, type Unread } from '@/lib/lenses/unread';
 import { unreadClause } from '@/lib/lenses/unread-notes';
@@ -31,12 +32,6 @@ interface Open {
   doubt: { readonly finding: Finding; readonly unread: readonly Unread[] } | null;
   uncheckedSince: number | null;
 }
-
-/** The earlier advice may be outdated, and its command could do harm. */
-const uncheckedNext = say(
-  'It may have ended. Check that with the application’s own tools.',
-  '问题可能已经消失。请用应用自带的工具确认。',
-);
 
 /** Returns the unread znodes that still hide a part of what `earlier` hid. */
 function stillUnread(earlier: readonly Unread[], now: ReadonlyMap<string, Unread>): Unread[] {
@@ -106,10 +101,13 @@ export class OpenFindings {
   private keep(open: Open, finding: Finding, why: LocalizedText | null, now: number): SeenFinding | null {
     const since = Math.min(now, open.uncheckedSince ?? now);
     open.uncheckedSince = since;
-    if (why !== null && open.isConfirmed && finding.tone !== 'note' && now - since < uncheckedMs)
-      return { ...this.seenOf(open, finding), next: uncheckedNext, command: null, unchecked: { since, why } };
-    this.open.delete(finding.kind);
-    return null;
+    if (why === null || !open.isConfirmed || finding.tone === 'note' || now - since >= uncheckedMs) {
+      this.open.delete(finding.kind);
+      return null;
+    }
+    // The earlier advice may be outdated, and its command could do harm.
+    const next = localize('lenses.uncheckedNext');
+    return { ...this.seenOf(open, finding), next, command: null, unchecked: { since, why } };
   }
 
   private seenOf({ seen, isNew }: Open, finding: Finding): SeenFinding {

@@ -15,6 +15,7 @@ import { isWithin, parentPath } from '@/lib/protocol/path';
 import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
 import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
+import { compactStat, compactValues } from './compact-znodes';
 import { PathCache } from './path-cache';
 import { SeenLists } from './seen-lists';
 
@@ -34,10 +35,11 @@ const bytesPerRead = 2_048;
 interface List {
   /** The list is current while its znode has this Stat. */
   readonly stat: Stat;
-  readonly names: Promise<readonly string[] | Unread>;
+  names: Promise<readonly string[] | Unread> | readonly string[] | Unread;
 }
 
 const noNames: readonly string[] = [];
+const noValue = new Uint8Array();
 
 export class LensZnodeCache {
   /** Reads since the console started, including those that `KeptTree` answered. */
@@ -172,8 +174,13 @@ export class LensZnodeCache {
     const known = this.lists.get(path);
     if (known !== undefined && isSameStat(known.stat, stat)) return known.names;
     const names = this.readList(path, stat);
-    this.lists.set(path, { stat, names });
-    names.catch(() => this.lists.delete(path));
+    const list: List = { stat, names };
+    this.lists.set(path, list);
+    // A promise also keeps its asynchronous context in memory.
+    names.then(
+      (read) => (list.names = read),
+      () => this.lists.delete(path),
+    );
     return names;
   }
 
@@ -193,14 +200,14 @@ export class LensZnodeCache {
 
   private async readValues(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
     const nodes = await readZnodes(await this.treeFor(paths), paths, { data: true });
-    return nodes.map((node) => {
+    const values = compactValues(nodes.map((node) => node?.data ?? noValue));
+    return nodes.map((node, index) => {
       if (node === null) return null;
-      const { path, data, stat, readable } = node;
+      const { path, stat, readable } = node;
       if (!readable || stat === null) return new Unread(path, 'acl');
       this.zxidTimes.record(stat);
       this.spend(path, Math.floor(stat.dataLength / bytesPerRead));
-      // The value is a view of a whole batch, which the cache must not keep alive.
-      return { path, data: new Uint8Array(data ?? []), stat };
+      return { path, data: values[index]!, stat: compactStat(stat) };
     });
   }
 
@@ -209,7 +216,7 @@ export class LensZnodeCache {
     return stats.map((stat, at) => {
       if (stat === 'hidden') return new Unread(paths[at]!, 'acl');
       if (stat !== null) this.zxidTimes.record(stat);
-      return stat;
+      return stat && compactStat(stat);
     });
   }
 
