@@ -15,7 +15,7 @@ export const slowFiles = {
     history/history imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control
     subtree/usage values/hostile values/messages`,
   'lib/launch': 'dev-restart',
-  'lib/lenses': 'bad-input kafka references',
+  'lib/lenses': 'bad-input kafka large-clickhouse large-data-platforms large-registries references',
   'lib/recipes': 'examples groups locks recipes',
   'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
@@ -39,7 +39,7 @@ export const slowFiles = {
     checks/checks diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/harm
     diagnosis/latency diagnosis/missing-members diagnosis/slow-harm diagnosis/slow-probes lens-sessions
     diagnosis/checks-off diagnosis/quota-uses
-    lenses lenses-new lenses-recorded overview/clusters registry what-changed/compare`,
+    lenses lenses-new lenses-recorded lenses-watched overview/clusters registry what-changed/compare`,
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
     watches/beside-recorder watches/differences watches/ignored watches/net-model watches/turns

@@ -2,9 +2,9 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { useReadablePath } from '@/components/ui/readable-path';
 import type { LensesResponse } from '@/lib/api/lenses';
 import { formatList } from '@/lib/base/format';
-import { visibleName } from '@/lib/base/visible-name';
 
 const shownMax = 3;
 
@@ -12,8 +12,9 @@ const shownMax = 3;
 export function UnsearchedNote({ unsearched }: Pick<LensesResponse, 'unsearched'>) {
   const t = useTranslations('lenses');
   const { locale } = useDisplay();
+  const readable = useReadablePath();
   return unsearched.map(({ reason, count, paths }) => {
-    const shown = paths.slice(0, shownMax).map((path) => visibleName(path));
+    const shown = paths.slice(0, shownMax).map((path) => readable(path));
     const more = (count ?? 0) - shown.length;
     const names = formatList(more > 0 ? [...shown, t('moreFolders', { count: more })] : shown, locale);
     return (

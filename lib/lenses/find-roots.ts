@@ -39,7 +39,7 @@ const emptyDeep = 8;
 const leafSampleSize = 20;
 const batchSize = 25;
 /** A longer list is searched in parts of this length, and may be a queue. */
-const shortList = 1_000;
+export const shortList = 1_000;
 /** The names of all long lists together. One list may take half of what is left, so that a huge one leaves room. */
 const longNamesMax = 300_000;
 /** Only a value of this size can be a service instance. */
@@ -156,7 +156,7 @@ class Search {
     if (sample.every((stat) => (stat?.numChildren ?? 0) === 0)) {
       if (await this.hasSystemInLeaves(sampled, sample)) return true;
       this.noteEmptyFolders(sampled, sample, depth + 1);
-      return false;
+      return names.length > shortList && this.skip(new Unread(path, 'limit'));
     }
     let isFound = false;
     let empty = 0;

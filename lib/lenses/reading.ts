@@ -17,7 +17,7 @@ export interface RoleLimit {
   visibleChildren(path: string, names: readonly string[]): readonly string[];
 }
 
-/** For one root. It covers about 250,000 partitions of Kafka, or 80,000 URLs of Dubbo. */
+/** For one root. It covers about 250,000 partitions of Kafka, or 100,000 URLs of Dubbo. */
 export const readingBytesMax = 128 << 20;
 /** About the memory of a Stat and its entries in the caches. */
 const znodeBytes = 400;

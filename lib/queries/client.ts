@@ -5,7 +5,7 @@ import { ConsoleUnreachableError } from './fetcher';
 const retriesMax = 2;
 
 /** Retries only timeouts and network failures. Other errors would not change on a retry. */
-function mayRetry(failures: number, error: Error): boolean {
+export function mayRetry(failures: number, error: Error): boolean {
   if (failures >= retriesMax) return false;
   if (error instanceof ApiError) return error.code === 'TIMEOUT';
   return error instanceof ConsoleUnreachableError;

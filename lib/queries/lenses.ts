@@ -1,16 +1,23 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { isApiError } from '@/lib/api/errors';
 import type { RegistryView } from '@/lib/base/registry-filter';
 import { api, apiQuery, invalidate } from './api';
+import { mayRetry } from './client';
 import { useRefreshEvery } from './refresh';
 
 const pollMs = 10_000;
 /** While a scan or a verdict is pending. */
 const waitingMs = 2_000;
 
+const isStillReading = (error: Error): boolean => isApiError(error) && error.details['isReading'] === true;
+
 export function useLenses(cluster: string) {
   const everyMs = useRefreshEvery(pollMs);
   return useQuery({
     ...apiQuery('GET clusters/[cluster]/lenses', { cluster }),
+    // The first reading of a large tree takes longer than a request waits.
+    retry: (failures, error) => isStillReading(error) || mayRetry(failures, error),
+    retryDelay: waitingMs,
     refetchInterval: ({ state: { data } }) =>
       data?.isScanning === true || data?.lenses.some(({ isPending }) => isPending) === true
         ? waitingMs

@@ -4,6 +4,7 @@ import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
 import { NewRootFinder } from '@/lib/lenses/new-roots';
 import type { LensSource } from '@/lib/lenses/reading';
 import type { Unread } from '@/lib/lenses/unread';
+import { LongLists } from './long-lists';
 
 /** The possible roots of a cluster's systems: those of the last scan, and those that appeared since. */
 
@@ -22,6 +23,7 @@ export class KnownRoots {
   unsearched: readonly Unread[] = [];
   private readonly falseMatches = new Map<string, { readonly at: number; readonly pauseMs: number }>();
   private readonly finder = new NewRootFinder();
+  readonly longLists = new LongLists();
   private treeSize: string | null = null;
 
   /** `treeSize` is what the members report anyway. While it stays the same, a check is not worth a request. */
@@ -33,7 +35,7 @@ export class KnownRoots {
 
   /** Adds the roots that have appeared since the last scan, and returns them. */
   async check(source: LensSource): Promise<LensRoot[]> {
-    const found = await this.finder.check(source, lenses);
+    const found = await this.finder.check(this.longLists.over(source, this.all), lenses);
     const known = new Set(this.all.map(keyOf));
     const added = found.filter((root) => !known.has(keyOf(root)) && !this.overLimit.has(root.lens.system));
     if (added.length > 0) this.keep([...this.all, ...added]);
@@ -47,7 +49,7 @@ export class KnownRoots {
   async scan(source: LensSource, seen: readonly LensRoot[], remembered: readonly LensRoot[]): Promise<void> {
     // A scan skips parts of a large tree, so it could miss what a check finds.
     const added = await this.check(source);
-    const { roots, folders, unsearched } = await findRoots(source, lenses);
+    const { roots, folders, unsearched } = await findRoots(this.longLists.over(source, this.all), lenses);
     this.unsearched = unsearched;
     this.finder.reset(folders);
     const keys = new Set(roots.map(keyOf));

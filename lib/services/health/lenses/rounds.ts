@@ -78,6 +78,7 @@ export class ClusterLenses {
   private isStopped = false;
   private rounds = 0;
   private lastError = '';
+  private masks = '';
 
   constructor(readonly cluster: ClusterSettings) {
     this.loop = every(
@@ -136,6 +137,11 @@ export class ClusterLenses {
     return this.rounds > 0;
   }
 
+  /** The first reading is running, and nothing has failed. */
+  get isStarting(): boolean {
+    return this.rounds === 0 && this.lastError === '';
+  }
+
   list(): readonly SeenRoot[] {
     return [...this.seen.values()];
   }
@@ -161,6 +167,7 @@ export class ClusterLenses {
     if ((this.scans.scannedAt ?? 0) > now) this.scans.scannedAt = now;
     const counts = recentRows(this.cluster).map(({ reading }) => [reading!.znodes, reading!.ephemerals]);
     this.scans.noteCounts(counts.length > 0 && counts.every(([all]) => all !== null) ? counts.join() : null);
+    this.noteMasks();
     const due: Due = {
       round:
         (this.roundAt !== null && (now >= this.roundAt || now < this.lastRoundAt)) ||
@@ -179,6 +186,13 @@ export class ClusterLenses {
     const most = this.followUps.size > 0 ? followUpMs : checkMs;
     this.pauseMs = Math.max(least, Math.min(most, dueAt - clock.now()));
     if (this.failure !== null) throw this.failure;
+  }
+
+  /** A report must not go on showing what a new mask hides. */
+  private noteMasks(): void {
+    const masks = JSON.stringify(consoleHost().settings.access.masked);
+    if (masks !== this.masks && this.roundAt !== null) this.roundAt = 0;
+    this.masks = masks;
   }
 
   private watchedDueAt(now: number): number {
@@ -288,6 +302,7 @@ export class ClusterLenses {
     this.isScanning = this.scans.begin();
     // A false match may have been an application that was still creating its znodes.
     if (this.isScanning) this.roots.forgetFalseMatches();
+    if (this.isScanning) this.roots.longLists.forget();
     const before = this.znodes.cost;
     const seen = this.list();
     const remembered = seen.filter(({ report }) => (report?.memory?.size ?? 0) > 0);

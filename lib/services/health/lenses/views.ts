@@ -35,6 +35,7 @@ async function requireRead(cluster: ClusterSettings): Promise<void> {
   throw new ApiError(
     'DISCONNECTED',
     `The applications of ${cluster.id} could not be read yet. Try again in a moment.`,
+    { isReading: clusterLenses(cluster).isStarting },
   );
 }
 

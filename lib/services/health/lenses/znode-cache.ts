@@ -39,7 +39,6 @@ interface List {
 }
 
 const noNames: readonly string[] = [];
-const noValue = new Uint8Array();
 
 export class LensZnodeCache {
   /** Reads since the console started, including those that `KeptTree` answered. */
@@ -200,7 +199,7 @@ export class LensZnodeCache {
 
   private async readValues(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
     const nodes = await readZnodes(await this.treeFor(paths), paths, { data: true });
-    const values = compactValues(nodes.map((node) => node?.data ?? noValue));
+    const values = compactValues(nodes.map((node) => node?.data ?? new Uint8Array()));
     return nodes.map((node, index) => {
       if (node === null) return null;
       const { path, stat, readable } = node;

@@ -95,6 +95,7 @@ export class LiveHub {
     this.upstream = new UpstreamWatches(session, {
       onEvent: (event) => this.onEvent(event),
       onRecorded: ({ path, kind, zxids, stat }) => {
+        for (const follower of this.followers) follower(path);
         for (const zxid of zxids) this.coalescer.push(path, kind, zxid, stat);
       },
       onGap: () => {

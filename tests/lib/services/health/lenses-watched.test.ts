@@ -104,3 +104,22 @@ test('changes during a reconnect are found, and a second reconnect says that the
   expect(await caveats()).toEqual([]);
   expect(await problemsFor('operator')).toEqual([]);
 });
+
+test('a busy folder of thousands of leaves is listed once, and named as not searched', async () => {
+  await plant(scene.client, merged(times(3_000).map((index) => ({ [`/tasks/task${index}x`]: null }))));
+  let lists = 0;
+  scene.proxy.onFrame((frame) => {
+    const isList = frame.length >= 8 && [8, 12].includes(frame.readInt32BE(4));
+    if (isList && frame.toString().includes('/tasks')) lists += 1;
+  });
+  await start();
+  const { scannedAt } = lenses().scanState;
+  for (const index of times(10)) {
+    await scene.client.delete(`/tasks/task${index}x`, -1);
+    await clock.skip(2 * minuteMs);
+  }
+  expect(lenses().scanState.scannedAt).toBeGreaterThan(scannedAt!);
+  expect(lists).toBe(1);
+  const { unsearched } = await ask<LensesResponse>('lenses', 'operator');
+  expect(unsearched).toEqual([{ reason: 'limit', count: 1, paths: ['/tasks'] }]);
+});
