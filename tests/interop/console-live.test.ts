@@ -80,6 +80,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
     await other.delete('/live/sub/a', -1);
     const deleted = await one.first('znode', (data) => data.kind === 'deleted');
     expect(deleted.data).toMatchObject({ path: '/live/sub/a', stat: null });
+    // It waits for the window that the changed value opened, so it can arrive last.
+    await one.first('znode', (data) => data.kind === 'childrenChanged' && data.path === '/live');
     expect(one.znodes()).toEqual(expect.arrayContaining(['childrenChanged /live', 'created /live/sub']));
     expect(one.znodes()).not.toContain('created /live/outside/unseen');
   });
