@@ -8,6 +8,7 @@ import { reasonText } from '@/lib/base/reason';
 import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { localize } from '@/lib/i18n/localize';
 import { Alertmanager } from './alertmanager';
 import { postableAlert, silencedLabels, type ClusterNames } from './alertmanager-labels';
 import { withApprovalOutcome } from './approval-alerts';
@@ -121,7 +122,7 @@ export class Delivery {
   }
 
   uncheckedAlerts(): Condition[] {
-    return this.channels.flatMap(({ rounds }) => rounds.uncheckedAlerts());
+    return this.channels.flatMap(({ rounds }) => rounds.uncheckedAlerts(localize('whyUnchecked.notYet')));
   }
 
   /** Updates the alert state and sends what is due. Resolves when the target has answered. */

@@ -57,7 +57,7 @@ interface Sent {
   /** The highest severity that it accepted. */
   readonly tone: Condition['tone'];
   readonly incident: string;
-  /** It knows of no current failure of this check, so the next one is sent. */
+  /** It knows of no current failure of this check or these znodes, so the next one is sent. */
   readonly cannotRun?: boolean | undefined;
   /** The last message to people about the incident, which its end repeats. */
   readonly headline?: string | undefined;
@@ -122,6 +122,14 @@ const isUnsent = (due: Condition, sent: Sent | null): boolean =>
 /** These take turns in one outage, and the first needs some time to be confirmed. So the wait counts from its start. */
 export const totalOutages: readonly string[] = ['writesStalled', 'noLeader', 'noneAnswers'];
 
+/** An alert can stay unchecked for a day, and must not swallow a problem of other znodes in that time. */
+function hidesNewProblem(
+  { unchecked, condition: { from: known } }: AlertState,
+  { from }: Condition,
+): boolean {
+  return unchecked !== null && known !== undefined && from?.every((path) => known.includes(path)) !== true;
+}
+
 /** Returns the state after a round that reported the condition. */
 function observed(
   one: AlertState | undefined,
@@ -129,7 +137,11 @@ function observed(
   now: number,
   isHeld: boolean,
 ): AlertState {
-  const { firstAt = now, due: before = null, sent = null } = one ?? {};
+  const { firstAt = now, due: before = null } = one ?? {};
+  const sent =
+    one?.sent && !isHeld && hidesNewProblem(one, condition)
+      ? { ...one.sent, cannotRun: true }
+      : (one?.sent ?? null);
   const cannotRunSince = condition.cannotRun ? (one?.cannotRunSince ?? now) : null;
   const isFailureOver = cannotRunSince !== null && now - cannotRunSince >= endsAfterMs;
   const failsSince = isFailureOver ? null : (one?.failsSince ?? (condition.cannotRun ? null : now));
@@ -248,6 +260,7 @@ function noticesOf(alerts: readonly DueAlert[]): Notice[] {
 export class AlertRounds {
   private readonly known = new Map<string, AlertState>();
   private updatedAt: number;
+  private hasUpdated = false;
 
   /** `stored` are the alerts that the receiver accepted before the console restarted. */
   constructor(stored: readonly SentAlert[], now: number) {
@@ -287,6 +300,7 @@ export class AlertRounds {
     };
     if (now < this.updatedAt) for (const [key, one] of this.known) change(key, notAfter(one, now));
     this.updatedAt = now;
+    this.hasUpdated = true;
     const absent = new Map(this.known);
     for (const reported of conditions) {
       const key = keyOf(reported);
@@ -329,10 +343,12 @@ export class AlertRounds {
     );
   }
 
-  /** Returns the open alerts that cannot be checked. */
-  uncheckedAlerts(): Condition[] {
-    return [...this.known.values()].flatMap(({ condition, isResolved, unchecked }) =>
-      unchecked === null || isResolved ? [] : { ...condition, unchecked },
-    );
+  /** Returns the open alerts that cannot be checked. Before the first round, that is all of them, for the reason `notYet`. */
+  uncheckedAlerts(notYet: LocalizedText): Condition[] {
+    const first = this.hasUpdated ? null : { since: this.updatedAt, why: notYet };
+    return [...this.known.values()].flatMap(({ condition, isResolved, unchecked: own }) => {
+      const unchecked = own ?? first;
+      return unchecked === null || isResolved ? [] : { ...condition, unchecked };
+    });
   }
 }

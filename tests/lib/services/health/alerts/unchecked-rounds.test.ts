@@ -97,6 +97,27 @@ test('an outage keeps its alerts open for longer than a day', () => {
   expect(receiver.look(3 * dayMs + 10_000, [], noEvidence)).toEqual([]);
 });
 
+test('an unchecked alert is sent again for a problem of other znodes, but not for its own', () => {
+  const own = { ...warning, from: ['/a'] };
+  const receiver = alerted(own);
+  receiver.look(40_000, [uncheckedSince(40_000, own)]);
+  expect(receiver.look(50_000, [own])).toEqual([]);
+  receiver.look(60_000, [uncheckedSince(60_000, own)]);
+  const other = { ...warning, text: 'No leader of b', from: ['/a', '/b'] };
+  expect(receiver.look(70_000, [other])).toMatchObject([
+    { status: 'firing', event: 'changed', condition: other },
+  ]);
+  expect(receiver.look(80_000, [other])).toEqual([]);
+});
+
+test('after a restart, an open alert is unchecked until the first round', () => {
+  const receiver = alerted();
+  receiver.restart(40_000);
+  expect(receiver.rounds.uncheckedAlerts(why)).toMatchObject([{ unchecked: { since: 40_000, why } }]);
+  receiver.look(50_000, [warning]);
+  expect(receiver.rounds.uncheckedAlerts(why)).toEqual([]);
+});
+
 test('a changed list of subtrees is stored', () => {
   const receiver = alerted({ ...warning, from: ['/a'] });
   receiver.look(40_000, [{ ...warning, from: ['/b'] }]);

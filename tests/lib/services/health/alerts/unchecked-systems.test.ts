@@ -13,7 +13,7 @@ const payments = '/kafka/brokers/topics/payments';
 const state = `${payments}/partitions/0/state`;
 
 /** The partition of payments has no leader, and its alert is open. */
-async function alertOfKafka(masked: readonly string[] = []): Promise<void> {
+async function alertOfKafka(): Promise<void> {
   const tree = kafkaOf(
     [1],
     [
@@ -26,7 +26,6 @@ async function alertOfKafka(masked: readonly string[] = []): Promise<void> {
     Object.fromEntries(Object.entries(tree).map(([path, one]) => [`/kafka${path}`, one])),
   );
   await scene.start();
-  await scene.mask(masked);
   const firing = await scene.next('kafka');
   expect(firing).toMatchObject({ status: 'firing' });
   expect(Object.keys(firing)).not.toContain('from');
@@ -92,7 +91,8 @@ test('a masked problem and its day survive a restart of the console', async () =
 });
 
 test('a permanent mask on another part does not keep the alert open', async () => {
-  await alertOfKafka(['/kafka/config/**']);
+  await alertOfKafka();
+  await scene.mask(['/kafka/config/**']);
   await deletePayments();
   const end = await scene.next('kafka', 180);
   expect([end.status, end.reason]).toEqual(['resolved', undefined]);
