@@ -104,7 +104,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
   const t = useTranslations('frame.palette');
   const id = useId();
   const [text, setText] = useState('');
-  const { entries, isLoading, isCut } = useEntries(cluster, text, onSheet);
+  const { entries, isLoading, note } = useEntries(cluster, text, onSheet);
   const keys = entries.map((entry) => keyOf(cluster, entry));
   const { current, setChosen, enter } = useHighlight({
     text,
@@ -167,9 +167,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
           />
         ))}
       </ul>
-      {(entries.some(isKnownEntry) || (isCut && text !== '')) && (
-        <p className="px-2 pt-2 text-xs text-ink-3">{t('known')}</p>
-      )}
+      {note !== null && <p className="px-2 pt-2 text-xs text-ink-3">{t(note)}</p>}
     </>
   );
 }
@@ -178,7 +176,11 @@ function useEntries(
   cluster: string,
   text: string,
   onSheet: () => void,
-): { readonly entries: PaletteEntry[]; readonly isLoading: boolean; readonly isCut: boolean } {
+): {
+  readonly entries: PaletteEntry[];
+  readonly isLoading: boolean;
+  readonly note: 'known' | 'scanning' | null;
+} {
   const t = useTranslations('frame');
   const may = usePermissions(cluster);
   const view = useCluster(cluster);
@@ -214,7 +216,10 @@ function useEntries(
       .map(({ id: other, label }) => ({ id: other, title: label })),
   };
   const isLoading = names.isLoading || suggested.isLoading || named.isLoading;
-  return { entries: paletteEntries(text, sources, known), isLoading, isCut: names.known.isCut };
+  const entries = paletteEntries(text, sources, known);
+  const isIncomplete = entries.some(isKnownEntry) || (isName && names.known.isCut);
+  const note = isName && names.known.isScanning ? 'scanning' : isIncomplete ? 'known' : null;
+  return { entries, isLoading, note };
 }
 
 function keyOf(cluster: string, entry: PaletteEntry): string {

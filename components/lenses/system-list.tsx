@@ -9,6 +9,7 @@ import { ReadablePath } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensView } from '@/lib/api/lenses';
 import { ToneIcon } from './finding-list';
+import { PartlyRead } from './partly-read';
 import { systemKeyOf, systemLabelOf, systemStateOf } from './system-names';
 
 const filterThreshold = 8;
@@ -66,6 +67,7 @@ export function SystemList({ lenses, selected, onSelect }: SystemListProps) {
               <span className="min-w-0 wrap-anywhere">
                 <span className="block text-sm font-medium">
                   <VisibleText text={systemLabelOf(lens)} />
+                  <PartlyRead lens={lens} />
                 </span>
                 <span className="block font-mono text-xs text-ink-2">
                   <ReadablePath path={lens.root} />

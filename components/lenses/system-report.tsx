@@ -128,7 +128,19 @@ function ReportTable({ cluster, table }: ReportTableProps) {
   const { label, columns, rows, total, isPartial } = table;
   const count = rows.length < total ? t('shown', { shown: rows.length, total }) : <Num value={total} />;
   return (
-    <Panel title={label} note={isPartial ? t('partlyShown', { shown: rows.length, total }) : count} flush>
+    <Panel
+      title={label}
+      note={
+        isPartial ? (
+          <>
+            {count} · {t('tones.partial')}
+          </>
+        ) : (
+          count
+        )
+      }
+      flush
+    >
       <Table
         label={label}
         columns={columns.map((head, index) => ({

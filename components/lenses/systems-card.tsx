@@ -11,6 +11,7 @@ import { formatLabelled } from '@/lib/base/punctuation';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { ToneIcon } from './finding-list';
+import { PartlyRead } from './partly-read';
 import { firstSentence, summaryOf, systemKeyOf, systemStateOf, systemName, worstFirst } from './system-names';
 
 const shownMax = 8;
@@ -51,7 +52,8 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
   const { system, root, facts, findings } = lens;
   const { locale } = useDisplay();
   const state = systemStateOf(lens);
-  const [worst] = findings;
+  // The mark says enough about a part that was not read.
+  const [worst] = state === 'partial' ? [] : findings;
   return (
     <li data-system={system} className="flex items-start gap-2 px-3 py-2">
       <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />
@@ -59,6 +61,7 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
         <Link href={pagePaths.systems(cluster, { system, root })} className="link font-medium wrap-anywhere">
           {systemName(system)} <ReadablePath path={root} />
         </Link>
+        <PartlyRead lens={lens} />
         <p className="text-sm wrap-anywhere text-ink-2">
           {(worst && firstSentence(worst.text)) ??
             facts

@@ -41,7 +41,7 @@ const unread = z.array(
     paths: z.array(z.string()),
   }),
 );
-/** The last reading failed, so the facts are those of an earlier one. */
+/** The last reading failed, or the connection was lost since then. So the facts may be outdated. */
 const hasFailed = z.boolean();
 /** A znode that it derives from was not read. */
 const isPartial = z.boolean();

@@ -57,8 +57,8 @@ export interface LensReader extends LensTools {
   readonly someStats: (paths: readonly string[]) => Promise<readonly (Stat | null | undefined)[]>;
   /** Returns the names that can be read. A name that is not among them may still exist. */
   readonly someChildren: (path: string) => Promise<readonly string[]>;
-  /** Records that the lens itself stopped at a limit, at or below this znode. */
-  readonly noteSkipped: (path: string) => void;
+  /** Records that the lens itself stopped at a limit, at or below this znode, or that it refers to znodes outside the chroot. */
+  readonly noteSkipped: (path: string, reason?: 'limit' | 'chroot') => void;
   /** Records a value that is not in the system's format. */
   readonly noteDamaged: (path: string) => void;
   /** For znodes that only decide a statement about another one. The report must not show their names or values. */

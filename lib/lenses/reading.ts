@@ -77,7 +77,7 @@ export class Reading {
         return required(this.shown(path, names, role) === names ? names : new Unread(path, 'role'));
       },
       someChildren: async (path) => this.shown(path, optional(await this.list(path)) ?? [], role),
-      noteSkipped: (path) => this.note(new Unread(path, 'limit')),
+      noteSkipped: (path, reason = 'limit') => this.note(new Unread(path, reason)),
       noteDamaged: (path) => this.note(new Unread(path, 'damaged')),
       withoutRole: () => (role === null ? reader : this.reader()),
     };

@@ -1,15 +1,29 @@
 import { groupBy } from '@/lib/base/group-by';
 import type { UnreadReason } from '@/lib/base/unread-reasons';
-import { isWithin } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from './lens';
-import { counted, figure, listSome } from './phrases';
+import { counted, figure, listSome, shorten } from './phrases';
 import type { Unread } from './unread';
 
 /** Says what a reading left out, and why. */
 
+const namedMax = 3;
+
+function namesOf(paths: readonly string[]): LocalizedText {
+  const names = listSome(paths, namedMax);
+  if (paths.length <= namedMax) return names;
+  const [folder = '/', ...others] = new Set(paths.map(parentPath));
+  if (others.length > 0) return say(names.en, `${names.zh}节点`);
+  const count = figure(paths.length);
+  return say(
+    `${count.en} znodes in ${shorten(folder, 200)}`,
+    `${shorten(folder, 200)} 下的 ${count.zh} 个节点`,
+  );
+}
+
 /** For a role, it names no znode, and counts none, because that would reveal them. */
 function unreadText(reason: UnreadReason, paths: readonly string[]): LocalizedText {
-  const names = listSome(paths);
+  const names = namesOf(paths);
   switch (reason) {
     case 'limit':
       return say(
@@ -22,10 +36,15 @@ function unreadText(reason: UnreadReason, paths: readonly string[]): LocalizedTe
       return say(`An ACL does not let the console read ${names.en}`, `ACL 不允许控制台读取 ${names.zh}`);
     case 'role':
       return say('Your role covers only a part of this application', '您的角色只能查看此应用的一部分');
+    case 'chroot':
+      return say(
+        `${names.en} refers to znodes outside the cluster’s chroot`,
+        `${names.zh} 指向的节点在集群的 chroot 之外`,
+      );
     case 'damaged':
       return say(
-        `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${names.en}`,
-        `${figure(paths.length).zh} 个节点的数据已损坏或格式未知：${names.zh}`,
+        `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${listSome(paths).en}`,
+        `${figure(paths.length).zh} 个节点的数据已损坏或格式未知：${listSome(paths).zh}`,
       );
   }
 }
@@ -42,7 +61,10 @@ export function unreadClause(root: string, unread: readonly Unread[]): Localized
 export const isUnreadNote = ({ kind }: Pick<Finding, 'kind'>): boolean =>
   kind === 'damaged' || kind.startsWith('unread ');
 
-const next = say('The figures and findings cover only the rest.', '统计数字和问题列表只包含已读取的部分。');
+const next = say(
+  'The figures and findings cover only what was read.',
+  '统计数字和问题列表只包含已读取的部分。',
+);
 
 /** Returns one note for each reason. */
 export function unreadNotes(root: string, unread: readonly Unread[]): Finding[] {

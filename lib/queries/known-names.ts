@@ -7,7 +7,10 @@ import { listsKey } from './tree-keys';
 
 const scanningMs = 1_000;
 
-export interface KnownNames extends Pick<KnownNamesResponse, 'lists' | 'registries' | 'isCut'> {
+export interface KnownNames extends Pick<
+  KnownNamesResponse,
+  'lists' | 'registries' | 'isCut' | 'isScanning'
+> {
   /** The whole lists that this tab has loaded, by parent. They are newer than the console's. */
   readonly loaded: ReadonlyMap<string, readonly string[]>;
 }
@@ -34,6 +37,9 @@ export function useKnownNames(cluster: string): { readonly known: KnownNames; re
     refetchOnWindowFocus: false,
     retry: false,
   });
-  const known = useMemo(() => ({ lists: [], registries: [], isCut: false, ...data, loaded }), [data, loaded]);
+  const known = useMemo(
+    () => ({ lists: [], registries: [], isCut: false, isScanning: false, ...data, loaded }),
+    [data, loaded],
+  );
   return { known, isLoading: isFetching || data?.isScanning === true };
 }

@@ -24,6 +24,7 @@ const company: KnownNames = {
     },
   ],
   isCut: false,
+  isScanning: false,
   loaded: new Map(),
 };
 const query = interfaceOf('order', 'OrderQuery');

@@ -197,6 +197,7 @@ export const frame = {
     providers: 'Providers in {root}',
     host: 'Dubbo host in {root}',
     application: 'Dubbo application in {root}',
+    scanning: 'The console is still reading names. A search finds all.',
     known: 'These are the best matches that the console already knows. A search finds all.',
     session: 'Session',
     client: 'Client',

@@ -24,7 +24,7 @@ export const lenses = {
   healthy: 'No problems found.',
   partlyHealthy: 'No problems found in the part that was read.',
   unsearched:
-    '{reason, select, acl {An ACL does not let the console search {names} for applications.} other {The scan for applications covered only a part of {names}.}}',
+    '{reason, select, acl {An ACL does not let the console search {names} for applications.} other {To limit the load on the members, the scan for applications covered only a part of {names}.}}',
   moreFolders: '{count, number} more',
   pending: 'Checking whether a possible problem persists…',
   findings: 'Problems and notes',
@@ -35,7 +35,6 @@ export const lenses = {
   tree: 'Show in tree',
   changes: 'Show changes',
   shown: '{shown, number} of {total, number}',
-  partlyShown: '{shown, number} of at least {total, number}',
   registry: {
     find: 'Find a Dubbo service, application or host',
     title: 'Providers and consumers',
@@ -75,7 +74,8 @@ export const lenses = {
     clear: 'Clear search',
   },
   partial: {
-    problems: 'You can read only part of this cluster. Problems that involve other znodes are hidden.',
+    problems:
+      'You can read only part of this cluster. Problems that involve other znodes are hidden. Applications lists the findings for your part.',
     checks:
       'You can read only part of this cluster. Checks that also read other znodes are hidden, and may be failing.',
     applications:

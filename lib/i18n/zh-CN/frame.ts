@@ -206,6 +206,7 @@ export const frame: Translation<typeof source> = {
     providers: '{root} 中的提供者',
     host: '{root} 中的 Dubbo 主机',
     application: '{root} 中的 Dubbo 应用',
+    scanning: '控制台仍在读取名称。搜索可以找到全部节点。',
     known: '仅列出控制台已知的最佳匹配，完整结果请搜索。',
     session: '会话',
     client: '客户端',

@@ -26,7 +26,7 @@ export const lenses: Translation<typeof english> = {
   healthy: '未发现问题。',
   partlyHealthy: '已读取的部分未发现问题。',
   unsearched:
-    '{reason, select, acl {ACL 不允许控制台扫描以下位置的应用：{names}。} other {扫描应用时，以下位置只扫描了一部分：{names}。}}',
+    '{reason, select, acl {ACL 不允许控制台扫描以下位置的应用：{names}。} other {为控制服务器负载，扫描应用时以下位置只扫描了一部分：{names}。}}',
   moreFolders: '另外 {count, number} 处',
   pending: '发现疑似问题，正在确认…',
   findings: '问题与提示',
@@ -37,7 +37,6 @@ export const lenses: Translation<typeof english> = {
   tree: '在数据树中查看',
   changes: '查看变更',
   shown: '{shown, number} / {total, number}',
-  partlyShown: '{shown, number} / 至少 {total, number}',
   registry: {
     find: '查找 Dubbo 服务、应用或主机',
     title: '提供者与消费者',
@@ -77,7 +76,7 @@ export const lenses: Translation<typeof english> = {
     clear: '清除搜索',
   },
   partial: {
-    problems: '您只能读取此集群的部分节点，涉及其他节点的问题不会显示。',
+    problems: '您只能读取此集群的部分节点，涉及其他节点的问题不会显示。您可读部分的应用问题见“应用”页面。',
     checks: '您只能读取此集群的部分节点。涉及其他节点的检查不会显示，其中可能有未通过的。',
     applications: '您只能读取此集群的部分节点。应用中只显示您有权读取的节点。',
     permissions: '查看我的权限',

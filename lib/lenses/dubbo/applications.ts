@@ -29,13 +29,18 @@ export const noInstances: Instances = { instances: [], sources: [], isPartial: f
 
 /** Returns the instances that provide an interface. */
 export async function readInstances(reader: LensReader, root: string, name: string): Promise<Instances> {
-  if (root === '/' || !isName(name)) return noInstances;
+  if (!isName(name)) return noInstances;
   const path = joinPath(root, `mapping/${name}`);
   const [mapping] = await reader.someZnodes([path]);
-  const applications = utf8Text(mapping ?? null)
+  const names = utf8Text(mapping ?? null)
     .split(',')
-    .filter(isName)
-    .map((application) => joinPath(servicesOf(root), application));
+    .filter(isName);
+  if (root === '/') {
+    // The registry is the cluster's chroot, so the instances beside it are out of reach.
+    if (names.length > 0) reader.noteSkipped('/mapping', 'chroot');
+    return { instances: [], sources: [path], isPartial: mapping === undefined || names.length > 0 };
+  }
+  const applications = names.map((application) => joinPath(servicesOf(root), application));
   const lists = await readEach(reader, applications, async (parent) =>
     (await reader.children(parent)).map((address) => ({ application: nodeName(parent), address, parent })),
   );

@@ -32,6 +32,8 @@ export interface Interface {
   readonly consumerCount: number;
 }
 
+const namedMax = 3;
+
 const hasNoProvider = ({ areProvidersRead, providerCount, consumerCount }: Interface): boolean =>
   areProvidersRead && providerCount === 0 && consumerCount > 0;
 export const isUnserved = (one: Interface): boolean => hasNoProvider(one) || one.unmatched.length > 0;
@@ -40,7 +42,10 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
   const found = interfaces.filter(hasNoProvider);
   const [first] = found;
   if (first === undefined) return [];
-  const names = listSome(found.map(({ name }) => name));
+  const names = listSome(
+    found.map(({ name }) => name),
+    namedMax,
+  );
   const addresses = new Set(found.flatMap((one) => one.consumers.map(({ address }) => address)));
   const consumers = Math.max(addresses.size, first.consumerCount);
   return [
@@ -49,10 +54,12 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
       tone: 'danger',
       is: say(
         `${names.en} ${found.length === 1 ? 'has' : 'have'} no provider, and ${counted(consumers, 'consumer needs', 'consumers need')} one`,
-        `${names.zh} 没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
+        `${names.zh}${found.length > namedMax ? '接口' : ' '}没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
       ),
       next: say(
-        'Start the application that provides it, and read its log.',
+        found.length === 1
+          ? 'Start the application that provides it, and read its log.'
+          : 'Start the applications that provide them, and read their logs.',
         '请启动提供者应用，并查看日志。',
       ),
       since: null,

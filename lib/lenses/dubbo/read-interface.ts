@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readListing } from '../listing';
-import { noInstances, readInstances } from './applications';
+import { noInstances, readInstances, type Instances } from './applications';
 import { compact } from './compact-entry';
 import { decoded, entryOf, serves, variantOf, type Entry } from './entries';
 import type { Interface } from './providers';
@@ -43,6 +43,13 @@ async function readCategory(reader: LensReader, parent: string): Promise<Categor
   return { count: names.length, entries: entriesOf(parent, names), isWhole: isAll };
 }
 
+/** A team's role rarely covers the instances, but the team must learn that there are none. It learns nothing else of them. */
+async function visibleInstances(reader: LensReader, root: string, name: string): Promise<Instances> {
+  const whole = reader.withoutRole();
+  const all = await readInstances(whole, root, name);
+  return whole === reader || all.instances.length === 0 ? all : readInstances(reader, root, name);
+}
+
 /** Returns null for a znode that is not an interface. */
 export async function readInterface(
   reader: LensReader,
@@ -61,11 +68,8 @@ export async function readInterface(
     );
   const { count: direct, entries } = providers;
   const unmatched = direct > 0 && entries.length === direct ? unmatchedOf(entries, consumers.entries) : [];
-  // A team's role rarely covers the mapping, but the team must learn that its interface has no provider.
   const mapped =
-    direct > 0 && unmatched.length === 0
-      ? noInstances
-      : await readInstances(reader.withoutRole(), root, name);
+    direct > 0 && unmatched.length === 0 ? noInstances : await visibleInstances(reader, root, name);
   const listed = new Set(entries.map(({ address }) => address));
   // The znodes do not show the versions of an instance that is registered only by application.
   const others = mapped.instances.filter(({ address }) => !listed.has(address));

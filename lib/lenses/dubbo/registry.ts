@@ -60,18 +60,16 @@ function interfaceTable({ interfaces, from }: Directory): Report['tables'][numbe
     ],
     total: interfaces.length,
     from,
-    rows: interfaces
-      .slice(0, 200)
-      .map((one): Cell[] => [
-        { text: one.name, path: one.path },
-        {
-          text: (one.isPartial ? atLeast : figure)(one.providers),
-          tone: one.isUnserved ? 'danger' : undefined,
-        },
-        { text: (one.isPartial ? atLeast : figure)(one.consumers) },
-        { text: one.versions.join(', ') },
-        { text: String(one.rules) },
-      ]),
+    rows: interfaces.slice(0, 200).map((one): Cell[] => [
+      { text: one.name, path: one.path },
+      {
+        text: (one.isPartial ? atLeast : figure)(one.providers),
+        tone: one.isUnserved ? 'danger' : undefined,
+      },
+      { text: (one.isPartial ? atLeast : figure)(one.consumers) },
+      { text: one.versions.join(', ') },
+      { text: String(one.rules) },
+    ]),
   };
 }
 

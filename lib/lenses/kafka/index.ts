@@ -10,6 +10,7 @@ import {
   type Table,
 } from '../lens';
 import { atLeast, counted, figure, shorten } from '../phrases';
+import { affects, type Sources } from '../unread';
 import {
   backlogFindings,
   controllerFindings,
@@ -32,6 +33,13 @@ const below = ({ root }: Cluster, ...names: string[]): string[] => names.map((na
 /** The znodes that decide the state of brokers and partitions. */
 const stateSources = (cluster: Cluster): string[] =>
   below(cluster, 'brokers/ids', 'brokers/topics', 'migration', 'admin/delete_topics');
+
+/** The topics name the brokers that should exist. The states of their partitions do not. */
+function brokerSources(cluster: Cluster): Sources {
+  const isState = (path: string): boolean => /\/partitions\/\d+\/state$/.test(path);
+  const isAffected = affects(stateSources(cluster));
+  return (path) => isAffected(path) && !isState(path);
+}
 
 /** Few findings depend on the settings, which are the usual place for a mask. Those name their own sources. */
 function withSources(cluster: Cluster, findings: readonly Finding[]): Finding[] {
@@ -77,7 +85,7 @@ function brokerTable(cluster: Cluster): Table {
       say('Registered', '注册时间'),
     ],
     total: brokers.length + missing.length,
-    from: stateSources(cluster),
+    from: brokerSources(cluster),
     rows: [...down, ...alive].slice(0, rowsMax),
   };
 }
@@ -164,7 +172,7 @@ function brokerFacts(cluster: Cluster): Fact[] {
       label: say('Brokers', 'Broker'),
       value: say(`${registered} of ${total}`, `${registered} / ${total}`),
       path: joinPath(root, 'brokers/ids'),
-      from: stateSources(cluster),
+      from: brokerSources(cluster),
     },
   ];
 }

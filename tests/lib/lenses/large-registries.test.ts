@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { lenses } from '@/lib/lenses/all';
+import { dubbo } from '@/lib/lenses/dubbo';
 import { findRoots } from '@/lib/lenses/find-roots';
+import { readReport } from '@/lib/lenses/read-report';
+import { Reading } from '@/lib/lenses/reading';
 import { factsOf, onlySeen, seenIn, sentences, TreeLook, type Tree } from '../../support/lens-tree';
 import { held, times } from '../../support/lens-trees/generated/parts';
 import { dubboPath, instanceOf } from '../../support/lens-trees/generated/services';
@@ -48,6 +51,34 @@ test('a masked mapping leaves its interface undecided, and the others checked', 
     'A mask hides /dubbo/mapping/a.Masked',
   ]);
   expect(seen.directory!.interfaces.map(({ isPartial }) => isPartial)).toEqual([false, true]);
+});
+
+test('with the registry as the chroot, an interface that is registered by application is undecided', async () => {
+  const tree = all([consumer('a.Mapped'), consumer('a.Lost'), { '/dubbo/mapping/a.Mapped': 'shop' }]);
+  const inside = Object.entries(tree).map(([path, one]) => [path.slice('/dubbo'.length), one]);
+  expect(sentences(await onlySeen(Object.fromEntries(inside) as Tree))).toEqual([
+    'a.Lost has no provider, and 1 consumer needs one',
+    '/mapping refers to znodes outside the cluster’s chroot',
+  ]);
+});
+
+test('a role learns that its interface has no instance, but not how many it has', async () => {
+  const mappings = { '/dubbo/mapping/a.Served': 'shop', '/dubbo/mapping/a.Lost': 'gone' };
+  const instance = { '/services/shop/10.0.0.1:20880': held(null) };
+  const whole = new Reading(
+    new TreeLook(all([consumer('a.Served'), consumer('a.Lost'), mappings, instance])),
+  );
+  await readReport(dubbo, whole, '/dubbo');
+  const sees = (path: string): boolean => path.startsWith('/dubbo/a.');
+  const visibleChildren = (path: string, names: readonly string[]) =>
+    names.filter((name) => sees(`${path}/${name}`));
+  const report = await readReport(dubbo, new Reading(whole.replay()), '/dubbo', {
+    role: { sees, visibleChildren },
+  });
+  expect(report!.directory!.interfaces).toMatchObject([
+    { name: 'a.Lost', providers: 0, isUnserved: true, isPartial: false },
+    { name: 'a.Served', providers: 0, isUnserved: false, isPartial: true },
+  ]);
 });
 
 test('a masked rule marks no count of the registry', async () => {

@@ -4,8 +4,7 @@ export const lenses = {
   atLeast: '≥ {count}',
   noneRead: 'none in the part that was read',
   partial: '{value} (partly read)',
-  missedEvents:
-    'The connection was interrupted again. Changes in that time may be missing until the next full reading.',
+  outdated: 'This may be outdated, because {why}.',
   sessionsOff: 'The check for disconnected processes is off, because {why}.',
   unreadRoot: '{name} may use this znode. The console could not read its data at {root}.',
   partlyRead: 'Only {read, number} of {total, number} were read',

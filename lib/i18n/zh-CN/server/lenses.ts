@@ -7,7 +7,7 @@ export const lenses: Translation<typeof source> = {
   atLeast: '≥ {count}',
   noneRead: '已读取部分中没有',
   partial: '{value}（仅读取了部分）',
-  missedEvents: '连接再次中断，下次完整读取之前可能缺少这段时间的变更。',
+  outdated: '以下内容可能已过时：{why}。',
   sessionsOff: '未检查进程是否已断开连接：{why}。',
   unreadRoot: '{name} 可能在使用此节点。控制台未能读取它在 {root} 下的数据。',
   partlyRead: '共 {total, number} 个，仅读取了 {read, number} 个',

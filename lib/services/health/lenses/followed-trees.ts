@@ -15,7 +15,9 @@ import type { LensZnodeCache } from './znode-cache';
 /** A turn through all znodes takes at least this long, and at most this share of the lenses' reads. */
 const turn = { ms: 1_800_000, readsPerSecond: 30 };
 /** Each round asks again for this many znodes that an ACL refused. */
-const refusedMax = 100;
+const refusedMax = 50;
+/** An election often brings several reconnects. Further full readings wait until the average allows them. */
+const refillsAtOnce = 4;
 
 export class FollowedTrees {
   /** Since when events may be missing. Null once everything has been read again. */
@@ -23,7 +25,9 @@ export class FollowedTrees {
   private readonly asked = new Set<string>();
   /** A watch may begin late in a round, so the next one fills the cache too. */
   private fillsLeft = 0;
-  private refilled = { at: 0, pauseMs: 0 };
+  /** The time that the last full readings still take from the budget, as of `at`. */
+  private debt = { at: 0, ms: 0 };
+  private isRefilling = false;
   private turned = { at: 0, version: NaN, left: 0 };
 
   constructor(
@@ -35,6 +39,11 @@ export class FollowedTrees {
     if (path !== null) this.znodes.changed(path);
     else if (this.znodes.watched.size > 0) this.missedSince ??= this.turned.at;
   };
+
+  /** The reports of watched roots may lack the changes during a reconnect. */
+  get isBehind(): boolean {
+    return this.missedSince !== null || this.isRefilling;
+  }
 
   /** Returns false if the members cannot watch a subtree. */
   async follow(path: string): Promise<boolean> {
@@ -59,13 +68,14 @@ export class FollowedTrees {
       for (const path of znodes.watched) if (!liveHub(cluster).isFollowing(path)) znodes.watched.delete(path);
     const { size } = znodes;
     const isEmpty = znodes.evictUnwatched();
-    // A connection that breaks again and again must not cause a full reading each time.
-    const mayRefill = Math.abs(now - this.refilled.at) >= this.refilled.pauseMs;
+    const debtMs = Math.max(0, this.debt.ms - Math.abs(now - this.debt.at));
+    const mayRefill = debtMs <= (refillsAtOnce - 1) * size * msPerRead;
     if (isEmpty || (this.missedSince !== null && mayRefill)) {
       znodes.evictBelow('/');
+      this.isRefilling ||= this.missedSince !== null;
       this.missedSince = null;
       if (mayRefill && znodes.watched.size > 0) {
-        this.refilled = { at: now, pauseMs: size * msPerRead };
+        this.debt = { at: now, ms: debtMs + size * msPerRead };
         this.beginFill();
       }
     }
@@ -80,6 +90,7 @@ export class FollowedTrees {
 
   /** Call this after a round that read the watched roots. */
   endRound(): void {
+    this.isRefilling = false;
     this.fillsLeft = Math.max(0, this.fillsLeft - 1);
     this.znodes.isFilling = this.fillsLeft > 0;
   }

@@ -59,11 +59,16 @@ export class OpenFindings {
     const added = unread.filter(({ path }) => before?.has(path) !== true);
     for (const open of this.open.values()) this.updateDoubt(open, added, this.unread);
     const found = findings.flatMap((finding) => this.confirm(finding, now, before !== null) ?? []);
-    const kinds = new Set(findings.map(({ kind }) => kind));
+    const current = new Map(findings.map(({ kind, is }) => [kind, is.en]));
     const unchecked = [...this.open].flatMap(([kind, open]) => {
-      if (kinds.has(kind)) return [];
-      const why = open.doubt && unreadClause(this.root, open.doubt.unread);
-      return this.keep(open, open.doubt?.finding ?? open.finding, why, now) ?? [];
+      const { doubt } = open;
+      const why = doubt && unreadClause(this.root, doubt.unread);
+      if (!current.has(kind)) return this.keep(open, doubt?.finding ?? open.finding, why, now) ?? [];
+      // The finding may now name other znodes than those that became unread.
+      if (doubt !== null && doubt.finding.is.en !== current.get(kind))
+        return this.unchecked(open, doubt.finding, why, now) ?? [];
+      open.uncheckedSince = null;
+      return [];
     });
     return [...found, ...unchecked];
   }
@@ -92,19 +97,28 @@ export class OpenFindings {
     };
     this.open.set(finding.kind, open);
     open.finding = finding;
-    open.uncheckedSince = null;
     open.isConfirmed ||= finding.isBrief !== true || now < open.seen || now - open.seen >= briefMs;
     return open.isConfirmed ? this.seenOf(open, finding) : null;
   }
 
   /** Keeps a finding that this reading did not show, if there is a reason why it could not. */
   private keep(open: Open, finding: Finding, why: LocalizedText | null, now: number): SeenFinding | null {
+    const kept = this.unchecked(open, finding, why, now);
+    if (kept === null) this.open.delete(finding.kind);
+    return kept;
+  }
+
+  private unchecked(
+    open: Open,
+    finding: Finding,
+    why: LocalizedText | null,
+    now: number,
+  ): SeenFinding | null {
     const since = Math.min(now, open.uncheckedSince ?? now);
-    open.uncheckedSince = since;
-    if (why === null || !open.isConfirmed || finding.tone === 'note' || now - since >= uncheckedMs) {
-      this.open.delete(finding.kind);
-      return null;
-    }
+    const isOver = now - since >= uncheckedMs;
+    open.uncheckedSince = isOver ? null : since;
+    if (isOver) open.doubt = null;
+    if (why === null || !open.isConfirmed || finding.tone === 'note' || isOver) return null;
     // The earlier advice may be outdated, and its command could do harm.
     const next = localize('lenses.uncheckedNext');
     return { ...this.seenOf(open, finding), next, command: null, unchecked: { since, why } };

@@ -79,7 +79,7 @@ export function whySystemUnchecked(
   const candidates = own.length > 0 ? own : lenses.list().filter(({ isRecognised }) => !isRecognised);
   const [why = null] = candidates
     .filter(({ path }) => isAffected(path))
-    .flatMap((root) => whyRootUnchecked(root, from) ?? []);
+    .flatMap((root) => lenses.whyOutdated(root) ?? whyRootUnchecked(root, from) ?? []);
   // An ACL may now hide the root from the scan.
   const hidden = lenses.roots.unsearched.filter(({ path, reason }) => reason === 'acl' && isAffected(path));
   return why ?? (own.length === 0 && hidden.length > 0 ? localize('whyUnchecked.withheld') : null);

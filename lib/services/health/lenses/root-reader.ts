@@ -74,10 +74,7 @@ export class RootReader {
         isRecognised: wasSeen || report.facts.length > 0,
         isWatched: uses.watches || (report.facts.length === 0 && before?.isWatched === true),
         fault: null,
-        caveats: [
-          ...(missedSince === null ? [] : [localize('lenses.missedEvents')]),
-          ...(uses.sessions && whyOff !== null ? [localize('lenses.sessionsOff', { why: whyOff })] : []),
-        ],
+        caveats: uses.sessions && whyOff !== null ? [localize('lenses.sessionsOff', { why: whyOff })] : [],
         at: missedSince ?? now,
       };
     } catch (error) {

@@ -2,6 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { isApiError } from '@/lib/api/errors';
 import { hourMs } from '@/lib/base/duration';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { isConnectionFault } from '@/lib/client/faults';
 import { pause } from '@/lib/client/run-after';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -9,6 +10,7 @@ import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { localize } from '@/lib/i18n/localize';
 import type { LensRoot } from '@/lib/lenses/find-roots';
 import { rememberSecretRoots } from '@/lib/services/core/redaction/system-secrets';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -140,6 +142,14 @@ export class ClusterLenses {
   /** The first reading is running, and nothing has failed. */
   get isStarting(): boolean {
     return this.rounds === 0 && this.lastError === '';
+  }
+
+  /** Says why a root's report may be outdated right now. A round that waits for the connection has not noticed that yet. */
+  whyOutdated({ fault, isWatched }: SeenRoot): LocalizedText | null {
+    if (fault !== null) return fault;
+    const { state } = clusterSession(this.cluster).view();
+    if (state !== 'connected' && state !== 'readOnly') return localize('unread.disconnected');
+    return isWatched && this.followed.isBehind ? localize('unread.missedEvents') : null;
   }
 
   list(): readonly SeenRoot[] {

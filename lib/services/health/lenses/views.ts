@@ -39,6 +39,11 @@ async function requireRead(cluster: ClusterSettings): Promise<void> {
   );
 }
 
+const asOfNow = (cluster: ClusterSettings, root: SeenRoot): SeenRoot => ({
+  ...root,
+  fault: clusterLenses(cluster).whyOutdated(root),
+});
+
 /** Returns the part of a system that the caller may read. Without any, the caller does not learn whether it exists. */
 export async function visibleRootAt(
   cluster: ClusterSettings,
@@ -53,7 +58,7 @@ export async function visibleRootAt(
     ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
   );
   if (seen === undefined) requireWhole();
-  return seen;
+  return seen && asOfNow(cluster, seen);
 }
 
 const textIn = (locale: Locale, text: LensText): string =>
@@ -76,8 +81,9 @@ export const commandIn = (locale: Locale, command: Command | null): SuggestedCom
 });
 const noCommand: SuggestedCommand = { command: null, dataLoss: null };
 
-function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensReport['findings'] {
-  const why = fault === null ? null : textIn(locale, localize('lenses.notRead', { why: fault }));
+function findingsOf({ findings, fault, path, report }: SeenRoot, locale: Locale): LensReport['findings'] {
+  const key = report === null ? 'lenses.notRead' : 'lenses.outdated';
+  const why = fault === null ? null : textIn(locale, localize(key, { why: fault }));
   const failed = why === null ? [] : [{ tone: 'note' as const, text: why, since: null, ...noCommand, path }];
   const found = [...findings].sort(worstFirst).map((finding) => ({
     tone: finding.tone,
@@ -147,7 +153,8 @@ export async function listLenses(
   await requireRead(cluster);
   if (scans) await clusterLenses(cluster).scan(scanMs);
   const access = currentPermissions(cluster.id);
-  const known = (await visibleRoots(cluster)).map((root) => ({
+  const current = (await visibleRoots(cluster)).map((root) => asOfNow(cluster, root));
+  const known = current.map((root) => ({
     system: root.lens.system,
     root: root.path,
     facts: factsOf(root, locale).map(({ path: _, ...fact }) => fact),

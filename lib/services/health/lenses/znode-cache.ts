@@ -121,7 +121,7 @@ export class LensZnodeCache {
     return isAll;
   }
 
-  /** Evicts about this many of the oldest Stats and values, and as many that an ACL refused. */
+  /** Evicts about this many of the oldest Stats and values, and some of the answers that an ACL refused. */
   evictOldest(count: number, refused: number): void {
     const { size } = this;
     for (const cache of [this.values, this.statCache]) {
@@ -129,6 +129,8 @@ export class LensZnodeCache {
       cache.evictSome((_, answer) => answer instanceof Unread, refused);
       cache.evictSome(() => true, Math.ceil(count * share));
     }
+    const unlisted = [...this.lists].filter(([, { names }]) => names instanceof Unread);
+    for (const [path] of unlisted.slice(0, refused)) this.lists.delete(path);
   }
 
   async znodes(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {

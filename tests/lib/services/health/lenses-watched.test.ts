@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LensesResponse, LensReport } from '@/lib/api/lenses';
 import { minuteMs } from '@/lib/base/duration';
-import { openAcl } from '@/lib/protocol/data';
+import { openAcl, permissions } from '@/lib/protocol/data';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { cluster } from '../../../support/console-host';
@@ -81,28 +81,39 @@ test('a lost provider is found within 30 s, with few reads, and a team sees only
 test('a changed ACL, which no watch reports, is found by the reads in turn', async () => {
   await start();
   const providers = '/dubbo/order.Query/providers';
-  await scene.client.setACL(providers, [{ ...openAcl[0]!, scheme: 'digest', id: 'ann:x' }], -1);
+  await scene.client.setACL(providers, [{ ...openAcl[0]!, perms: permissions.ADMIN }], -1);
   const before = lenses().requests;
   for (let passed = 0; passed < 32; passed += 4) await clock.skip(4 * minuteMs);
   expect(await dubboFor('operator')).toMatchObject({ unread: [{ reason: 'acl', paths: [providers] }] });
   expect(await problemsFor('operator')).toEqual([]);
   expect(lenses().requests - before).toBeLessThan(32 * 60 * 100);
+  await scene.client.setACL(providers, openAcl, -1);
+  await clock.advance(20_000);
+  expect(await dubboFor('operator')).toMatchObject({ unread: [] });
 });
 
-test('changes during a reconnect are found, and a second reconnect says that they may be missing', async () => {
+test('changes during a reconnect are found', async () => {
   await start();
   await reconnect(() => scene.client.delete(providerOf('order.Refund'), -1));
   await clock.advance(30_000);
   expect(await problemsFor('operator')).toEqual(['order.Refund has no provider']);
-  await reconnect(() =>
-    scene.client.create(providerOf('order.Refund'), Buffer.from(''), openAcl, 'ephemeral'),
-  );
-  await clock.advance(10_000);
-  const caveats = async () => (await ask<LensReport>('lenses/report', 'operator', 'path=/dubbo')).caveats;
-  expect(await caveats()).toEqual([expect.stringContaining('may be missing')]);
-  await clock.advance(minuteMs);
-  expect(await caveats()).toEqual([]);
-  expect(await problemsFor('operator')).toEqual([]);
+  expect((await dubboFor('operator')).hasFailed).toBe(false);
+});
+
+test('a connection that keeps breaking causes few full readings, and no report looks current meanwhile', async () => {
+  await start();
+  const full = lenses().requests;
+  const states: boolean[] = [];
+  while (states.length < 8) {
+    await reconnect(async () => expect((await dubboFor('operator')).hasFailed).toBe(true));
+    await clock.skip(10_000);
+    states.push((await dubboFor('operator')).hasFailed);
+  }
+  expect(states.slice(0, 4)).not.toContain(true);
+  expect(states).toContain(true);
+  expect(lenses().requests - full).toBeLessThan(6 * full);
+  await clock.skip(5 * minuteMs);
+  expect((await dubboFor('operator')).hasFailed).toBe(false);
 });
 
 test('a busy folder of thousands of leaves is listed once, and named as not searched', async () => {

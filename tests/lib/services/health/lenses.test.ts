@@ -70,7 +70,7 @@ describe('existing systems', () => {
     expect(failed!.findings).toMatchObject([
       {
         tone: 'note',
-        text: `An ACL does not let the console read ${closed}/metadata. The figures and findings cover only the rest.`,
+        text: `An ACL does not let the console read ${closed}/metadata. The figures and findings cover only what was read.`,
       },
     ]);
     expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });

@@ -17,28 +17,30 @@ interface World {
   readonly isCutOff?: boolean;
 }
 
+async function reportOf({ offline = [], masked = [] }: World) {
+  const topics = names.map((name) =>
+    topicOf(name, {
+      partitions: [[1]],
+      states: { 0: { leader: offline.includes(name) ? -1 : 1, isr: [1] } },
+    }),
+  );
+  const tree = { ...kafkaOf([1], topics) };
+  for (const name of masked) {
+    const path = `/brokers/topics/${name}/partitions/0/state`;
+    tree[path] = { ...(tree[path] as Planted), isMasked: true };
+  }
+  return (await readReport(kafka, new Reading(new TreeLook(tree)), '/'))!;
+}
+
 /** Returns a function that reads a Kafka some hours later, and returns the finding about leaders. */
 function reader() {
   const open = new OpenFindings('/');
   let now = 0;
-  return async (
-    { offline = [], masked = [], isCutOff }: World,
-    hours = 1,
-  ): Promise<SeenFinding | undefined> => {
+  return async (world: World, hours = 1): Promise<SeenFinding | undefined> => {
     now += hours * hourMs;
-    const topics = names.map((name) =>
-      topicOf(name, {
-        partitions: [[1]],
-        states: { 0: { leader: offline.includes(name) ? -1 : 1, isr: [1] } },
-      }),
-    );
-    const tree = { ...kafkaOf([1], topics) };
-    for (const name of masked) {
-      const path = `/brokers/topics/${name}/partitions/0/state`;
-      tree[path] = { ...(tree[path] as Planted), isMasked: true };
-    }
-    const report = await readReport(kafka, new Reading(new TreeLook(tree)), '/');
-    const findings = isCutOff ? open.fail(say('of an outage', '故障'), now) : open.read(report!, now);
+    const findings = world.isCutOff
+      ? open.fail(say('of an outage', '故障'), now)
+      : open.read(await reportOf(world), now);
     return findings.find(({ kind }) => kind === 'offline');
   };
 }
@@ -53,6 +55,22 @@ test('an unchecked finding has no command, and ends after a day', async () => {
   });
   expect(await read({ masked: ['a'] }, 23.9)).toBeDefined();
   expect(await read({ masked: ['a'] }, 0.1)).toBeUndefined();
+});
+
+test('an unchecked finding stays beside a new one of its kind', async () => {
+  const open = new OpenFindings('/');
+  const sentencesAt = async (hour: number, world: World): Promise<string[]> =>
+    open
+      .read(await reportOf(world), hour * hourMs)
+      .flatMap(({ kind, is, unchecked }) => (kind === 'offline' ? `${is.en}${unchecked ? '?' : ''}` : []));
+  for (const hour of [0, 1]) await sentencesAt(hour, { offline: ['a'] });
+  const later = { offline: ['b'], masked: ['a'] };
+  expect(await sentencesAt(2, later)).toEqual([
+    '1 partition has no leader: b-0',
+    '1 partition has no leader: a-0?',
+  ]);
+  expect(await sentencesAt(26, later)).toEqual(['1 partition has no leader: b-0']);
+  expect(await sentencesAt(27, { masked: ['a'] })).toEqual([]);
 });
 
 test('a mask of another topic does not keep it open', async () => {
