@@ -120,7 +120,8 @@ export class Reading {
       const part = paths.slice(from, from + batchSize);
       const wanted = this.bytesLeft > 0 ? part.filter((path) => !kept.has(path) && isAllowed(path)) : [];
       for (const [index, answer] of (wanted.length === 0 ? [] : await read(wanted)).entries()) {
-        kept.set(wanted[index]!, answer);
+        // A value's own path is already in memory.
+        kept.set(answer !== null && 'path' in answer ? answer.path : wanted[index]!, answer);
         this.bytesLeft -= znodeBytes + (answer !== null && 'data' in answer ? answer.data.byteLength : 0);
       }
       for (const path of part) {

@@ -29,7 +29,14 @@ export const isTrue = (value: unknown): boolean => value === true || value === '
 
 export const listOf = (value: unknown): readonly unknown[] =>
   Array.isArray(value) ? (value as unknown[]) : [];
-export const numbersOf = (value: unknown): number[] => listOf(value).flatMap((one) => numberOf(one) ?? []);
+
+/** Returns a valid list itself, because a large Kafka has tens of thousands. */
+export function numbersOf(value: unknown): readonly number[] {
+  const list = listOf(value);
+  return list.every(Number.isFinite)
+    ? (list as readonly number[])
+    : list.flatMap((one) => numberOf(one) ?? []);
+}
 
 export function jsonOf(text: string): unknown {
   try {

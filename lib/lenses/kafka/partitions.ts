@@ -49,10 +49,12 @@ const watchThreshold = { topics: 100, partitions: 500 };
 const batchSize = 200;
 
 function replicasIn(value: unknown): ReadonlyMap<number, readonly number[]> {
-  const entries = Object.entries(fieldsOf(value) ?? {}).flatMap(([key, ids]): [number, number[]][] => {
-    const id = numberOf(key);
-    return id === null ? [] : [[id, numbersOf(ids)]];
-  });
+  const entries = Object.entries(fieldsOf(value) ?? {}).flatMap(
+    ([key, ids]): [number, readonly number[]][] => {
+      const id = numberOf(key);
+      return id === null ? [] : [[id, numbersOf(ids)]];
+    },
+  );
   return new Map(entries);
 }
 
@@ -124,12 +126,13 @@ async function readPartitions(reader: LensReader, topics: readonly Topic[]): Pro
       continue;
     }
     const { topic, id } = places[index]!;
-    const added = topic.adding.get(id) ?? [];
+    const added = topic.adding.get(id);
+    const replicas = topic.partitions.get(id) ?? [];
     partitions.push({
       topic,
       id,
       path: znode?.path ?? topic.path,
-      replicas: (topic.partitions.get(id) ?? []).filter((replica) => !added.includes(replica)),
+      replicas: added === undefined ? replicas : replicas.filter((replica) => !added.includes(replica)),
       leader: leader ?? -1,
       namedLeader: leader,
       epoch: numberOf(fields?.['controller_epoch']),

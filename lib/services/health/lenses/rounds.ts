@@ -3,6 +3,7 @@ import pMap from 'p-map';
 import { isApiError } from '@/lib/api/errors';
 import { hourMs } from '@/lib/base/duration';
 import type { LocalizedText } from '@/lib/base/localized-text';
+import { oneAtATime } from '@/lib/base/one-at-a-time';
 import { isConnectionFault } from '@/lib/client/faults';
 import { pause } from '@/lib/client/run-after';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -81,6 +82,7 @@ export class ClusterLenses {
   private rounds = 0;
   private lastError = '';
   private masks = '';
+  private readonly enqueue = oneAtATime();
 
   constructor(readonly cluster: ClusterSettings) {
     this.loop = every(
@@ -332,7 +334,7 @@ export class ClusterLenses {
     const wanted = this.roots.worthReading(now);
     if (wanted.some((root) => this.isDue(root, due))) await this.sessions.read(now);
     const refresh = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
-      this.isDue(root, due) ? this.readOne(root, now) : this.seen.get(keyOf(root))!;
+      this.isDue(root, due) ? this.readInTurn(root, now) : this.seen.get(keyOf(root))!;
     const read = (await pMap(wanted, refresh, { concurrency })).filter((one) => one !== null);
     // Lenses that share their names need only one entry for a root that none of them can read.
     const recognised = new Set(read.flatMap(({ path, isRecognised }) => (isRecognised ? path : [])));
@@ -346,6 +348,12 @@ export class ClusterLenses {
     );
     this.seen = next;
     if (next.size > 0) rememberSecretRoots(this.cluster, [...next.values()]);
+  }
+
+  /** A watched root rarely waits for a member, so reading several at once would only add up their memory. */
+  private readInTurn(root: LensRoot, now: number): Promise<SeenRoot | null> {
+    const read = () => this.readOne(root, now);
+    return this.seen.get(keyOf(root))?.isWatched === true ? this.enqueue(read) : read();
   }
 
   private async readOne(root: LensRoot, now: number): Promise<SeenRoot | null> {
