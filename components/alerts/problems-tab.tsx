@@ -2,9 +2,11 @@
 
 import { BellOff, CircleCheck, History } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { CommandLine } from '@/components/lenses/command-line';
 import { PartialNote } from '@/components/lenses/partial-note';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
@@ -14,6 +16,7 @@ import { Time } from '@/components/ui/time';
 import { UncheckedNote } from '@/components/ui/unchecked-note';
 import { Duration } from '@/components/ui/values';
 import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
+import { problemCommand } from '@/lib/api/problem-figures';
 import { isConsoleKind, subjectOf } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
@@ -66,6 +69,7 @@ function Severity({ problem: { tone } }: { readonly problem: Problem }) {
 function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly problem: Problem }) {
   const t = useTranslations('alerts.current');
   const { is, next } = useProblemText();
+  const { locale } = useDisplay();
   const silence = alerts.silences?.find((one) => covers(one, problem));
   const isReadOnly = useCluster(cluster)?.standby !== undefined;
   const maySilence = !isReadOnly && alerts.silences !== null && (alerts.targets?.length ?? 0) > 0;
@@ -84,6 +88,7 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
           {problem.unchecked !== undefined && <UncheckedNote unchecked={problem.unchecked} />}
         </p>
         <p className="max-w-[100ch] text-ink-2">{next(problem)}</p>
+        <CommandLine {...problemCommand(problem, locale)} />
       </div>
       <div className="flex shrink-0 flex-wrap gap-2">
         <Link href={problemPage(cluster, problem)} className={buttonClass()}>
