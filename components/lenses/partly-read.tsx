@@ -7,5 +7,10 @@ import type { LensView } from '@/lib/api/lenses';
 export function PartlyRead({ lens: { facts, unread } }: { readonly lens: LensView }) {
   const t = useTranslations('lenses.tones');
   if (facts.length === 0 || unread.length === 0) return null;
-  return <span className="ml-2 text-xs font-normal whitespace-nowrap text-ink-2">{t('partial')}</span>;
+  return (
+    <>
+      {' '}
+      <span className="ml-1 text-xs font-normal whitespace-nowrap text-ink-2">{t('partial')}</span>
+    </>
+  );
 }

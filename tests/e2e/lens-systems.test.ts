@@ -9,7 +9,7 @@ import { plant } from '../support/plant';
 import { axeFaults } from './axe';
 import { setStage, type Stage } from './scene';
 
-// One cluster has a healthy and a broken tree of every system, and one that the console may not read.
+// One cluster has a healthy and a broken tree of every system, and one with a znode that the console may not read.
 let stage: Stage;
 let client: ZooKeeperClient;
 
@@ -34,9 +34,9 @@ test.each([
     language: 'en',
     healthy: 'No problems found.',
     list: 'Problems and notes',
-    unread: 'Not read',
+    unread: 'Partly read',
   },
-  { locale: 'zh-CN', language: 'zh', healthy: '未发现问题。', list: '问题与提示', unread: '未读取' },
+  { locale: 'zh-CN', language: 'zh', healthy: '未发现问题。', list: '问题与提示', unread: '部分读取' },
 ] as const)('every system shows its finding and its command in $locale', async (words) => {
   const { page, faults, close } = await stage.open({ locale: words.locale });
   const button = (root: string) =>
