@@ -35,6 +35,8 @@ export async function startProductionStage(options: StageOptions = {}): Promise<
   const ensemble = await MixedEnsemble.start({
     kinds: ['apache', 'apache', 'apache'],
     isStock: true,
+    // The tests' usual heap is too small for more than the full size.
+    heapMb: (options.scale ?? 1) > 1 ? Math.ceil(512 * options.scale!) : undefined,
     // The timing of Apache's zoo_sample.cfg.
     tickMs: 2_000,
     config: {
