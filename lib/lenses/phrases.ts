@@ -2,7 +2,7 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
 import { say, type LocalizedText } from './lens';
 
-const shownNames = 3;
+export const shownNames = 3;
 
 /** `a, b and 4 more`. */
 export function listSome(names: readonly string[], max = shownNames): LocalizedText {

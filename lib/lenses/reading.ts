@@ -18,7 +18,7 @@ export interface RoleLimit {
 }
 
 /** For one root. It covers about 250,000 partitions of Kafka, or 100,000 URLs of Dubbo. */
-export const readingBytesMax = 128 << 20;
+const readingBytesMax = 128 << 20;
 /** About the memory of a Stat and its entries in the caches. */
 const znodeBytes = 400;
 const batchSize = 200;

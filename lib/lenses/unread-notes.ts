@@ -2,16 +2,14 @@ import { groupBy } from '@/lib/base/group-by';
 import type { UnreadReason } from '@/lib/base/unread-reasons';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from './lens';
-import { counted, figure, listSome, shorten } from './phrases';
+import { counted, figure, listSome, shorten, shownNames } from './phrases';
 import type { Unread } from './unread';
 
 /** Says what a reading left out, and why. */
 
-const namedMax = 3;
-
 function namesOf(paths: readonly string[]): LocalizedText {
-  const names = listSome(paths, namedMax);
-  if (paths.length <= namedMax) return names;
+  const names = listSome(paths);
+  if (paths.length <= shownNames) return names;
   const [folder = '/', ...others] = new Set(paths.map(parentPath));
   if (others.length > 0) return say(names.en, `${names.zh}节点`);
   const count = figure(paths.length);

@@ -2,7 +2,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { derivedFrom } from '../listing';
-import { counted, figure, listSome, shorten } from '../phrases';
+import { counted, figure, listSome, shorten, shownNames } from '../phrases';
 import { firstFindings, isLoopback, loopbackFindings } from '../references';
 import type { Instance } from './applications';
 import { isEnabled, parameterOf, variantOf, type Entry } from './entries';
@@ -32,8 +32,6 @@ export interface Interface {
   readonly consumerCount: number;
 }
 
-const namedMax = 3;
-
 const hasNoProvider = ({ areProvidersRead, providerCount, consumerCount }: Interface): boolean =>
   areProvidersRead && providerCount === 0 && consumerCount > 0;
 export const isUnserved = (one: Interface): boolean => hasNoProvider(one) || one.unmatched.length > 0;
@@ -42,10 +40,7 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
   const found = interfaces.filter(hasNoProvider);
   const [first] = found;
   if (first === undefined) return [];
-  const names = listSome(
-    found.map(({ name }) => name),
-    namedMax,
-  );
+  const names = listSome(found.map(({ name }) => name));
   const addresses = new Set(found.flatMap((one) => one.consumers.map(({ address }) => address)));
   const consumers = Math.max(addresses.size, first.consumerCount);
   return [
@@ -54,7 +49,7 @@ function withoutProvider(interfaces: readonly Interface[]): Finding[] {
       tone: 'danger',
       is: say(
         `${names.en} ${found.length === 1 ? 'has' : 'have'} no provider, and ${counted(consumers, 'consumer needs', 'consumers need')} one`,
-        `${names.zh}${found.length > namedMax ? '接口' : ' '}没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
+        `${names.zh}${found.length > shownNames ? '接口' : ' '}没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
       ),
       next: say(
         found.length === 1

@@ -312,9 +312,11 @@ export class ClusterLenses {
 
   private async search(now: number): Promise<void> {
     this.isScanning = this.scans.begin();
-    // A false match may have been an application that was still creating its znodes.
-    if (this.isScanning) this.roots.forgetFalseMatches();
-    if (this.isScanning) this.roots.longLists.forget();
+    if (this.isScanning) {
+      // A false match may have been an application that was still creating its znodes.
+      this.roots.forgetFalseMatches();
+      this.roots.longLists.forget();
+    }
     const before = this.znodes.cost;
     const seen = this.list();
     const remembered = seen.filter(({ report }) => (report?.memory?.size ?? 0) > 0);
