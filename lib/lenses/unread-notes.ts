@@ -33,7 +33,7 @@ function unreadText(reason: UnreadReason, paths: readonly string[]): LocalizedTe
     case 'acl':
       return say(`An ACL does not let the console read ${names.en}`, `ACL 不允许控制台读取 ${names.zh}`);
     case 'role':
-      return say('Your role covers only a part of this application', '您的角色只能查看此应用的一部分');
+      return say('Your role covers only a part of this application', '您的角色只能查看此中间件的一部分');
     case 'chroot':
       return say(
         `${names.en} refers to znodes outside the cluster’s chroot`,

@@ -97,7 +97,7 @@ test.each(['en-GB', 'zh-CN'])('a service’s hosts are three actions away in %s'
   const page = await open(pagePaths.overview(cluster), { ...laptop, locale });
   const answerTo = async (text: string, answer: RegExp): Promise<void> => {
     await page
-      .getByRole('button', { name: /^(Command palette|命令面板)/ })
+      .getByRole('button', { name: /^(Command palette|搜索节点、服务或命令)/ })
       .first()
       .click();
     await page.getByRole('dialog').getByRole('combobox').fill(text);

@@ -180,7 +180,7 @@ test('toggles sync, the dark theme, refreshing and Chinese, and opens the shortc
     await page.keyboard.press('Escape');
     await sheet.waitFor({ state: 'detached' });
     await command(page, 'Chinese', /Chinese/);
-    await page.getByRole('button', { name: '命令面板' }).first().waitFor();
+    await page.getByRole('button', { name: '搜索节点、服务或命令' }).first().waitFor();
   });
 });
 
@@ -191,7 +191,7 @@ test('finds pages and actions by their Chinese names, and paths too', async () =
     'zoodeck',
     '/palette-zh',
     async (page) => {
-      const dialog = page.getByRole('dialog', { name: '命令面板' });
+      const dialog = page.getByRole('dialog', { name: '搜索节点、服务或命令' });
       const choose = async (text: string, entry: string) => {
         await page.keyboard.press('Control+k');
         await dialog.getByRole('combobox').and(page.locator(':focus')).waitFor();

@@ -42,7 +42,7 @@ test('the whole menu fits a laptop’s screen, in both languages and on producti
   const entries = {
     'en-GB':
       'Overview Tree Watches Changes Usage Compare Metrics Alerts Applications Members Clients Backups Terminal Settings',
-    'zh-CN': '概览 数据树 监听 变更 用量 对比 指标 告警 应用 服务器 客户端 备份 终端 设置',
+    'zh-CN': '概览 数据树 监听 变更 用量 对比 指标 告警 中间件 服务器 客户端 备份 终端 设置',
   };
   for (const [locale, names] of Object.entries(entries)) {
     const page = await open(undefined, { cluster: 'prod', screen: { ...laptop, locale } });

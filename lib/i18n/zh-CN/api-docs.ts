@@ -26,7 +26,7 @@ export const apiDocs = {
     compare: '对比',
     monitoring: '监控',
     checks: '检查',
-    applications: '应用',
+    applications: '中间件',
     members: '服务器与重启',
     clients: '客户端、会话与锁',
     formats: '数据格式',

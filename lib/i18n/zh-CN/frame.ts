@@ -9,7 +9,7 @@ export const frame: Translation<typeof source> = {
     fleet: '全部集群',
     overview: '概览',
     members: '服务器',
-    systems: '应用',
+    systems: '中间件',
     tree: '数据树',
     sessions: '会话',
     alerts: '告警',
@@ -74,7 +74,8 @@ export const frame: Translation<typeof source> = {
     alerts:
       '问题, 静默, 通知, 告警目标, alerts, problem, silence, target, alertmanager, slack, webhook, email',
     checks: '告警, 规则, checks, alert, rule, monitor, assertion',
-    systems: '系统, applications, system, lens, kafka, clickhouse, solr, hbase, hadoop, dubbo, patroni',
+    systems:
+      '应用, 系统, 注册中心, applications, middleware, system, lens, kafka, clickhouse, solr, hbase, hadoop, dubbo, patroni',
     members:
       '成员, 添加服务器, 添加成员, 扩容, 缩容, 配置, 版本, members, server, ensemble, follower, observer, reconfig, add member, zoo.cfg, version, kerberos',
     clients: '主机, 标签, clients, host, label',
@@ -196,7 +197,7 @@ export const frame: Translation<typeof source> = {
     use: '使用该时区',
   },
   palette: {
-    title: '命令面板',
+    title: '搜索节点、服务或命令',
     what: '节点名、路径、操作、页面、会话、服务器或集群',
     placeholder: '输入节点名、/路径、页面或操作',
     find: '在数据树中查找',
@@ -232,7 +233,7 @@ export const frame: Translation<typeof source> = {
     space: '空格',
     groups: {
       everywhere: '全局',
-      palette: '命令面板',
+      palette: '搜索框',
       dialog: '对话框',
       znode: '当前节点',
       tree: '数据树',
@@ -242,7 +243,7 @@ export const frame: Translation<typeof source> = {
       hex: '十六进制编辑器（按住 Shift 选择）',
       treemap: '矩形树图',
     },
-    palette: '命令面板',
+    palette: '搜索节点、服务或命令',
     sheet: '显示快捷键列表',
     submit: '提交表单',
     toasts: '转到通知',

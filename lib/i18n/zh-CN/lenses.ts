@@ -2,7 +2,7 @@ import type { lenses as english } from '../en/lenses';
 import type { Translation } from '../shape';
 
 export const lenses: Translation<typeof english> = {
-  title: '应用',
+  title: '中间件',
   filter: '按名称或路径筛选',
   scan: '立即扫描',
   scanned: '上次扫描时间：{time}。',
@@ -10,27 +10,27 @@ export const lenses: Translation<typeof english> = {
   znode: '查看节点',
   summary: {
     wrong:
-      '{total, number} 个应用中有 {count, number} 个存在问题{partly, plural, =0 {} other {，# 个未完整读取}}',
-    unread: '{total, number} 个应用中有 {count, number} 个无法读取',
-    pending: '正在检查 {total, number} 个应用中的 {count, number} 个…',
-    partial: '已读取部分未发现问题，{total, number} 个应用中有 {count, number} 个未完整读取',
-    good: '{total, number} 个应用，未发现问题',
+      '{total, number} 个中间件中有 {count, number} 个存在问题{partly, plural, =0 {} other {，# 个未完整读取}}',
+    unread: '{total, number} 个中间件中有 {count, number} 个无法读取',
+    pending: '正在检查 {total, number} 个中间件中的 {count, number} 个…',
+    partial: '已读取部分未发现问题，{total, number} 个中间件中有 {count, number} 个未完整读取',
+    good: '{total, number} 个中间件，未发现问题',
   },
   open: '查看全部',
-  others: '另有 {count} 个应用',
-  none: '未发现应用',
-  noneVisible: '暂无可查看的应用',
-  known: '控制台可根据节点识别以下应用：{names}。',
-  method: '控制台会定期扫描数据树，并监听大型应用的变更。',
-  reading: '正在扫描数据树中的应用。数据量大时可能需要两分钟。',
+  others: '另有 {count} 个中间件',
+  none: '未发现中间件',
+  noneVisible: '暂无可查看的中间件',
+  known: '控制台可根据节点识别以下中间件：{names}。',
+  method: '控制台会定期扫描数据树，并监听节点较多的中间件的变更。',
+  reading: '正在扫描数据树中的中间件。数据量大时可能需要两分钟。',
   healthy: '未发现问题。',
   partlyHealthy: '已读取的部分未发现问题。',
   unsearched:
-    '{reason, select, acl {ACL 不允许控制台扫描以下位置的应用：{names}。} other {为控制服务器负载，扫描应用时以下位置只扫描了一部分：{names}。}}',
+    '{reason, select, acl {ACL 不允许控制台扫描以下位置的中间件：{names}。} other {为控制服务器负载，扫描中间件时以下位置只扫描了一部分：{names}。}}',
   moreFolders: '另外 {count, number} 处',
   pending: '发现疑似问题，正在确认…',
   findings: '问题与提示',
-  warnings: '对应用的影响',
+  warnings: '对中间件的影响',
   since: '始于',
   command: '命令',
   dataLoss: '此命令可能丢失数据。',
@@ -76,9 +76,10 @@ export const lenses: Translation<typeof english> = {
     clear: '清除搜索',
   },
   partial: {
-    problems: '您只能读取此集群的部分节点，涉及其他节点的问题不会显示。您可读部分的应用问题见“应用”页面。',
+    problems:
+      '您只能读取此集群的部分节点，涉及其他节点的问题不会显示。您可读部分的中间件问题见“中间件”页面。',
     checks: '您只能读取此集群的部分节点。涉及其他节点的检查不会显示，其中可能有未通过的。',
-    applications: '您只能读取此集群的部分节点。应用中只显示您有权读取的节点。',
+    applications: '您只能读取此集群的部分节点。各中间件只显示您有权读取的节点。',
     permissions: '查看我的权限',
   },
   tones: {

@@ -164,7 +164,7 @@ export const overview: Translation<typeof source> = {
       locks: '查看锁',
       tree: '在数据树中查看',
       usage: '查看用量',
-      systems: '查看应用',
+      systems: '查看中间件',
       compare: '查看对比',
       checks: '查看检查',
       backups: '查看备份',

@@ -311,7 +311,7 @@ export async function replicaFindings(
       kind: 'away others',
       tone: 'warn',
       is: say(`${table.name}: ${names.en} are not active either`, `${table.name}：${names.zh} 也不活跃`),
-      next: say('The Applications page lists all replicas.', '“应用”页面列出了所有副本。'),
+      next: say('The Applications page lists all replicas.', '“中间件”页面列出了所有副本。'),
       since: null,
       command: null,
       path: joinPath(table.root, 'replicas'),

@@ -3,7 +3,7 @@ import type { Translation } from '../../shape';
 
 export const lenses: Translation<typeof source> = {
   notRead: '无法读取：{why}。',
-  uncheckedNext: '问题可能已经消失。请用应用自带的工具确认。',
+  uncheckedNext: '问题可能已经消失。请用中间件自带的工具确认。',
   atLeast: '≥ {count}',
   noneRead: '已读取部分中没有',
   partial: '{value}（仅读取了部分）',
