@@ -19,6 +19,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { Input } from '@/components/ui/input';
 import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { shortcutOf } from '@/components/ui/shortcuts';
+import { requestTreeFocus } from '@/components/ui/tree-focus';
 import { exactFilter } from '@/lib/base/registry-filter';
 import { useSessionNames } from '@/lib/queries/client-details';
 import { useSeesClients } from '@/lib/queries/client-names';
@@ -55,12 +56,13 @@ export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: Pale
   useEffect(() => {
     if (open) chosen.current = null;
   }, [open]);
-  // After a navigation, focus the page's content. An action may open a dialog or move the focus itself, so restore the
-  // previous focus before running it.
+  // After a navigation, focus the page's content, unless a part of it has the focus already. An action may open a dialog
+  // or move the focus itself, so restore the previous focus before running it.
   const onClosed = (): void => {
     const entry = chosen.current;
     if (entry === null) return;
-    if (entry.kind !== 'action') return document.getElementById('content')?.focus();
+    if (entry.kind !== 'action')
+      return document.querySelector<HTMLElement>('#content:not(:focus-within)')?.focus();
     returnTo.current?.focus();
     entry.action.run();
   };
@@ -85,7 +87,9 @@ export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: Pale
           onOpenChange(false);
           if (entry.kind === 'action') return;
           const target = entry.kind === 'page' ? targetNamed(entry.page) : null;
-          router.push(target === null ? hrefOf(cluster, entry) : findAddress(cluster, target));
+          const address = target === null ? hrefOf(cluster, entry) : findAddress(cluster, target);
+          requestTreeFocus(address);
+          router.push(address);
         }}
       />
     </Dialog>

@@ -3,7 +3,6 @@
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual';
 import {
   useCallback,
-  useEffect,
   useId,
   useImperativeHandle,
   useMemo,
@@ -29,6 +28,7 @@ import { isOnZnode, useCursor } from './use-cursor';
 import { useDrag } from './use-drag';
 import { useMarks } from './use-marks';
 import { usePrefetch } from './use-prefetch';
+import { useReveal } from './use-reveal';
 import { indexOf, useTreeInput, type TreeHandlers } from './use-tree-input';
 import { useVisibleWatches } from './use-visible-watches';
 
@@ -76,7 +76,7 @@ export function TreeView(props: TreeViewProps) {
   const items = virtualizer.getVirtualItems();
   const range = virtualizer.range;
   useVisibleWatches(rows, range?.startIndex ?? 0, range?.endIndex ?? 0, stats, revision);
-  useReveal(selected, rows, scroller, virtualizer.scrollToIndex);
+  useReveal(props, scroller, virtualizer.scrollToIndex);
   const isLeaf = useCallback(
     (row: NodeRow) =>
       row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
@@ -229,28 +229,4 @@ function Rows({ base, items, stats, activeIndex, marks, cut, target, isLeaf, ...
 function keyOf(row: TreeRow | undefined, index: number): string | number {
   if (row === undefined) return index;
   return row.kind === 'node' ? row.path : `${row.path}\0${row.note}`;
-}
-
-/** Scrolls a newly selected row into view, once. Later changes to the list do not scroll. */
-function useReveal(
-  selected: string,
-  rows: readonly TreeRow[],
-  scroller: { readonly current: HTMLDivElement | null },
-  scrollToIndex: (index: number, options?: { align?: 'center' }) => void,
-): void {
-  const revealed = useRef<string | null>(null);
-  useEffect(() => {
-    if (revealed.current === selected) return;
-    const index = rows.findIndex((row) => row.kind === 'node' && row.path === selected);
-    if (index < 0) return;
-    revealed.current = selected;
-    // Centers the row, so that its neighbors are visible too.
-    if (!isInViewport(scroller.current, index)) scrollToIndex(index, { align: 'center' });
-  }, [selected, rows, scroller, scrollToIndex]);
-}
-
-function isInViewport(scroller: HTMLDivElement | null, index: number): boolean {
-  if (scroller === null) return false;
-  const top = index * rowHeightPx - scroller.scrollTop;
-  return top >= 0 && top + rowHeightPx <= scroller.clientHeight;
 }

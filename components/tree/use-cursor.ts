@@ -28,7 +28,7 @@ export const cursorKey = (row: TreeRow): string => (row.kind === 'node' ? row.pa
 export const isOnZnode = ({ key }: Cursor): boolean => key !== '' && !key.includes('\0');
 
 /** Below Tailwind's `md`, showing a znode hides the tree. */
-const hasRoomForZnode = (): boolean => matchMedia('(min-width: 48rem)').matches;
+export const hasRoomForZnode = (): boolean => matchMedia('(min-width: 48rem)').matches;
 
 export function useCursor(shown: string): Cursor {
   const { follow } = useZnodeCommands();

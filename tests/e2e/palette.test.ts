@@ -154,7 +154,7 @@ describe('against Apache’s server', () => {
         await command(page, '/palette-goes-copy');
         // The previous page may also have a region with this name.
         await page.waitForURL(/\/tree\?path=(%2F|\/)palette-goes-copy/);
-        await page.getByRole('main').and(page.locator(':focus')).waitFor();
+        await page.locator('[role=tree]:focus').waitFor();
         await page.getByRole('region', { name: '/palette-goes-copy' }).waitFor();
       }
     });
