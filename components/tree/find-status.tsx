@@ -73,7 +73,7 @@ function WordStatus({ cluster, start, text, matches, onFound, onSearchValues }: 
   const t = useTranslations('tree.find');
   const isPast = usePointInTime() !== null;
   const errorLine = useErrorLine();
-  const search = useLiveSearch(cluster, isPast ? null : { path: start, text, places: ['name'] });
+  const search = useLiveSearch(cluster, isPast ? null : { path: start, text, places: ['name'], words: true });
   const paths = useFoundPaths(search, text);
   useReport(paths, onFound);
   const { view } = search;

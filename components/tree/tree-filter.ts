@@ -1,3 +1,4 @@
+import { wordsOf } from '@/lib/base/matches-words';
 import { nameHas, type Clock } from '@/lib/base/readable-names';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { appendChildren, type NodeRow, type TreeInput, type TreeRow } from './tree-model';
@@ -15,7 +16,7 @@ export interface FoundZnodes {
 }
 
 export interface TreeFilter {
-  /** A part of a name, or the start of a path. */
+  /** Parts of a name in any order, or the start of a path. */
   readonly text: string;
   readonly clock: Clock;
   readonly found: FoundZnodes | null;
@@ -32,7 +33,15 @@ export interface FilteredTree {
 export function matcherOf({ text, clock }: Pick<TreeFilter, 'text' | 'clock'>): (path: string) => boolean {
   const wanted = text.toLowerCase();
   if (text.startsWith('/')) return (path) => path.toLowerCase().startsWith(wanted);
-  return (path) => nameHas(nodeName(path), wanted, clock);
+  const words = wordsOf(wanted);
+  return (path) => words.every((word) => nameHas(nodeName(path), word, clock));
+}
+
+/** Returns the match that Enter opens. A name with the text as it was typed precedes those that only have its words. */
+export function bestMatch(matches: readonly string[], text: string): string | undefined {
+  const wanted = text.toLowerCase();
+  const asTyped = /\s/.test(text) ? matches.find((path) => nameHas(nodeName(path), wanted)) : undefined;
+  return asTyped ?? matches[0];
 }
 
 /** Returns the text to mark in a row's name. A typed path marks only its last name. */

@@ -2,6 +2,7 @@
 
 import {
   useEffect,
+  useMemo,
   useRef,
   useState,
   type ChangeEvent,
@@ -12,7 +13,7 @@ import {
 import { isComposing } from '@/components/ui/composition';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { ancestorPaths, isWithin } from '@/lib/protocol/path';
-import type { FoundZnodes } from './tree-filter';
+import { bestMatch, type FoundZnodes } from './tree-filter';
 import { withExpanded, withoutSubtree } from './tree-model';
 import { useExpandSubtree } from './use-expand-subtree';
 import type { Expansion } from './use-expanded';
@@ -51,7 +52,10 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
     onSelect(path);
     setJumps(jumps + 1);
   };
-  const first = tree.text === text ? tree.matches[0] : undefined;
+  const first = useMemo(
+    () => (tree.text === text ? bestMatch(tree.matches, text) : undefined),
+    [tree.text, tree.matches, text],
+  );
   useEffect(() => {
     if (wanted.current === 'match' && first !== undefined) jumpTo(first);
   });

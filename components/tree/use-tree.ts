@@ -4,6 +4,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useCallback, useDeferredValue, useMemo } from 'react';
 import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
+import { longestWordOf } from '@/lib/base/matches-words';
 import { ApiError } from '@/lib/api/errors';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { useChildLists, type ChildList } from '@/lib/queries/children';
@@ -15,7 +16,7 @@ import { filteredTree, matcherOf, type FilteredTree, type TreeFilter } from './t
 import { reachable, visibleRows, type Folder } from './tree-model';
 import { useEntrances } from './use-entrances';
 
-/** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
+/** Above this many children, the server also filters by one word, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
 
 /** A link or a command can open hundreds of folders. Only the last ones get their rows with their names. */
@@ -63,7 +64,7 @@ export function useTree(
     const isMatch = matcherOf({ text, clock });
     // Inside a match, all children are shown.
     const outside = big.split('\0').filter((path) => ![...ancestorPaths(path), path].some(isMatch));
-    return outside.map((path) => ({ path, filter: text }));
+    return outside.map((path) => ({ path, filter: longestWordOf(text) }));
   }, [big, text, clock]);
   const found = useChildLists(client, cluster, searched);
   const listed = useFolders(open, whole, searched, found);

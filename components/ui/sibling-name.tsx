@@ -7,6 +7,7 @@ import { clockOf } from '@/lib/base/format';
 import { checksumAtEnd } from '@/lib/base/name-checksum';
 import { dependsOnSiblings, distinctNames, neighboursOf, type ShownPath } from '@/lib/base/neighbours';
 import { readableName } from '@/lib/base/readable-names';
+import { matchedWords, rangesOf } from '@/lib/base/word-ranges';
 import { useDisplay } from './display';
 import { FittedLine } from './fitted-line';
 import { useRoom } from './use-room';
@@ -24,38 +25,30 @@ export interface SiblingNameProps {
   readonly around: string;
   /** The number of trailing characters to dim: the digits of a sequential name. */
   readonly quiet?: number;
-  /** A filter's text, in lower case. Its first occurrence is marked, and stays visible. */
+  /** A filter's text, in lower case. It is marked, or else its words are, and the marks stay visible. */
   readonly match?: string;
   /** A heading keeps as much of its package as fits. The rows of a list all lose the same parts. */
   readonly isAlone?: boolean;
 }
 
-/** Only İ gets longer in lower case, which would shift the index. */
-const indexOfMatch = (name: string, match: string): number =>
-  match === '' ? -1 : name.replaceAll('İ', 'i').toLowerCase().indexOf(match);
+/** Returns the matches that a text lacks, to be shown after it. */
+const missingIn = (text: string, matched: readonly string[]): string =>
+  matched.map((word) => (text.includes(word) ? '' : ` ${word}`)).join('');
 
-/** Returns the match as the first of these texts spells it. */
-function matchedIn(texts: readonly string[], match: string): string {
-  const text = texts.find((one) => indexOfMatch(one, match) >= 0) ?? '';
-  const at = indexOfMatch(text, match);
-  return at < 0 ? '' : text.slice(at, at + match.length);
-}
-
-/** If shortening hides the match, it leaves room for the match to follow. */
+/** If shortening hides a match, it leaves room for the match to follow. */
 function fitWithMatch(
   name: string,
   others: readonly ShownPath[],
   fits: Fits,
-  matched: string,
+  matched: readonly string[],
   isCompact: boolean,
 ): string {
-  const at = name.indexOf(matched);
-  const options = { isCompact, keep: at < 0 ? undefined : ([at, at + matched.length] as const) };
+  const options = { isCompact, keep: rangesOf(name, matched) };
   const rivals = others.map(({ shown }) => shown[0]!);
   const short = fitName(name, rivals, fits, options);
-  return short.includes(matched)
+  return missingIn(short, matched) === ''
     ? short
-    : fitName(name, rivals, (text) => fits(`${text} ${matched}`), options);
+    : fitName(name, rivals, (text) => fits(text + missingIn(text, matched)), options);
 }
 
 /** A child's readable name, shortened so that it still differs from its neighbours. The stored name shows on hover. */
@@ -69,9 +62,9 @@ export function SiblingName({ name, around, quiet = 0, match = '', isAlone = fal
     [around, name, clock],
   );
   const distinct = distinctNames(own, others)[0]!;
-  const matched = match === '' ? '' : matchedIn([distinct, readableName(name, clock), name], match);
+  const matched = match === '' ? [] : matchedWords([distinct, readableName(name, clock), name], match);
   // A match in a part that is not shown follows the name.
-  const withMatch = (text: string): string => (text.includes(matched) ? text : `${text} ${matched}`);
+  const withMatch = (text: string): string => text + missingIn(text, matched);
   const whole = withMatch(distinct);
   const fits = useRoom(ref, whole);
   const short = fits === null ? distinct : fitWithMatch(distinct, others, fits, matched, !isAlone);
@@ -88,20 +81,20 @@ interface NamePartsProps {
   readonly text: string;
   /** The characters from here on are dimmed, and so is the package of a class. */
   readonly loudTo: number;
-  readonly matched: string;
+  readonly matched: readonly string[];
 }
 
 function NameParts({ text, loudTo, matched }: NamePartsProps) {
   const loudFrom = classNameAt(text);
-  const at = matched === '' ? -1 : text.indexOf(matched);
-  const isInMatch = (index: number): boolean => at >= 0 && index > at && index < at + matched.length;
-  const edges = [0, loudFrom, loudTo, ...(at < 0 ? [] : [at, at + matched.length])];
+  const marks = rangesOf(text, matched);
+  const isInMatch = (index: number): boolean => marks.some(([from, to]) => index > from && index < to);
+  const edges = [0, loudFrom, loudTo, ...marks.flat()];
   const starts = [...new Set(edges)]
     .filter((edge) => edge < text.length && !isInMatch(edge))
     .sort((a, b) => a - b);
   return starts.map((from, index) => {
     const part = <VisibleText key={from} text={text} from={from} to={starts[index + 1]} />;
-    if (from === at)
+    if (marks.some(([start]) => start === from))
       return (
         <mark key={from} className="bg-warn-soft font-semibold text-ink">
           {part}

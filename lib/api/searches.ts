@@ -28,6 +28,12 @@ export const searchPattern = z.object({
 export const searchRequest = searchPattern.extend({
   path: znodePath,
   places: z.array(z.enum(searchFields)).min(1).max(3),
+  words: z
+    .boolean()
+    .default(false)
+    .describe(
+      'A name or path matches if it has all words of the text, in any order. Only for the syntax text',
+    ),
   previews: z.boolean().default(false).describe('Lists the matches in each value'),
   readMax: z
     .int()

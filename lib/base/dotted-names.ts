@@ -1,5 +1,7 @@
 /** Shortens the package of a dotted name at its dots, as an IDE does: `c.e.m.order.a.s.OrderQueryService`. Pure. */
 
+import type { TextRange } from './word-ranges';
+
 export interface DottedName {
   /** At least two, so that the extension of `application.properties` does not count as its name. */
   readonly parts: readonly string[];
@@ -22,8 +24,8 @@ export const classNameAt = (text: string): number =>
   /^(?:…(?:[a-z][a-z\d_-]*\.)*|(?:[a-z][a-z\d_-]*\.){2,})(?=[A-Z])/.exec(text)?.[0].length ?? 0;
 
 export interface PackageOptions {
-  /** These characters of the name are shortened last. */
-  readonly keep?: readonly [from: number, to: number] | undefined;
+  /** These ranges of the name are shortened last. */
+  readonly keep?: readonly TextRange[] | undefined;
   /** Shortens all parts that the rivals share in one step, so that a list of classes looks uniform. */
   readonly isCompact?: boolean | undefined;
 }
@@ -45,11 +47,11 @@ function forksOf({ parts, last }: DottedName, rivals: readonly DottedName[]): Se
   );
 }
 
-function keptParts(parts: readonly string[], [from, to]: readonly [number, number]): number[] {
+function keptParts(parts: readonly string[], ranges: readonly TextRange[]): number[] {
   let end = 0;
   return parts.flatMap((part, at) => {
     end += part.length + 1;
-    return end - 1 > from && end - part.length - 1 < to ? [at] : [];
+    return ranges.some(([from, to]) => end - 1 > from && end - part.length - 1 < to) ? [at] : [];
   });
 }
 
@@ -60,7 +62,7 @@ function keptParts(parts: readonly string[], [from, to]: readonly [number, numbe
 export function* packageForms(
   name: DottedName,
   rivals: readonly DottedName[],
-  { keep = [0, 0], isCompact = false }: PackageOptions = {},
+  { keep = [], isCompact = false }: PackageOptions = {},
 ): Generator<string> {
   const namesakes = rivals.filter(({ last }) => last === name.last);
   const isClear = (parts: readonly string[], isComplete: boolean): boolean =>

@@ -66,6 +66,15 @@ test('one field finds a service in a closed folder, and opens a path', async () 
   await results(page).getByText('/config/payment/spring.flyway.url').waitFor();
 });
 
+test('several words find a name in a closed folder, and each is marked', async () => {
+  const page = await open('/');
+  await findField(page).fill('refund\u3000order');
+  await status(page, '1 match, and 3 more inside');
+  expect(await page.locator('[role=tree] mark').allInnerTexts()).toEqual(['Order', 'Refund']);
+  await page.keyboard.press('Enter');
+  await shows(page, `/dubbo/${serviceOf('OrderRefund')}`);
+});
+
 test('a host name is replaced in 40 values by one plan, which is undone', async () => {
   const znodes = springConfig('/fleet', applications(20));
   const left = '/fleet/legacy';

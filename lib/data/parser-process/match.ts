@@ -1,4 +1,5 @@
 import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
+import { wordsOf } from '@/lib/base/matches-words';
 import { readableName } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
 import { StoredText } from '@/lib/data/formats/stored-text';
@@ -14,6 +15,8 @@ export interface SearchCriteria {
   readonly text: string;
   readonly places: readonly SearchField[];
   readonly matchCase: boolean;
+  /** A name or path needs only the text's words, in any order. */
+  readonly words?: boolean;
   /** `Matcher` ignores these two. They need `PatternMatcher`. */
   readonly syntax?: SearchPattern['syntax'];
   readonly previews?: boolean;
@@ -45,15 +48,17 @@ const encodedName = /%|\d{13}/;
 /** Names and paths match both as stored and as decoded. Values also match by their decompressed or decoded text. */
 export class Matcher {
   private readonly needle: string;
+  private readonly nameParts: readonly string[];
   private readonly matchCase: boolean;
   private readonly inName: boolean;
   private readonly inPath: boolean;
   private readonly inValue: boolean;
   private readonly spellings: SpellingFilter;
 
-  constructor({ text, places, matchCase }: SearchCriteria) {
+  constructor({ text, places, matchCase, words = false }: SearchCriteria) {
     this.matchCase = matchCase;
     this.needle = matchCase ? text : text.toLowerCase();
+    this.nameParts = words && text.trim() !== '' ? wordsOf(this.needle) : [this.needle];
     this.inName = places.includes('name');
     this.inPath = places.includes('path');
     this.inValue = places.includes('value');
@@ -106,9 +111,10 @@ export class Matcher {
   }
 
   private isIn(path: string): boolean {
-    return (
-      this.folded(path).includes(this.needle) ||
-      (encodedName.test(path) && this.folded(decodedPath(path)).includes(this.needle))
+    return this.nameParts.every(
+      (part) =>
+        this.folded(path).includes(part) ||
+        (encodedName.test(path) && this.folded(decodedPath(path)).includes(part)),
     );
   }
 

@@ -47,7 +47,7 @@ test('a name that is no class loses only what it must, also in a list', () => {
 });
 
 test('the part with a match stays whole', () => {
-  const shown = fitName(query, [], (text) => text.length <= 40, { isCompact: true, keep: [4, 11] });
+  const shown = fitName(query, [], (text) => text.length <= 40, { isCompact: true, keep: [[4, 11]] });
   expect(shown).toBe('c.example.m.o.a.s.OrderQueryService');
 });
 

@@ -7,6 +7,7 @@ import {
   type SearchView,
   type ValuePreview,
 } from '@/lib/api/searches';
+import { longestWordOf } from '@/lib/base/matches-words';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -169,7 +170,7 @@ class Search extends Run {
     // Masked values must be counted the same whether or not they match, and messages are decoded by their path.
     const kept = data ? [...maskedPathHints(this.cluster), ...hints] : [];
     const filter = {
-      text,
+      text: wanted.words === true ? longestWordOf(text) : text,
       matchCase,
       inName: places.includes('name'),
       inPath: places.includes('path'),
