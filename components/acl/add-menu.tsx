@@ -44,6 +44,7 @@ export function AddMenu({ cluster, entries, onChange }: AddMenuProps) {
       </Menu>
       {asksPassword && (
         <DigestDialog
+          addsEntry
           cluster={cluster}
           onClose={() => setAsksPassword(false)}
           onUse={(id) => add('digest', id, allPermissions)}

@@ -11,11 +11,19 @@ import { useDigest } from '@/lib/queries/znodes';
 export interface DigestDialogProps {
   readonly cluster: string;
   readonly initialUser?: string;
+  /** Whether the digest becomes a new entry of the ACL. Otherwise it fills a field. */
+  readonly addsEntry?: boolean;
   readonly onClose: () => void;
   readonly onUse: (id: string) => void;
 }
 
-export function DigestDialog({ cluster, initialUser = '', onClose, onUse }: DigestDialogProps) {
+export function DigestDialog({
+  cluster,
+  initialUser = '',
+  addsEntry = false,
+  onClose,
+  onUse,
+}: DigestDialogProps) {
   const t = useTranslations('acl.digest');
   const common = useTranslations('common');
   const [user, setUser] = useState(initialUser);
@@ -36,7 +44,7 @@ export function DigestDialog({ cluster, initialUser = '', onClose, onUse }: Dige
       open
       onOpenChange={(open) => !open && onClose()}
       size="small"
-      title={t('title')}
+      title={t(addsEntry ? 'addTitle' : 'title')}
       description={t('description')}
       initialFocus={first}
       footer={
@@ -49,7 +57,7 @@ export function DigestDialog({ cluster, initialUser = '', onClose, onUse }: Dige
             busy={digest.isPending}
             disabled={user === '' || user.includes(':')}
           >
-            {t('use')}
+            {t(addsEntry ? 'add' : 'use')}
           </Button>
         </>
       }

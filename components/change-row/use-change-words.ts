@@ -58,6 +58,11 @@ export function useChangeWords(
       return {
         sentence: t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) }),
       };
+    if (items !== null && change.undoneDeletion !== undefined) {
+      const { znodes } = change.undoneDeletion;
+      const size = t(znodes === null ? 'changes' : 'znodes', { count: znodes ?? items });
+      return { sentence: t('undoneDeletion', { size }), isActionImplied: true };
+    }
     if (needsPreview(change)) return previewWords(itemKind ?? kind, preview);
     if (items !== null) return { sentence: t(itemUnitOf(kind), { count: items }) };
     if (!isApplied(change)) return { sentence: codeText(code) ?? undefined };

@@ -60,7 +60,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
         <TechnicalReason reason={reason} />
         {!isFailing && (
           <>
-            <p className="text-ink-2">{t('offer.what')}</p>
+            <p className="text-ink-2">{t(view.source === 'watch' ? 'offer.whatByWatch' : 'offer.what')}</p>
             <Costs view={view} />
           </>
         )}

@@ -61,7 +61,10 @@ export function AnswerTable({ table, rows, filter, onClear }: AnswerTableProps) 
       <p role="status" className="tnum border-t border-line px-3 py-1.5 text-xs text-ink-3">
         {rows.length > shown.length
           ? t('rowsCut', counts)
-          : t('rows', { shown: counts.shown, total: formatNumber(table.rows.length, locale) })}
+          : t(shown.length === table.rows.length ? 'allRows' : 'rows', {
+              shown: counts.shown,
+              total: formatNumber(table.rows.length, locale),
+            })}
       </p>
     </>
   );

@@ -105,7 +105,10 @@ function KeyList({ cluster, state, onClose }: PickerProps) {
         {isFull && t('full', { count: chartedKeysMax })}
         {!isFull &&
           all.length > 0 &&
-          t(listed.length === listedMax ? 'countCut' : 'count', { shown: listed.length, count: all.length })}
+          t(listed.length === listedMax ? 'countCut' : listed.length === all.length ? 'countAll' : 'count', {
+            shown: listed.length,
+            count: all.length,
+          })}
       </p>
     </div>
   );

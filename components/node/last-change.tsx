@@ -75,10 +75,14 @@ export function LastChange({ cluster, row, what }: LastChangeProps) {
   const isKnown = (name ?? address ?? session ?? client ?? recorded?.user ?? null) !== null;
   const verb = recorded?.sessionEnded === true ? 'ended' : what;
   const since = recorded?.since ?? null;
-  const text = t.rich(isKnown ? `${verb}By` : verb, {
-    who: () => (
-      <span className="font-medium wrap-anywhere">
-        {name !== null ? (
+  // Only a change through this console has the address of a caller.
+  const isHere = name === null && address !== null && verb !== 'ended';
+  const text = t.rich(isHere ? `${verb}Here` : isKnown ? `${verb}By` : verb, {
+    who: (words) => (
+      <span className="font-medium wrap-anywhere" title={isHere ? t('console', { address }) : undefined}>
+        {isHere ? (
+          words
+        ) : name !== null ? (
           <VisibleText text={name} />
         ) : address !== null ? (
           t('console', { address })

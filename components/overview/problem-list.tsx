@@ -7,7 +7,7 @@ import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { useProblemText } from '@/components/ui/problem-text';
-import { lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
+import { isNotExposed, lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
@@ -90,7 +90,12 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
       </ProblemRow>
     ),
     blind.length > 0 && (
-      <ProblemRow key="blind" {...disclosure('blind')} tone="note" title={t('problems.blind')}>
+      <ProblemRow
+        key="blind"
+        {...disclosure('blind')}
+        tone="note"
+        title={t(blind.every(isNotExposed) ? 'problems.notExposed' : 'problems.blind')}
+      >
         <BlindSpots isBrief groups={blind} />
       </ProblemRow>
     ),

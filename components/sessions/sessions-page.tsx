@@ -12,7 +12,7 @@ import { useDisplay } from '@/components/ui/display';
 import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { usePageReading } from '@/components/ui/page-reading';
-import { formatNumber } from '@/lib/base/format';
+import { formatList, formatNumber } from '@/lib/base/format';
 import { Term } from '@/components/terms/term';
 import { SearchInput } from '@/components/ui/input';
 import { Link } from '@/components/ui/link';
@@ -20,7 +20,7 @@ import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
-import { hasAnswer } from '@/lib/base/readings';
+import { hasAnswer, refusedWords } from '@/lib/base/readings';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -110,6 +110,7 @@ function SessionsBody(props: {
               filter={filter}
               total={reading.total}
               answered={hasAnswer(reading)}
+              refused={refusedWords(reading.sources)}
               isPartial={isPartial}
               onClear={() => url.setQ('')}
             />
@@ -146,14 +147,18 @@ function NoSessions(props: {
   readonly filter: string;
   readonly total: number;
   readonly answered: boolean;
+  readonly refused: readonly string[];
   /** Whether the user may see only the clients of some znodes. */
   readonly isPartial: boolean;
   readonly onClear: () => void;
 }) {
   const t = useTranslations('sessions');
+  const { locale } = useDisplay();
   if (props.total === 0) {
+    const failure =
+      props.refused.length > 0 ? t('refused', { words: formatList(props.refused, locale) }) : t('notLoaded');
     return (
-      <EmptyState icon={Users} title={props.answered ? t('none') : t('notLoaded')}>
+      <EmptyState icon={Users} title={props.answered ? t('none') : failure}>
         {!props.answered ? t('notLoadedNext') : t(props.isPartial ? 'nonePart' : 'noneNext')}
       </EmptyState>
     );

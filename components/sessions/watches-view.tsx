@@ -10,7 +10,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
-import { formatBytes, formatNumber } from '@/lib/base/format';
+import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
@@ -20,7 +20,7 @@ import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { WatchCounts, WatchesReading } from '@/lib/api/watches';
-import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { ownReadBytesMax, refusedWords, watchesBytes } from '@/lib/base/readings';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
@@ -73,9 +73,7 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         coverage={(reading ?? counts).coverage}
       />
       {reading?.coverage === 'none' ? (
-        <EmptyState icon={Eye} title={t('notLoaded')}>
-          {t('notLoadedNext')}
-        </EmptyState>
+        <NotLoaded reading={reading} />
       ) : reading !== null ? (
         <WatchTables cluster={cluster} reading={reading} filter={filter} address={address} />
       ) : needsConfirmation && !read.isPending ? (
@@ -84,6 +82,18 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         read.error === null && <Skeleton className="h-96" />
       )}
     </div>
+  );
+}
+
+function NotLoaded({ reading }: { readonly reading: WatchesReading }) {
+  const t = useTranslations('sessions.watches');
+  const { locale } = useDisplay();
+  const refused = refusedWords(reading.sources);
+  const title = refused.length > 0 ? t('refused', { words: formatList(refused, locale) }) : t('notLoaded');
+  return (
+    <EmptyState icon={Eye} title={title}>
+      {t('notLoadedNext')}
+    </EmptyState>
   );
 }
 
@@ -161,8 +171,14 @@ function WatchTables({ cluster, reading, filter, address }: WatchTablesProps) {
           />
           <span role="status" className="tnum text-xs text-ink-3">
             {byPath
-              ? t('shownPaths', { shown: number(shown), total: number(reading.paths) })
-              : t('shownSessions', { shown: number(shown), total: number(reading.sessions) })}
+              ? t(shown === reading.paths ? 'allPaths' : 'shownPaths', {
+                  shown: number(shown),
+                  total: number(reading.paths),
+                })
+              : t(shown === reading.sessions ? 'allSessions' : 'shownSessions', {
+                  shown: number(shown),
+                  total: number(reading.sessions),
+                })}
             {reading.outside > 0 && ` · ${t('outside', { count: number(reading.outside) })}`}
           </span>
         </div>

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import type { AvailabilityFigure } from '@/lib/api/availability';
-import { dayMs } from '@/lib/base/duration';
+import { dayMs, minuteMs } from '@/lib/base/duration';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import { useDisplay } from './display';
 import { Unknown } from './values';
@@ -22,10 +22,14 @@ const wholeWeekMs = 6.9 * dayMs;
 export function useAvailabilityValues(figure: AvailabilityFigure | undefined) {
   const { locale } = useDisplay();
   if (figure === undefined || figure.ratio === null || figure.observedMs < 1_000) return null;
+  const { observedMs } = figure;
   return {
     percent: percentOf(figure.ratio, locale),
-    whole: figure.observedMs >= wholeWeekMs ? 'yes' : 'no',
-    observed: formatDuration(figure.observedMs, locale),
+    whole: observedMs >= wholeWeekMs ? 'yes' : 'no',
+    observed: formatDuration(
+      observedMs < minuteMs ? observedMs : observedMs - (observedMs % minuteMs),
+      locale,
+    ),
     down: formatDuration(figure.downMs, locale),
   };
 }

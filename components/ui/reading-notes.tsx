@@ -6,6 +6,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { formatList } from '@/lib/base/format';
 import { groupBy } from '@/lib/base/group-by';
+import { refusedWords } from '@/lib/base/readings';
 import { useDisplay } from './display';
 import { useMemberNames } from './member-names';
 import { MembersLink } from './members-link';
@@ -60,7 +61,10 @@ export function ReadingNotes({
       <div className="min-w-0 grow">
         {(failed.length > 0 || gap !== null) && (
           <p className="font-medium text-warn-text">
-            {title ?? (failed.length > 0 ? t('failed', { count: failedCount }) : t('partial'))}
+            {title ??
+              (failed.length > 0
+                ? t(refusedWords(sources).length > 0 ? 'disabled' : 'failed', { count: failedCount })
+                : t('partial'))}
           </p>
         )}
         <ul className="text-xs text-ink-2">

@@ -14,6 +14,10 @@ export interface BlindGroup {
 export const isSharedAddress = ({ blindSpots }: Pick<MemberView, 'blindSpots'>): boolean =>
   blindSpots.some(({ what }) => what === 'sharedAddress');
 
+/** Whether the data is missing because a command or a port is not open to the console, and not because of a failure. */
+export const isNotExposed = ({ what }: BlindGroup): boolean =>
+  what === 'mntr' || what === 'srvr' || what === 'ruok' || what === 'adminServer';
+
 export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const groups = new Map<string, BlindGroup>();
   for (const { name, blindSpots } of members) {

@@ -108,6 +108,11 @@ export const changeRow = z.object({
   jobKind: z.enum(changeKinds).optional(),
   /** With `by`, and in the details: on the row of a planned change of one znode, the kind of that change. */
   itemKind: z.enum(changeKinds).optional(),
+  /**
+   * With `by`, and in the details: set on the summary row of a job that undid a deletion. `znodes` counts the znodes that
+   * it restored, and is null for a very large job.
+   */
+  undoneDeletion: z.object({ znodes: z.int().nullable() }).optional(),
   /** Details from the recorder, in lists that include other clients' changes (docs/use/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),

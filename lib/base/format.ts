@@ -81,10 +81,10 @@ function inUnit(value: number, unit: DurationPart['unit'], locale: string): stri
 
 /** `1 d 2 h`, `3 min 20 s`. */
 export function formatDuration(ms: number, locale: string, units: 1 | 2 = 2): string {
-  return durationParts(ms)
-    .slice(0, units)
-    .map(({ unit, value }) => inUnit(value, unit, locale))
-    .join(' ');
+  const parts = durationParts(ms).slice(0, units);
+  const text = parts.map(({ unit, value }) => inUnit(value, unit, locale)).join(' ');
+  // Chinese shortens the minutes before seconds: 1 分 7 秒.
+  return text.replace('分钟 ', '分 ');
 }
 
 /** Like `formatDuration`, but with fractions for short times: `0.35 s`, `2.3 s`, `12 s`, `3 min 20 s`. */

@@ -44,3 +44,18 @@ export const readingEveryMs = 10_000;
 export const hasAnswer = (reading: {
   readonly sources: readonly { readonly fault: string | null }[];
 }): boolean => reading.sources.some(({ fault }) => fault === null);
+
+/** Returns the four-letter words that the members do not allow, or none if a member failed only for another reason. */
+export function refusedWords(
+  sources: readonly {
+    readonly member: string;
+    readonly asked: string;
+    readonly fault: string | null;
+    readonly enableWith: string | null;
+  }[],
+): string[] {
+  const failed = sources.filter(({ fault }) => fault !== null);
+  const refused = failed.filter(({ enableWith }) => enableWith !== null);
+  const isOnlyReason = failed.every(({ member }) => refused.some((one) => one.member === member));
+  return isOnlyReason ? [...new Set(refused.map(({ asked }) => asked))] : [];
+}

@@ -30,6 +30,10 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['SELECT total(bytes) AS bytes FROM changes WHERE head = 0', '(head=? AND id>? AND id<?)'],
     ['DELETE FROM changes WHERE head = 1 AND id <= ?', '(head=? AND id<?)'],
   ),
+  ...accept('The caller counts only a job of at most 2,000 items.', [
+    'count(*) AS znodes FROM changes WHERE job = ?',
+    '(job=?)',
+  ]),
   ...accept(
     'It covers a few minutes of samples.',
     ['DELETE FROM samples WHERE period <= min(', '(period<?)'],

@@ -47,6 +47,11 @@ test.each([
     '/config/db | a: 1 → 2 · +3 more',
     changeOf('set', { field: 'a', before: '1', after: '2', more: 2, moreInText: 1 }),
   ],
+  [
+    '/config/db | Undid deletion (3 znodes)',
+    { ...changeOf('restore', null), items: 4, undoneDeletion: { znodes: 3 } },
+  ],
+  ['/config/db | Undid job · 4 changes', { ...changeOf('restore', null), items: 4 }],
   ['/config/db | Deleted · Hello', changeOf('delete', { before: 'Hello' })],
   ['/config/db | Everyone lost Read', changeOf('acl', { before: '--r-- world:anyone', acl: lostRead })],
   ['/config/db | Updated · Masked', changeOf('set', { omitted: 'masked' })],

@@ -69,7 +69,7 @@ function listed(overview: OverviewResponse, locale: 'en' | 'zh-CN' = 'en'): stri
 }
 
 test.each<[string, string, OverviewResponse]>([
-  ['Requests complete through 3 of 3 voters', '3/3 台投票服务器在线，请求正常完成', healthy()],
+  ['Requests complete through 3 of 3 voters', '运行正常，3/3 台投票服务器在线', healthy()],
   [
     '3 of 3 voters are up, and no request waits',
     '3/3 台投票服务器在线，没有请求积压',

@@ -71,6 +71,8 @@ describe('times', () => {
 
   test('durations and relative times use the same units in Chinese', () => {
     expect(formatDuration(93_784_000, 'zh-CN')).toBe('1 天 2 小时');
+    expect(formatDuration(67_000, 'zh-CN')).toBe('1 分 7 秒');
+    expect(formatDuration(3_660_000, 'zh-CN')).toBe('1 小时 1 分钟');
     expect(
       [0, -5_000, 179_000, -86_400_000].map((delta) => formatRelative(now + delta, now, 'zh-CN')),
     ).toEqual(['刚刚', '5 秒前', '2 分钟后', '昨天']);

@@ -44,7 +44,8 @@ test('the Members page compares the members, lists CVEs and shows the restart or
   expect(await drift.getByRole('row').filter({ hasText: 'tickTime' }).getByText('2000').count()).toBe(3);
   await page.getByText('No member is slower than the others').waitFor();
   const note = page.getByRole('region', { name: 'Support and CVEs' });
-  await note.getByText('ZooKeeper 3.8.0 is supported.').waitFor();
+  await note.getByText('The 3.8 series is supported.').waitFor();
+  await note.getByText(/CVEs apply to 3\.8\.0/).waitFor();
   expect(await note.getByRole('listitem').count()).toBe(0);
   await note.getByRole('button', { name: 'Show details' }).click();
   const cve = (id: string) =>

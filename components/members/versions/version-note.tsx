@@ -16,6 +16,7 @@ import { usePermissions } from '@/lib/queries/permissions';
 import { useRootAcl } from '@/lib/queries/root-acl';
 import { type Assessment, assessVersions, isTableOld, type VersionStatus } from './assess';
 import type { ClusterFacts } from './conditions';
+import { lineOf } from './release';
 import { tableDate } from './table';
 
 const AdvisoryList = lazyComponent(() => import('./advisory-list').then((module) => module.AdvisoryList));
@@ -54,6 +55,11 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
   const isOld = usesTable && isTableOld(overview.refreshedAt);
   const isClear =
     open.length === 0 && unchecked.length === 0 && versions.every(({ kind }) => kind === 'supported');
+  // Apache supports a series, but a CVE affects a release. "3.8.0 is supported" would contradict the CVEs beside it.
+  const affected =
+    open.length > 0 && versions.length === 1 && versions[0]!.kind === 'supported'
+      ? versions[0]!.version
+      : null;
   const Icon = isClear && !isOld ? CircleCheck : Info;
   return (
     <section
@@ -67,11 +73,17 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
           className={cx('mt-[3px] shrink-0', Icon === Info ? 'text-ink-3' : 'text-good-text')}
         />
         <p className="flex min-w-0 flex-wrap items-baseline gap-x-1.5">
-          {versions.map((status) => (
-            <Status key={status.version} status={status} showsMembers={versions.length > 1} />
-          ))}
+          {affected === null ? (
+            versions.map((status) => (
+              <Status key={status.version} status={status} showsMembers={versions.length > 1} />
+            ))
+          ) : (
+            <span>{t('lineSupported', { line: lineOf(affected) })} </span>
+          )}
           {open.length > 0 && (
-            <span className="font-medium">{t('counts', { applying, unknown: open.length - applying })} </span>
+            <span className="font-medium">
+              {t('counts', { applying, unknown: open.length - applying, release: affected ?? 'no' })}{' '}
+            </span>
           )}
           {open.length === 0 && versions.some(({ kind }) => kind === 'supported') && (
             <span>{t('noCve')} </span>

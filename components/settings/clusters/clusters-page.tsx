@@ -78,7 +78,10 @@ function ClusterList({ clusters, block }: ManagedClustersResponse) {
             className="w-80 max-w-full"
           />
           <p role="status" className="tnum text-xs text-ink-3">
-            {t('shown', { shown: shown.length, count: clusters.length })}
+            {t(shown.length === clusters.length ? 'shownAll' : 'shown', {
+              shown: shown.length,
+              count: clusters.length,
+            })}
           </p>
         </div>
       )}

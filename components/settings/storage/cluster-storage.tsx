@@ -83,7 +83,7 @@ export function ClusterStoragePanel() {
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-2">
         {clusters.length > limit && <Button onClick={() => setLimit(limit + pageSize)}>{t('more')}</Button>}
         <p ref={note} tabIndex={-1} className="text-xs text-ink-3 outline-none">
-          {t.rich('clustersNote', {
+          {t.rich(shown.length === clusters.length ? 'clustersNoteAll' : 'clustersNote', {
             shown: shown.length,
             count: clusters.length,
             time: () => <Time at={measuredAt} />,

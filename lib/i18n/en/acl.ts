@@ -73,6 +73,8 @@ export const acl = {
     title: 'Compute a digest from a password',
     description: 'The console does not log or store the password.',
     use: 'Use digest',
+    addTitle: 'Add digest user',
+    add: 'Add user',
   },
   system: 'ZooKeeper manages the ACL of this znode.',
   incomplete: 'Complete the entries to save the ACL',

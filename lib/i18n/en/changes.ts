@@ -18,6 +18,7 @@ export const changes = {
     changes: '{count, plural, one {# change} other {# changes}}',
     fromBackup: '{count, plural, one {# change} other {# changes}} from the backup of {time}',
     toTime: '{count, plural, one {# change} other {# changes}} to the state at {time}',
+    undoneDeletion: 'Undid deletion ({size})',
     sessionEnded: 'Its session ended',
     between: 'between {from} and {to}',
     recreated: 'created again',

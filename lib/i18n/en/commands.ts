@@ -48,6 +48,7 @@ export const commands = {
   notRun: 'Run {word} on {member} to see its output',
   took: '{bytes} in {ms} ms',
   truncated: 'The output was cut off at 1 MiB.',
+  allRows: '{total} of {total} rows',
   rows: '{shown} of {total} rows',
   rowsCut: 'Showing the first {shown} of {total} rows. Use the filter to find others.',
   columns: {

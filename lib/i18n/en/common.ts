@@ -22,6 +22,8 @@ export const common = {
   readAgain: 'Read again',
   readingNotes: {
     failed: '{count, plural, one {One member} other {# members}} did not report everything',
+    disabled:
+      '{count, plural, one {One member} other {# members}} did not report everything, because commands are disabled',
     partial: 'Clients of other members may be missing',
     unlisted:
       'The connection string does not list every member, and each member reports only its own clients. Add the other members to it.',

@@ -92,13 +92,15 @@ export const members = {
   versions: {
     title: 'Support and CVEs',
     supported: '{subject} is supported.',
+    /** `counts` follows it, and names the release. */
+    lineSupported: 'The {line} series is supported.',
     ended: '{subject} is out of support.',
     endedOn: '{subject} has been out of support since {date}.',
     newer: '{subject} is newer than the console’s table of CVEs. Check Apache’s security page.',
     other: '{subject} is not Apache’s code, so Apache’s support dates and CVEs do not cover it.',
     noCve: 'No published CVE applies.',
     counts:
-      '{applying, plural, =0 {No CVE is known to apply} one {One CVE applies} other {# CVEs apply}}{unknown, plural, =0 {} other {, and # may apply}}.',
+      '{applying, plural, =0 {No CVE is known to apply} one {One CVE applies} other {# CVEs apply}}{release, select, no {} other { to {release}}}{unknown, plural, =0 {} other {, and # may apply}}.',
     upgrade: 'Upgrade to {release}.',
     unchecked: 'The version of {members} is unknown, and was not checked.',
     show: 'Show details',

@@ -209,6 +209,7 @@ export const metrics = {
     notStored: 'Members’ mntr · in memory only, because the console has no room to store another key',
     since: 'History since {time}',
     count: '{shown, number} of {count, plural, one {# key} other {# keys}}',
+    countAll: '{count, number} of {count, plural, one {# key} other {# keys}}',
     countCut: 'The first {shown, number} of {count, number} keys. Search to find the others.',
     full: 'You can add up to {count, number} charts. Remove one to add another.',
     none: 'No member reports mntr keys',

@@ -2,6 +2,7 @@ export const children = {
   label: 'Children',
   filter: 'Filter children',
   count: '{shown} of {total} shown',
+  countAll: '{total} of {total} shown',
   name: 'Name',
   size: 'Size',
   children: 'Children',

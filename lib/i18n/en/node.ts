@@ -74,8 +74,10 @@ export const node = {
   last: {
     changed: 'Changed <time></time>',
     changedBy: 'Changed by <who></who> · <time></time>',
+    changedHere: 'Changed by <who>this console</who> · <time></time>',
     deleted: 'Deleted <time></time>',
     deletedBy: 'Deleted by <who></who> · <time></time>',
+    deletedHere: 'Deleted by <who>this console</who> · <time></time>',
     ended: 'Deleted when its session ended · <time></time>',
     endedBy: 'Deleted when the session of <who></who> ended · <time></time>',
     between: 'between <from></from> and <to></to>',

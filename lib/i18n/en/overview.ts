@@ -161,6 +161,7 @@ export const overview = {
     leading: 'What to check',
     elected: 'An election made {leader} the leader',
     blind: 'The console cannot read everything from the members',
+    notExposed: 'The console cannot read everything: some metrics are not exposed',
     shared: '{address} leads to several members',
     pages: {
       metrics: 'Open metrics',

@@ -97,6 +97,7 @@ export const recorder = {
   offer: {
     title: 'Changes by other clients are recorded only for watches',
     what: 'Record them to see who changed what and when, with the old value, and to undo it.',
+    whatByWatch: 'Record them to see the time and the old and new value of each change, and to undo it.',
     start: 'Start recording',
     noPermission: 'Requires the “members” permission for the whole cluster.',
     close: 'Not now',

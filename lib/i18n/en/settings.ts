@@ -4,6 +4,7 @@ export const settings = {
     add: 'Add cluster',
     filter: 'Filter by name, address or label',
     shown: '{shown, number} of {count, number} shown',
+    shownAll: '{count, number} of {count, number} shown',
     more: 'Show more',
     none: 'No clusters yet',
     noMatch: 'No cluster matches this filter',
@@ -155,6 +156,8 @@ export const settings = {
     more: 'Show more',
     clustersNote:
       '{shown, number} of {count, number} shown, measured <time></time>. The sizes of metrics and history are estimates.',
+    clustersNoteAll:
+      '{count, number} of {count, number} shown, measured <time></time>. The sizes of metrics and history are estimates.',
     deleteOf: 'Delete data of {name}',
     deleteTitle: 'Delete the stored data of {name}?',
     deleteText:

@@ -67,9 +67,11 @@ export const acl: Translation<typeof source> = {
   digest: {
     user: '用户名',
     password: '密码',
-    title: '用密码生成 digest',
+    title: '设置 digest 用户',
     description: '控制台不会记录或保存密码。',
-    use: '使用此 digest',
+    use: '确定',
+    addTitle: '添加 digest 用户',
+    add: '添加',
   },
   system: '该节点的 ACL 由 ZooKeeper 自行管理。',
   incomplete: '条目填写完整后才能保存 ACL',

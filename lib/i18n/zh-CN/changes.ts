@@ -21,6 +21,7 @@ export const changes: Translation<typeof source> = {
     changes: '{count, number} 条变更',
     fromBackup: '{count, number} 条变更，来自 {time} 的备份',
     toTime: '{count, number} 条变更，恢复到 {time}',
+    undoneDeletion: '撤销删除（{size}）',
     sessionEnded: '所属会话已结束',
     between: '发生于 {from} 至 {to} 之间',
     recreated: '已重新创建',
@@ -137,6 +138,6 @@ export const changes: Translation<typeof source> = {
     title: '最近变更',
     empty: '暂无变更',
     emptyPeriod: '该时段没有变更',
-    notRecorded: '未记录其他客户端的变更。可在“变更”页启动记录器或查看记录器状态。',
+    notRecorded: '未记录其他客户端的变更。可在“变更”页开启变更记录，或查看记录器状态。',
   },
 };

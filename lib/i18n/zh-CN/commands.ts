@@ -50,6 +50,7 @@ export const commands: Translation<typeof source> = {
   notRun: '在 {member} 上执行 {word} 后，这里显示输出',
   took: '{bytes}，耗时 {ms} 毫秒',
   truncated: '输出超过 1 MiB，已截断。',
+  allRows: '共 {total} 行',
   rows: '共 {total} 行，显示 {shown} 行',
   rowsCut: '共 {total} 行，只显示前 {shown} 行。其余可通过筛选查找。',
   columns: {

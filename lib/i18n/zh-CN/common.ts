@@ -25,6 +25,7 @@ export const common: Translation<typeof source> = {
   readAgain: '重新读取',
   readingNotes: {
     failed: '{count, number} 台服务器返回的信息不完整',
+    disabled: '{count, number} 台服务器未开放部分四字命令',
     partial: '可能缺少其他服务器上的客户端',
     unlisted: '每台服务器只返回连接到自身的客户端，而连接地址未包含全部服务器。请在连接地址中补全。',
     unverified:

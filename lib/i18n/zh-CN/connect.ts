@@ -33,9 +33,9 @@ export const connect: Translation<typeof source> = {
     isStopped: '内置{kind, select, single {服务器} other {集群}}已停止',
     keptData: '数据已保留。',
     whereToStart: '前往“添加集群”启动',
-    onFreePorts: '3 台投票服务器加 1 台 Observer，自动选用空闲端口。',
+    onFreePorts: '启动后有 1 台 Leader、2 台 Follower 和 1 台 Observer，自动选用空闲端口。',
     onPorts:
-      '{kind, select, single {单机模式} other {3 台投票服务器加 1 台 Observer}}，地址为 <where></where>',
+      '{kind, select, single {单机模式} other {启动后有 1 台 Leader、2 台 Follower 和 1 台 Observer}}，地址为 <where></where>',
     start: '启动',
     starting: '正在启动…',
     running: '内置{kind, select, single {服务器} other {集群}}正在运行',

@@ -114,7 +114,7 @@ export const errors: Translation<typeof source> = {
   SLOW_PATTERN: { title: '表达式匹配太慢', next: '请写得更具体，并避免 (a+)+ 这类嵌套重复。' },
   TOO_LARGE: {
     title: '超出单次请求的大小上限',
-    next: '服务器用 jute.maxbuffer 限制请求和响应的大小。如果是子节点列表过长，请在“变更”页面启动记录器。',
+    next: '服务器用 jute.maxbuffer 限制请求和响应的大小。如果是子节点列表过长，请在“变更”页面开启变更记录。',
   },
   TOO_MANY: { title: '请求过多', next: '请等几秒再试。如果选择了子树，请缩小范围。' },
   UNSUPPORTED: {

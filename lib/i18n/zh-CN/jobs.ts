@@ -126,7 +126,7 @@ export const jobs: Translation<typeof source> = {
     unreadable: '无法读取',
     ephemeral: '临时节点，属于某个会话',
     aboveEphemeral: '有子节点不在删除范围内',
-    tooWide: '子节点过多，服务器无法列出；请在“变更”页启动记录器后重新生成计划',
+    tooWide: '子节点过多，服务器无法列出；请在“变更”页开启变更记录后重新生成计划',
     childDeleted: '可能仍在使用：有下级节点被删除过，时间未知',
     aboveStaying: '有下级节点不在删除范围内',
     notKept: '历史中没有原来的状态',

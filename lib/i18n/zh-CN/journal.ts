@@ -15,7 +15,7 @@ export const journal: Translation<typeof source> = {
   showItems: '查看 {count, number} 条变更',
   showJob: '查看该任务的全部变更',
   empty: '该节点暂无变更记录',
-  emptyNext: '目前只记录在本控制台做的变更。在“变更”页启动记录器后，可查看所有变更。',
+  emptyNext: '目前只记录在本控制台做的变更。在“变更”页开启变更记录后，可查看所有变更。',
   emptySince: '变更记录始于 <time></time>。',
   before: '变更前',
   after: '变更后',

@@ -90,14 +90,15 @@ export const members: Translation<typeof source> = {
   },
   versions: {
     title: '维护状态与 CVE',
-    supported: '{subject} 仍在维护。',
+    supported: '{subject} 所属的系列仍在维护。',
+    lineSupported: '{line} 系列仍在维护；',
     ended: '{subject} 已停止维护。',
     endedOn: '{subject} 已于 {date} 停止维护。',
     newer: '{subject} 较新，控制台的 CVE 列表尚未收录。请查看 Apache 的安全公告页。',
     other: '{subject} 不是 Apache 的实现，Apache 的维护周期和 CVE 对它不适用。',
     noCve: '不受已公布的 CVE 影响。',
     counts:
-      '{applying, plural, =0 {没有确定受影响的 CVE} other {受 # 个 CVE 影响}}{unknown, plural, =0 {} other {，另有 # 个 CVE 可能有影响}}。',
+      '{release, select, no {} other {{release} }}{applying, plural, =0 {没有确定受影响的 CVE} other {受 # 个 CVE 影响}}{unknown, plural, =0 {} other {，另有 # 个 CVE 可能有影响}}。',
     upgrade: '建议升级到 {release}。',
     unchecked: '{members} 的版本未知，未检查。',
     show: '查看详情',

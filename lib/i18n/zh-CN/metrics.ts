@@ -200,6 +200,7 @@ export const metrics: Translation<typeof source> = {
     notStored: '来自 mntr · 控制台保存的指标已达上限，数据只留在内存中',
     since: '从 {time} 开始记录',
     count: '显示 {shown, number} 个，共 {count, number} 个指标',
+    countAll: '共 {count, number} 个指标',
     countCut: '共 {count, number} 个指标，只显示前 {shown, number} 个，其余请搜索。',
     full: '最多添加 {count, number} 张图表，请先移除一张。',
     none: '没有服务器上报 mntr 指标',

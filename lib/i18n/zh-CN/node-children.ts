@@ -5,6 +5,7 @@ export const children: Translation<typeof source> = {
   label: '子节点',
   filter: '筛选子节点',
   count: '共 {total} 个，显示 {shown} 个',
+  countAll: '共 {total} 个',
   name: '名称',
   size: '大小',
   children: '子节点',

@@ -75,9 +75,11 @@ export const node: Translation<typeof source> = {
   provenance: '节点读取自 {member}，读取时 zxid 为 {zxid}。',
   last: {
     changed: '修改于 <time></time>',
-    changedBy: '由 <who></who> 修改 · <time></time>',
+    changedBy: '<who></who> 修改于 <time></time>',
+    changedHere: '<who>本控制台</who>修改于 <time></time>',
     deleted: '删除于 <time></time>',
-    deletedBy: '由 <who></who> 删除 · <time></time>',
+    deletedBy: '<who></who> 删除于 <time></time>',
+    deletedHere: '<who>本控制台</who>删除于 <time></time>',
     ended: '会话结束，自动删除 · <time></time>',
     endedBy: '<who></who> 的会话结束，自动删除 · <time></time>',
     between: '<from></from> 至 <to></to> 之间',

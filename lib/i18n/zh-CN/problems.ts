@@ -71,7 +71,7 @@ export const problems: Translation<typeof source> = {
       '{writes, select, no {无法写入：{lost, select, yes {{against} 台投票服务器中{bound, select, yes {最多} other {只有}} {value} 台在线} other {集群没有 Leader}}} other {有响应的服务器都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     writesStalled: '{members} 上的请求已等待 {value}，期间没有完成任何写入',
     recurringStalls: `{where, select, all {写入} other {{members} 上的请求}}反复卡顿${more('{why, select, paused {，期间{self, select, yes {这台服务器} other { {suspects} }}无响应} disk {，卡在 {suspects} 的存储上} other {}}{harm, select, expired {，并出现会话过期} reconnects {，并出现客户端断连} other {}}')}（{against}内 {value} 次，最长 {seconds} 秒）`,
-    recentOutage: '最近 5 分钟内，客户端有 {value}无法写入',
+    recentOutage: '最近 5 分钟内写入中断 {value}',
     clientsGone: `连接数{time, select, no {} other {在 {time} }}从 {against} 降至 {value}${more('{why, select, expired {，其中多数会话已过期} other {}}')}`,
     hostAtLimit:
       '{sure, select, yes {{hasClient, select, yes {{client} } other {某台主机}}与 {members} 建立了 {value} 个连接，已达 maxClientCnxns 上限} other {{members} 的连接数增加了 {value}，正好是 maxClientCnxns 对单台主机的上限}}',
@@ -284,7 +284,7 @@ export const problems: Translation<typeof source> = {
     recorderStopped:
       '{reason, select, no {} other {最近一次错误：{reason}。}}{why, select, tls {请在 history.tls 中配置证书。} refused {Leader 可能要求认证，需在 history.sasl 中配置。} closed {请向控制台开放 Leader 的集群通信端口。} unnamed {请在 history.quorum 中配置集群通信地址。} tooLarge {请选择要记录的子树。} denied {请选择控制台有权读取的子树。} noWatches {这些服务器不支持递归监听。} other {请检查控制台的磁盘、内存和到 Leader 的网络。}}变更历史可能有遗漏。',
     historyDamaged:
-      '{how, select, setAside {记录器已把损坏的文件改名为 {file} 并继续记录，历史中会缺少一段。删除这个文件或等待 1 天，此问题就会结束。} other {请检查控制台的磁盘，然后停止记录器，删除 {file}，再启动记录器。这个文件中的变更会丢失。}}',
+      '{how, select, setAside {记录器已把损坏的文件改名为 {file} 并继续记录，历史中会缺少一段。删除这个文件或等待 1 天，此问题就会结束。} other {请检查控制台的磁盘，然后停止记录器，删除 {file}，再开启变更记录。这个文件中的变更会丢失。}}',
     clusterTaskFailing: task.next,
     databaseDamaged:
       '{how, select, missing {如果不是有意删除，请停止控制台，再放回原文件，或恢复丢失前的归档。此问题会在 1 天后自动结束。} other {{how, select, removed {新数据会在下次启动时丢失。} unopened {具体错误见控制台日志，请解决后重启控制台。} other {请检查磁盘。}}如需替换这个文件，请停止控制台并恢复归档；也可以移走文件再启动，但会丢失其中的{what, select, metrics {指标和事件} access {用户、令牌和审计日志} other {变更历史、定时任务和检查}}。}}',

@@ -29,8 +29,8 @@ export const restore: Translation<typeof source> = {
     chroot: '数据目录包含该集群 chroot 之外的节点，不能下载。请在控制台所在机器上执行 zkData recover build。',
   },
   empty: {
-    off: '记录器未启动，无法将集群恢复到之前的状态。',
-    offNext: '请在<link>“变更”页</link>启动记录器。',
+    off: '未开启变更记录，无法将集群恢复到之前的状态。',
+    offNext: '请在<link>“变更”页</link>开启变更记录。',
     starting: '记录器尚未获取数据树。',
     startingNext: '可在<link>“变更”页</link>查看记录器状态。',
     watch: '记录器无法从 Leader 同步，因此没有快照和事务日志。',

@@ -7,6 +7,7 @@ export const settings: Translation<typeof source> = {
     add: '添加集群',
     filter: '按名称、地址或标签筛选',
     shown: '已显示 {shown, number} 个，共 {count, number} 个',
+    shownAll: '共 {count, number} 个',
     more: '显示更多',
     none: '暂无集群',
     noMatch: '没有匹配的集群',
@@ -144,6 +145,7 @@ export const settings: Translation<typeof source> = {
     inactive: '未启用',
     noClusters: '暂无集群数据',
     more: '显示更多',
+    clustersNoteAll: '共 {count, number} 个，统计于 <time></time>。指标和历史的大小为估算值。',
     clustersNote:
       '已显示 {shown, number} 个，共 {count, number} 个，统计于 <time></time>。指标和历史的大小为估算值。',
     deleteOf: '删除 {name} 的数据',

@@ -30,7 +30,7 @@ export const tree: Translation<typeof source> = {
   loadingMore: '已加载 {shown} / {total}',
   empty: '没有子节点',
   faultRetry: '重试',
-  tooLargeNote: '子节点列表超过 jute.maxbuffer，启动记录器后才能列出。',
+  tooLargeNote: '子节点列表超过 jute.maxbuffer，开启变更记录后才能列出。',
   unknownPastNote: '该时间点的状态未知',
   noAuthNote: '无权读取子节点',
   noNodeNote: '节点已不存在',

@@ -38,7 +38,7 @@ export const usage: Translation<typeof source> = {
     sparse: '<time></time> 的统计只保留了该子树中最大的几部分',
     cost: '统计需从服务器读取每个节点的 Stat，其他客户端的延迟升高时会自动降速。',
     costOf: '统计需从服务器读取约 {znodes, number} 个节点的 Stat，其他客户端的延迟升高时会自动降速。',
-    recorder: '启动记录器后只需几秒，也不会增加服务器负载。',
+    recorder: '开启变更记录后只需几秒，也不会增加服务器负载。',
     start: '统计子树',
     setUpRecorder: '配置记录器',
   },

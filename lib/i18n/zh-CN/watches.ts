@@ -64,7 +64,8 @@ export const watches: Translation<typeof source> = {
     failed: '失败',
   },
   stateNotes: {
-    behind: '变更过多，该监听来不及读取，{time} 之后的变更稍后才会列出。请忽略变更频繁的路径，或启动记录器。',
+    behind:
+      '变更过多，该监听来不及读取，{time} 之后的变更稍后才会列出。请忽略变更频繁的路径，或开启变更记录。',
     offline: '所有服务器均无响应。集群恢复后，监听会补上期间的变更。',
     recorder: '记录器未同步。同步完成后，监听会补上期间的变更。',
     denied: 'ACL 未授予控制台 READ 权限。请修改 ACL，或为集群添加认证信息。',
@@ -75,12 +76,12 @@ export const watches: Translation<typeof source> = {
   resumeWatch: '恢复监听',
   pastPause: '{path} 的监听在 {from} 至 {to} 期间未运行，可能遗漏变更。',
   limits: {
-    oldValues: '已超出上限（{size}），超出部分不保留旧值。请缩小监听的子树，或启动记录器。',
-    changes: '已超出上限（{size}），超出部分不通知变更。请缩小监听的子树，或启动记录器。',
+    oldValues: '已超出上限（{size}），超出部分不保留旧值。请缩小监听的子树，或开启变更记录。',
+    changes: '已超出上限（{size}），超出部分不通知变更。请缩小监听的子树，或开启变更记录。',
   },
   sharedLimits: {
-    oldValues: '已超出集群内所有监听共用的上限（{size}），部分旧值缺失。请移除部分监听，或启动记录器。',
-    changes: '已超出集群内所有监听共用的上限（{size}），部分变更缺失。请移除部分监听，或启动记录器。',
+    oldValues: '已超出集群内所有监听共用的上限（{size}），部分旧值缺失。请移除部分监听，或开启变更记录。',
+    changes: '已超出集群内所有监听共用的上限（{size}），部分变更缺失。请移除部分监听，或开启变更记录。',
   },
   unreadable: '受 ACL 限制，有 {count, number} 个节点及其子树无法监听。如需监听，请为集群添加认证信息。',
   targetFaults: {

@@ -60,7 +60,7 @@ export const access: Translation<typeof source> = {
   digest: [
     'digest',
     'digest 模式通过用户名和密码识别客户端，格式为 user:hash。',
-    'ACL 中保存的不是密码，而是用户名和密码的哈希，可在 ACL 标签页通过“用密码生成 digest”得到。',
+    'ACL 中保存的不是密码，而是用户名和密码的哈希，可在 ACL 标签页通过“添加”菜单中的“用户名和密码”生成。',
     '认证时，客户端以明文发送密码。如果网络可能被窃听，请使用 TLS。',
     '例如：在 `zkCli` 中执行 `addauth digest ops:secret` 后，当前会话就有了用户 ops 的权限。',
   ],

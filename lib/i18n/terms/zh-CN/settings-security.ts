@@ -11,7 +11,7 @@ export const access: SettingTexts['access'] = {
     enableEagerACLCheck: ['Follower 把写请求转给 Leader 之前，先自行检查 ACL。'],
     'DigestAuthenticationProvider.superDigest': [
       '配置超级用户，格式为 `super:` 加上用户名和密码的哈希。',
-      '超级用户可以执行所有操作，不受 ACL 限制。用户 super 的哈希可在 ACL 标签页通过“用密码生成 digest”得到。',
+      '超级用户可以执行所有操作，不受 ACL 限制。用户 super 的哈希可在 ACL 标签页通过“添加”菜单中的“用户名和密码”生成。',
       '例如：在 `zkCli` 中执行 `addauth digest super:secret`，即可成为超级用户。',
     ],
     'DigestAuthenticationProvider.digestAlg': [

@@ -45,6 +45,23 @@ export const soleChangeOf = ({ kind, items, job }: ChangeRow): ChangeRow | null 
     ? rowWhere('c.job = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1', job)
     : null;
 
+/** Counting reads every entry of a job, on each refresh of a list. */
+const countedItemsMax = 2_000;
+
+/** Describes the summary row of a finished undo of a deletion. Its `items` also count steps that restore no znode. */
+export function undoneDeletionOf(cluster: string, row: ChangeRow): ChangeRow['undoneDeletion'] {
+  const { kind, outcome, job, items, undoes } = row;
+  if (kind !== 'restore' || outcome !== 'done' || job === null || items === null || undoes === null)
+    return undefined;
+  const undone = journalRow(cluster, undoes);
+  if (undone?.kind !== 'deleteTree' && undone?.kind !== 'deleteChildren') return undefined;
+  if (items > countedItemsMax) return { znodes: null };
+  const select = journalDatabase().prepare<{ znodes: number }>(
+    `SELECT count(*) AS znodes FROM changes WHERE job = ? AND +kind = 'create' AND +outcome = 'done'`,
+  );
+  return { znodes: select.get(job)!.znodes };
+}
+
 /** The number of later entries of a znode that are searched for an undo. */
 const laterEntriesMax = 200;
 

@@ -8,6 +8,7 @@ import {
   journalRow,
   soleChangeOf,
   summaryOfJob,
+  undoneDeletionOf,
 } from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
@@ -27,8 +28,10 @@ export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
   const seen = undo && visibleChange(cluster, undo);
   const job = row.job !== null && row.items === null ? summaryOfJob(row.job) : null;
   const item = soleChangeOf(row);
+  const undoneDeletion = undoneDeletionOf(cluster, row);
   return {
     ...row,
+    ...(undoneDeletion !== undefined && { undoneDeletion }),
     ...(item !== null && { itemKind: item.kind }),
     ...(seen !== null && {
       undoneBy: seen.id,

@@ -47,7 +47,7 @@ async function previewOf(path: string, headers = sam): Promise<Omit<ChangePrevie
   return preview;
 }
 
-async function runJob(body: BodyOf<typeof jobs.POST>): Promise<void> {
+async function runJob(body: BodyOf<typeof jobs.POST>, confirm?: string): Promise<void> {
   const params = { id: (await callRoute(jobs.POST, 'POST', 'main', { body, headers: sam })).body.id };
   const reaches = (state: string) =>
     until(state, async () => {
@@ -55,7 +55,7 @@ async function runJob(body: BodyOf<typeof jobs.POST>): Promise<void> {
       return view.state === state || undefined;
     });
   await reaches('planned');
-  await callRoute(job.POST, 'POST', 'main', { params, body: {}, headers: sam });
+  await callRoute(job.POST, 'POST', 'main', { params, body: { confirm }, headers: sam });
   await reaches('done');
 }
 
@@ -129,6 +129,21 @@ test('a preview respects masks, ACLs and roles', async () => {
   expect(await previewOf('/ordersx', ann)).toBeUndefined();
   await writeOwn('blue', 0);
   expect(await previewOf('/own', ann)).toBeUndefined();
+});
+
+test('only the undo of a deletion counts the znodes that it restored', async () => {
+  const undoLast = async (): Promise<ChangeRow> => {
+    const [last] = await list({ by: 'console' });
+    await runJob({ kind: 'restore', job: last!.job! });
+    return (await list({ by: 'console' }))[0]!;
+  };
+  for (const path of ['/own/a', '/own/a/b', '/own/a/gone', '/own/a/c'])
+    await scene.client.create(path, null, openAcl, 'persistent');
+  await scene.client.delete('/own/a/gone', -1);
+  await runJob({ kind: 'deleteTree', paths: ['/own/a'] }, 'a');
+  expect(await undoLast()).toMatchObject({ kind: 'restore', undoneDeletion: { znodes: 3 } });
+  await runJob({ kind: 'change', change: { op: 'set', path: '/own', data: base64('new'), version: 0 } });
+  expect(await undoLast()).not.toHaveProperty('undoneDeletion');
 });
 
 test('a planned change of one znode shows its values like any other, unless they are masked', async () => {
