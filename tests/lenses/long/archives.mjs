@@ -10,11 +10,15 @@ import { cacheFolder } from '../../support/releases.mjs';
 // a release if Maven would omit it or choose too old a version.
 
 const logger = 'org.slf4j:slf4j-simple:1.7.36';
+const curator4 = ['org.apache.curator:curator-x-discovery:4.3.0'];
 /** @type {Record<string, string[]>} */
 export const releases = {
   kafka: ['org.apache.kafka:kafka_2.13:3.9.1', 'org.apache.kafka:kafka-tools:3.9.1'],
   curator: ['org.apache.curator:curator-x-discovery:5.9.0'],
   dubbo: ['org.apache.dubbo:dubbo:3.3.6', 'org.apache.curator:curator-x-discovery:5.9.0'],
+  'dubbo-2.7': ['org.apache.dubbo:dubbo:2.7.23', ...curator4],
+  'dubbo-2.7.7': ['org.apache.dubbo:dubbo:2.7.7', ...curator4],
+  'dubbo-3.0': ['org.apache.dubbo:dubbo:3.0.8', ...curator4],
   spring: [
     'org.springframework.cloud:spring-cloud-starter-zookeeper-discovery:4.3.0',
     'org.slf4j:slf4j-api:2.0.17',

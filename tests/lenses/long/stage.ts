@@ -109,14 +109,15 @@ export class Stage {
     return { cwd: this.dir, env: { CLASSPATH: `${this.dir}:${this.classPath}` } };
   }
 
-  /** Compiles a program from the `java` folder and returns its class name. */
-  async compile(name: string): Promise<string> {
+  /** Compiles a program from the `java` folder, with any further source files, and returns its class name. */
+  async compile(name: string, ...sources: string[]): Promise<string> {
     await this.run(
       'com.sun.tools.javac.Main',
       '-proc:none',
       '-d',
       '.',
       path.join(import.meta.dirname, 'java', `${name}.java`),
+      ...sources,
     );
     return `shop.${name}`;
   }

@@ -26,8 +26,15 @@ export function recordTree(system: System, health: Health, tree: Tree): void {
   if (process.env.RECORD_TREES === '1') writeFileSync(fileOf(system, health), linesOf(tree));
 }
 
-export function recordedTree(system: System, health: Health): Record<string, Planted & { data: Uint8Array }> {
-  const lines = readFileSync(fileOf(system, health), 'utf8').trimEnd().split('\n');
+type RecordedTree = Record<string, Planted & { data: Uint8Array }>;
+
+export function recordedTree(system: System, health: Health): RecordedTree {
+  return treeOf(readFileSync(fileOf(system, health), 'utf8'));
+}
+
+/** Parses the result of `linesOf`. */
+export function treeOf(text: string): RecordedTree {
+  const lines = text.trimEnd().split('\n');
   return Object.fromEntries(
     lines.map((line) => {
       const [at = '', mode, value = ''] = line.split('\t');
