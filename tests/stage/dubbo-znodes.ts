@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { instance as discovered, urlName, znode, type CompanyZnode } from '../support/company-data';
 import type { Application, DubboInterface, Instance } from './applications';
 
-/** The znodes that Dubbo writes. Those of 3.3 follow tests/support/lens-trees/recorded/dubbo-healthy.tsv. */
+/** The znodes that Dubbo writes. They follow the recordings of Dubbo in tests/support/lens-trees/recorded. */
 
 type UrlParameters = Readonly<Record<string, string | number | boolean>>;
 
@@ -36,9 +36,21 @@ function providerParameters(application: Application, one: DubboInterface, at: I
     generic: false,
     side: 'provider',
     ...(isOld(application)
-      ? { 'metadata-type': 'remote', 'service.name': `ServiceBean:/${one.name}:${one.version}` }
+      ? {
+          'metadata-type': 'remote',
+          'service.name': `ServiceBean:${one.group ?? ''}/${one.name}:${one.version}`,
+        }
       : { ...serialization, 'service-name-mapping': true }),
   };
+}
+
+/** Dubbo 3.3 has these in a provider's metadata, but omits them from its URL. */
+const onlyInMetadata = new Set(['anyhost', 'background', 'executor-management-mode', 'file-cache', 'pid']);
+
+function providerUrlParameters(application: Application, one: DubboInterface, at: Instance): UrlParameters {
+  const all = providerParameters(application, one, at);
+  if (isOld(application)) return all;
+  return Object.fromEntries(Object.entries(all).filter(([key]) => !onlyInMetadata.has(key)));
 }
 
 function consumerParameters(application: Application, one: DubboInterface, at: Instance): UrlParameters {
@@ -82,7 +94,7 @@ export function dubboEphemerals(application: Application, at: Instance): Company
   const { registration, provides, consumes } = application;
   const provider = (one: DubboInterface): CompanyZnode => {
     const base = `dubbo://${at.address}:${at.port}/${one.name}`;
-    const name = urlName(base, providerParameters(application, one, at));
+    const name = urlName(base, providerUrlParameters(application, one, at));
     return znode(`/dubbo/${one.name}/providers/${name}`, at.address, at.host);
   };
   const consumer = (one: DubboInterface): CompanyZnode => {
