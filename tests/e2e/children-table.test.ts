@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { companyZnodes, interfaceOf } from '../support/company-data';
@@ -160,6 +160,17 @@ test('values that are not short text say what they are, and open in the editor',
   await shows(page, 'password', 'masked');
   await cell(page, 'password').click();
   await page.getByRole('button', { name: /^Reveal/ }).waitFor();
+});
+
+test.each([1280, 900])('a long value ends before the figures at %i px', async (width) => {
+  await create({ '/wide/json': JSON.stringify({ note: 'long '.repeat(60) }, null, 2), '/wide/folder/a': '' });
+  const page = await open('/wide', { screen: { viewport: { width, height: 720 } } });
+  await cell(page, 'json').getByText('{ "note": "long').waitFor();
+  const edgesOf = (cells: Locator) =>
+    cells.evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().right)));
+  const heads = await edgesOf(table(page).getByRole('columnheader'));
+  expect(heads.length).toBeGreaterThan(2);
+  expect(await edgesOf(row(page, 'json').getByRole('gridcell'))).toEqual(heads);
 });
 
 test('values that need approval become one request, and a reader cannot edit', async () => {

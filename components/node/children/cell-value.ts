@@ -18,6 +18,21 @@ const inPlaceCharactersMax = 500;
 export const isShortLine = (text: string): boolean =>
   text.length <= inPlaceCharactersMax && isReadable(text) && !/[\n\r\uFEFF]/.test(text);
 
+function isJsonDocument(text: string): boolean {
+  try {
+    return typeof JSON.parse(text) === 'object';
+  } catch {
+    return false;
+  }
+}
+
+/** Returns a value on one line. Line breaks are marked, except in JSON, where they mean nothing. */
+export function previewLine(text: string): string {
+  if (!/[\r\n]/.test(text)) return text;
+  const trimmed = text.trim();
+  return isJsonDocument(trimmed) ? trimmed.replace(/[\r\n]\s*/g, ' ') : text.replace(/[\r\n]\s*/g, '↵');
+}
+
 /** Returns null for binary data. */
 function textOf(base64: string | null): string | null {
   const text = decodeText(fromBase64(base64 ?? ''));

@@ -26,7 +26,7 @@ import { OwnMovesContext } from '@/lib/queries/own-moves';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { isValueRecord } from '../value/value-record';
 import { cellValueOf } from './cell-value';
-import { nameClass, rowClass, wideValueClass, type Columns, type Figure } from './columns';
+import { nameClass, rowClass, type Columns, type Figure } from './columns';
 import { InstanceCells } from './instance-cells';
 import type { InstanceRow } from './instance-rows';
 import { DraftMark, ValueInput, ValueText, type CellExit } from './value-cell';
@@ -72,8 +72,6 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
         rowClass,
         phoneRowClass,
         'absolute top-0 left-0 w-full border-b border-line text-sm max-sm:content-center',
-        // Figures that do not fit beside the value wrap out of view.
-        columns.instances === undefined && 'sm:flex-wrap sm:content-start',
         'sm:overflow-clip',
         isDeleted ? 'bg-danger-soft' : isSelected ? 'bg-selected' : 'hover:bg-hover',
         props.isActive && '-outline-offset-2 outline-accent-text group-focus-visible/grid:outline-2',
@@ -165,7 +163,7 @@ function NameCell({ path, around, columns, row, instance, isDeleted, isProtected
   );
 }
 
-function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, onExit }: ChildRowProps) {
+function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowProps) {
   const t = useTranslations('node.children');
   const readable = useReadablePath();
   const errorLine = useErrorLine();
@@ -182,7 +180,6 @@ function ValueCell({ cluster, path, row, listed, columns, pending, isDeleted, on
       title={row?.fault ? errorLine(row.fault) : undefined}
       className={cx(
         'relative flex h-6 min-w-0 flex-1 cursor-text items-center gap-1 rounded-base px-1.5 max-sm:-ml-1.5',
-        !columns.keepsFigures && pending === undefined && wideValueClass,
         record !== null && 'bg-accent-soft',
       )}
     >

@@ -108,7 +108,7 @@ function useEditPlace(
   };
 }
 
-function useColumns(props: ChildrenTableProps, visible: readonly string[], keepsFigures: boolean): Columns {
+function useColumns(props: ChildrenTableProps, visible: readonly string[]): Columns {
   const { rows } = useRowStats();
   const [known, setKnown] = useState(noContents);
   // The first rows come with the names, so the table has its columns before it knows its height.
@@ -122,9 +122,9 @@ function useColumns(props: ChildrenTableProps, visible: readonly string[], keeps
   return useMemo(
     () =>
       instances === undefined
-        ? columnsOf(contents, isMeasured, keepsFigures)
-        : { hasValues: false, keepsFigures, figures: [], instances },
-    [contents, isMeasured, keepsFigures, instances],
+        ? columnsOf(contents, isMeasured)
+        : { hasValues: false, figures: [], instances },
+    [contents, isMeasured, instances],
   );
 }
 
@@ -165,7 +165,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     .map((name) => joinPath(path, name));
   const { rows } = useRowStats();
   const { pending } = useZnodeCommands();
-  const columns = useColumns(props, visible, sort !== null && sort.column !== 'name');
+  const columns = useColumns(props, visible);
   const values = useVisibleRows(
     cluster.id,
     visible,

@@ -8,8 +8,6 @@ export type Figure = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'versi
 
 export interface Columns {
   readonly hasValues: boolean;
-  /** Whether a long value must leave room for the figures, because the rows are sorted by one. */
-  readonly keepsFigures: boolean;
   /** The figures, with their classes. */
   readonly figures: readonly (readonly [Figure, string])[];
   /** Set if the children are shown as instances. It replaces all other columns. */
@@ -34,7 +32,7 @@ export function contentsWith(known: Contents, rows: readonly (RowStat | undefine
 }
 
 /** Once subtree sizes are measured, their columns replace value, version and time. */
-export function columnsOf(contents: Contents, isMeasured: boolean, keepsFigures: boolean): Columns {
+export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   const hasValues = contents.hasValues && !isMeasured;
   // The value needs the room on a phone and in a narrow pane.
   const besideValue = (hidden: string): string => (hasValues ? hidden : '');
@@ -42,14 +40,17 @@ export function columnsOf(contents: Contents, isMeasured: boolean, keepsFigures:
     ['znodes', isMeasured, 'sm:w-19'],
     ['bytes', isMeasured, 'sm:w-19'],
     ['added', isMeasured, 'w-21 max-sm:hidden'],
-    ['size', contents.hasValues, 'w-13 max-sm:hidden'],
+    ['size', contents.hasValues, `w-13 max-sm:hidden ${besideValue('@max-[560px]:hidden')}`],
     ['children', contents.hasChildren, 'sm:w-16'],
     ['version', !isMeasured, `w-14 max-sm:hidden ${besideValue('@max-[820px]:hidden')}`],
-    ['modified', !isMeasured, `sm:w-18 @min-[980px]:w-52 ${besideValue('max-sm:hidden')}`],
+    [
+      'modified',
+      !isMeasured,
+      `sm:w-18 @min-[980px]:w-52 ${besideValue('max-sm:hidden @max-[440px]:hidden')}`,
+    ],
   ];
   return {
     hasValues,
-    keepsFigures,
     figures: figures.flatMap(([figure, isShown, look]) => (isShown ? [[figure, look] as const] : [])),
   };
 }
@@ -59,7 +60,6 @@ export const nameClass = ({ hasValues, instances }: Columns): string =>
   hasValues || instances !== undefined
     ? 'min-w-0 sm:w-(--name-width) sm:max-w-1/2 sm:shrink-0'
     : 'min-w-0 flex-1';
-export const wideValueClass = 'sm:max-w-[calc(100%-min(var(--name-width),50%)-9px)] sm:flex-auto';
 
 const sampledNames = 500;
 /** Room for the mark of an ephemeral. */

@@ -13,7 +13,7 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { formatBytes } from '@/lib/base/format';
 import type { Drift } from '@/lib/data/editing/edit';
 import type { ValueRecord } from '../value/value-record';
-import { inPlaceText, recordWith, type CellValue } from './cell-value';
+import { inPlaceText, previewLine, recordWith, type CellValue } from './cell-value';
 
 /** More than the widest cell shows. */
 const shownCharactersMax = 300;
@@ -32,7 +32,7 @@ export function ValueText({ value, bytes }: { readonly value: CellValue; readonl
       </span>
     );
   const text = value.text.slice(0, listedValueBytesMax);
-  const line = text.replace(/(\r\n?|\n)\s*/g, '↵');
+  const line = previewLine(text);
   return (
     <span translate="no" title={text} className="truncate font-mono text-xs">
       <VisibleText text={line} to={Math.min(line.length, shownCharactersMax)} />
