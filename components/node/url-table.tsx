@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Time } from '@/components/ui/time';
 import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import { percentDecoded, type UrlName } from '@/lib/base/url-names';
+import { byImportance, percentDecoded, type UrlName } from '@/lib/base/url-names';
 
 /** The parts of a name that is a URL. Masks hide only values, so everyone who sees the name sees all of them. */
 export function UrlTable({ url }: { readonly url: UrlName }) {
@@ -26,7 +26,7 @@ export function UrlTable({ url }: { readonly url: UrlName }) {
               </span>
             </Row>
           ))}
-          {url.parameters.map(([name, value], index) => (
+          {byImportance(url.parameters).map(([name, value], index) => (
             <Row key={index} name={name} value={value} isParameter>
               <ParameterValue name={name} value={value} />
             </Row>

@@ -53,3 +53,37 @@ export function urlSummary({ address, resource, parameters }: UrlName): string {
     .filter((part) => part !== '')
     .join(' ');
 }
+
+/** The parameters that decide who gets a call come first, then those that people look for when a call fails. */
+const leadingKeys = [
+  'version',
+  'group',
+  'weight',
+  'dubbo.tag',
+  'application',
+  'enabled',
+  'disabled',
+  'rule',
+  'force',
+  'priority',
+  'timeout',
+  'retries',
+  'loadbalance',
+  'cluster',
+  'serialization',
+  'prefer.serialization',
+  'interface',
+  'methods',
+  'release',
+  'revision',
+  'timestamp',
+];
+
+/** Dubbo 2.6 prefixes a provider's defaults with `default.`. The other parameters keep their stored order. */
+export function byImportance(parameters: UrlName['parameters']): UrlName['parameters'] {
+  const placeOf = (key: string): number => {
+    const at = leadingKeys.indexOf(key.replace(/^default\./, ''));
+    return at < 0 ? leadingKeys.length : at;
+  };
+  return [...parameters].sort(([one], [other]) => placeOf(one) - placeOf(other));
+}
