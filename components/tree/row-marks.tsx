@@ -22,9 +22,10 @@ interface RowMarksProps {
   readonly row: RowStat | undefined;
   readonly isProtected: boolean;
   readonly hasLabel: boolean;
+  readonly hasPlaceholder: boolean;
 }
 
-export function RowMarks({ path, name, row, isProtected, hasLabel }: RowMarksProps) {
+export function RowMarks({ path, name, row, isProtected, hasLabel, hasPlaceholder }: RowMarksProps) {
   const t = useTranslations('tree');
   const { locale } = useDisplay();
   const stat = row?.stat ?? null;
@@ -54,7 +55,7 @@ export function RowMarks({ path, name, row, isProtected, hasLabel }: RowMarksPro
       {sequence !== null && (
         <RowMark icon={Hash} word={t('sequential')} hint={t('sequentialHint', { sequence })} quiet />
       )}
-      {stat !== null && stat.dataLength > 0 && !isLong && (
+      {stat !== null && stat.dataLength > 0 && !isLong && !hasPlaceholder && (
         <span className="tnum hidden text-right whitespace-nowrap @[250px]:inline" title={t('bytes')}>
           {formatBytes(stat.dataLength, locale)}
         </span>

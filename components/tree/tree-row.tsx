@@ -70,11 +70,15 @@ export interface NodeRowProps {
   readonly label: string | undefined;
   /** The result of `namesAround`. */
   readonly around: string;
+  /** The name with the package that its siblings show. */
+  readonly shortName: string | undefined;
   readonly stat: RowStat | undefined;
   readonly draft: DraftMarkKind | undefined;
   readonly match: string;
   readonly pending: PendingChange | undefined;
   readonly isProtected: boolean;
+  /** The value is only a folder's placeholder, so its size says nothing. */
+  readonly hasPlaceholder: boolean;
   readonly leaf: boolean;
   readonly loading: boolean;
   /** Whether the page shows this znode. */
@@ -131,6 +135,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
         <SiblingName
           name={row.name}
           around={around}
+          preferred={props.shortName}
           quiet={sequenceOf(row.name)?.length}
           match={props.match}
         />
@@ -152,6 +157,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
             name={row.name}
             row={stat}
             isProtected={props.isProtected}
+            hasPlaceholder={props.hasPlaceholder}
             hasLabel={label !== undefined}
           />
         )}

@@ -21,12 +21,14 @@ import { useZnodeClipboard } from '@/lib/queries/znode-clipboard';
 import type { DraftMarks } from './draft-marks';
 import { successorOf, type Marks } from './marks';
 import { RenameField } from './rename-field';
+import { shortNamesOf } from './short-packages';
 import { matchIn } from './tree-filter';
 import { namesAround, type Folder, type NodeRow, type TreeRow } from './tree-model';
 import { TreeNodeRow, TreeNoteRow, indent, rowHeightPx } from './tree-row';
 import { isOnZnode, useCursor } from './use-cursor';
 import { useDrag } from './use-drag';
 import { useMarks } from './use-marks';
+import { useNameColumns } from './use-name-columns';
 import { usePrefetch } from './use-prefetch';
 import { useReveal } from './use-reveal';
 import { indexOf, useTreeInput, type TreeHandlers } from './use-tree-input';
@@ -77,6 +79,7 @@ export function TreeView(props: TreeViewProps) {
   const range = virtualizer.range;
   useVisibleWatches(rows, range?.startIndex ?? 0, range?.endIndex ?? 0, stats, revision);
   useReveal(props, scroller, virtualizer.scrollToIndex);
+  const columnsAt = useNameColumns(scroller);
   const isLeaf = useCallback(
     (row: NodeRow) =>
       row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
@@ -124,6 +127,7 @@ export function TreeView(props: TreeViewProps) {
             cut={cut}
             target={drag.over ?? menuRow}
             isLeaf={isLeaf}
+            columnsAt={columnsAt}
           />
         </div>
         <RowRenamer rows={rows} folders={folders} tree={tree} />
@@ -185,11 +189,16 @@ interface RowsProps extends TreeViewProps {
   readonly cut: readonly string[];
   readonly target: string | null;
   readonly isLeaf: (row: NodeRow) => boolean;
+  readonly columnsAt: (level: number) => number;
 }
 
 function Rows({ base, items, stats, activeIndex, marks, cut, target, isLeaf, ...tree }: RowsProps) {
-  const { rows, folders, selected, labels, drafts, filter } = tree;
+  const { rows, folders, selected, labels, drafts, filter, columnsAt } = tree;
   const { pending } = useZnodeCommands();
+  const shortNameOf = useMemo(
+    () => shortNamesOf(rows, folders, filter, columnsAt),
+    [rows, folders, filter, columnsAt],
+  );
   return items.map((item) => {
     const row = rows[item.index];
     if (row === undefined) return null;
@@ -208,10 +217,12 @@ function Rows({ base, items, stats, activeIndex, marks, cut, target, isLeaf, ...
         label={labels[row.path]}
         draft={drafts.get(row.path)}
         around={namesAround(rows, item.index, folders)}
+        shortName={shortNameOf(row)}
         stat={stats.get(row.path)}
         match={matchIn(row.path, filter)}
         pending={pending[row.path]}
         isProtected={stats.isProtected(row.path)}
+        hasPlaceholder={stats.hasPlaceholder(row.path)}
         leaf={isLeaf(row)}
         loading={row.expanded && folder?.total === null && folder.fault === null}
         shown={row.path === selected}

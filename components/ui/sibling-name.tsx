@@ -29,6 +29,8 @@ export interface SiblingNameProps {
   readonly match?: string;
   /** A heading keeps as much of its package as fits. The rows of a list all lose the same parts. */
   readonly isAlone?: boolean;
+  /** The list's own short form of the name. It is shown if it fits, even where the whole name would. */
+  readonly preferred?: string | undefined;
 }
 
 /** Returns the matches that a text lacks, to be shown after it. */
@@ -52,7 +54,8 @@ function fitWithMatch(
 }
 
 /** A child's readable name, shortened so that it still differs from its neighbours. The stored name shows on hover. */
-export function SiblingName({ name, around, quiet = 0, match = '', isAlone = false }: SiblingNameProps) {
+export function SiblingName(props: SiblingNameProps) {
+  const { name, around, quiet = 0, match = '', isAlone = false, preferred } = props;
   const clock = clockOf(useDisplay().zone);
   const ref = useRef<HTMLSpanElement>(null);
   const own = useShownPath(name);
@@ -67,11 +70,22 @@ export function SiblingName({ name, around, quiet = 0, match = '', isAlone = fal
   const withMatch = (text: string): string => text + missingIn(text, matched);
   const whole = withMatch(distinct);
   const fits = useRoom(ref, whole);
-  const short = fits === null ? distinct : fitWithMatch(distinct, others, fits, matched, !isAlone);
+  const isPreferred = preferred !== undefined && distinct === name && fits?.(withMatch(preferred)) !== false;
+  const short = isPreferred
+    ? preferred
+    : fits === null
+      ? distinct
+      : fitWithMatch(distinct, others, fits, matched, !isAlone);
   const digits = quiet > 0 && short.endsWith(name.slice(-quiet)) ? quiet : 0;
   const loudTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
   return (
-    <FittedLine ref={ref} stored={name} whole={whole} isCut={fits !== null} isDecoded={distinct !== name}>
+    <FittedLine
+      ref={ref}
+      stored={name}
+      whole={whole}
+      isCut={fits !== null || short !== distinct}
+      isDecoded={distinct !== name}
+    >
       <NameParts text={withMatch(short)} loudTo={loudTo} matched={matched} />
     </FittedLine>
   );

@@ -9,7 +9,7 @@ let ruler: CanvasRenderingContext2D | null | undefined;
 /** Returns a text that is as wide as this one is shown. A space stands for the padding of a hidden character's code. */
 export const asWideAs = (text: string): string => visibleName(text) + ' '.repeat(hiddenParts(text).length);
 
-function widthOf(text: string, font: string): number {
+export function widthOf(text: string, font: string): number {
   ruler ??= document.createElement('canvas').getContext('2d');
   if (ruler === null) return 0;
   if (ruler.font !== font) ruler.font = font;

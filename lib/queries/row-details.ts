@@ -1,6 +1,7 @@
 import type { StatView } from '@/lib/api/common';
 import type { Instance } from '@/lib/api/instances';
 import type { ChildRow, ListedValue } from '@/lib/api/znodes';
+import { isPlaceholderValue } from '@/lib/base/folder-placeholder';
 
 /** Caches what comes with a row's Stat: its label, its instance and its short value. */
 
@@ -15,6 +16,8 @@ export interface RowDetail {
   readonly label: string | null;
   /** Why the value could not show whether it is an instance. */
   readonly unread: 'masked' | 'noAuth' | 'tooLarge' | 'unknown' | null;
+  /** The value means nothing if the znode is a folder. */
+  readonly isPlaceholder: boolean;
   readonly refreshes: number;
 }
 
@@ -58,7 +61,8 @@ export class RowDetails {
     const { stat, fault, node = null, instance = null, label = null } = row;
     if (label !== (this.details.get(path)?.label ?? null)) this.labelsByPath = null;
     const unread = node === null ? (fault?.code === 'NO_AUTH' ? 'noAuth' : 'unknown') : node.dataOmitted;
-    setBounded(this.details, path, { stat, instance, label, unread, refreshes }, detailsMax);
+    const isPlaceholder = node !== null && isPlaceholderValue(path, node.data, node.stat.dataLength);
+    setBounded(this.details, path, { stat, instance, label, unread, isPlaceholder, refreshes }, detailsMax);
     if (node !== null) this.putValue({ path, node, fault: null }, node.stat, refreshes);
   }
 

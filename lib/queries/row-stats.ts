@@ -1,6 +1,7 @@
 import type { AclEntry, StatView } from '@/lib/api/common';
 import { statsPageMax } from '@/lib/api/limits';
 import type { ChildRow, ChildSummary, NodeResponse } from '@/lib/api/znodes';
+import { isFolder } from '@/lib/base/folder-placeholder';
 import { Store } from '@/lib/base/store';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { api } from './api';
@@ -75,6 +76,13 @@ export class RowStats {
     const known = this.protectedAt.get(path);
     const stat = this.rows.get(path)?.stat ?? known;
     return known !== undefined && stat?.czxid === known.czxid && stat.aversion === known.aversion;
+  }
+
+  /** Whether the row is a folder whose value is only a placeholder. False if the value has changed since it was read. */
+  hasPlaceholder(path: string): boolean {
+    const [detail, stat] = [this.details.get(path), this.rows.get(path)?.stat];
+    if (detail?.isPlaceholder !== true || !stat) return false;
+    return detail.stat?.mzxid === stat.mzxid && isFolder(path, stat.numChildren);
   }
 
   /** Takes the ACL from a znode that was read for another purpose. */

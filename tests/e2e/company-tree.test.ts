@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { companyZnodes, gateways, interfaceOf } from '../support/company-data';
@@ -41,6 +41,32 @@ describe('names', () => {
     await expect.poll(services).toContain(query);
   });
 
+  test.each([390, 1100, 1280, 1500])(
+    'the classes of a package line up at %i px, also after scrolling',
+    async (width) => {
+      const page = await open(`${pagePaths.tree(cluster)}?open=/dubbo`, { viewport: { width, height: 720 } });
+      const forms = new Map<string, Set<string>>();
+      const rows = page.getByRole('treeitem').filter({ hasText: 'com.example.mall.' });
+      for (const top of [0, 600, 1_500, 0]) {
+        await page.getByRole('tree').evaluate((tree, y) => tree.parentElement!.scrollTo(0, y), top);
+        await rows.getByTitle(/child/).first().waitFor();
+        const names = await rows
+          .locator('bdi')
+          .evaluateAll((all) =>
+            all.map((name) =>
+              [name.parentElement!.firstChild!.textContent!, name.textContent].map((text) =>
+                text.replace(/[A-Z].*/, ''),
+              ),
+            ),
+          );
+        for (const [whole = '', drawn = ''] of names)
+          forms.set(whole, (forms.get(whole) ?? new Set<string>()).add(drawn));
+      }
+      expect(forms.size).toBeGreaterThan(1);
+      expect([...forms.values()].filter(({ size }) => size > 1)).toEqual([]);
+    },
+  );
+
   test.each([laptop, phone])(
     'the heading and the breadcrumbs keep it at $viewport.width px',
     async (screen) => {
@@ -65,6 +91,34 @@ describe('names', () => {
     await stage.company.client.create(path.replace('pid%3D', 'pid%3D9'), null, openAcl, 'ephemeral');
     await expect.poll(async () => new Set(await checksums()).size).toBe(2);
   });
+});
+
+test('a folder shows the size of a real value, but not of its creator’s address', async () => {
+  const values = {
+    '': '10.20.1.11',
+    '/providers': '10.20.1.11',
+    '/db.host': '10.20.1.11',
+    '/app': 'owner=anna',
+    '/app/a': '',
+  };
+  for (const [path, text] of Object.entries(values))
+    await stage.company.client.create(`/a-folder${path}`, Buffer.from(text), openAcl, 'persistent');
+  onTestFinished(async () => {
+    for (const path of Object.keys(values).reverse())
+      await stage.company.client.delete(`/a-folder${path}`, -1);
+  });
+  const page = await openTree('/a-folder/app');
+  for (const name of ['app', 'db.host']) await treeRow(page, name).getByText('10 B').waitFor();
+  await treeRow(page, 'a-folder').getByTitle('3 children').waitFor();
+  for (const name of ['a-folder', 'providers'])
+    expect(await treeRow(page, name).innerText()).not.toMatch(/\d\sB/);
+  await stage.company.client.setData('/a-folder', Buffer.from('owner=bert'), -1);
+  await treeRow(page, 'a-folder').getByText('10 B').waitFor();
+});
+
+test.each(['', '/'])('a cluster’s address that ends in %j opens its Overview', async (end) => {
+  const page = await open(`/c/${cluster}${end}`);
+  await page.waitForURL(({ pathname }) => pathname === pagePaths.overview(cluster));
 });
 
 test('an instance’s row has its whole address beside its id', async () => {

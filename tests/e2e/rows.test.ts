@@ -82,15 +82,13 @@ test('* expands a subtree, and reports its limit', async () => {
   await page.getByText('Only a part was expanded').first().waitFor();
 });
 
-test('a long value covers its size, unless the rows are sorted by it', async () => {
+test('a long value leaves its size in view', async () => {
   await create({ '/widths/long': 'x '.repeat(100), '/widths/short': 'x' });
   const page = await open('/widths');
   const size = childRow(page, 'long').getByText('200 B');
-  await expect.poll(() => isInView(size)).toBe(false);
+  await expect.poll(() => isInView(size)).toBe(true);
   expect(await isInView(childRow(page, 'short').getByText('1 B'))).toBe(true);
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Size', exact: true }).click();
-  await expect.poll(() => isInView(size)).toBe(true);
 });
 
 test('rows show a rename and a deletion until they fail', async () => {

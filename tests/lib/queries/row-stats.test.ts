@@ -16,7 +16,7 @@ const statOf = (zxid: number) =>
 
 function rowOf(name: string, zxid: number, details = true): ChildRow {
   const [stat, address] = [statOf(zxid), `host:${zxid}`];
-  const node = { stat, data: address, dataOmitted: null } as NodeResponse;
+  const node = { stat, data: btoa(address), dataOmitted: null } as NodeResponse;
   const instance = { kind: 'discovery', address, since: null, fields: {} } as const;
   return { name, stat, fault: null, system: false, ...(details && { node, instance, label: address }) };
 }
@@ -68,12 +68,12 @@ test('a row’s value is shown for its znode only while it is likely to be curre
   const rows = new RowStats('c', () => undefined);
   rows.accept(withPaths('/', [rowOf('a', 1), rowOf('b', 1)]), rows.mark());
   const known = (path: string, isWatched: boolean) => knownNode(rows, path, isWatched)?.data;
-  expect(known('/a', false)).toBe('host:1');
+  expect(known('/a', false)).toBe(btoa('host:1'));
   vi.advanceTimersByTime(60_000);
   rows.put('/b', statOf(2));
   expect([known('/a', false), known('/a', true), known('/b', true)]).toEqual([
     undefined,
-    'host:1',
+    btoa('host:1'),
     undefined,
   ]);
   rows.expire();
