@@ -1,7 +1,7 @@
 import type { StatView } from '@/lib/api/common';
 import type { Instance } from '@/lib/api/instances';
 import type { ChildRow, ListedValue } from '@/lib/api/znodes';
-import { isPlaceholderValue } from '@/lib/base/folder-placeholder';
+import { isPlaceholderValue } from './folder-placeholder';
 
 /** Caches what comes with a row's Stat: its label, its instance and its short value. */
 

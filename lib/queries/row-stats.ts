@@ -1,10 +1,10 @@
 import type { AclEntry, StatView } from '@/lib/api/common';
 import { statsPageMax } from '@/lib/api/limits';
 import type { ChildRow, ChildSummary, NodeResponse } from '@/lib/api/znodes';
-import { isFolder } from '@/lib/base/folder-placeholder';
 import { Store } from '@/lib/base/store';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { api } from './api';
+import { isFolder } from './folder-placeholder';
 import { RowDetails } from './row-details';
 import { nodeDiffers, noOlder } from './stat-compare';
 

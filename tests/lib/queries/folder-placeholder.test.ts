@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFolder, isPlaceholderValue } from '@/lib/base/folder-placeholder';
+import { isFolder, isPlaceholderValue } from '@/lib/queries/folder-placeholder';
 
 const service = '/dubbo/com.example.StockService';
 
