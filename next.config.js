@@ -12,8 +12,9 @@ const config = {
   output: 'standalone',
   basePath,
   env: { ZOODECK_BUILT_BASE_PATH: basePath },
-  // URLs from earlier versions, which users have in bookmarks and runbooks.
   redirects: async () => [
+    { source: '/c/:cluster', destination: '/c/:cluster/overview', permanent: false },
+    // URLs from earlier versions, which users have in bookmarks and runbooks.
     { source: '/settings', destination: '/settings/clusters', permanent: false },
     { source: '/c/:cluster/ensemble', destination: '/c/:cluster/members', permanent: false },
     { source: '/c/:cluster/live', destination: '/c/:cluster/watches', permanent: false },

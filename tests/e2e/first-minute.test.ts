@@ -249,6 +249,21 @@ test.each(['Start', 'Open tree'])(
   },
 );
 
+test('after Open tree, the form for another cluster stays hidden while the tree loads', async () => {
+  const own = await startMember('zoodeck', { port: 2181 });
+  cleanups.push(() => own.stop());
+  await page.goto((await start()).url);
+  const release = await holdRequests(page, ({ pathname }) => /^\/c\/.*\/tree$/.test(pathname));
+  await button('Open tree').click();
+  await page.getByRole('button', { name: /switch/i }).waitFor();
+  await page.getByRole('region', { name: /is running on this computer/ }).waitFor();
+  expect(await page.getByRole('textbox').count()).toBe(0);
+  release();
+  await row('zookeeper').waitFor();
+  await page.goBack();
+  await page.getByRole('textbox').first().waitFor();
+});
+
 test('members whose folder is in use, or whose file is the user’s own, do not move', async () => {
   const { url } = await start();
   await api(url, 'settings/bundled/stop', 'POST');

@@ -2,7 +2,6 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
-import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useIsStaying } from '@/components/ui/address';
 import { Button } from '@/components/ui/button';
@@ -12,10 +11,12 @@ import type { LocalEnsemble } from '@/lib/api/start';
 import { pagePaths } from '@/lib/queries/paths';
 import { preloadCluster, useClusterSave } from '@/lib/queries/settings';
 import { Addresses, OfferCard } from './offer-card';
+import { openingOffer } from './opening-offer';
 
 interface LocalEnsembleCardProps {
   readonly ensemble: LocalEnsemble;
   readonly isPrimary: boolean;
+  readonly isOpening: boolean;
   readonly onCheck: () => void;
 }
 
@@ -33,28 +34,28 @@ function useFacts({ product, version, roles, znodes }: LocalEnsemble): string {
 }
 
 /** Offers a server that answers on this machine. The click stores it as a cluster, and opens its tree. */
-export function LocalEnsembleCard({ ensemble, isPrimary, onCheck }: LocalEnsembleCardProps) {
+export function LocalEnsembleCard({ ensemble, isPrimary, isOpening, onCheck }: LocalEnsembleCardProps) {
   const t = useTranslations('connect.local');
   const [router, client] = [useRouter(), useQueryClient()];
   const isStaying = useIsStaying();
   const save = useClusterSave(null);
-  const [isLeaving, setLeaving] = useState(false);
   const facts = useFacts(ensemble);
   const { connect, isServing, roles } = ensemble;
   const open = async (): Promise<void> => {
     const label = `localhost:${/:(\d+)/.exec(connect)![1]}`;
+    openingOffer.set(ensemble);
     // The promise also settles if the first cluster has replaced the frame, and with it this component.
     const added = await save.mutateAsync({ connect, label }).catch(() => null);
-    if (added === null) return;
-    setLeaving(true);
+    if (added === null) return openingOffer.set(null);
     const isVisible = await preloadCluster(client, added.id);
     if (isStaying()) router.push(isVisible ? pagePaths.tree(added.id) : pagePaths.clusterSettings());
+    else openingOffer.set(null);
   };
   const action = isServing ? (
     <Button
       tone={isPrimary ? 'primary' : 'default'}
       autoFocus={isPrimary}
-      busy={save.isPending || isLeaving}
+      busy={isOpening}
       onClick={() => void open()}
     >
       {t('open')}
