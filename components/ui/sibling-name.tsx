@@ -29,7 +29,7 @@ export interface SiblingNameProps {
   readonly match?: string;
   /** A heading keeps as much of its package as fits. The rows of a list all lose the same parts. */
   readonly isAlone?: boolean;
-  /** The list's own short form of the name. It is shown if it fits, even where the whole name would. */
+  /** The list's own short form of the name. It is shown if it fits and has the match, even where the whole name would. */
   readonly preferred?: string | undefined;
 }
 
@@ -70,7 +70,11 @@ export function SiblingName(props: SiblingNameProps) {
   const withMatch = (text: string): string => text + missingIn(text, matched);
   const whole = withMatch(distinct);
   const fits = useRoom(ref, whole);
-  const isPreferred = preferred !== undefined && distinct === name && fits?.(withMatch(preferred)) !== false;
+  const isPreferred =
+    preferred !== undefined &&
+    distinct === name &&
+    missingIn(preferred, matched) === '' &&
+    fits?.(preferred) !== false;
   const short = isPreferred
     ? preferred
     : fits === null

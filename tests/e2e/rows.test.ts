@@ -42,6 +42,17 @@ test.each([laptop, phone])('the filter keeps its match in view at $viewport.widt
   }
 });
 
+test('a match that spans the package and the class is marked inside the name', async () => {
+  const page = await open();
+  await page.getByRole('searchbox', { name: 'Find a name or /path' }).fill('api.orderrefund');
+  const name = page.locator('[role=tree] bdi:has(mark)').first();
+  await name.waitFor();
+  for (let width = 1_200; width <= 1_400; width += 20) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(() => name.textContent()).toMatch(/\.api\.OrderRefundService$/);
+  }
+});
+
 test('a row is marked as protected until its ACL is opened', async () => {
   await create({ '/guarded/closed': '1', '/guarded/open': '2' });
   const owner = { ...openAcl[0]!, scheme: 'ip', id: '127.0.0.1' };

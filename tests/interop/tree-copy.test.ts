@@ -351,6 +351,15 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
       });
       expect(BigInt(view.zxid!)).toBeGreaterThanOrEqual(zxid);
     }
+    // The recorder skips the siblings that cannot match, and must not take the words for one text.
+    const body = { path: '/search/open', text: '2 1', places: ['name'], words: true } as const;
+    const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
+    const { source, results } = await until('the search for words ends', async () => {
+      const reply = await callRoute(oneSearch.GET, 'GET', of, { params: { id } });
+      return reply.body.state === 'running' ? undefined : reply.body;
+    });
+    expect(source).toBe('recorder');
+    expect(results.map(({ path }) => path).sort()).toEqual(['/search/open/12', '/search/open/21']);
   });
 
   test('bypasses a frozen recorder, and fails the scan if the recorder exits', async () => {
