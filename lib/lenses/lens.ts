@@ -35,6 +35,8 @@ export interface LensTools {
   readonly isConnected: (session: bigint) => boolean | null;
   /** Watches a large subtree, so that only its changes are read from then on. Call it before reading the subtree. */
   readonly follow: (path: string) => Promise<void>;
+  /** The possible roots of a system that the scans have found. */
+  readonly rootsOf: (system: System) => readonly string[];
   /** Yields to the event loop. Call it in long loops. */
   readonly yieldIfDue: () => Promise<void>;
 }

@@ -137,8 +137,8 @@ export class Reading {
   }
 }
 
-function toolsOf({ now, text, timeOfZxid, isConnected, follow, yieldIfDue }: LensTools): LensTools {
-  return { now, text, timeOfZxid, isConnected, follow, yieldIfDue };
+function toolsOf({ now, text, timeOfZxid, isConnected, follow, rootsOf, yieldIfDue }: LensTools): LensTools {
+  return { now, text, timeOfZxid, isConnected, follow, rootsOf, yieldIfDue };
 }
 
 function required<T>(answer: T | Unread): T {

@@ -1,5 +1,5 @@
 import { lenses } from '@/lib/lenses/all';
-import { findRoots } from '@/lib/lenses/find-roots';
+import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
 import type { Finding, Report, Znode } from '@/lib/lenses/lens';
 import { Reading, type LensSource } from '@/lib/lenses/reading';
 import { Unread } from '@/lib/lenses/unread';
@@ -52,6 +52,7 @@ export class TreeLook implements LensSource {
   readonly asked = new Set<string>();
   readonly valuesAsked = new Set<string>();
   readonly followed: string[] = [];
+  roots: readonly LensRoot[] = [];
   /** Sessions without a connection; all others have one. */
   gone: readonly bigint[] = [];
   private readonly kept = new Map<string, Kept>();
@@ -142,6 +143,8 @@ export class TreeLook implements LensSource {
   timeOfZxid = (zxid: bigint): number | null => this.moments.of(zxid, this.now);
   isConnected = (session: bigint): boolean | null => !this.gone.includes(session);
   follow = async (path: string): Promise<void> => void this.followed.push(path);
+  rootsOf = (system: string): string[] =>
+    this.roots.flatMap(({ lens, path }) => (lens.system === system ? path : []));
   yieldIfDue = async (): Promise<void> => undefined;
 }
 
@@ -154,6 +157,7 @@ export interface Seen extends ReadReport {
 export async function seenIn(tree: Tree | TreeLook): Promise<Seen[]> {
   const look = tree instanceof TreeLook ? tree : new TreeLook(tree);
   const { roots } = await findRoots(look, lenses);
+  look.roots = roots;
   const seen: Seen[] = [];
   for (const { lens, path } of roots) {
     const report = await readReport(lens, new Reading(look), path);

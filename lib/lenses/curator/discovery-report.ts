@@ -113,12 +113,14 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
     total: instances.length,
     rows: instances
       .slice(0, 200)
-      .map(({ service, path, address, isOff, since, session }): Cell[] => [
+      .map(({ service, path, address, isOff, lacksRevision, since, session }): Cell[] => [
         { text: service, path },
         { text: address, session },
         isOff
           ? { text: say('out of service', '已下线'), tone: 'warn' }
-          : { text: say('in service', '服务中'), tone: 'good' },
+          : lacksRevision
+            ? { text: say('no revision: consumers skip it', '缺少 revision，消费者会忽略'), tone: 'note' }
+            : { text: say('in service', '服务中'), tone: 'good' },
         { text: '', at: since },
       ]),
   };
@@ -167,8 +169,9 @@ export async function discoveryReport(
   flavour: Flavour,
   wasSeen: boolean,
   before: Memory,
+  isService: (name: string) => boolean = () => true,
 ): Promise<Report | null> {
-  const { instances: all, empty, names, unread, firstUnread } = await readServices(reader, root);
+  const { instances: all, empty, names, unread, firstUnread } = await readServices(reader, root, isService);
   // Only a value shows the flavour. Without any, Curator's lens reports the root as unread.
   if (all.length === 0 && firstUnread !== undefined && flavour === 'curator')
     await reader.znodes([firstUnread]);

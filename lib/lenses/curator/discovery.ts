@@ -57,6 +57,16 @@ function addressOf(fields: Fields): string {
   return hostWithPort(textOf(fields['address']) ?? '', port);
 }
 
+/** An application that exports no service has the revision `0`. */
+export function dubboMetadataOf(fields: Fields): { readonly revision: string; readonly endpoints: string } {
+  const metadata = metadataOf(fields);
+  const revision = textOf(metadata['dubbo.metadata.revision']) ?? '';
+  return { revision: revision === '0' ? '' : revision, endpoints: textOf(metadata['dubbo.endpoints']) ?? '' };
+}
+
+const lacksRevision = (fields: Fields): boolean =>
+  flavourOf(fields['payload']) === 'dubbo' && dubboMetadataOf(fields).revision === '';
+
 /** Only Spring Cloud writes a status. */
 const statusOf = (fields: Fields): string | null =>
   fields['enabled'] === false ? 'disabled' : textOf(metadataOf(fields)['instance_status']);
@@ -67,7 +77,7 @@ export function discoveredInstanceOf(path: string, fields: Fields): RegisteredIn
   return registeredInstance('discovery', address, numberOf(fields['registrationTimeUTC']), {
     id: nodeName(path) === address ? null : nodeName(path),
     sslPort: textOf(fields['sslPort']),
-    status: statusOf(fields),
+    status: statusOf(fields) ?? (lacksRevision(fields) ? 'no revision' : null),
     zone: textOf(metadata['zone']),
     version: textOf(metadata['version']),
     weight: textOf(metadata['weight']),
@@ -82,6 +92,8 @@ export interface Instance {
   readonly host: string;
   /** Whether clients skip this instance. */
   readonly isOff: boolean;
+  /** Dubbo's consumers skip it. That is normal for an application that only consumes. */
+  readonly lacksRevision: boolean;
   /** Curator registers it with an ephemeral znode. Static and permanent instances are persistent by design. */
   readonly isDynamic: boolean;
   readonly since: number;
@@ -96,6 +108,7 @@ export function instanceOf({ path, stat }: Znode, fields: Fields): Instance | nu
     path,
     flavour: flavourOf(fields['payload']),
     isOff: (statusOf(fields) ?? 'UP') !== 'UP',
+    lacksRevision: lacksRevision(fields),
     isDynamic: (textOf(fields['serviceType']) ?? 'DYNAMIC').startsWith('DYNAMIC'),
     host: textOf(fields['address']) ?? '',
     address: addressOf(fields),

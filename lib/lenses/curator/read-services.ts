@@ -63,8 +63,12 @@ async function readAll(reader: LensReader, root: string, names: readonly string[
 const hasOtherData = ({ ids, instances }: Service): boolean =>
   ids.length > 0 && instances.length === 0 && !looksLikeInstances(ids);
 
-export async function readServices(reader: LensReader, root: string): Promise<Services> {
-  const names = await reader.someChildren(root);
+export async function readServices(
+  reader: LensReader,
+  root: string,
+  isService: (name: string) => boolean,
+): Promise<Services> {
+  const names = (await reader.someChildren(root)).filter(isService);
   const services = await readAll(reader, root, names);
   const own = services.filter((service) => !hasOtherData(service));
   for (const path of own.flatMap(({ damaged }) => damaged)) reader.noteDamaged(path);

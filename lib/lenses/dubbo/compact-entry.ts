@@ -14,7 +14,10 @@ const keptNames = [
   'timestamp',
   'rule',
   'force',
-].flatMap((name) => [name, `default.${name}`]);
+  'classifier',
+]
+  .flatMap((name) => [name, `default.${name}`])
+  .concat('release', 'dubbo', 'provided-by');
 
 /** Most values repeat. Random ones, such as timestamps, must not fill the memory. */
 const knownTexts = new LRUCache<string, string>({

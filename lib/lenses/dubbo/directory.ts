@@ -32,6 +32,8 @@ export interface Directory {
   readonly interfaces: readonly InterfaceSummary[];
   readonly providers: readonly Registered[];
   readonly consumers: readonly Registered[];
+  /** Where the instances of its applications are registered. */
+  readonly instanceFolders: readonly string[];
   /** An unread znode among these marks the lists as incomplete. */
   readonly from: Sources;
 }

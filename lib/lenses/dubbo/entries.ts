@@ -19,7 +19,7 @@ export function decoded(name: string): string {
 
 /** Parses a name such as `dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.shop.Stock%3Fversion%3D1`. */
 export function entryOf(parent: string, name: string): Entry | null {
-  const match = /^([\w+.-]+):\/\/([^/?]*)[^?]*(?:\?(.*))?$/s.exec(decoded(name));
+  const match = /^([\w+.,*-]+):\/\/([^/?]*)[^?]*(?:\?(.*))?$/s.exec(decoded(name));
   if (match === null) return null;
   return {
     path: joinPath(parent, name),
@@ -35,33 +35,3 @@ export const parameterOf = ({ parameters }: Entry, name: string): string =>
 
 export const isEnabled = (entry: Entry): boolean =>
   parameterOf(entry, 'enabled') !== 'false' && parameterOf(entry, 'disabled') !== 'true';
-
-/** One port can serve further protocols. */
-const protocolsOf = (provider: Entry): string[] =>
-  [provider.protocol, ...parameterOf(provider, 'ext.protocol').split(',')].filter((name) => name !== '');
-
-/** As in UrlUtils.isMatch and RegistryDirectory.toInvokers. A consumer can list several groups and protocols. */
-export function serves(provider: Entry, consumer: Entry): boolean {
-  const accepts = (name: string, value: string): boolean => {
-    const wanted = parameterOf(consumer, name);
-    return wanted === '*' || wanted.split(',').some((one) => one.trim() === value);
-  };
-  return (
-    isEnabled(provider) &&
-    accepts('version', parameterOf(provider, 'version')) &&
-    accepts('group', parameterOf(provider, 'group')) &&
-    (parameterOf(consumer, 'protocol') === '' ||
-      protocolsOf(provider).some((one) => accepts('protocol', one)))
-  );
-}
-
-/** In the form of the URL, which needs no translation: `version=1.0 group=eu`. */
-export function variantOf(entry: Entry, withProtocol: boolean): string {
-  const protocol = entry.protocol === 'consumer' ? parameterOf(entry, 'protocol') : protocolsOf(entry).join();
-  return [
-    `version=${parameterOf(entry, 'version') || '""'}`,
-    `group=${parameterOf(entry, 'group') || '""'}`,
-    ...(withProtocol ? [`protocol=${protocol}`] : []),
-    ...(isEnabled(entry) ? [] : ['enabled=false']),
-  ].join(' ');
-}

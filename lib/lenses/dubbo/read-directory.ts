@@ -1,9 +1,9 @@
 import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
-import type { Instance, Instances } from './applications';
+import type { Instance } from './applications';
 import type { Directory, InterfaceSummary, Registered } from './directory';
 import { isEnabled, parameterOf, type Entry } from './entries';
-import { isUnserved, type Interface } from './providers';
+import { isUnserved, type Interface } from './read-interface';
 
 /** Each instance of an application counts once for each of its interfaces, so a small tree can have very many. */
 const registeredMax = 200_000;
@@ -47,8 +47,8 @@ function rowOf(name: string, entry: Entry, isProvider: boolean): Registered {
   };
 }
 
-const fromInstance = (name: string, { application, address, parent }: Instance): Registered => ({
-  path: joinPath(parent, address),
+const fromInstance = (name: string, { application, address, path }: Instance): Registered => ({
+  path,
   interface: name,
   application,
   host: hostOf(address, true),
@@ -76,12 +76,10 @@ const isRegistration = (root: string, path: string): boolean =>
   !['routers', 'configurators'].includes(nodeName(path)) &&
   (path === '/' || nodeName(parentPath(path)) !== 'providers');
 
-/** `mapped` has the interfaces without a znode of their own. */
 export async function directoryOf(
   reader: LensReader,
   root: string,
   interfaces: readonly Interface[],
-  mapped: readonly (Instances & { readonly name: string })[],
 ): Promise<Directory> {
   const providers: Registered[] = [];
   const consumers: Registered[] = [];
@@ -90,7 +88,7 @@ export async function directoryOf(
     summaries.push(summaryOf(one));
     await reader.yieldIfDue();
   }
-  for (const one of [...interfaces, ...mapped.map((own) => ({ ...own, providers: [], consumers: [] }))]) {
+  for (const one of interfaces) {
     if (providers.length + consumers.length >= registeredMax) {
       reader.noteSkipped(root);
       break;
@@ -100,6 +98,17 @@ export async function directoryOf(
     for (const entry of one.consumers) consumers.push(fromUrl(one.name, entry, false));
     await reader.yieldIfDue();
   }
-  summaries.sort((left, right) => +right.isUnserved - +left.isUnserved);
-  return { interfaces: summaries, providers, consumers, from: (path) => isRegistration(root, path) };
+  summaries.sort((left, right) => +right.isUnserved - +left.isUnserved || (left.name < right.name ? -1 : 1));
+  const folders = new Set(
+    interfaces.flatMap(({ candidates }) =>
+      candidates.filter((one) => !one.isForeign).map(({ instance }) => instance.folder),
+    ),
+  );
+  return {
+    interfaces: summaries,
+    providers,
+    consumers,
+    instanceFolders: [...folders],
+    from: (path) => isRegistration(root, path),
+  };
 }

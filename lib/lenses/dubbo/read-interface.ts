@@ -1,14 +1,52 @@
+import { verdictStates } from '@/lib/base/dubbo-verdicts';
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readListing } from '../listing';
-import { noInstances, readInstances, type Instances } from './applications';
+import type { Applications, Instance } from './applications';
 import { compact } from './compact-entry';
-import { decoded, entryOf, serves, variantOf, type Entry } from './entries';
-import type { Interface } from './providers';
+import { decoded, entryOf, parameterOf, type Entry } from './entries';
+import { listIn, referenceOf, type Reference } from './matching';
+import { readSupply } from './supply';
+import { hasRevision, judge, offersOf, type Market, type Verdict } from './verdict';
 
 /** Reads the providers, consumers and rules of one interface. */
 
 export const categories = ['providers', 'consumers', 'configurators', 'routers'] as const;
+
+/** The consumers that ask for the same. */
+export interface Demand {
+  readonly reference: Reference;
+  readonly consumers: readonly Entry[];
+  readonly verdict: Verdict;
+}
+
+export interface Interface extends Market {
+  /** Its znode, or else its mapping. */
+  readonly path: string;
+  readonly isMappedOnly: boolean;
+  /** The subtrees that show whether it has a provider. */
+  readonly sources: readonly string[];
+  /** Where the instances of its applications were looked for. */
+  readonly applicationPaths: readonly string[];
+  readonly consumers: readonly Entry[];
+  readonly overrides: readonly Entry[];
+  /** Leaves out those that a provider in `providers` serves. */
+  readonly demands: readonly Demand[];
+  /** The addresses of the providers, whether they are registered by interface or by application. */
+  readonly addresses: readonly string[];
+  /** The providers that are registered only by application. */
+  readonly instances: readonly Instance[];
+  /** One of its counts may be too low. */
+  readonly isPartial: boolean;
+  readonly providerCount: number;
+  readonly consumerCount: number;
+}
+
+export const isUnmet = ({ verdict }: Demand): boolean => verdictStates[verdict.reason] === 'unserved';
+/** A rule that blocks calls is a finding of its own. */
+export const isUnserved = ({ demands }: Interface): boolean =>
+  demands.some((one) => isUnmet(one) && one.verdict.reason !== 'route');
 
 /** The reader returns the same array until a list changes, so each round parses only the changed ones. */
 const parsed = new WeakMap<readonly string[], { readonly parent: string; readonly entries: Entry[] }>();
@@ -20,12 +58,6 @@ function entriesOf(parent: string, names: readonly string[]): Entry[] {
   const entries = names.flatMap((name) => entryOf(parent, name) ?? []).map(compact);
   parsed.set(names, { parent, entries });
   return entries;
-}
-
-/** Hundreds of providers and consumers have only a few variants, so each variant is compared once. */
-function unmatchedOf(providers: readonly Entry[], consumers: readonly Entry[]): Entry[] {
-  const offers = [...new Map(providers.map((one) => [variantOf(one, true), one])).values()];
-  return consumers.filter((consumer) => !offers.some((provider) => serves(provider, consumer)));
 }
 
 interface Category {
@@ -43,51 +75,73 @@ async function readCategory(reader: LensReader, parent: string): Promise<Categor
   return { count: names.length, entries: entriesOf(parent, names), isWhole: isAll };
 }
 
-/** A team's role rarely covers the instances, but the team must learn that there are none. It learns nothing else of them. */
-async function visibleInstances(reader: LensReader, root: string, name: string): Promise<Instances> {
-  const whole = reader.withoutRole();
-  const all = await readInstances(whole, root, name);
-  return whole === reader || all.instances.length === 0 ? all : readInstances(reader, root, name);
+/** Hundreds of consumers have only a few references, so each reference is judged once. */
+function demandsOf(consumers: readonly Entry[], market: Market): Demand[] {
+  const same = groupBy(consumers, (one) => Object.values(referenceOf(one)).join('\n'));
+  return [...same.values()].flatMap((own) => {
+    const reference = referenceOf(own[0]!);
+    const verdict = judge(reference, market);
+    return verdict.reason === 'byInterface' ? [] : [{ reference, consumers: own, verdict }];
+  });
 }
 
-/** Returns null for a znode that is not an interface. */
+export interface InterfaceOptions {
+  /** Only `mapping` is known to name it. */
+  readonly isMappedOnly?: boolean;
+  /** A user asks for it, so it is read even if the registry has nothing of it. */
+  readonly isAsked?: boolean;
+}
+
+/** `encoded` is the name of its znode. Returns null for a znode that is not an interface. */
 export async function readInterface(
-  reader: LensReader,
-  root: string,
+  applications: Applications,
   encoded: string,
+  { isMappedOnly = false, isAsked = false }: InterfaceOptions = {},
 ): Promise<Interface | null> {
+  const { reader, root } = applications;
   const path = joinPath(root, encoded);
   const name = decoded(encoded);
-  const own = await reader.withoutRole().children(path);
-  if (!own.includes('providers') && !own.includes('consumers')) return null;
+  const own = isMappedOnly ? [] : await reader.withoutRole().children(path);
+  if (!own.includes('providers') && !own.includes('consumers') && !isMappedOnly && !isAsked) return null;
   const [providers = noCategory, consumers = noCategory, overrides = noCategory, routers = noCategory] =
     await Promise.all(
       categories.map(async (one) =>
         own.includes(one) ? readCategory(reader, joinPath(path, one)) : noCategory,
       ),
     );
-  const { count: direct, entries } = providers;
-  const unmatched = direct > 0 && entries.length === direct ? unmatchedOf(entries, consumers.entries) : [];
-  const mapped =
-    direct > 0 && unmatched.length === 0 ? noInstances : await visibleInstances(reader, root, name);
-  const listed = new Set(entries.map(({ address }) => address));
-  // The znodes do not show the versions of an instance that is registered only by application.
-  const others = mapped.instances.filter(({ address }) => !listed.has(address));
-  const areProvidersRead = providers.isWhole && !mapped.isPartial;
-  return {
+  const mapping = joinPath(root, `mapping/${name}`);
+  const { candidates, sources, isPartial } = await readSupply(applications, {
     name,
-    path,
-    sources: [path, ...mapped.sources],
-    providers: entries,
+    encoded,
+    providers: providers.entries,
+    named: [...new Set(consumers.entries.map((one) => parameterOf(one, 'provided-by')))].flatMap(listIn),
+    isWanted: isAsked || consumers.count > 0,
+  });
+  const market: Market = {
+    name,
+    providers: providers.entries,
+    candidates,
+    routers: routers.entries,
+    isRead: providers.isWhole && providers.entries.length === providers.count && !isPartial,
+  };
+  const instances = candidates
+    .filter(
+      (one) => one.twins.length === 0 && !one.isForeign && hasRevision(one) && offersOf(one, name).length > 0,
+    )
+    .map(({ instance }) => instance);
+  return {
+    ...market,
+    path: isMappedOnly ? mapping : path,
+    isMappedOnly,
+    sources: [path, mapping, ...sources],
+    applicationPaths: sources,
     consumers: consumers.entries,
     overrides: overrides.entries,
-    routers: routers.entries,
-    unmatched: areProvidersRead && others.length === 0 ? unmatched : [],
-    addresses: [...listed, ...others.map(({ address }) => address)],
-    instances: others,
-    areProvidersRead,
-    isPartial: !areProvidersRead || !consumers.isWhole || !overrides.isWhole,
-    providerCount: direct + others.length,
+    demands: demandsOf(consumers.entries, market),
+    addresses: [...new Set([...providers.entries, ...instances].map(({ address }) => address))],
+    instances,
+    isPartial: !providers.isWhole || isPartial || !consumers.isWhole || !overrides.isWhole,
+    providerCount: providers.count + instances.length,
     consumerCount: consumers.count,
   };
 }

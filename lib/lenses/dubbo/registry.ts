@@ -1,51 +1,21 @@
 import { dubboFolders } from '@/lib/base/registry-filter';
-import { nodeName, parentPath } from '@/lib/protocol/path';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
-import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { say, type Cell, type LensReader, type Report } from '../lens';
 import { readEach } from '../lists';
-import { createdAt } from '../values';
-import { readMappedOnly, servicesOf } from './applications';
+import { atLeast, figure, shorten } from '../phrases';
+import { Applications, servicesOf } from './applications';
 import type { Directory } from './directory';
-import type { Entry } from './entries';
-import { isUnserved, registrationFindings, unservedFindings, type Interface } from './providers';
+import { registrationFindings } from './providers';
 import { directoryOf } from './read-directory';
-import { readInterface } from './read-interface';
-import { routeFindings, ruleFindings } from './rules';
-import { atLeast, listSome, figure, shorten } from '../phrases';
+import { isUnserved, readInterface, type Interface } from './read-interface';
+import { overrideFindings, ruleFindings } from './rules';
+import { unservedFindings } from './unserved';
 
-/** Dubbo's registry by interface (ZookeeperRegistry.java). The data is in the znode names, which are encoded URLs. */
+/** A Dubbo registry: the interfaces with a znode of their own (ZookeeperRegistry.java), and those that only `mapping` names. */
 
 /** From this size on, a watch reports the changes, so the registry is not read in each round. */
 const watchThreshold = { interfaces: 50, providers: 300 };
-
-const isDisabled = ({ protocol, parameters }: Entry): boolean =>
-  protocol === 'override' &&
-  parameters.get('enabled') !== 'false' &&
-  (parameters.get('disabled') === 'true' || parameters.get('weight') === '0');
-
-async function overridden(reader: LensReader, interfaces: readonly Interface[]): Promise<Finding[]> {
-  const rules = interfaces.flatMap(({ name, overrides }) => overrides.map((rule) => ({ name, rule })));
-  const found = rules.filter(({ rule }) => isDisabled(rule));
-  const [first] = found;
-  if (first === undefined) return [];
-  const [stat = null] = await reader.someStats([first.rule.path]);
-  const names = listSome([...new Set(found.map(({ name }) => name))]);
-  return [
-    {
-      kind: 'override',
-      tone: 'warn',
-      is: say(`A rule disables providers of ${names.en}`, `有规则禁用了 ${names.zh} 的提供者`),
-      next: say(
-        'If it was only for maintenance, remove the rule in Dubbo Admin, or delete its znode.',
-        '如果只是维护时临时禁用，请在 Dubbo Admin 中删除规则，或删除规则节点。',
-      ),
-      since: stat === null ? null : createdAt(stat),
-      command: null,
-      path: first.rule.path,
-      from: found.map(({ rule }) => rule.path),
-    },
-  ];
-}
 
 function interfaceTable({ interfaces, from }: Directory): Report['tables'][number] {
   return {
@@ -73,21 +43,29 @@ function interfaceTable({ interfaces, from }: Directory): Report['tables'][numbe
   };
 }
 
-/** An unread list may have URLs. */
-const isRegistered = ({ providers, consumers, isPartial }: Interface): boolean =>
-  isPartial || providers.length + consumers.length > 0;
+/** An unread list may have URLs. An unread mapping says nothing, because other programs have such a folder too. */
+const isRegistered = ({ providers, instances, consumers, isPartial, isMappedOnly }: Interface): boolean =>
+  (isPartial && !isMappedOnly) || providers.length + instances.length + consumers.length > 0;
 
 async function readInterfaces(reader: LensReader, root: string): Promise<Interface[]> {
-  const names = (await reader.someChildren(root)).filter((name) => !dubboFolders.includes(name));
-  const read = (part: readonly string[]) =>
-    readEach(reader, part, (name) => readInterface(reader, root, name));
+  const applications = new Applications(reader, root);
   const follow = async (): Promise<void> => {
     await reader.follow(root);
     if (root !== '/') await reader.follow(servicesOf(root));
   };
-  const first = await read(names.slice(0, watchThreshold.interfaces));
-  if (first.length > 0 && names.length > watchThreshold.interfaces) await follow();
-  const interfaces = [...first, ...(await read(names.slice(watchThreshold.interfaces)))];
+  const readAll = async (names: readonly string[], isMappedOnly: boolean): Promise<Interface[]> => {
+    const read = (part: readonly string[]) =>
+      readEach(reader, part, (name) => readInterface(applications, name, { isMappedOnly }));
+    const first = await read(names.slice(0, watchThreshold.interfaces));
+    const isLikely = isMappedOnly ? first.some(isRegistered) : first.length > 0;
+    if (isLikely && names.length > watchThreshold.interfaces) await follow();
+    return [...first, ...(await read(names.slice(watchThreshold.interfaces)))];
+  };
+  const names = (await reader.someChildren(root)).filter((name) => !dubboFolders.includes(name));
+  const own = await readAll(names, false);
+  const known = new Set(own.map(({ name }) => name));
+  const mapped = (await reader.someChildren(joinPath(root, 'mapping'))).filter((name) => !known.has(name));
+  const interfaces = [...own, ...(await readAll(mapped.map(encodeURIComponent), true))];
   const providers = interfaces.reduce((sum, one) => sum + one.providers.length, 0);
   if (providers >= watchThreshold.providers) await follow();
   return interfaces;
@@ -102,12 +80,16 @@ async function namesOf(reader: LensReader, interfaces: readonly Interface[]): Pr
   return names;
 }
 
-export async function registryReport(reader: LensReader, root: string): Promise<Report | null> {
+export async function registryReport(
+  reader: LensReader,
+  root: string,
+  wasSeen: boolean,
+): Promise<Report | null> {
   const interfaces = await readInterfaces(reader, root);
-  if (!interfaces.some(isRegistered)) return null;
+  if (!interfaces.some(isRegistered) && !(wasSeen && interfaces.some(({ isMappedOnly }) => isMappedOnly)))
+    return null;
   const providers = new Set(interfaces.flatMap((one) => one.addresses));
-  const mapped = await readMappedOnly(reader, root, new Set(interfaces.map(({ name }) => name)));
-  const directory = await directoryOf(reader, root, interfaces, mapped);
+  const directory = await directoryOf(reader, root, interfaces);
   const { from } = directory;
   return {
     title: root,
@@ -119,7 +101,9 @@ export async function registryReport(reader: LensReader, root: string): Promise<
         value: figure(interfaces.length),
         path: root,
         from: (path) =>
-          path === root || (parentPath(path) === root && !dubboFolders.includes(nodeName(path))),
+          path === root ||
+          path === joinPath(root, 'mapping') ||
+          (parentPath(path) === root && !dubboFolders.includes(nodeName(path))),
       },
       {
         name: 'providers',
@@ -136,8 +120,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
     ],
     findings: [
       ...unservedFindings(interfaces),
-      ...routeFindings(interfaces),
-      ...(await overridden(reader, interfaces)),
+      ...(await overrideFindings(reader, interfaces)),
       ...(await ruleFindings(reader, root)),
       ...(await registrationFindings(reader, interfaces)),
     ],

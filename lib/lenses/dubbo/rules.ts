@@ -1,18 +1,19 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { readEach } from '../lists';
-import { changedAt, utf8Text } from '../values';
+import { changedAt, createdAt, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
-import { firstFindings } from '../references';
-import { decoded, isEnabled, parameterOf, type Entry } from './entries';
-import type { Interface } from './providers';
+import type { Entry } from './entries';
+import type { Interface } from './read-interface';
 
-/** Rules of the configuration centre (TreePathDynamicConfiguration.java): `config/<group>/<application>.configurators`, as YAML. */
+/**
+ * Reports the rules that disable providers: URLs in `configurators`, and YAML in the configuration centre, at
+ * `config/<group>/<application>.configurators`. Weight 0 disables nothing: if all providers have it, all are called.
+ */
 
 /** A top-level `enabled: false` disables the whole rule. */
 export const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
-const switchesOff = (text: string): boolean =>
-  /^[ \t-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);
+const switchesOff = (text: string): boolean => /^[ \t-]+disabled:\s*['"]?true['"]?\s*$/m.test(text);
 
 export async function ruleFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const parent = joinPath(root, 'config');
@@ -44,48 +45,32 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
   ];
 }
 
-/**
- * Understands the two condition rules that can leave all consumers without a provider (ConditionRouter.java): one that
- * allows none, and a forced one whose hosts have none.
- */
-function blocksAll(rule: Entry, { addresses }: Interface): boolean {
-  const text = decoded(parameterOf(rule, 'rule')).replace(/(?:consumer|provider)\./g, '');
-  const [when = '', then] = text.split('=>').map((part) => part.trim());
-  const isForAll = ['', 'true'].includes(when) && ['', '0.0.0.0'].includes(rule.address);
-  if (!isEnabled(rule) || then === undefined || !isForAll) return false;
-  if (then === '' || then === 'false') return true;
-  const hosts = /^host\s*=\s*([\w.,\s-]+)$/.exec(then)?.[1]?.split(',');
-  return (
-    parameterOf(rule, 'force') === 'true' &&
-    hosts?.some((host) => addresses.some((address) => address.startsWith(`${host.trim()}:`))) === false
-  );
-}
+const isDisabled = ({ protocol, parameters }: Entry): boolean =>
+  protocol === 'override' && parameters.get('enabled') !== 'false' && parameters.get('disabled') === 'true';
 
-export function routeFindings(interfaces: readonly Interface[]): Finding[] {
-  const findings = interfaces.flatMap((one): Finding[] => {
-    const isListed = one.areProvidersRead && one.addresses.length > 0 && one.consumerCount > 0;
-    const rule = isListed ? one.routers.find((router) => blocksAll(router, one)) : undefined;
-    if (rule === undefined) return [];
-    const [name, text] = [shorten(one.name, 200), shorten(decoded(parameterOf(rule, 'rule')))];
-    return [
-      {
-        kind: `route ${one.name}`,
-        tone: 'warn',
-        is: say(
-          `A routing rule of ${name} matches no provider: ${text}`,
-          `${name} 的路由规则匹配不到提供者：${text}`,
-        ),
-        next: say(
-          'Calls that it applies to fail. Correct or disable the rule in Dubbo Admin.',
-          '命中这条规则的调用会失败。请在 Dubbo Admin 中修改或停用规则。',
-        ),
-        since: null,
-        command: null,
-        path: rule.path,
-        from: one.sources,
-        isBrief: true,
-      },
-    ];
-  });
-  return firstFindings(findings, 5);
+export async function overrideFindings(
+  reader: LensReader,
+  interfaces: readonly Interface[],
+): Promise<Finding[]> {
+  const rules = interfaces.flatMap(({ name, overrides }) => overrides.map((rule) => ({ name, rule })));
+  const found = rules.filter(({ rule }) => isDisabled(rule));
+  const [first] = found;
+  if (first === undefined) return [];
+  const [stat = null] = await reader.someStats([first.rule.path]);
+  const names = listSome([...new Set(found.map(({ name }) => name))]);
+  return [
+    {
+      kind: 'override',
+      tone: 'warn',
+      is: say(`A rule disables providers of ${names.en}`, `有规则禁用了 ${names.zh} 的提供者`),
+      next: say(
+        'If it was only for maintenance, remove the rule in Dubbo Admin, or delete its znode.',
+        '如果只是维护时临时禁用，请在 Dubbo Admin 中删除规则，或删除规则节点。',
+      ),
+      since: stat === null ? null : createdAt(stat),
+      command: null,
+      path: first.rule.path,
+      from: found.map(({ rule }) => rule.path),
+    },
+  ];
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { disagreements } from '../../support/dubbo-judge';
 import { recordCalls, type Call } from '../../support/lens-trees/dubbo-calls';
 import { groups } from './dubbo/groups';
 import { levels } from './dubbo/levels';
@@ -23,5 +24,6 @@ test.for([matching, rules, levels, twoProtocols, groups])(
       .map(({ scene, application, error }) => `${scene}, from ${application}: ${error ?? 'succeeded'}`);
     expect(surprises).toEqual([]);
     recordCalls(setup.name, tree, calls);
+    expect(await disagreements(tree, calls)).toEqual([]);
   },
 );

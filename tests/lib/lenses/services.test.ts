@@ -117,16 +117,17 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     expect(findingOf(seen, 'override')?.since).toBe(minutesAgo(600));
   });
 
-  test('Dubbo: reports a configuration centre rule unless it is disabled', async () => {
-    const rule = (enabled: boolean) =>
-      `configVersion: v3.0\nscope: application\nkey: shop\nenabled: ${enabled}\nconfigs:\n- side: provider\n  parameters:\n    weight: 0\n`;
+  test('Dubbo: reports a configuration centre rule unless it is disabled, or only sets weight 0', async () => {
+    const rule = (enabled: boolean, setting: string) =>
+      `configVersion: v3.0\nscope: application\nkey: shop\nenabled: ${enabled}\nconfigs:\n- side: provider\n  parameters:\n    ${setting}\n`;
     const at = '/dubbo/com.shop.Stock/providers';
-    const tree = (enabled: boolean): Tree => ({
+    const tree = (enabled: boolean, setting = 'disabled: true'): Tree => ({
       [`${at}/${provider('10.0.0.1')}`]: { owner: 1n },
-      '/dubbo/config/dubbo/shop.configurators': rule(enabled),
+      '/dubbo/config/dubbo/shop.configurators': rule(enabled, setting),
     });
     expect(sentences(await onlySeen(tree(true)))).toEqual(['A rule for shop disables providers']);
     expect(sentences(await onlySeen(tree(false)))).toEqual([]);
+    expect(sentences(await onlySeen(tree(true, 'weight: 0')))).toEqual([]);
   });
 
   test('Dubbo: reports a provider that restarted before its old session expired', async () => {

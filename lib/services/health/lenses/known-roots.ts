@@ -1,4 +1,5 @@
 import { groupBy } from '@/lib/base/group-by';
+import type { System } from '@/lib/base/systems';
 import { lenses } from '@/lib/lenses/all';
 import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
 import { NewRootFinder } from '@/lib/lenses/new-roots';
@@ -67,6 +68,10 @@ export class KnownRoots {
       if (own.length > rootsMax) this.overLimit.set(system, own.length);
       return own.slice(0, rootsMax);
     });
+  }
+
+  pathsOf(system: System): string[] {
+    return this.all.flatMap(({ lens, path }) => (lens.system === system ? path : []));
   }
 
   /** Leaves out the recent false matches. */

@@ -4,16 +4,22 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { localize } from '@/lib/i18n/localize';
 import type { LensRoot } from '@/lib/lenses/find-roots';
+import type { Znode } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
 import { Reading, type LensSource } from '@/lib/lenses/reading';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import type { FollowedTrees } from './followed-trees';
-import { keyOf } from './known-roots';
+import { keyOf, type KnownRoots } from './known-roots';
 import type { LensSessions } from './lens-sessions';
 import { OpenFindings } from './open-findings';
 import type { SeenRoot } from './seen-root';
 import { whyUnread } from './why-unread';
 import type { LensZnodeCache } from './znode-cache';
+
+export async function decodedText({ data, path }: Znode): Promise<string | null> {
+  const outcome = await parseOne('decode', null, { data, path, message: null });
+  return 'value' in outcome ? outcome.value.text : null;
+}
 
 /** Runs a lens on the cluster, and compares the result with the root's earlier readings. */
 export class RootReader {
@@ -26,6 +32,7 @@ export class RootReader {
     private readonly znodes: LensZnodeCache,
     private readonly followed: FollowedTrees,
     private readonly sessions: LensSessions,
+    private readonly roots: KnownRoots,
   ) {}
 
   /** `uses` records what a lens needed besides znodes. */
@@ -36,10 +43,7 @@ export class RootReader {
       stats: (paths) => znodes.stats(paths),
       znodes: (paths) => znodes.znodes(paths),
       children: (path) => znodes.children(path),
-      async text({ data, path }) {
-        const outcome = await parseOne('decode', null, { data, path, message: null });
-        return 'value' in outcome ? outcome.value.text : null;
-      },
+      text: decodedText,
       timeOfZxid: (zxid) => znodes.zxidTimes.of(zxid, clock.now()),
       isConnected: (session) => {
         uses.sessions = true;
@@ -48,6 +52,7 @@ export class RootReader {
       follow: async (path) => {
         if (await this.followed.follow(path)) uses.watches = true;
       },
+      rootsOf: (system) => this.roots.pathsOf(system),
       yieldIfDue: () => this.slice.yieldIfDue(),
     };
   }

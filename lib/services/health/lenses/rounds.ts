@@ -95,7 +95,7 @@ export class ClusterLenses {
     this.recorded = new RecordedChanges(cluster);
     this.sessions = new LensSessions(cluster);
     this.followed = new FollowedTrees(cluster, this.znodes);
-    this.reader = new RootReader(cluster, this.znodes, this.followed, this.sessions);
+    this.reader = new RootReader(cluster, this.znodes, this.followed, this.sessions, this.roots);
     readingListeners(cluster.id).subscribe(() => this.repeatIfInDoubt());
   }
 

@@ -26,7 +26,7 @@ import {
 const network = '192.0.2';
 /** Applications that start at the same time. With more, Dubbo's own timeouts can pass on a busy machine. */
 const startsAtOnce = 3;
-/** Dubbo writes the definitions of methods in the background, and no consumer needs them. */
+/** No consumer needs the definitions of methods. The console reads only which providers have written one. */
 const definitions = /^\/[^/]+\/metadata\/(com\.example|org\.apache)\./;
 
 async function startAll<Value>(
@@ -165,7 +165,21 @@ class Play {
   async tree(): Promise<Tree> {
     await this.stage.client.sync('/');
     const znodes = Object.entries(await plantedTree(this.stage.client));
-    return Object.fromEntries(znodes.filter(([at]) => !definitions.test(at)));
+    return Object.fromEntries(
+      znodes.flatMap(([at, znode]) =>
+        !definitions.test(at) ? [[at, znode]] : /\/provider\/[^/]+$/.test(at) ? [[at, { owner: 0n }]] : [],
+      ),
+    );
+  }
+
+  /** Dubbo writes them in the background. They show which application an unmapped interface belongs to. */
+  async definitionsAppear(): Promise<void> {
+    for (const { name, outcomes } of this.setup.scenes) {
+      if (!Object.values(outcomes).includes('mapping')) continue;
+      const exists = async () =>
+        Object.keys(await this.tree()).some((at) => at.includes(`/metadata/${interfaceOf(name)}/`));
+      await until(`the definition of ${name}`, async () => (await exists()) || undefined, undefined, 1_000);
+    }
   }
 }
 
@@ -179,6 +193,7 @@ export async function play(setup: Setup): Promise<{ tree: Tree; calls: Call[] }>
   for (const { name, rules } of setup.scenes) await run.write(rules?.(interfaceOf(name)));
   await startAll(setup.providers, (name, provider) => run.provide(name, provider));
   await run.killedSessionsExpire();
+  await run.definitionsAppear();
   for (const { name, edits } of setup.scenes) await run.write(edits?.(interfaceOf(name), run.addressOf));
   const calls: Call[] = [];
   await startAll(

@@ -137,7 +137,7 @@ export function dubbo(pick: Picker): Generated {
     'router',
     name,
     '0.0.0.0',
-    `force=true&rule=${encodeURIComponent('=> host = 10.0.0.7')}`,
+    `${own}&force=true&rule=${encodeURIComponent('=> host = 10.0.0.7')}`,
   );
   return {
     tree,

@@ -1,0 +1,85 @@
+import { groupBy } from '@/lib/base/group-by';
+import { joinPath } from '@/lib/protocol/path';
+import type { LensReader } from '../lens';
+import { isName } from '../values';
+import { defaultRootOf, servicesOf, type Applications, type Instance, type Instances } from './applications';
+import { parameterOf, type Entry } from './entries';
+import { hostAndPortOf } from './instance';
+
+/** Finds the instances that may provide an interface, and pairs them with the providers that are registered by interface. */
+
+export interface Candidate {
+  readonly instance: Instance;
+  /** The providers that the same process has registered by interface. */
+  readonly twins: readonly Entry[];
+  /** Whether the mapping names its application. */
+  readonly isMapped: boolean;
+  /** The default registry maps the interface to it too. So it belongs there, unless a consumer ignores the group. */
+  readonly isForeign: boolean;
+}
+
+export interface Supply extends Omit<Instances, 'instances'> {
+  readonly candidates: readonly Candidate[];
+}
+
+export interface SupplyQuery {
+  readonly name: string;
+  readonly encoded: string;
+  readonly providers: readonly Entry[];
+  /** The applications that consumers name with `provided-by`. */
+  readonly named: readonly string[];
+  /** Whether anyone asks for the interface. */
+  readonly isWanted: boolean;
+}
+
+/** A definition is at `metadata/<interface>/<version>/<group>/provider/<application>`, without the parts that are unset. */
+const definitions = { depthMax: 2, foldersMax: 20 };
+
+/** Returns the applications that have ever published the interface's definition. */
+async function publishersAt(reader: LensReader, path: string, depth = 0): Promise<string[]> {
+  const names = (await reader.someChildren(path)).filter((name) => name !== 'consumer');
+  const found = names.slice(0, definitions.foldersMax).map(async (name) => {
+    if (name === 'provider') return reader.someChildren(joinPath(path, name));
+    return depth < definitions.depthMax ? publishersAt(reader, joinPath(path, name), depth + 1) : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+async function readAll(applications: Applications, query: SupplyQuery): Promise<Supply> {
+  const { reader, root } = applications;
+  const { name, encoded, providers, named, isWanted } = query;
+  const mapped = await applications.mappedTo(name);
+  const isUnmapped = mapped?.length === 0 && providers.length === 0 && isWanted && root !== '/';
+  const publishers = isUnmapped ? await publishersAt(reader, joinPath(root, `metadata/${encoded}`)) : [];
+  const names = new Set([...(mapped ?? []), ...named.filter(isName), ...publishers]);
+  const found = await Promise.all([...names].map((one) => applications.instancesOf(one)));
+  const instances = found.flatMap((one) => one.instances);
+  const isShared = ({ isElsewhere, folder }: Instance): boolean => isElsewhere && folder === servicesOf(root);
+  const taken = instances.some(isShared) ? await applications.whole.mappedTo(name, defaultRootOf(root)) : [];
+  const byAddress = groupBy(instances.length === 0 ? [] : providers, hostAndPortOf);
+  return {
+    candidates: instances.map((instance) => {
+      const near = [...new Set(instance.addresses)].flatMap((address) => byAddress.get(address) ?? []);
+      const twins = near.filter((one) =>
+        ['', instance.application].includes(parameterOf(one, 'application')),
+      );
+      const isForeign =
+        twins.length === 0 && isShared(instance) && taken?.includes(instance.application) === true;
+      return { instance, twins, isMapped: mapped?.includes(instance.application) === true, isForeign };
+    }),
+    sources: found.flatMap(({ sources }) => sources),
+    isPartial: mapped === undefined || found.some(({ isPartial }) => isPartial),
+  };
+}
+
+/** A team's role rarely covers the instances. It learns that there are none besides its providers, and nothing else of them. */
+export async function readSupply(applications: Applications, query: SupplyQuery): Promise<Supply> {
+  const all = await readAll(applications.whole, query);
+  if (applications.whole === applications) return all;
+  const own = all.candidates.filter(({ isForeign }) => !isForeign);
+  if (own.some(({ twins }) => twins.length === 0)) return readAll(applications, query);
+  return {
+    ...all,
+    candidates: own.map((one) => ({ ...one, instance: { ...one.instance, services: null } })),
+  };
+}
