@@ -67,6 +67,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/lenses/names': typeof import('./clusters/[cluster]/lenses/names/route');
     'clusters/[cluster]/lenses/registry': typeof import('./clusters/[cluster]/lenses/registry/route');
     'clusters/[cluster]/lenses/report': typeof import('./clusters/[cluster]/lenses/report/route');
+    'clusters/[cluster]/lenses/service': typeof import('./clusters/[cluster]/lenses/service/route');
     'clusters/[cluster]/lenses/warnings': typeof import('./clusters/[cluster]/lenses/warnings/route');
     'clusters/[cluster]/living': typeof import('./clusters/[cluster]/living/route');
     'clusters/[cluster]/living/source': typeof import('./clusters/[cluster]/living/source/route');

@@ -22,6 +22,8 @@ export const knownNamesResponse = z.object({
       applications: z.array(z.string()),
       /** The children of the root that have no `providers`. A large registry has no list for each interface. */
       withoutProviders: z.array(z.string()),
+      /** The interfaces that only `mapping` names. */
+      mappedOnly: z.array(z.string()),
     }),
   ),
   /** The first scan has not ended. */

@@ -64,6 +64,8 @@ export const lensesResponse = z.object({
       /** In lower case: `clickhouse`. */
       system: z.string(),
       root: z.string(),
+      /** For Dubbo's instances: the root of their registry. The pages show both as one. */
+      partOf: z.string().optional(),
       facts: z.array(fact),
       /** Most severe first. */
       findings: z.array(finding),

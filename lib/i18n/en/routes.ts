@@ -156,6 +156,8 @@ export const routes = {
       'Returns names that the scans for applications have seen, without reading the tree',
     'GET clusters/[cluster]/lenses/registry':
       'Lists the providers and consumers of Dubbo by interface, application or host',
+    'GET clusters/[cluster]/lenses/service':
+      'Says whether the consumers of a Dubbo interface have a provider, and why not',
     'GET clusters/[cluster]/lenses/report': 'Returns the full report for one application',
     'GET clusters/[cluster]/lenses/names': 'Returns readable names for ids in the tree',
     'GET clusters/[cluster]/lenses/warnings':

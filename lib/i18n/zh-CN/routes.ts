@@ -138,6 +138,7 @@ export const routes: Translation<typeof source> = {
     'GET clusters/[cluster]/lenses': '列出使用此集群的中间件，含状态和问题',
     'GET clusters/[cluster]/known-names': '返回扫描中间件时见过的名称，不读取数据树',
     'GET clusters/[cluster]/lenses/registry': '按接口、应用或主机列出 Dubbo 的提供者和消费者',
+    'GET clusters/[cluster]/lenses/service': '返回 Dubbo 接口的消费者有无可用的提供者及其原因',
     'GET clusters/[cluster]/lenses/report': '返回单个中间件的完整报告',
     'GET clusters/[cluster]/lenses/names': '返回数据树中各 ID 的可读名称',
     'GET clusters/[cluster]/lenses/warnings': '返回修改节点对相关中间件的影响警告',

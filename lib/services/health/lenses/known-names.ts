@@ -66,7 +66,20 @@ export async function knownNamesOf(cluster: ClusterSettings): Promise<KnownNames
       const withoutProviders = visibility
         .visibleChildren(path, seen.namesOf(path))
         .filter((name) => !seen.namesOf(joinPath(path, name)).includes('providers'));
-      return [{ root: path, hosts: namesOf('host'), applications: namesOf('application'), withoutProviders }];
+      const mapped = report.directory.interfaces.filter((one) => parentPath(one.path) !== path);
+      const mappedOnly = takeMain(
+        path,
+        mapped.map(({ name }) => name),
+      );
+      return [
+        {
+          root: path,
+          hosts: namesOf('host'),
+          applications: namesOf('application'),
+          withoutProviders,
+          mappedOnly,
+        },
+      ];
     });
   const serviceRoots = new Set(
     roots.filter(({ lens, report }) => hasServices(lens.system, report)).map(({ path }) => path),

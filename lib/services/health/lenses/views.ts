@@ -8,6 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
+import { defaultRootOf, servicesOf } from '@/lib/lenses/dubbo/applications';
 import type { Cell, LensText } from '@/lib/lenses/lens';
 import type { ReadReport } from '@/lib/lenses/read-report';
 import type { Unread } from '@/lib/lenses/unread';
@@ -145,6 +146,18 @@ function overLimit(
   });
 }
 
+/** Dubbo's instances are a root of their own. They belong to the registry that maps interfaces to them. */
+function registryOf({ lens, path, report }: SeenRoot, all: readonly SeenRoot[]): string | undefined {
+  if (lens.system !== 'dubbo' || report?.directory !== undefined) return undefined;
+  const registries = all.filter((one) => one.report?.directory !== undefined);
+  const isUsual = (one: SeenRoot): boolean =>
+    servicesOf(one.path) === path && defaultRootOf(one.path) === one.path;
+  return (
+    registries.find(isUsual) ??
+    registries.find((one) => one.report!.directory!.instanceFolders.includes(path))
+  )?.path;
+}
+
 export async function listLenses(
   cluster: ClusterSettings,
   locale: Locale,
@@ -157,6 +170,7 @@ export async function listLenses(
   const known = current.map((root) => ({
     system: root.lens.system,
     root: root.path,
+    partOf: registryOf(root, current),
     facts: factsOf(root, locale).map(({ path: _, ...fact }) => fact),
     findings: findingsOf(root, locale),
     ...coverageOf(root),

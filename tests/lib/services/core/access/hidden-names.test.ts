@@ -66,6 +66,9 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
   'They need Dubbo, and tests/lib/services/health/registry checks who sees its providers': [
     'GET ./lenses/registry',
   ],
+  'They need Dubbo, and tests/lib/services/health/dubbo-service checks what a role learns': [
+    'GET ./lenses/service',
+  ],
   'They need a loss of data, and return only whether it is acknowledged': [
     'PUT ./acknowledged-loss',
     'DELETE ./acknowledged-loss',

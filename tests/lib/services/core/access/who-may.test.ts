@@ -88,6 +88,7 @@ GET    clusters/[cluster]/lenses                        login      yes        ye
 GET    clusters/[cluster]/lenses/names                  login      yes        yes        yes        yes
 GET    clusters/[cluster]/lenses/registry               login      yes        no         yes        yes
 GET    clusters/[cluster]/lenses/report                 login      yes        no         yes        yes
+GET    clusters/[cluster]/lenses/service                login      yes        no         yes        yes
 GET    clusters/[cluster]/lenses/warnings               login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs                          login      yes        yes        yes        yes
 POST   clusters/[cluster]/jobs                          login      no         no         yes        yes
