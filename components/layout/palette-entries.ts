@@ -1,4 +1,5 @@
 import type { Action, ActionGroup } from '@/components/ui/actions';
+import { matchesWords } from '@/lib/base/matches-words';
 import { shortPath } from '@/lib/base/readable-names';
 import type { SavedPaths } from '@/lib/base/saved-paths';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
@@ -110,7 +111,8 @@ export function paletteEntries(
 /** A whole name precedes the recent paths and clients that mention it. Each path is listed once. */
 function withKnown(matches: readonly PaletteEntry[], found: readonly KnownEntry[]): PaletteEntry[] {
   const mention = matches.findIndex(({ kind }) => kind === 'recent' || kind === 'client');
-  const at = mention < 0 ? matches.length : mention;
+  // The user who pastes an error wants its answer, even if a bookmark has the interface.
+  const at = found[0]?.kind === 'request' ? 0 : mention < 0 ? matches.length : mention;
   const all = [
     ...matches.slice(0, at),
     ...found.filter(({ isWhole }) => isWhole),
@@ -158,7 +160,8 @@ function pagesOfMember(member: string, title = member): PaletteEntry[] {
 
 function matching(entries: readonly PaletteEntry[], typed: string): PaletteEntry[] {
   const wanted = typed.toLowerCase();
-  const found = entries.filter((entry) => namesOf(entry).some((name) => name.includes(wanted)));
+  const hasWords = matchesWords(typed);
+  const found = entries.filter((entry) => namesOf(entry).some(hasWords));
   const begins = (entry: PaletteEntry): boolean => namesOf(entry).some((name) => name.startsWith(wanted));
   const isKeyword = (word: string): boolean => word.startsWith(wanted) || `${word}s` === wanted;
   const related = entries.filter(
@@ -190,6 +193,7 @@ export function paletteLabelOf(entry: PaletteEntry): string {
       return entry.path;
     case 'znode':
     case 'providers':
+    case 'request':
     case 'host':
     case 'application':
       return entry.name;

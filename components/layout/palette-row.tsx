@@ -4,7 +4,9 @@ import { ArrowRightLeft, Boxes, FolderTree, History, Search, Server, Star, Users
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
+import { VisibleText } from '@/components/ui/visible-text';
 import { KeyHint } from '@/components/ui/values';
+import type { ServiceKey } from '@/lib/base/dubbo-keys';
 import { parentPath } from '@/lib/protocol/path';
 import { destinations } from './palette-destinations';
 import { paletteLabelOf, type PaletteEntry } from './palette-entries';
@@ -48,7 +50,9 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
           disabled ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
         )}
       >
-        {isKnownEntry(entry) ? (
+        {entry.kind === 'request' ? (
+          <ServiceKeyText serviceKey={entry.request} />
+        ) : isKnownEntry(entry) ? (
           <ReadablePath path={entry.name} truncate />
         ) : !isName && 'path' in entry ? (
           <ReadablePath path={entry.path} truncate />
@@ -68,6 +72,19 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
         {current && !disabled && <KeyHint keys={['↵']} />}
       </span>
     </li>
+  );
+}
+
+/** Only the package gives way, because the group and the version are the point. */
+function ServiceKeyText({ serviceKey: { group, name, version } }: { readonly serviceKey: ServiceKey }) {
+  return (
+    <span className="flex">
+      {group !== '' && <VisibleText text={`${group}/`} />}
+      <span className="min-w-0">
+        <ReadablePath path={name} truncate />
+      </span>
+      {version !== '' && <VisibleText text={`:${version}`} />}
+    </span>
   );
 }
 

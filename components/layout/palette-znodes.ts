@@ -1,4 +1,5 @@
 import { classNameAt } from '@/lib/base/dotted-names';
+import { keyTextOf, providersPathOf, requestIn, type ServiceRequest } from '@/lib/base/dubbo-keys';
 import { nameRanker, nameRanks } from '@/lib/base/name-matches';
 import { dubboFolders } from '@/lib/base/registry-filter';
 import { ancestorPaths, joinPath, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
@@ -10,10 +11,23 @@ export type KnownEntry = { readonly name: string; readonly isWhole: boolean } & 
   | { readonly kind: 'znode'; readonly path: string }
   /** The list of a Dubbo service's providers. `name` is the service. */
   | { readonly kind: 'providers'; readonly path: string; readonly root: string }
+  /** The same list, with the answer for a key or an error message. `name` is the key. */
+  | {
+      readonly kind: 'request';
+      readonly path: string;
+      readonly root: string;
+      readonly request: ServiceRequest;
+    }
   | { readonly kind: 'host' | 'application'; readonly root: string }
 );
 
-const kinds: readonly string[] = ['znode', 'providers', 'host', 'application'] satisfies KnownEntry['kind'][];
+const kinds: readonly string[] = [
+  'znode',
+  'providers',
+  'request',
+  'host',
+  'application',
+] satisfies KnownEntry['kind'][];
 export const isKnownEntry = (entry: { readonly kind: string }): entry is KnownEntry =>
   kinds.includes(entry.kind);
 
@@ -24,7 +38,7 @@ const rankedMax = 40;
 const textLeast = 2;
 
 interface Candidate {
-  readonly kind: 'znode' | 'host' | 'application';
+  readonly kind: 'znode' | 'providers' | 'host' | 'application';
   readonly parent: string;
   readonly name: string;
   readonly rank: number;
@@ -69,7 +83,8 @@ function bestCandidates(known: KnownNames, lists: KnownNames['loaded'], text: st
       names,
       services.has(parent) ? places.service : places.znode + pathDepth(parent),
     );
-  for (const { root, hosts, applications } of known.registries) {
+  for (const { root, hosts, applications, mappedOnly } of known.registries) {
+    consider('providers', root, mappedOnly, places.service);
     consider('host', root, hosts, places.registry);
     consider('application', root, applications, places.registry);
   }
@@ -90,6 +105,8 @@ export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
   const roots = new Set(known.registries.map(({ root }) => root));
   const entries = bestCandidates(known, lists, text).flatMap(({ kind, parent, name, rank }): KnownEntry[] => {
     const isWhole = rank === nameRanks.whole;
+    if (kind === 'providers')
+      return [{ kind, root: parent, path: providersPathOf(parent, name), name, isWhole }];
     if (kind !== 'znode') return [{ kind, root: parent, name, isWhole }];
     const path = joinPath(parent, name);
     if (isDeleted(known, path)) return [];
@@ -112,4 +129,41 @@ export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
     return isWhole ? [providers, znode] : [providers];
   });
   return entries.slice(0, shownMax);
+}
+
+/**
+ * Returns an entry for each registry that has the interface, the default one first. If none has it, the first registry
+ * says so.
+ */
+function requestEntries({ registries, lists }: KnownNames, request: ServiceRequest): KnownEntry[] {
+  const isDefault = ({ root }: { readonly root: string }): boolean => nodeName(root) === 'dubbo';
+  const all = [...registries.filter(isDefault), ...registries.filter((one) => !isDefault(one))];
+  const encoded = encodeURIComponent(request.name);
+  const own = all.filter(
+    ({ root, mappedOnly }) =>
+      mappedOnly.includes(request.name) ||
+      lists.some(({ path, names }) => path === root && names.includes(encoded)),
+  );
+  return (own.length > 0 ? own : all.slice(0, 1)).slice(0, shownMax).map(({ root }) => ({
+    kind: 'request',
+    path: providersPathOf(root, request.name),
+    name: keyTextOf(request),
+    isWhole: true,
+    root,
+    request,
+  }));
+}
+
+/** For Dubbo's error message or key, the other entries search for the interface. */
+export function searchFor(
+  known: KnownNames,
+  typed: string,
+): { readonly text: string; readonly found: KnownEntry[] } {
+  const request = requestIn(typed);
+  // `dubbo/com.example.Stock` is a path without its first slash.
+  const isPath = known.registries.some(({ root }) => `/${typed.trim()}` === `${root}/${request?.name}`);
+  if (request === null || isPath) return { text: typed, found: knownEntries(known, typed) };
+  const found = requestEntries(known, request);
+  const isKey = found.length === 0 && !/\s/.test(typed.trim());
+  return { text: isKey ? typed : request.name, found };
 }

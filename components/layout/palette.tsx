@@ -35,7 +35,7 @@ import { completionOf, mayBeOutranked, paletteEntries, type PaletteEntry } from 
 import { destinations, targetNamed } from './palette-destinations';
 import { useHighlight } from './palette-highlight';
 import { EntryRow } from './palette-row';
-import { isKnownEntry, knownEntries } from './palette-znodes';
+import { isKnownEntry, searchFor } from './palette-znodes';
 import type { SheetProps } from './shortcut-sheet';
 import { useGlobalActions } from './use-global-actions';
 
@@ -178,7 +178,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
 
 function useEntries(
   cluster: string,
-  text: string,
+  typed: string,
   onSheet: () => void,
 ): {
   readonly entries: PaletteEntry[];
@@ -190,10 +190,10 @@ function useEntries(
   const view = useCluster(cluster);
   const { person, needsLogin } = useVisitor();
   const hasPassword = person?.way === 'password';
+  const names = useKnownNames(cluster);
+  const { text, found } = useMemo(() => searchFor(names.known, typed), [names.known, typed]);
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
-  const names = useKnownNames(cluster);
-  const found = useMemo(() => knownEntries(names.known, text), [names.known, text]);
   const suggested = useSuggestedClusters(text.trimStart().startsWith('/') ? '' : text.trim());
   const isName = text.trim().length > 1 && !text.trimStart().startsWith('/');
   const named = useSessionNames(cluster, useSeesClients(cluster) && isName);
@@ -239,6 +239,8 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
     case 'znode':
     case 'providers':
       return pagePaths.tree(cluster, entry.path);
+    case 'request':
+      return pagePaths.providers(cluster, entry.path, { ...entry.request, key: entry.name });
     case 'host':
     case 'application':
       return pagePaths.systems(cluster, {

@@ -10,6 +10,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { RegistryListing } from '@/lib/api/lenses';
+import { providersPathOf } from '@/lib/base/dubbo-keys';
 import { exactFilter, type RegistryField } from '@/lib/base/registry-filter';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -66,7 +67,7 @@ function InterfaceLink({ cluster, path, name }: InterfaceLinkProps) {
 
 function InterfaceTable(props: RegistryTableProps) {
   const t = useTranslations('lenses.registry');
-  const { cluster, listing } = props;
+  const { cluster, root, listing } = props;
   type Row = RegistryListing['interfaces'][number];
   const count = (side: Side): Column<Row> => ({
     key: side,
@@ -96,7 +97,7 @@ function InterfaceTable(props: RegistryTableProps) {
       head: t('columns.interface'),
       phone: 'title',
       className: nameColumn,
-      cell: ({ name, path }) => <InterfaceLink cluster={cluster} path={path} name={name} />,
+      cell: ({ name }) => <InterfaceLink cluster={cluster} path={providersPathOf(root, name)} name={name} />,
     },
     count('providers'),
     count('consumers'),

@@ -40,7 +40,7 @@ export function systemStateOf({
 }
 
 const states = { danger: 0, warn: 1, unread: 2, pending: 3, partial: 4, good: 5 } as const;
-export const worstFirst = (left: LensView, right: LensView): number =>
+const worstFirst = (left: LensView, right: LensView): number =>
   states[systemStateOf(left)] - states[systemStateOf(right)];
 
 /** Returns the worst state, and how many systems are in it. Both kinds of problem count together. */
@@ -77,3 +77,31 @@ export function mainRegistry(lenses: readonly LensView[]): LensView | undefined 
     Number(facts.find(({ name }) => name === 'interfaces')!.value.replace(/\D/g, ''));
   return lenses.filter(isRegistry).sort((one, other) => sizeOf(other) - sizeOf(one))[0];
 }
+
+type Joinable = Pick<LensView, 'findings' | 'isPending' | 'hasFailed' | 'unread'>;
+
+/** Adds the findings and the gaps of a registry's instances to its own. */
+export function withParts<System extends Joinable>(whole: System, parts: readonly System[]): System {
+  const all = [whole, ...parts];
+  return parts.length === 0
+    ? whole
+    : {
+        ...whole,
+        findings: all
+          .flatMap(({ findings }) => findings)
+          .sort((one, other) => ranks[one.tone] - ranks[other.tone]),
+        isPending: all.some(({ isPending }) => isPending),
+        hasFailed: all.some(({ hasFailed }) => hasFailed),
+        unread: all.flatMap(({ unread }) => unread),
+      };
+}
+
+export const partsOf = ({ system, root }: LensView, all: readonly LensView[]): LensView[] =>
+  system === 'dubbo' ? all.filter(({ partOf }) => partOf === root) : [];
+
+/** Returns the systems as the pages list them: the worst first, and a Dubbo registry together with its instances. */
+export const listedSystems = (all: readonly LensView[]): LensView[] =>
+  all
+    .filter(({ partOf }) => partOf === undefined)
+    .map((one) => withParts(one, partsOf(one, all)))
+    .sort(worstFirst);

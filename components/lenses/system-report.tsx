@@ -8,37 +8,50 @@ import { useDisplay } from '@/components/ui/display';
 import { Hint } from '@/components/ui/hint';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { useReadablePath } from '@/components/ui/readable-path';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { LensCell, LensReport } from '@/lib/api/lenses';
+import type { LensCell, LensReport, LensView } from '@/lib/api/lenses';
 import { formatAbsolute } from '@/lib/base/format';
-import { useLensReport } from '@/lib/queries/lenses';
+import { useLensReport, useLensReports } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { FindingList, SinceTime, ToneIcon } from './finding-list';
-import { systemStateOf } from './system-names';
+import { systemStateOf, withParts } from './system-names';
 
 export interface SystemReportProps {
   readonly cluster: string;
   readonly system: string;
   readonly root: string;
-  /** False if the page lists the same rows itself. */
-  readonly hasTables: boolean;
+  /** The roots that have a registry's instances. */
+  readonly parts: readonly LensView[];
+  /** The page shows a registry's counts and rows in its own panel. */
+  readonly isRegistry: boolean;
 }
 
-export function SystemReport({ cluster, system, root, hasTables }: SystemReportProps) {
+type Shown = Omit<LensReport, 'findings' | 'facts'> & Pick<LensView, 'findings' | 'facts'>;
+
+export function SystemReport({ cluster, system, root, parts, isRegistry }: SystemReportProps) {
   const t = useTranslations('lenses');
-  const { data, error, refetch } = useLensReport(cluster, system, root);
+  const { data: own, error, refetch } = useLensReport(cluster, system, root);
+  const reports = useLensReports(cluster, parts);
   const { locale, zone } = useDisplay();
-  if (data === undefined)
+  const readable = useReadablePath();
+  if (own === undefined)
     return error === null ? (
       <Skeleton className="h-40" />
     ) : (
       <ErrorState error={error} onRetry={() => void refetch()} />
     );
-  const state = systemStateOf(data);
+  // The list of systems has the same findings, only without their znodes.
+  const data = withParts<Shown>(
+    own,
+    parts.map((part, index) => reports[index]!.data ?? { ...own, ...part }),
+  );
+  const isQuiet =
+    isRegistry && systemStateOf(data) === 'good' && data.findings.length + data.caveats.length === 0;
   return (
     <>
       <Panel
@@ -48,14 +61,33 @@ export function SystemReport({ cluster, system, root, hasTables }: SystemReportP
           </>
         }
         note={
-          <Hint
-            about={data.name}
-            text={t('readAt', { time: formatAbsolute(data.readAt, locale, zone) })}
-            className="-mx-1.5"
-          />
+          <span className="flex items-center gap-2">
+            <Hint
+              about={data.name}
+              text={t('readAt', { time: formatAbsolute(data.readAt, locale, zone) })}
+              className="-mx-1.5"
+            />
+            {isQuiet && (
+              <span className="flex items-start gap-1 text-sm text-ink">
+                <ToneIcon tone="good" />
+                {t('healthy')}
+              </span>
+            )}
+          </span>
         }
+        flush={isQuiet}
+        className={isQuiet ? '*:border-b-0' : undefined}
         actions={
           <>
+            {parts.map((part) => (
+              <Link
+                key={part.root}
+                href={pagePaths.systems(cluster, { system, root: part.root })}
+                className={buttonClass()}
+              >
+                {t('instancesIn', { root: readable(part.root) })}
+              </Link>
+            ))}
             <Link href={pagePaths.tree(cluster, root)} className={buttonClass()}>
               {t('tree')}
             </Link>
@@ -65,28 +97,42 @@ export function SystemReport({ cluster, system, root, hasTables }: SystemReportP
           </>
         }
       >
-        <div className="flex flex-col gap-4">
-          {(state === 'pending' || state === 'partial' || data.findings.length === 0) && (
-            <p className="flex items-start gap-2 font-semibold">
-              <ToneIcon tone={state} />
-              {t(state === 'pending' ? 'pending' : state === 'partial' ? 'partlyHealthy' : 'healthy')}
-            </p>
-          )}
-          {data.findings.length > 0 && <FindingList cluster={cluster} findings={data.findings} />}
-          <Facts cluster={cluster} facts={data.facts} />
-          {data.caveats.map((text) => (
-            <p key={text} className="text-xs text-ink-2">
-              {text}
-            </p>
-          ))}
-        </div>
+        {!isQuiet && <Verdict cluster={cluster} report={data} facts={isRegistry ? null : own.facts} />}
       </Panel>
       {data.tables
-        .filter(({ rows }) => hasTables && rows.length > 0)
+        .filter(({ rows }) => !isRegistry && rows.length > 0)
         .map((table) => (
           <ReportTable key={table.name} cluster={cluster} table={table} />
         ))}
     </>
+  );
+}
+
+interface VerdictProps {
+  readonly cluster: string;
+  readonly report: Shown;
+  readonly facts: LensReport['facts'] | null;
+}
+
+function Verdict({ cluster, report, facts }: VerdictProps) {
+  const t = useTranslations('lenses');
+  const state = systemStateOf(report);
+  return (
+    <div className="flex flex-col gap-4">
+      {(state === 'pending' || state === 'partial' || report.findings.length === 0) && (
+        <p className="flex items-start gap-2 font-semibold">
+          <ToneIcon tone={state} />
+          {t(state === 'pending' ? 'pending' : state === 'partial' ? 'partlyHealthy' : 'healthy')}
+        </p>
+      )}
+      {report.findings.length > 0 && <FindingList cluster={cluster} findings={report.findings} />}
+      {facts !== null && <Facts cluster={cluster} facts={facts} />}
+      {report.caveats.map((text) => (
+        <p key={text} className="text-xs text-ink-2">
+          {text}
+        </p>
+      ))}
+    </div>
   );
 }
 

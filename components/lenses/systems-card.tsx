@@ -12,7 +12,14 @@ import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { ToneIcon } from './finding-list';
 import { PartlyRead } from './partly-read';
-import { firstSentence, summaryOf, systemKeyOf, systemStateOf, systemName, worstFirst } from './system-names';
+import {
+  firstSentence,
+  listedSystems,
+  summaryOf,
+  systemKeyOf,
+  systemStateOf,
+  systemName,
+} from './system-names';
 
 const shownMax = 8;
 
@@ -21,7 +28,7 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const { data } = useLenses(cluster);
   if (data === undefined || data.lenses.length === 0) return null;
-  const sorted = [...data.lenses].sort(worstFirst);
+  const sorted = listedSystems(data.lenses);
   const { state, counts } = summaryOf(sorted);
   return (
     <Panel

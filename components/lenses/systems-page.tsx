@@ -19,12 +19,13 @@ import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
 import {
   isRegistry,
+  listedSystems,
   mainRegistry,
+  partsOf,
   summaryOf,
   systemKeyOf,
   systemLabelOf,
   systemNames,
-  worstFirst,
 } from './system-names';
 import { UnsearchedNote } from './unsearched-note';
 import { useSystemsUrlState, type SystemsUrlState } from './use-systems-url-state';
@@ -33,14 +34,18 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const url = useSystemsUrlState();
   const { data, error, refetch } = useLenses(cluster);
-  const sorted = [...(data?.lenses ?? [])].sort(worstFirst);
+  const all = data?.lenses ?? [];
+  const sorted = listedSystems(all);
   const { state, counts } = summaryOf(sorted);
   const scan = useLensScan(cluster);
   const readsAll = usePermissions(cluster).hasAll('read');
   const { locale, zone } = useDisplay();
   const scannedAt = data?.scannedAt ?? null;
-  const named = sorted.find(({ system, root }) => system === url.system && root === url.root);
-  const registry = named !== undefined && isRegistry(named) ? named : mainRegistry(sorted);
+  const named = [...sorted, ...all].find(({ system, root }) => system === url.system && root === url.root);
+  // A registry's instances keep their own address, but not their own row.
+  const rowOf = (lens: LensView): LensView =>
+    sorted.find((one) => isRegistry(one) && one.root === lens.partOf) ?? lens;
+  const registry = named !== undefined && isRegistry(rowOf(named)) ? rowOf(named) : mainRegistry(sorted);
   const selected = (url.filter === '' ? named : registry) ?? named ?? sorted[0];
   return (
     <Page>
@@ -88,8 +93,16 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
       )}
       {selected !== undefined && (
         <div className="flex flex-col gap-3 lg:flex-row lg:items-start">
-          {sorted.length > 1 && <SystemList lenses={sorted} selected={selected} onSelect={url.select} />}
-          <SelectedSystem key={systemKeyOf(selected)} cluster={cluster} lens={selected} url={url} />
+          {(sorted.length > 1 || rowOf(selected) !== selected) && (
+            <SystemList lenses={sorted} selected={rowOf(selected)} onSelect={url.select} />
+          )}
+          <SelectedSystem
+            key={systemKeyOf(selected)}
+            cluster={cluster}
+            lens={selected}
+            parts={partsOf(selected, all)}
+            url={url}
+          />
         </div>
       )}
       {data !== undefined && (
@@ -105,10 +118,11 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
 interface SelectedSystemProps {
   readonly cluster: string;
   readonly lens: LensView;
+  readonly parts: readonly LensView[];
   readonly url: SystemsUrlState;
 }
 
-function SelectedSystem({ cluster, lens, url }: SelectedSystemProps) {
+function SelectedSystem({ cluster, lens, parts, url }: SelectedSystemProps) {
   const { system, root, findings } = lens;
   const report =
     lens.facts.length === 0 ? (
@@ -116,7 +130,13 @@ function SelectedSystem({ cluster, lens, url }: SelectedSystemProps) {
         <FindingList cluster={cluster} findings={findings} />
       </Panel>
     ) : (
-      <SystemReport cluster={cluster} system={system} root={root} hasTables={!isRegistry(lens)} />
+      <SystemReport
+        cluster={cluster}
+        system={system}
+        root={root}
+        parts={parts}
+        isRegistry={isRegistry(lens)}
+      />
     );
   // The answer to a search comes first, however many findings there are.
   const isSearched = isRegistry(lens) && url.filter !== '';

@@ -12,6 +12,7 @@ import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { serviceOfProviders } from '@/lib/base/dubbo-keys';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { isMoving, OwnMovesContext } from '@/lib/queries/own-moves';
 import { usePointInTime } from '@/lib/queries/point-in-time';
@@ -33,6 +34,9 @@ const RestrictedState = lazyComponent(
   ValueSkeleton,
 );
 const GoneState = lazyComponent(() => import('./gone-state').then((module) => module.GoneState));
+const MissingProviders = lazyComponent(() =>
+  import('./service/missing-providers').then((module) => module.MissingProviders),
+);
 const NodeSummary = lazyComponent(() => import('./node-status').then((module) => module.NodeSummary));
 const NodeNotices = lazyComponent(() => import('./node-status').then((module) => module.NodeNotices));
 const ReadOptions = lazyComponent(() => import('./read-options').then((module) => module.ReadOptions));
@@ -169,9 +173,8 @@ interface NoticesProps extends NodePaneProps {
 }
 
 function Notices(props: NoticesProps) {
-  const { cluster, path, shown, bookmark, hasStatus } = props;
+  const { cluster, path, shown, hasStatus } = props;
   const { query, node, readError, gone } = shown;
-  const refusal = useRefusal(cluster);
   const moves = useContext(OwnMovesContext);
   const present = gone ? undefined : node;
   return (
@@ -181,22 +184,24 @@ function Notices(props: NoticesProps) {
       {present && present.stat.ephemeralOwner !== '0x0' && props.owner(present)}
       {present && <SequenceLimitNote used={nextSequence(present.stat)} className="border-b border-line" />}
       {shown.hasDrafts && <DraftNotices {...props} />}
-      {gone && !isMoving(moves, path) && (
-        <GoneState
-          key={path}
-          cluster={cluster.id}
-          path={path}
-          seen={node !== undefined}
-          bookmark={bookmark}
-          refusal={refusal}
-          onCreate={props.onCreate}
-          onGo={props.onGo}
-        />
-      )}
+      {gone && !isMoving(moves, path) && <Gone key={path} {...props} />}
       {!gone && readError !== null && node !== undefined && (
         <ErrorNote error={readError} subject={path} onRetry={() => void query.refetch()} className="m-2" />
       )}
     </>
+  );
+}
+
+function Gone(props: NoticesProps) {
+  const { cluster, path, shown, bookmark, onCreate, onGo } = props;
+  const seen = shown.node !== undefined;
+  const refusal = useRefusal(cluster);
+  const state = <GoneState cluster={cluster.id} {...{ path, seen, bookmark, refusal, onCreate, onGo }} />;
+  if (seen || serviceOfProviders(path) === null) return state;
+  return (
+    <MissingProviders {...props} onOpen={onGo}>
+      {state}
+    </MissingProviders>
   );
 }
 

@@ -6,6 +6,7 @@ import { useClusterDrafts } from '@/components/editing/use-draft';
 import type { SaveTarget } from '@/components/editing/use-save';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { placeholderBytesMax } from '@/lib/queries/folder-placeholder';
 import { childrenQuery } from '@/lib/queries/children';
 import { drafts } from '@/lib/queries/drafts';
 import { knownNode } from '@/lib/queries/known-node';
@@ -14,7 +15,6 @@ import { watchKey } from '@/lib/queries/live-client';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { nodeKey } from '@/lib/queries/tree-keys';
 import { useNode } from '@/lib/queries/znodes';
-import { placeholderBytesMax } from './first-tab';
 import { isValueRecord } from './value/value-record';
 
 export interface ShownNode {

@@ -29,7 +29,9 @@ export function Panel({ title, note, hint, actions, flush = false, className, ch
           <h2 className="text-sm">{title}</h2>
           <TitleHint title={title} hint={hint} />
           {note !== undefined && <span className="tnum text-xs text-ink-3">{note}</span>}
-          {actions !== undefined && <div className="ml-auto flex items-center gap-1.5">{actions}</div>}
+          {actions !== undefined && (
+            <div className="ml-auto flex flex-wrap items-center gap-1.5">{actions}</div>
+          )}
         </header>
       )}
       <div className={flush ? undefined : 'p-3'}>{children}</div>

@@ -1,4 +1,11 @@
-import { skipToken, useInfiniteQuery, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import {
+  skipToken,
+  useInfiniteQuery,
+  useMutation,
+  useQueries,
+  useQuery,
+  useQueryClient,
+} from '@tanstack/react-query';
 import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { changesPageMax } from '@/lib/api/limits';
 import { api, apiKey, apiQuery, invalidate } from './api';
@@ -10,6 +17,9 @@ import { parentPath } from '@/lib/protocol/path';
 
 /** Large, because repeats and subtree deletions collapse into few rows. */
 const pageRows = changesPageMax;
+
+const recordedAfterMs = 2_000;
+const belowPollMs = 30_000;
 
 /** Mirrors the API's `changesQuery`. */
 export interface ChangesFilter {
@@ -79,6 +89,23 @@ export function useNewestChanges(
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data !== undefined && again !== undefined && again(state.data, state.dataUpdateCount),
+  });
+}
+
+/** Returns the newest changes below each folder. A recorder may store a change a moment after the page has seen it. */
+export function useChangesBelow(cluster: string, paths: readonly string[], limit: number) {
+  const everyMs = useRefreshEvery(belowPollMs);
+  return useQueries({
+    queries: paths.map((path) => ({
+      ...apiQuery('GET clusters/[cluster]/changes', {
+        cluster,
+        query: { by: 'all', path, below: '1', limit },
+      }),
+      staleTime: 0,
+      gcTime: 0,
+      refetchInterval: ({ state }: { state: { dataUpdateCount: number } }) =>
+        state.dataUpdateCount < 2 ? recordedAfterMs : everyMs,
+    })),
   });
 }
 

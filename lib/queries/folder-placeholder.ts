@@ -6,13 +6,13 @@ import { dubboFolders } from '@/lib/base/registry-filter';
 /** Curator and Dubbo write the client's IP address into the parents that they create. Others write a placeholder. */
 const placeholder =
   /^\s*(\d{1,3}(\.\d{1,3}){3}|(([\da-f]{1,4}:){7}[\da-f]{1,4}|[\da-f:]*::[\da-f:]*)(%[\w.-]+)?|\{\}|null)?\s*$/i;
-const bytesMax = 64;
+export const placeholderBytesMax = 64;
 /** Dubbo reads nothing from the values of these folders, so a host's name or a masked value is a placeholder too. */
 const serviceFolders = ['providers', 'consumers', 'configurators', 'routers'];
 
 /** Whether the value means nothing if the znode is a folder. `data` is base64, or null if it was not read. */
 export function isPlaceholderValue(path: string, data: string | null, bytes: number): boolean {
-  if (bytes > bytesMax) return false;
+  if (bytes > placeholderBytesMax) return false;
   const text = data === null ? null : atob(data);
   if (serviceFolders.includes(path.split('/').at(-1)!) && /^[\w.:-]*$/.test(text ?? '')) return true;
   return text !== null && placeholder.test(text);

@@ -1,5 +1,14 @@
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import {
+  keepPreviousData,
+  queryOptions,
+  useMutation,
+  useQueries,
+  useQuery,
+  useQueryClient,
+} from '@tanstack/react-query';
+import type { ServiceAddress } from '@/lib/api/dubbo-service';
 import { isApiError } from '@/lib/api/errors';
+import type { LensView } from '@/lib/api/lenses';
 import type { RegistryView } from '@/lib/base/registry-filter';
 import { api, apiQuery, invalidate } from './api';
 import { mayRetry } from './client';
@@ -54,10 +63,31 @@ export function useRegistry(cluster: string, path: string, view: RegistryView, f
   });
 }
 
-export function useLensReport(cluster: string, system: string, path: string) {
-  const everyMs = useRefreshEvery(pollMs);
-  return useQuery({
+const reportQuery = (cluster: string, system: string, path: string, everyMs: number | false) =>
+  queryOptions({
     ...apiQuery('GET clusters/[cluster]/lenses/report', { cluster, query: { system, path } }),
     refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : everyMs),
+  });
+
+export const useLensReport = (cluster: string, system: string, path: string) =>
+  useQuery(reportQuery(cluster, system, path, useRefreshEvery(pollMs)));
+
+export function useLensReports(cluster: string, roots: readonly Pick<LensView, 'system' | 'root'>[]) {
+  const everyMs = useRefreshEvery(pollMs);
+  return useQueries({
+    queries: roots.map(({ system, root }) => reportQuery(cluster, system, root, everyMs)),
+  });
+}
+
+/**
+ * `mark` changes with the list of providers, which is live. The last answer stays until the next one arrives, so that the
+ * table below it does not jump.
+ */
+export function useDubboService(cluster: string, query: ServiceAddress | null, mark: string) {
+  return useQuery({
+    ...apiQuery('GET clusters/[cluster]/lenses/service', query && { cluster, query }, mark),
+    refetchInterval: useRefreshEvery(pollMs),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
   });
 }

@@ -81,6 +81,24 @@ export const pagePaths = {
     withQuery(page(cluster, 'systems'), options),
   /** `at` shows the tree at that point in time. */
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),
+  /** A Dubbo interface's `providers`, with the answer for what a consumer asked for. */
+  providers: (
+    cluster: string,
+    path: string,
+    {
+      key,
+      protocol,
+      release,
+      application,
+    }: Readonly<Record<'key' | 'protocol' | 'release' | 'application', string>>,
+  ) =>
+    withQuery(page(cluster, 'tree'), {
+      path,
+      key,
+      protocol: protocol || undefined,
+      release: release || undefined,
+      application: application || undefined,
+    }),
   metrics: (
     cluster: string,
     options: {

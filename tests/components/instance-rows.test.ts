@@ -14,12 +14,21 @@ test('one registration among many other values does not make a list of instances
   expect(kindOf(others(2, 'masked'))).toBeNull();
 });
 
+const words = {
+  disabled: 'off',
+  noRevision: 'no revision',
+  defaultWeight: '100',
+  notStored: 'not stored',
+  byInterface: 'interface',
+  byApplication: 'application',
+};
+
 test('a column appears only if an instance has something for it', () => {
   const fieldsOf = (...rows: InstanceRow[]) =>
     layoutOf(
       'dubboProvider',
       rows.map(({ instance }) => instance!),
-      { disabled: 'off', defaultWeight: '100' },
+      words,
       String,
     ).columns.map(({ field }) => field);
   expect(fieldsOf(provider(''))).toEqual(['weight', 'since']);

@@ -2,7 +2,7 @@ import { act, renderHook } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { paletteEntries, type PaletteEntry } from '@/components/layout/palette-entries';
 import { useHighlight } from '@/components/layout/palette-highlight';
-import { knownEntries } from '@/components/layout/palette-znodes';
+import { knownEntries, searchFor } from '@/components/layout/palette-znodes';
 import { groupBy } from '@/lib/base/group-by';
 import { ancestorPaths, nodeName, parentPath } from '@/lib/protocol/path';
 import type { KnownNames } from '@/lib/queries/known-names';
@@ -21,6 +21,7 @@ const company: KnownNames = {
       hosts: hostsOf('order'),
       applications: ['mall-order'],
       withoutProviders: ['config', 'mapping', 'metadata'],
+      mappedOnly: ['com.example.trade.CartFacade'],
     },
   ],
   isCut: false,
@@ -31,7 +32,40 @@ const query = interfaceOf('order', 'OrderQuery');
 const rowOf = (entry: PaletteEntry): string => ('path' in entry ? entry.path : entry.kind);
 const found = (text: string, known = company): string[] => knownEntries(known, text).map(rowOf);
 
+describe('a pasted error or key', () => {
+  const gray = {
+    root: '/gray',
+    hosts: [],
+    applications: [],
+    withoutProviders: [],
+    mappedOnly: ['a.Gray', query],
+  };
+  const known = { ...company, registries: [gray, ...company.registries] };
+  const rows = (text: string): string[] => searchFor(known, text).found.map(rowOf);
+
+  test('leads to each registry that has the interface, the default one first', () => {
+    expect(rows(`eu/${query}:1.0.0`)).toEqual([`/dubbo/${query}/providers`, `/gray/${query}/providers`]);
+    expect(rows('a.Gray:1')).toEqual(['/gray/a.Gray/providers']);
+    expect(rows('a.Outer$Unknown:1')).toEqual(['/dubbo/a.Outer%24Unknown/providers']);
+  });
+
+  test('the other entries search for the interface, and not for the whole message', () => {
+    const error = `No provider available for the service ${query} from registry zk:2181`;
+    expect(searchFor(known, error)).toMatchObject({ text: query, found: [{ kind: 'request' }, {}] });
+    expect(searchFor({ ...known, registries: [] }, error)).toEqual({ text: query, found: [] });
+  });
+
+  test('a path without its first slash stays a path', () => {
+    expect(searchFor(known, `dubbo/${query}`)).toEqual({ text: `dubbo/${query}`, found: [] });
+    expect(searchFor({ ...known, registries: [] }, 'jobs/a.Mailer').text).toBe('jobs/a.Mailer');
+  });
+});
+
 describe('known names', () => {
+  test('an interface that only the mapping names leads to its providers', () => {
+    expect(found('CartFacade')).toEqual(['/dubbo/com.example.trade.CartFacade/providers']);
+  });
+
   test('a Dubbo service leads to its providers, then to its znode, and never to its URLs', () => {
     expect(found('orderqueryservice')).toEqual([
       `/dubbo/${query}/providers`,

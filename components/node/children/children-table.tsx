@@ -21,7 +21,6 @@ import { useZnodeCommands } from '@/components/ui/znode-commands';
 import type { ClusterInfo } from '@/lib/api/clusters';
 import type { SizesView } from '@/lib/api/sizes';
 import type { Override } from '@/lib/api/instances';
-import { joinPath } from '@/lib/protocol/path';
 import { firstRows } from '@/lib/queries/children';
 import { drafts } from '@/lib/queries/drafts';
 import { useRowStats } from '@/lib/queries/live';
@@ -33,6 +32,7 @@ import { ChildRow } from './child-row';
 import { ChildrenHead, headPx } from './children-head';
 import { columnsOf, contentsWith, nameWidthPx, noContents, type Columns } from './columns';
 import { isOverridden } from './instance-rows';
+import { rowPath } from './row-path';
 import { useChildOrder, useChildSort } from './use-child-order';
 import { useInstanceOrder, type Instances } from './use-instances';
 import { useTableInput, type Cursor, type TableContext } from './use-table-input';
@@ -112,7 +112,7 @@ function useColumns(props: ChildrenTableProps, visible: readonly string[]): Colu
   const { rows } = useRowStats();
   const [known, setKnown] = useState(noContents);
   // The first rows come with the names, so the table has its columns before it knows its height.
-  const first = props.names.slice(0, firstRows).map((name) => joinPath(props.path, name));
+  const first = props.names.slice(0, firstRows).map((name) => rowPath(props.path, name));
   const contents = contentsWith(
     known,
     [...first, ...visible].map((child) => rows.get(child)),
@@ -162,7 +162,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const { heightPx, indexes, first, last, scrollToIndex } = useRowWindow(grid, names.length, index);
   const visible = names
     .slice(Math.max(0, first - 1), last + 1 + rowsAhead)
-    .map((name) => joinPath(path, name));
+    .map((name) => rowPath(path, name));
   const { rows } = useRowStats();
   const { pending } = useZnodeCommands();
   const columns = useColumns(props, visible);
@@ -208,7 +208,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
         <div role="rowgroup" className="relative" style={{ height: names.length * heightPx }}>
           {indexes.map((at) => {
             const name = names[at]!;
-            const child = joinPath(path, name);
+            const child = rowPath(path, name);
             const isDeleted = deleted.includes(name);
             const instance = instances?.rowOf(name);
             return (

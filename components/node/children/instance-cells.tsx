@@ -18,7 +18,7 @@ interface InstanceCellsProps {
 }
 
 /** On a phone, these values do not explain themselves without their header. */
-const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
+const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight', 'level'];
 /** On a phone, the cells share one line, and these give way first. */
 const minor: readonly Field[] = ['id', 'otherListeners', 'application'];
 const uncutCharacters = 8;

@@ -67,6 +67,7 @@ export function layoutOf(
     // Most lists have only Dubbo's own protocol.
     if (field === 'protocol' && instances.every(({ fields }) => (fields[field] ?? 'dubbo') === 'dubbo'))
       return 0;
+    if (field === 'level' && instances.every(({ fields }) => fields[field] === undefined)) return 0;
     const width = Math.min(
       fieldCharactersMax,
       widest((instance) => textOf(instance, field, words)),

@@ -13,6 +13,7 @@ export type InstanceRow =
 export const fieldNames = [
   'protocol',
   'application',
+  'level',
   'group',
   'version',
   'tag',
@@ -40,6 +41,12 @@ export function rowOfName(parent: string, name: string): InstanceRow {
   return instance === null ? notAnInstance : { instance };
 }
 
+/** The kind of a list is decided by this many of its first children. */
+export const sampledNames = 200;
+
+export const hasProviders = (parent: string, names: readonly string[]): boolean =>
+  kindOf(names.slice(0, sampledNames).map((name) => rowOfName(parent, name))) === 'dubboProvider';
+
 export function rowOfDetail(detail: RowDetail | undefined): InstanceRow {
   if (detail === undefined) return loading;
   const { instance, unread, stat } = detail;
@@ -61,18 +68,26 @@ export function kindOf(rows: readonly InstanceRow[]): InstanceKind | null {
 }
 
 export const hasDefaultWeight = ({ kind, fields }: Instance): boolean =>
-  kind === 'dubboProvider' && fields['weight'] === undefined;
+  kind === 'dubboProvider' && fields['weight'] === undefined && fields['level'] === undefined;
 
 export interface FieldWords {
   readonly disabled: string;
+  readonly noRevision: string;
   readonly defaultWeight: string;
+  readonly notStored: string;
+  readonly byInterface: string;
+  readonly byApplication: string;
 }
 
 /** Returns a cell's text, which the filter searches too. */
 export function textOf(instance: Instance, field: Exclude<Field, 'since'>, words: FieldWords): string {
   if (field === 'weight' && hasDefaultWeight(instance)) return words.defaultWeight;
   const text = instance.fields[field] ?? '';
-  return field === 'status' && text === 'disabled' ? words.disabled : text;
+  if (field === 'level' && instance.kind === 'dubboProvider')
+    return text === '' ? words.byInterface : words.byApplication;
+  if (field === 'version' && text === '' && instance.fields['metadata'] === 'local') return words.notStored;
+  if (field !== 'status') return text;
+  return text === 'disabled' ? words.disabled : text === 'no revision' ? words.noRevision : text;
 }
 
 export function sortKeyOf({ instance }: InstanceRow, column: string): string | number | null {

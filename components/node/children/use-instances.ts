@@ -4,6 +4,7 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import type { Sort } from '@/components/ui/sort';
+import type { DubboService } from '@/lib/api/dubbo-service';
 import { defaultWeight } from '@/lib/lenses/dubbo/instance';
 import { joinPath } from '@/lib/protocol/path';
 import { firstRows } from '@/lib/queries/children';
@@ -14,11 +15,13 @@ import {
   kindOf,
   rowOfDetail,
   rowOfName,
+  sampledNames,
   sortKeyOf,
   type FieldWords,
   type InstanceKind,
   type InstanceRow,
 } from './instance-rows';
+import { rowPath } from './row-path';
 import { sortedMax } from './use-child-order';
 
 export interface Instances {
@@ -27,32 +30,40 @@ export interface Instances {
   readonly rowOf: (name: string) => InstanceRow;
 }
 
-/** The kind of a list is decided by this many of its first children. */
-const sampledNames = 200;
-
 export function useFieldWords(): FieldWords {
   const t = useTranslations('node.children.instances');
   return useMemo(
-    () => ({ disabled: t('disabled'), defaultWeight: t('defaultWeight', { weight: defaultWeight }) }),
+    () => ({
+      disabled: t('disabled'),
+      noRevision: t('noRevision'),
+      notStored: t('notStored'),
+      byInterface: t('levels.interface'),
+      byApplication: t('levels.application'),
+      defaultWeight: t('defaultWeight', { weight: defaultWeight }),
+    }),
     [t],
   );
 }
 
 /** Decodes each name once, although a list of thousands is read again after every change. */
-function nameDecoder(parent: string): (name: string) => InstanceRow {
-  const rows = new Map<string, InstanceRow>();
+function nameDecoder(parent: string, others: DubboService['instances']): (name: string) => InstanceRow {
+  const rows = new Map<string, InstanceRow>(others.map(({ path, instance }) => [path, { instance }]));
   return (name) => rows.get(name) ?? rows.set(name, rowOfName(parent, name)).get(name)!;
 }
 
-/** Returns null unless the children are instances. */
-export function useInstances(path: string, names: readonly string[]): Instances | null {
+/** Returns null unless the children are instances. `names` includes the paths of the `others`. */
+export function useInstances(
+  path: string,
+  names: readonly string[],
+  others: DubboService['instances'],
+): Instances | null {
   const t = useTranslations('node.children.instances.columns');
   const words = useFieldWords();
   const { rows, revision } = useRowStats();
-  const [first] = useState(() => names.slice(0, firstRows).map((name) => joinPath(path, name)));
+  const [first] = useState(() => names.slice(0, firstRows).map((name) => rowPath(path, name)));
   // A list that was loaded for another purpose came without rows.
   useEffect(() => void rows.load(first, 'details'), [rows, first]);
-  const byName = useMemo(() => nameDecoder(path), [path]);
+  const byName = useMemo(() => nameDecoder(path, others), [path, others]);
   const named = useMemo(() => kindOf(names.slice(0, sampledNames).map(byName)), [names, byName]);
   // The store's identity never changes. This wrapper changes with each revision.
   const store = useMemo(() => ({ rows, revision }), [rows, revision]);

@@ -6,7 +6,7 @@ import { shortcutOf, type ShortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { pointedIndex, useMiddleClick, useZnodeCommands } from '@/components/ui/znode-commands';
 import { jobRootsMax } from '@/lib/api/limits';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { rowPath } from './row-path';
 import type { CellExit } from './value-cell';
 
 /** The row that has the focus. It is kept by name, because rows move when other clients change them. */
@@ -39,20 +39,19 @@ function useSelection({ path, names, deleted, index }: TableContext) {
   const { marks, setMarks } = useZnodeCommands();
   const anchor = useRef<string | null>(null);
   const selected = useMemo(() => {
-    const listed = new Set(marks.size > 0 ? names : []);
-    return [...marks].filter(
-      (one) => parentPath(one) === path && listed.has(nodeName(one)) && !deleted.includes(nodeName(one)),
-    );
+    const present = marks.size > 0 ? names.filter((name) => !deleted.includes(name)) : [];
+    const listed = new Set(present.map((name) => rowPath(path, name)));
+    return [...marks].filter((one) => listed.has(one));
   }, [marks, names, deleted, path]);
   useEffect(() => {
-    if (deleted.some((name) => marks.has(joinPath(path, name)))) setMarks(new Set(selected));
+    if (deleted.some((name) => marks.has(rowPath(path, name)))) setMarks(new Set(selected));
   });
   const set = (paths: readonly string[]): void => {
     if (paths.length > jobRootsMax) toast({ title: t('full', { max: String(jobRootsMax) }) });
     setMarks(new Set(paths.slice(0, jobRootsMax)));
   };
   const pathsOf = (some: readonly string[]): string[] =>
-    some.slice(0, jobRootsMax + 1).map((name) => joinPath(path, name));
+    some.slice(0, jobRootsMax + 1).map((name) => rowPath(path, name));
   return {
     selected,
     selectAll: () => set(pathsOf(names)),
@@ -62,7 +61,7 @@ function useSelection({ path, names, deleted, index }: TableContext) {
     },
     /** The first Ctrl+click adds to the row that was clicked before. */
     toggle(to: number, addsCursor: boolean): void {
-      const one = joinPath(path, (anchor.current = names[to]!));
+      const one = rowPath(path, (anchor.current = names[to]!));
       const hasCursor = addsCursor && selected.length === 0 && index >= 0 && index !== to;
       const before = hasCursor ? pathsOf([names[index]!]) : selected;
       set(before.includes(one) ? before.filter((other) => other !== one) : [...before, one]);
@@ -78,7 +77,7 @@ function useSelection({ path, names, deleted, index }: TableContext) {
 
 function useMoves(context: TableContext) {
   const { path, names, index, setCursor, grid, editPlaceOf, onOpen } = context;
-  const pathAt = (at: number): string => joinPath(path, names[at]!);
+  const pathAt = (at: number): string => rowPath(path, names[at]!);
   const moveTo = (at: number, isEditing = false): void => {
     setCursor({ name: names[at]!, isEditing });
     context.scrollToIndex(at);

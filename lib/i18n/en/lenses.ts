@@ -32,6 +32,7 @@ export const lenses = {
   since: 'since',
   command: 'command',
   dataLoss: 'This command can lose data.',
+  instancesIn: 'Instances in {root}',
   tree: 'Show in tree',
   changes: 'Show changes',
   shown: '{shown, number} of {total, number}',

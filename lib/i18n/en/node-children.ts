@@ -59,6 +59,7 @@ export const children = {
       address: 'Address',
       protocol: 'Protocol',
       application: 'Application',
+      level: 'Registered by',
       group: 'Group',
       tag: 'Tag',
       version: 'Version',
@@ -79,6 +80,9 @@ export const children = {
     },
     defaultWeight: '{weight} (default)',
     disabled: 'disabled',
+    noRevision: 'no revision',
+    notStored: 'not stored',
+    levels: { interface: 'interface', application: 'application' },
     others: {
       other: 'not an instance',
       masked: 'masked',

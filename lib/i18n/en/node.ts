@@ -1,5 +1,6 @@
 import { children } from './node-children';
 import { create } from './node-create';
+import { service } from './node-service';
 
 export const node = {
   tabs: {
@@ -303,6 +304,7 @@ export const node = {
     copy: 'Copy as text',
   },
   children,
+  service,
   noAccess: {
     title: 'The ACL of this znode does not let the console read it.',
     askAdministrator:

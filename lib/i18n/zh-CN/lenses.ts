@@ -34,6 +34,7 @@ export const lenses: Translation<typeof english> = {
   since: '始于',
   command: '命令',
   dataLoss: '此命令可能丢失数据。',
+  instancesIn: '{root} 中的实例',
   tree: '在数据树中查看',
   changes: '查看变更',
   shown: '{shown, number} / {total, number}',

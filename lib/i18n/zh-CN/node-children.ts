@@ -61,6 +61,7 @@ export const children: Translation<typeof source> = {
       address: '地址',
       protocol: '协议',
       application: '应用',
+      level: '注册方式',
       group: '分组',
       tag: '标签',
       version: '版本',
@@ -80,6 +81,9 @@ export const children: Translation<typeof source> = {
     },
     defaultWeight: '{weight}（默认）',
     disabled: '已禁用',
+    noRevision: '缺少 revision',
+    notStored: '未保存',
+    levels: { interface: '接口级', application: '应用级' },
     others: {
       other: '非实例节点',
       masked: '已脱敏',

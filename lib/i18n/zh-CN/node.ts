@@ -2,6 +2,7 @@ import type { node as source } from '../en/node';
 import type { Translation } from '../shape';
 import { children } from './node-children';
 import { create } from './node-create';
+import { service } from './node-service';
 
 export const node: Translation<typeof source> = {
   tabs: {
@@ -300,6 +301,7 @@ export const node: Translation<typeof source> = {
     copy: '复制为文本',
   },
   children,
+  service,
   noAccess: {
     title: '受 ACL 限制，控制台无法读取该节点。',
     askAdministrator: '需由管理员添加 ACL 要求的认证信息，控制台才能读取该节点。',

@@ -2,9 +2,11 @@
 
 import { parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
 import { useMemo, useState } from 'react';
+import { useServiceRequest } from '@/components/node/service/use-service-request';
 import { nodeTabs } from '@/components/node/tab-names';
 import { useSteady } from '@/components/ui/use-steady';
 import type { ZnodeCommands } from '@/components/ui/znode-commands';
+import { isProvidersOfClass } from '@/lib/base/dubbo-keys';
 
 const replace = { history: 'replace', throttleMs: 200 } as const;
 
@@ -34,9 +36,14 @@ export interface TreeNavigation {
 /** Each znode that is opened gets an entry in the browser's history. Those that the keys pass share one. */
 export function useGo(url: TreeUrlState, shown: string): TreeNavigation {
   const [passed, setPassed] = useState<string | null>(null);
+  const [request, setRequest] = useServiceRequest();
   const show = (path: string, history: 'push' | 'replace'): void => {
     if (path !== url.path) void url.setPath(path, { history });
-    if (path !== shown && url.childFilter !== '') void url.setChildFilter(null);
+    if (path === shown) return;
+    if (url.childFilter !== '') void url.setChildFilter(null);
+    if (request.key !== null) void setRequest(null, { history });
+    // A chosen tab stays from znode to znode. But here the value is only the address of the host that created the folder.
+    if (url.tab === 'value' && isProvidersOfClass(path)) void url.setTab(null, { history });
   };
   const go = useSteady((path: string): void => {
     setPassed(null);

@@ -1,0 +1,114 @@
+'use client';
+
+import { Fragment, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
+import { VisibleText } from '@/components/ui/visible-text';
+import { formatList } from '@/lib/base/format';
+import { inParentheses, sentenceGap } from '@/lib/base/punctuation';
+import { visibleName } from '@/lib/base/visible-name';
+import { pagePaths } from '@/lib/queries/paths';
+import type { Cause } from './headline';
+
+const chipTones = {
+  asked: 'text-danger-text ring-danger-text/30',
+  offered: 'text-good-text ring-good-text/30',
+  plain: 'ring-line',
+} as const;
+
+/** An empty value is one that is unset. */
+export function Chips({
+  values,
+  tone,
+}: {
+  readonly values: readonly string[];
+  readonly tone: keyof typeof chipTones;
+}) {
+  const t = useTranslations('node.service');
+  return values.map((value, index) => (
+    <Fragment key={value}>
+      {index > 0 && ' '}
+      <code
+        className={cx(
+          'rounded-base bg-surface px-1 font-mono text-xs ring-1',
+          chipTones[tone],
+          value === '' && 'italic',
+        )}
+      >
+        {value === '' ? t('unset') : <VisibleText text={value} />}
+      </code>
+    </Fragment>
+  ));
+}
+
+export const code = (text: ReactNode): ReactNode => <code className="font-mono text-xs">{text}</code>;
+
+const namesMax = 3;
+
+export function useNames(): (names: readonly string[]) => string {
+  const { locale } = useDisplay();
+  return (names) =>
+    names.length > namesMax
+      ? `${names.slice(0, namesMax).map(visibleName).join(', ')}, …`
+      : formatList(names.map(visibleName), locale);
+}
+
+/** Says why the consumers that ask for the same have no provider, or what ZooKeeper does not show about them. */
+export function CauseText({ cluster, cause }: { readonly cluster: string; readonly cause: Cause }) {
+  const t = useTranslations('node.service');
+  const { locale } = useDisplay();
+  const namesOf = useNames();
+  const { verdict, reference, consumers, applications } = cause;
+  const { reason, differences, route } = verdict;
+  const count = consumers ?? 1;
+  const gap = sentenceGap(locale);
+  const subject = consumers === null ? t('subjects.asked') : t('subjects.some', { count });
+  const who =
+    applications.length === 0 ? subject : `${subject}${gap}${inParentheses(namesOf(applications), locale)}`;
+  const rule = (): ReactNode =>
+    route && (
+      <Link href={pagePaths.tree(cluster, route.path)} className="link font-mono text-xs">
+        <VisibleText text={route.condition} />
+      </Link>
+    );
+  const isPlain =
+    reason === 'mismatch' || reason === 'unread' || reason === 'byInterface' || reason === 'byApplication';
+  return (
+    <p>
+      {differences.map(({ field, asked, offered }) => {
+        const words = { who, count, field: t(`fields.${field}`) };
+        return (
+          <Fragment key={field}>
+            {asked === ''
+              ? t('asksUnset', words)
+              : t.rich('asks', { ...words, values: () => <Chips values={[asked]} tone="asked" /> })}
+            {gap}
+            {offered.every((one) => one === '')
+              ? t('offeredUnset')
+              : t.rich('offered', { values: () => <Chips values={offered} tone="offered" /> })}
+            {gap}
+          </Fragment>
+        );
+      })}
+      {!isPlain &&
+        t.rich(`reasons.${reason}`, { who, count, names: namesOf(verdict.applications), code, rule })}
+      {verdict.ignoresDefaults && (
+        <>
+          {gap}
+          {t.rich('ignoresDefaults', { code })}
+        </>
+      )}
+      {reference.providedBy !== '' && (
+        <>
+          {gap}
+          {t.rich('providedBy', {
+            code,
+            values: () => <Chips values={[reference.providedBy]} tone="plain" />,
+          })}
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,87 @@
+import type { DubboService, ServiceDemand } from '@/lib/api/dubbo-service';
+import { groupBy } from '@/lib/base/group-by';
+import { anyone } from '@/lib/lenses/dubbo/matching';
+
+/** Chooses what the answer says first, and which causes it lists. Pure. */
+
+/** One cause. The consumer of a pasted error has no number. */
+export type Cause = Omit<ServiceDemand, 'consumers'> & { readonly consumers: number | null };
+
+export interface Headline {
+  readonly title:
+    | 'none'
+    | 'noneFor'
+    | 'unserved'
+    | 'matches'
+    | 'provided'
+    | 'unknown'
+    | 'unknownFor'
+    | 'unread'
+    | 'unusable'
+    | null;
+  /** Only a consumer without a provider is trouble. */
+  readonly isTrouble: boolean;
+  readonly causes: readonly Cause[];
+  readonly hasMoreCauses: boolean;
+}
+
+const causesMax = 3;
+
+/** References that differ only in their release have the same sentence. */
+function merged(demands: readonly ServiceDemand[]): Cause[] {
+  const same = groupBy(demands, ({ verdict, reference }) => JSON.stringify([verdict, reference.providedBy]));
+  return [...same.values()].map((own) => ({
+    ...own[0]!,
+    consumers: own.reduce((sum, { consumers }) => sum + consumers, 0),
+    applications: [...new Set(own.flatMap(({ applications }) => applications))],
+  }));
+}
+
+function forKey({ reference, verdict }: NonNullable<DubboService['asked']>): Headline {
+  const { state, reason } = verdict;
+  const isExplained = state === 'served' || ['none', 'unread'].includes(reason);
+  const causes = isExplained ? [] : [{ reference, verdict, consumers: null, applications: [] }];
+  const title =
+    state === 'served'
+      ? 'matches'
+      : state === 'unserved'
+        ? 'noneFor'
+        : reason === 'unread'
+          ? 'unread'
+          : 'unknownFor';
+  return { title, isTrouble: state === 'unserved', causes, hasMoreCauses: false };
+}
+
+export function headlineOf(service: DubboService): Headline {
+  const { asked, overall, totals, demands, providers, instances } = service;
+  if (asked !== null) return forKey(asked);
+  const isTrouble = totals.unserved > 0;
+  const shown = (title: Headline['title'], causes: readonly Cause[] = []): Headline => ({
+    title,
+    isTrouble,
+    causes: causes.slice(0, causesMax),
+    hasMoreCauses: causes.length > causesMax,
+  });
+  const inState = (state: string): Cause[] =>
+    merged(demands.filter(({ verdict }) => verdict.state === state));
+  if (overall.reason === 'none' && demands.every(({ verdict }) => verdict.reason === 'none'))
+    return shown('none');
+  if (isTrouble) return shown('unserved', inState('unserved'));
+  const doubts = inState('unknown').filter(({ verdict }) => verdict.reason !== 'unread');
+  if (overall.reason === 'unread' || totals.unknown > doubts.reduce((sum, one) => sum + one.consumers!, 0))
+    return shown('unread', doubts);
+  // The table shows which providers are disabled.
+  if (overall.state === 'unserved' && service.consumers === 0)
+    return shown(
+      'unusable',
+      overall.reason === 'disabled'
+        ? []
+        : [{ reference: anyone, verdict: overall, consumers: null, applications: [] }],
+    );
+  if (providers === 0 && instances.length > 0)
+    return shown(
+      'provided',
+      doubts.filter(({ verdict }) => verdict.reason !== 'notStored'),
+    );
+  return doubts.length > 0 ? shown('unknown', doubts) : shown(null);
+}

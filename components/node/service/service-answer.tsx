@@ -1,0 +1,141 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { ErrorNote } from '@/components/ui/states';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { DubboService } from '@/lib/api/dubbo-service';
+import { isProvidersOfClass, keyTextOf } from '@/lib/base/dubbo-keys';
+import { CauseText, useNames } from './cause-text';
+import { headlineOf, type Headline } from './headline';
+import { LastDeparture } from './last-departure';
+import { OtherRegistries, RuleLinks, Unseen } from './service-notes';
+import type { ServiceState } from './use-service';
+import { useServiceRequest } from './use-service-request';
+
+interface ServiceAnswerProps {
+  readonly cluster: string;
+  /** Of `providers`. */
+  readonly path: string;
+  readonly state: ServiceState;
+  /** The rules that the page links to already. */
+  readonly linked: readonly string[];
+}
+
+/** Says above a Dubbo interface's providers whether its consumers have one, and why not. */
+export function ServiceAnswer({
+  cluster,
+  path,
+  state: { service, error, retry },
+  linked,
+}: ServiceAnswerProps) {
+  const t = useTranslations('node.service');
+  // Other programs also have a folder `providers`, which must not get a placeholder or an error.
+  const isLikely = isProvidersOfClass(path);
+  if (service === null || (service === undefined && !isLikely)) return null;
+  if (service === undefined)
+    return error === null ? (
+      <div aria-hidden className="h-8.25 shrink-0 border-b border-line" />
+    ) : (
+      <ErrorNote error={error} subject={path} onRetry={retry} className="m-2" />
+    );
+  const headline = headlineOf(service);
+  return (
+    <section
+      aria-label={t('label')}
+      // It scrolls on a small screen.
+      tabIndex={headline.title === null ? undefined : 0}
+      className={cx(
+        'flex max-h-3/5 shrink-0 flex-col gap-1 overflow-y-auto border-b border-line px-3 text-sm wrap-anywhere focus-visible:-outline-offset-2',
+        headline.title === null ? 'py-1.5' : 'py-2.5',
+        headline.isTrouble && 'bg-danger-soft',
+      )}
+    >
+      <div role="status">
+        <Title service={service} headline={headline} />
+      </div>
+      {headline.causes.map((cause, index) => (
+        <CauseText key={index} cluster={cluster} cause={cause} />
+      ))}
+      {headline.hasMoreCauses && <p>{t('moreCauses')}</p>}
+      <Absence cluster={cluster} path={path} service={service} />
+      <OtherRegistries cluster={cluster} service={service} />
+      <Unseen service={service} />
+      <RuleLinks cluster={cluster} service={service} linked={linked} />
+      <AllConsumers service={service} />
+      {error !== null && <p className="text-ink-2">{t('outdated')}</p>}
+    </section>
+  );
+}
+
+function Title({ service, headline }: { readonly service: DubboService; readonly headline: Headline }) {
+  const t = useTranslations('node.service');
+  const namesOf = useNames();
+  const { title, isTrouble } = headline;
+  const { name, asked, consumers, totals, instances } = service;
+  if (title === null)
+    return (
+      <p className="text-ink-2">{consumers === 0 ? t('noConsumers') : t('served', { count: consumers })}</p>
+    );
+  const applications = [
+    ...new Set(instances.flatMap(({ instance }) => instance.fields['application'] ?? [])),
+  ];
+  const counts = {
+    unserved: totals.unserved,
+    matches: asked?.verdict.providers,
+    provided: applications.length,
+  };
+  // The path above has the package.
+  const key = asked && keyTextOf({ ...asked.reference, name: name.slice(name.lastIndexOf('.') + 1) });
+  return (
+    <h3 className={cx('text-md font-semibold', isTrouble && 'text-danger-text')}>
+      {t.rich(`titles.${title}`, {
+        count: counts[title as keyof typeof counts] ?? 0,
+        total: consumers,
+        names: namesOf(applications),
+        key: () => <VisibleText text={key ?? ''} />,
+      })}
+    </h3>
+  );
+}
+
+/** What is known about the providers that are missing. */
+function Absence({
+  cluster,
+  path,
+  service,
+}: Pick<ServiceAnswerProps, 'cluster' | 'path'> & { readonly service: DubboService }) {
+  const t = useTranslations('node.service');
+  const namesOf = useNames();
+  const { overall, asked, demands, mapped, consumers, isKnown, applicationPaths, elsewhere } = service;
+  if (overall.reason !== 'none') {
+    const unmatched = (asked === null ? demands : [asked]).filter(
+      ({ verdict }) => verdict.reason === 'mismatch',
+    );
+    const wanted = unmatched.map(({ reference }) => reference);
+    return wanted.length > 0 && <LastDeparture cluster={cluster} folders={[path]} wanted={wanted} />;
+  }
+  if (!isKnown) return elsewhere.length === 0 && <p>{t('unknownName')}</p>;
+  return (
+    <>
+      {asked !== null && <p>{t('noneAtAll')}</p>}
+      <LastDeparture cluster={cluster} folders={[path, ...applicationPaths]} wanted={null} />
+      {mapped !== null && mapped.length > 0 && <p>{t('noInstance', { names: namesOf(mapped) })}</p>}
+      {asked === null && <p>{consumers === 0 ? t('noConsumers') : t('consumers', { count: consumers })}</p>}
+    </>
+  );
+}
+
+/** The answer for a key leaves out the registered consumers. */
+function AllConsumers({ service: { asked, consumers, totals } }: { readonly service: DubboService }) {
+  const t = useTranslations('node.service');
+  const [, setRequest] = useServiceRequest();
+  if (asked === null || totals.unserved === 0) return null;
+  return (
+    <p>
+      <button type="button" className="link" onClick={() => void setRequest(null)}>
+        {t('titles.unserved', { count: totals.unserved, total: consumers })}
+      </button>
+    </p>
+  );
+}

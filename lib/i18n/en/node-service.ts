@@ -1,0 +1,85 @@
+/** The answer above the providers of a Dubbo interface. `who` is one of `subjects`. */
+export const service = {
+  label: 'Whether consumers have a provider',
+  titles: {
+    none: 'No provider is registered here',
+    noneFor: 'No provider for <key></key>',
+    unserved:
+      '{total, plural, one {No provider for its consumer} other {No provider for {count, number} of # consumers}}',
+    matches: '{count, plural, one {# provider matches} other {# providers match}} <key></key>',
+    provided: 'Provided by the {count, plural, one {application} other {applications}} {names}',
+    unknown: 'ZooKeeper does not show whether every consumer has a provider',
+    unknownFor: 'ZooKeeper does not show whether <key></key> has a provider',
+    unread: 'The console cannot tell whether there is a provider',
+    unusable: 'No provider can be used',
+  },
+  served: '{count, plural, one {Its consumer has} other {All # consumers have}} a matching provider.',
+  noConsumers: 'No consumer is registered.',
+  consumers: '{count, plural, one {# consumer is} other {# consumers are}} registered.',
+  subjects: {
+    asked: 'The consumer',
+    some: '{count, plural, one {# consumer} other {# consumers}}',
+  },
+  fields: { version: 'version', group: 'group', classifier: 'classifier', protocol: 'protocol' },
+  asks: '{who} {count, plural, one {asks} other {ask}} for {field} <values></values>.',
+  asksUnset: '{who} {count, plural, one {sets} other {set}} no {field}.',
+  offered: 'The providers have <values></values>.',
+  offeredUnset: 'The providers set none.',
+  unset: 'none',
+  reasons: {
+    none: '{who} {count, plural, one {finds} other {find}} no provider.',
+    disabled: '{who} {count, plural, one {matches} other {match}} only providers that are disabled.',
+    route: '{who} {count, plural, one {is} other {are}} blocked by the routing rule <rule></rule>.',
+    level:
+      '{who} {count, plural, one {runs} other {run}} Dubbo 2, which does not see the instances of {names}. Set <code>register-mode=all</code> in the provider.',
+    notStored:
+      '{who} can only be served by the instances of {names}. ZooKeeper does not store what they offer.',
+    otherFolder:
+      '{who} may not see the instances of {names}. Dubbo 3.2 and later look for them in the registry’s group, and older releases in <code>/services</code>, unless <code>rootPath</code> is set.',
+    mayReject: 'Dubbo selects them, but they may reject the call.',
+    mapping:
+      'The application {names} is running, but no mapping leads to it. A provider writes the mapping when it starts.',
+    revision: 'The instances of {names} have no revision, so consumers skip them.',
+    notExported: 'The application {names} is running, but its metadata does not list this interface.',
+  },
+  ignoresDefaults:
+    'Dubbo 2.7.6 to 2.7.8 ignores a provider’s <code>default.version</code> and <code>default.group</code>.',
+  providedBy: 'The reference accepts only <values></values> (<code>provided-by</code>).',
+  unread: {
+    role: 'Your role does not cover the instances that register by application.',
+    mask: 'A mask hides a znode that leads to its instances.',
+    acl: 'An ACL does not let the console read all of its znodes.',
+    limit: 'The console reached its size limit, and did not read all of its znodes.',
+    chroot: 'Instances that register by application are outside the cluster’s chroot.',
+    damaged: 'Some children are not in Dubbo’s format.',
+  },
+  unknownName:
+    'This registry has nothing of the interface. Check its name, and the consumer’s registry address.',
+  noInstance: 'The mapping names {names}, but no instance is registered.',
+  left: 'The last one, <address></address>, left at <time></time>.',
+  matchingLeft: 'The last matching provider, <address></address>, left at <time></time>.',
+  leftBefore:
+    'The last {isAny, select, true {one} other {matching provider}}, <address></address>, left between <since></since> and <time></time>.',
+  elsewhere: {
+    matching:
+      'The registry <root></root> has a matching provider. A consumer sees only the providers of its own registry group.',
+    other: 'The registry <root></root> has {count, plural, one {# provider} other {# providers}}.',
+    unmatched:
+      'The registry <root></root> has {count, plural, one {# provider, which does not match} other {# providers, but none matches}}.',
+    lacking: 'The registry <root></root> has no matching provider, so a consumer that uses it fails.',
+  },
+  ownGroup: 'The consumer must use the registry group <values></values>.',
+  unseen: {
+    versions: 'ZooKeeper does not store which versions and groups its instances offer.',
+    level:
+      'Consumers on Dubbo 2 or with <code>FORCE_INTERFACE</code> do not see instances that register only by application.',
+    others:
+      'ZooKeeper cannot show whether the consumer reaches these addresses, uses this ensemble or has their protocol’s library. Nor does it show its tags, a local <code>FORCE_APPLICATION</code>, or rules that are stored elsewhere.',
+  },
+  rules: '{count, plural, one {A rule} other {# rules}} may apply:',
+  more: 'and {count, number} more',
+  moreCauses: 'Other consumers have further causes.',
+  noneAtAll: 'No provider of any version or group is registered here.',
+  noZnode: 'This znode does not exist. The rows are the instances that the mapping leads to.',
+  outdated: 'This answer may be outdated.',
+} as const;
