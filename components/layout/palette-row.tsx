@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import { KeyHint } from '@/components/ui/values';
-import type { ServiceKey } from '@/lib/base/dubbo-keys';
+import { shortKeyOf } from '@/lib/base/dubbo-keys';
 import { parentPath } from '@/lib/protocol/path';
 import { destinations } from './palette-destinations';
 import { paletteLabelOf, type PaletteEntry } from './palette-entries';
@@ -51,7 +51,7 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
         )}
       >
         {entry.kind === 'request' ? (
-          <ServiceKeyText serviceKey={entry.request} />
+          <VisibleText text={shortKeyOf(entry.request)} />
         ) : isKnownEntry(entry) ? (
           <ReadablePath path={entry.name} truncate />
         ) : !isName && 'path' in entry ? (
@@ -72,19 +72,6 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
         {current && !disabled && <KeyHint keys={['↵']} />}
       </span>
     </li>
-  );
-}
-
-/** Only the package gives way, because the group and the version are the point. */
-function ServiceKeyText({ serviceKey: { group, name, version } }: { readonly serviceKey: ServiceKey }) {
-  return (
-    <span className="flex">
-      {group !== '' && <VisibleText text={`${group}/`} />}
-      <span className="min-w-0">
-        <ReadablePath path={name} truncate />
-      </span>
-      {version !== '' && <VisibleText text={`:${version}`} />}
-    </span>
   );
 }
 

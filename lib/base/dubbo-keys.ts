@@ -32,6 +32,10 @@ export const isClassName = (name: string): boolean => className.test(name);
 export const keyTextOf = ({ name, version, group }: ServiceKey): string =>
   `${group === '' ? '' : `${group}/`}${name}${version === '' ? '' : `:${version}`}`;
 
+/** Without the package, because the group and the version are the point. */
+export const shortKeyOf = (key: ServiceKey): string =>
+  keyTextOf({ ...key, name: key.name.slice(key.name.lastIndexOf('.') + 1) });
+
 /** A third part is a protocol in Dubbo's logs, and a group in the names of its rules. */
 export function requestOfKey(text: string): ServiceRequest | null {
   const [, group, name, version = '', third = ''] = keyPattern.exec(text) ?? [];

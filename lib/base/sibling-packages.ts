@@ -44,6 +44,20 @@ function indexOf(names: readonly string[]): ClassIndex {
   return index;
 }
 
+const clippedLeast = 3;
+
+/** Cuts the parts that a form has kept whole, as far as they still differ from those of the rivals: `…ser.a.` */
+function clipped(form: string, rivals: readonly DottedName[]): string {
+  return form.replace(/(?<=^|[.…])[a-z]+(?=\.)/g, (part, at: number) => {
+    const fromEnd = form.slice(at).split('.').length - 1;
+    const others = rivals.map(({ parts }) => parts.at(-fromEnd) ?? '').filter((other) => other !== part);
+    let length = clippedLeast;
+    while (length < part.length && others.some((other) => other.startsWith(part.slice(0, length))))
+      length += 1;
+    return part.slice(0, length);
+  });
+}
+
 /** Returns ever shorter forms of the package. None could be taken for another package that has one of its classes too. */
 function formsOf({ byPackage, byLast }: ClassIndex, { parts, start }: SiblingClass, match: string): string[] {
   const namesakes = new Set(
@@ -54,7 +68,9 @@ function formsOf({ byPackage, byLast }: ClassIndex, { parts, start }: SiblingCla
     other === start ? [] : [{ parts: first!.parts, last: namesakes.has(other) ? 'A' : 'B' }],
   );
   const options = { isCompact: true, keep: rangesOf(start, wordsOf(match)) };
-  return [...packageForms({ parts, last: 'A' }, rivals, options)].map((form) => form.slice(0, -1));
+  const forms = [...packageForms({ parts, last: 'A' }, rivals, options)].map((form) => form.slice(0, -1));
+  const others = rivals.filter(({ last }) => last === 'A');
+  return match === '' ? [...forms, clipped(forms.at(-1)!, others)] : forms;
 }
 
 /** Returns the longest form with which all classes fit, apart from those that fit with none. */

@@ -80,7 +80,7 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
       {differences.map(({ field, asked, offered }) => {
         const words = { who, count, field: t(`fields.${field}`) };
         return (
-          <Fragment key={field}>
+          <span key={field} className="block">
             {asked === ''
               ? t('asksUnset', words)
               : t.rich('asks', { ...words, values: () => <Chips values={[asked]} tone="asked" /> })}
@@ -88,8 +88,7 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
             {offered.every((one) => one === '')
               ? t('offeredUnset')
               : t.rich('offered', { values: () => <Chips values={offered} tone="offered" /> })}
-            {gap}
-          </Fragment>
+          </span>
         );
       })}
       {!isPlain &&

@@ -5,7 +5,7 @@ import { cx } from '@/components/ui/cx';
 import { ErrorNote } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { DubboService } from '@/lib/api/dubbo-service';
-import { isProvidersOfClass, keyTextOf } from '@/lib/base/dubbo-keys';
+import { isProvidersOfClass, shortKeyOf } from '@/lib/base/dubbo-keys';
 import { CauseText, useNames } from './cause-text';
 import { headlineOf, type Headline } from './headline';
 import { LastDeparture } from './last-departure';
@@ -85,8 +85,7 @@ function Title({ service, headline }: { readonly service: DubboService; readonly
     matches: asked?.verdict.providers,
     provided: applications.length,
   };
-  // The path above has the package.
-  const key = asked && keyTextOf({ ...asked.reference, name: name.slice(name.lastIndexOf('.') + 1) });
+  const key = asked && shortKeyOf({ ...asked.reference, name });
   return (
     <h3 className={cx('text-md font-semibold', isTrouble && 'text-danger-text')}>
       {t.rich(`titles.${title}`, {

@@ -61,7 +61,7 @@ async function parse(reader: LensReader, znode: Znode): Promise<InstanceValue | 
     address,
     addresses: [address, ...ports.map((one) => `${host}:${numberOf(one['port'])}`)],
     protocols: ports.length === 0 ? null : ports.flatMap((one) => textOf(one['protocol']) ?? []),
-    since: createdAt(znode.stat),
+    since: numberOf(fields['registrationTimeUTC']) ?? createdAt(znode.stat),
     revision,
   };
 }

@@ -23,6 +23,14 @@ test.each([
   expect(shown(services, columns, match)).toEqual(expected);
 });
 
+test('a part that tells two packages apart is cut for all classes if one needs the room', () => {
+  const names = ['service.api.Cart', 'service.api.OrderStatistics', 'sync.api.Cart'].map(
+    (end) => `com.example.order.${end}`,
+  );
+  expect(shown(names, 26).slice(0, 2)).toEqual(['…service.a.Cart', '…service.a.OrderStatistics']);
+  expect(shown(names, 25).slice(0, 2)).toEqual(['…ser.a.Cart', '…ser.a.OrderStatistics']);
+});
+
 test('leaves other names alone', () => {
   expect(shown(['mapping', 'spring.datasource.hikari.pool', '10.0.0.1'], 5)).toEqual([
     undefined,
@@ -31,7 +39,7 @@ test('leaves other names alone', () => {
   ]);
 });
 
-const part = fc.constantFrom('a', 'api', 'app', 'o', 'order', 'open', 'v1');
+const part = fc.constantFrom('a', 'api', 'app', 'o', 'order', 'open', 'opera', 'orders', 'v1');
 const last = fc.constantFrom('Cart', 'RefundService', 'OrderRefundQueryService');
 const className = fc
   .tuple(fc.array(part, { minLength: 2, maxLength: 4 }), last)
