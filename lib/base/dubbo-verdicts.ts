@@ -11,6 +11,8 @@ export const verdictStates = {
   otherFolder: 'unknown',
   /** Dubbo selects providers that may reject the call, as for `*` if they have no version. */
   mayReject: 'unknown',
+  /** The consumer also subscribes to another registry, which may serve it. */
+  otherRegistry: 'unknown',
   unread: 'unknown',
   none: 'unserved',
   /** The version, group, classifier or protocol differs. */
@@ -21,6 +23,8 @@ export const verdictStates = {
   level: 'unserved',
   /** The application runs, but no mapping leads to it. */
   mapping: 'unserved',
+  /** The consumer names other applications with `provided-by`. */
+  providedBy: 'unserved',
   /** The instances have no revision. */
   revision: 'unserved',
   /** The metadata of the instances does not list the interface. */

@@ -42,7 +42,7 @@ test('says nothing if the history may have missed a later departure', () => {
   expect(last(row('gap', '/', 20), row('delete', provider(1), 10))).toBeNull();
   expect(last(row('create', provider(2), 20), row('delete', provider(1), 10))).toBeNull();
   expect(last(row('delete', provider(1), 20), row('gap', '/', 10))?.at).toBe(20);
-  expect(
-    last(row('gap', '/', 20, { compared: true }), row('delete', provider(1), 20, { since: 5 }))?.since,
-  ).toBe(5);
+  const inGap = row('delete', provider(1), 60_000, { since: 5 });
+  expect(last(row('gap', '/', 60_000, { compared: true }), inGap)?.since).toBe(5);
+  expect(last(row('delete', provider(1), 60_000, { since: 59_000 }))?.since).toBeNull();
 });

@@ -98,7 +98,7 @@ test('the folder compares what its consumers ask for with what is offered, and f
     await jump(page, `${refund}:1.1.0`);
     await says(page, '1 provider matches RefundFacade:1.1.0');
     await page.getByRole('button', { name: 'No provider for 1 of 2 consumers' }).click();
-    await says(page, '1 consumer (cart) asks for version 1.0.0. The providers have 1.1.0.');
+    await says(page, '1 consumer asks for version 1.0.0. The providers have 1.1.0. (cart)');
     await page.waitForURL((url) => !url.searchParams.has('key'));
   }));
 

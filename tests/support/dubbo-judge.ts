@@ -19,7 +19,7 @@ const naming: Record<Cause, readonly VerdictReason[]> = {
   none: ['none'],
   disabled: ['disabled'],
   level: ['level'],
-  mapping: ['mapping'],
+  mapping: ['mapping', 'providedBy'],
   revision: ['revision'],
   notExported: ['notExported'],
   registry: ['otherFolder'],

@@ -62,11 +62,8 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
   const namesOf = useNames();
   const { verdict, reference, consumers, applications } = cause;
   const { reason, differences, route } = verdict;
-  const count = consumers ?? 1;
+  const count = consumers ?? 0;
   const gap = sentenceGap(locale);
-  const subject = consumers === null ? t('subjects.asked') : t('subjects.some', { count });
-  const who =
-    applications.length === 0 ? subject : `${subject}${gap}${inParentheses(namesOf(applications), locale)}`;
   const rule = (): ReactNode =>
     route && (
       <Link href={pagePaths.tree(cluster, route.path)} className="link font-mono text-xs">
@@ -77,10 +74,11 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
     reason === 'mismatch' || reason === 'unread' || reason === 'byInterface' || reason === 'byApplication';
   return (
     <p>
-      {differences.map(({ field, asked, offered }) => {
-        const words = { who, count, field: t(`fields.${field}`) };
+      {differences.map(({ field, asked, offered }, index) => {
+        const words = { count, field };
         return (
-          <span key={field} className="block">
+          <Fragment key={field}>
+            {index > 0 && <br />}
             {asked === ''
               ? t('asksUnset', words)
               : t.rich('asks', { ...words, values: () => <Chips values={[asked]} tone="asked" /> })}
@@ -88,11 +86,11 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
             {offered.every((one) => one === '')
               ? t('offeredUnset')
               : t.rich('offered', { values: () => <Chips values={offered} tone="offered" /> })}
-          </span>
+          </Fragment>
         );
       })}
-      {!isPlain &&
-        t.rich(`reasons.${reason}`, { who, count, names: namesOf(verdict.applications), code, rule })}
+      {differences.length > 0 && !isPlain && gap}
+      {!isPlain && t.rich(`reasons.${reason}`, { count, names: namesOf(verdict.applications), code, rule })}
       {verdict.ignoresDefaults && (
         <>
           {gap}
@@ -107,6 +105,9 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
             values: () => <Chips values={[reference.providedBy]} tone="plain" />,
           })}
         </>
+      )}
+      {applications.length > 0 && (
+        <span className="text-ink-2">{gap + inParentheses(namesOf(applications), locale)}</span>
       )}
     </p>
   );

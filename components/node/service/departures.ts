@@ -12,6 +12,9 @@ export interface Departure {
   readonly since: number | null;
 }
 
+/** A recorder that works by watches knows each time only to about a second. */
+const exactMs = 5_000;
+
 /** Returns null for a provider that `wanted` would not have matched. An instance does not show that. */
 function addressOf(path: string, wanted: readonly Reference[] | null): string | null {
   const name = nodeName(path);
@@ -35,7 +38,8 @@ function lastIn(
     if (address === null) continue;
     // It is gone now, but the history has not seen that.
     if (kind === 'create') return 'unknown';
-    if (kind === 'delete') return { address, at, since: recorded?.since ?? null };
+    const since = recorded?.since ?? at;
+    if (kind === 'delete') return { address, at, since: at - since > exactMs ? since : null };
   }
   return null;
 }

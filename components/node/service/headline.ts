@@ -64,8 +64,9 @@ export function headlineOf(service: DubboService): Headline {
   });
   const inState = (state: string): Cause[] =>
     merged(demands.filter(({ verdict }) => verdict.state === state));
-  if (overall.reason === 'none' && demands.every(({ verdict }) => verdict.reason === 'none'))
-    return shown('none');
+  const lacksOnly = (reason: string): boolean => demands.every(({ verdict }) => verdict.reason === reason);
+  if (overall.reason === 'none' && lacksOnly('none')) return shown('none');
+  if (overall.reason === 'none' && lacksOnly('otherRegistry')) return shown('none', inState('unknown'));
   if (isTrouble) return shown('unserved', inState('unserved'));
   const doubts = inState('unknown').filter(({ verdict }) => verdict.reason !== 'unread');
   if (overall.reason === 'unread' || totals.unknown > doubts.reduce((sum, one) => sum + one.consumers!, 0))

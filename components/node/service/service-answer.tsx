@@ -87,14 +87,14 @@ function Title({ service, headline }: { readonly service: DubboService; readonly
   };
   const key = asked && shortKeyOf({ ...asked.reference, name });
   return (
-    <h3 className={cx('text-md font-semibold', isTrouble && 'text-danger-text')}>
+    <p className={cx('text-md font-semibold', isTrouble && 'text-danger-text')}>
       {t.rich(`titles.${title}`, {
         count: counts[title as keyof typeof counts] ?? 0,
         total: consumers,
         names: namesOf(applications),
         key: () => <VisibleText text={key ?? ''} />,
       })}
-    </h3>
+    </p>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The answer above the providers of a Dubbo interface. `who` is one of `subjects`. */
+/** The answer above the providers of a Dubbo interface. A cause with the count 0 is about the consumer of a pasted error. */
 export const service = {
   label: 'Whether consumers have a provider',
   titles: {
@@ -7,7 +7,8 @@ export const service = {
     unserved:
       '{total, plural, one {No provider for its consumer} other {No provider for {count, number} of # consumers}}',
     matches: '{count, plural, one {# provider matches} other {# providers match}} <key></key>',
-    provided: 'Provided by the {count, plural, one {application} other {applications}} {names}',
+    provided:
+      '{count, plural, one {Provided by the application} other {Provided by # applications:}} {names}',
     unknown: 'ZooKeeper does not show whether every consumer has a provider',
     unknownFor: 'ZooKeeper does not show whether <key></key> has a provider',
     unread: 'The console cannot tell whether there is a provider',
@@ -16,29 +17,31 @@ export const service = {
   served: '{count, plural, one {Its consumer has} other {All # consumers have}} a matching provider.',
   noConsumers: 'No consumer is registered.',
   consumers: '{count, plural, one {# consumer is} other {# consumers are}} registered.',
-  subjects: {
-    asked: 'The consumer',
-    some: '{count, plural, one {# consumer} other {# consumers}}',
-  },
-  fields: { version: 'version', group: 'group', classifier: 'classifier', protocol: 'protocol' },
-  asks: '{who} {count, plural, one {asks} other {ask}} for {field} <values></values>.',
-  asksUnset: '{who} {count, plural, one {sets} other {set}} no {field}.',
+  asks: '{count, plural, =0 {The consumer asks} one {# consumer asks} other {# consumers ask}} for {field} <values></values>.',
+  asksUnset:
+    '{count, plural, =0 {The consumer sets} one {# consumer sets} other {# consumers set}} no {field}.',
   offered: 'The providers have <values></values>.',
   offeredUnset: 'The providers set none.',
   unset: 'none',
   reasons: {
-    none: '{who} {count, plural, one {finds} other {find}} no provider.',
-    disabled: '{who} {count, plural, one {matches} other {match}} only providers that are disabled.',
-    route: '{who} {count, plural, one {is} other {are}} blocked by the routing rule <rule></rule>.',
+    none: '{count, plural, =0 {The consumer finds} one {# consumer finds} other {# consumers find}} no provider.',
+    disabled:
+      '{count, plural, =0 {The consumer matches} one {# consumer matches} other {# consumers match}} only providers that are disabled.',
+    route:
+      '{count, plural, =0 {The consumer is} one {# consumer is} other {# consumers are}} blocked by the routing rule <rule></rule>.',
     level:
-      '{who} {count, plural, one {runs} other {run}} Dubbo 2, which does not see the instances of {names}. Set <code>register-mode=all</code> in the provider.',
+      '{count, plural, =0 {The consumer runs} one {# consumer runs} other {# consumers run}} Dubbo 2, which does not see the instances of {names}. Set <code>register-mode=all</code> in the provider.',
     notStored:
-      '{who} can only be served by the instances of {names}. ZooKeeper does not store what they offer.',
+      '{count, plural, =0 {The consumer} one {# consumer} other {# consumers}} can only be served by the instances of {names}. ZooKeeper does not store what they offer.',
     otherFolder:
-      '{who} may not see the instances of {names}. Dubbo 3.2 and later look for them in the registry’s group, and older releases in <code>/services</code>, unless <code>rootPath</code> is set.',
+      '{count, plural, =0 {The consumer} one {# consumer} other {# consumers}} may not see the instances of {names}. Dubbo 3.2 and later look for them in the registry’s group, and older releases in <code>/services</code>, unless <code>rootPath</code> is set.',
     mayReject: 'Dubbo selects them, but they may reject the call.',
     mapping:
       'The application {names} is running, but no mapping leads to it. A provider writes the mapping when it starts.',
+    providedBy:
+      '{count, plural, =0 {The consumer does} one {# consumer does} other {# consumers do}} not look for the application {names}.',
+    otherRegistry:
+      '{count, plural, =0 {The consumer also subscribes} one {# consumer also subscribes} other {# consumers also subscribe}} to another registry, which may serve the calls.',
     revision: 'The instances of {names} have no revision, so consumers skip them.',
     notExported: 'The application {names} is running, but its metadata does not list this interface.',
   },

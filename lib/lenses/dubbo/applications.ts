@@ -32,7 +32,7 @@ export interface Instances {
   readonly isPartial: boolean;
 }
 
-/** A registry with `rootPath` is looked for in this many other folders. */
+/** The number of other folders in which instances or consumers are looked for. */
 const otherFoldersMax = 20;
 
 /** Other programs also have a folder `mapping`, whose values are documents. */
@@ -43,6 +43,7 @@ export const applicationsIn = (text: string): string[] =>
 export class Applications {
   private readonly read = new Map<string, Promise<Instances>>();
   private folders: Promise<readonly string[]> | undefined;
+  private near: readonly Applications[] | undefined;
   /** Reads without the role. */
   readonly whole: Applications;
 
@@ -58,6 +59,17 @@ export class Applications {
     if (!isName(name)) return [];
     const [mapping] = await this.reader.someZnodes([joinPath(root, `mapping/${name}`)]);
     return mapping === undefined ? undefined : applicationsIn(utf8Text(mapping));
+  }
+
+  /** The possible registries beside this one. Each registry group has its own. */
+  neighbours(): readonly Applications[] {
+    const { reader, root } = this;
+    this.near ??= reader
+      .rootsOf('dubbo')
+      .filter((one) => one !== root && one !== servicesOf(root) && parentPath(one) === parentPath(root))
+      .slice(0, otherFoldersMax)
+      .map((one) => new Applications(reader, one));
+    return this.near;
   }
 
   instancesOf(application: string): Promise<Instances> {

@@ -6,6 +6,7 @@ import { readEach } from '../lists';
 import { atLeast, figure, shorten } from '../phrases';
 import { Applications, servicesOf } from './applications';
 import type { Directory } from './directory';
+import { withOtherRegistries } from './other-registries';
 import { registrationFindings } from './providers';
 import { directoryOf } from './read-directory';
 import { isUnserved, readInterface, type Interface } from './read-interface';
@@ -55,7 +56,10 @@ async function readInterfaces(reader: LensReader, root: string): Promise<Interfa
   };
   const readAll = async (names: readonly string[], isMappedOnly: boolean): Promise<Interface[]> => {
     const read = (part: readonly string[]) =>
-      readEach(reader, part, (name) => readInterface(applications, name, { isMappedOnly }));
+      readEach(reader, part, async (name) => {
+        const own = await readInterface(applications, name, { isMappedOnly });
+        return own && withOtherRegistries(applications, name, own);
+      });
     const first = await read(names.slice(0, watchThreshold.interfaces));
     const isLikely = isMappedOnly ? first.some(isRegistered) : first.length > 0;
     if (isLikely && names.length > watchThreshold.interfaces) await follow();

@@ -6,6 +6,7 @@ import { readEach } from '../lists';
 import { Applications } from './applications';
 import { decoded } from './entries';
 import { anyone, type Reference } from './matching';
+import { withOtherRegistries } from './other-registries';
 import { categories, readInterface, type Interface } from './read-interface';
 import { ruleLinksOf, type RuleLink } from './rule-links';
 import { judge, type Verdict } from './verdict';
@@ -77,7 +78,8 @@ async function elsewhereOf(
 export async function readService(reader: LensReader, question: ServiceQuestion): Promise<Service | null> {
   const { root, encoded, registries } = question;
   const applications = new Applications(reader, root);
-  const own = (await readInterface(applications, encoded, { isAsked: true }))!;
+  const here = (await readInterface(applications, encoded, { isAsked: true }))!;
+  const own = await withOtherRegistries(applications, encoded, here);
   const folders = await reader.withoutRole().children(joinPath(root, encoded));
   const isMapped = (await applications.whole.mappedTo(own.name))?.length !== 0;
   const hasOwnFolders = folders.every((name) => (categories as readonly string[]).includes(name));

@@ -73,8 +73,13 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
       );
     case 'mapping':
       return say(
-        `No mapping leads to the instances of ${names.en}. Restart a provider, which writes the mapping, or check provided-by.`,
-        `没有接口映射指向 ${names.zh} 的实例。请重启一个提供者以写入映射，或检查 provided-by。`,
+        `No mapping leads to the instances of ${names.en}. Restart a provider, which writes the mapping.`,
+        `没有接口映射指向 ${names.zh} 的实例。请重启一个提供者以写入映射。`,
+      );
+    case 'providedBy':
+      return say(
+        `The running application is ${names.en}, but provided-by names another one. Correct the consumers’ reference.`,
+        `正在运行的应用是 ${names.zh}，但 provided-by 指定了其他应用。请修改消费者的引用配置。`,
       );
     case 'revision':
       return say(

@@ -184,5 +184,5 @@ export function judge(reference: Reference, market: Market): Verdict {
   const unreached = own.filter(hasRevision);
   return unreached.length === 0
     ? verdict('none', [])
-    : verdictOn(isDubbo2(reference) ? 'level' : 'mapping', unreached);
+    : verdictOn(isDubbo2(reference) ? 'level' : named.length > 0 ? 'providedBy' : 'mapping', unreached);
 }

@@ -8,8 +8,15 @@ const scenes: readonly Scene[] = [
   {
     name: 'URL in shop',
     offers: { 'shop-both': {} },
-    outcomes: { ...both('registry'), 'shop-cart2': null, 'shop-cart3': null },
+    outcomes: {
+      ...both('registry'),
+      'shop-cart2': null,
+      'shop-cart3': null,
+      'twice-cart2': null,
+      'twice-cart3': null,
+    },
   },
+  { name: 'in neither registry', offers: {}, outcomes: { 'twice-cart2': 'none', 'twice-cart3': 'none' } },
   {
     name: 'URL in dubbo',
     offers: { 'plain-both': {} },
@@ -51,6 +58,8 @@ export const groups: Setup = {
     ...carts,
     'shop-cart2': { release: '2.7.23', registry },
     'shop-cart3': { release: '3.3.6', registry },
+    'twice-cart2': { release: '2.7.23', secondGroup: 'shop' },
+    'twice-cart3': { release: '3.3.6', secondGroup: 'shop' },
     'shop-cart30': { release: '3.0.8', registry },
   },
   scenes,

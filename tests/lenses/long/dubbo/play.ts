@@ -96,13 +96,17 @@ class Play {
     await stage.file(`${name}.plan`, plan.join(''));
     const address = this.addressOf(name);
     const registry = Object.entries(application.registry ?? {}).map((pair) => `&${pair.join('=')}`);
+    const members = `zookeeper://${stage.connect.replace(',', '?backup=')}`;
+    const second =
+      application.secondGroup === undefined ? [] : [`${members}&group=${application.secondGroup}`];
+    const urls = [members + registry.join(''), ...second];
     const child = stage.start(
       ...['-cp', `${stage.dir}:${await classPathOf(archiveOf[application.release])}`],
       // The serialization of Dubbo 2.7 reads the fields of BigDecimal.
       '--add-opens=java.base/java.math=ALL-UNNAMED',
       ...properties({ DUBBO_IP_TO_BIND: address, DUBBO_IP_TO_REGISTRY: address, ...application.properties }),
       ...['shop.DubboCalls', name],
-      `zookeeper://${stage.connect.replace(',', '?backup=')}${registry.join('')}`,
+      urls.join(' '),
       ...args,
     );
     await printed(child, `${name} is ready`);

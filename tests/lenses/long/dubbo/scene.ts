@@ -13,6 +13,8 @@ export interface Application {
   readonly release: keyof typeof archiveOf;
   /** Parameters of the registry's URL, such as `group`. */
   readonly registry?: Readonly<Record<string, string>>;
+  /** The group of a second registry. */
+  readonly secondGroup?: string;
   /** Java's system properties. */
   readonly properties?: Settings;
 }

@@ -10,7 +10,7 @@ import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 /**
  * An application of Dubbo 2.7 or 3 with many interfaces.
  *
- * Arguments: its name, the registry's URL, `provider` or `consumer`, and a provider's protocols as `name:port`.
+ * Arguments: its name, the registries' URLs with spaces between them, `provider` or `consumer`, and a provider's protocols as `name:port`.
  * Each line of the file NAME.plan describes a service or a reference, as `key=value` pairs with tabs between them.
  * A consumer calls each reference once, and writes the errors to NAME.errors: the interface, a tab and the message.
  */
@@ -19,9 +19,13 @@ public class DubboCalls {
     String name = args[0];
     var application = new ApplicationConfig(name);
     application.setQosEnable(false);
-    var registry = new RegistryConfig(args[1]);
-    registry.setTimeout(60_000);
-    var dubbo = DubboBootstrap.getInstance().application(application).registry(registry);
+    var dubbo = DubboBootstrap.getInstance().application(application);
+    for (var url : args[1].split(" ")) {
+      var registry = new RegistryConfig(url);
+      registry.setId("registry" + Math.abs(url.hashCode()));
+      registry.setTimeout(60_000);
+      dubbo.registry(registry);
+    }
     List<String> plan = Files.readAllLines(Path.of(name + ".plan"));
     if (args[2].equals("provider")) {
       var protocols = new LinkedHashMap<String, ProtocolConfig>();
