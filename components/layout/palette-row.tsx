@@ -51,7 +51,7 @@ export function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProp
         )}
       >
         {entry.kind === 'request' ? (
-          <VisibleText text={shortKeyOf(entry.request)} />
+          <VisibleText text={entry.request.name.includes('.') ? shortKeyOf(entry.request) : entry.name} />
         ) : isKnownEntry(entry) ? (
           <ReadablePath path={entry.name} truncate />
         ) : !isName && 'path' in entry ? (

@@ -1,7 +1,9 @@
 import { classNameAt } from '@/lib/base/dotted-names';
-import { keyTextOf, providersPathOf, requestIn, type ServiceRequest } from '@/lib/base/dubbo-keys';
+import { interfaceIn, requestIn } from '@/lib/base/dubbo-errors';
+import { isClassName, keyTextOf, providersPathOf, type ServiceRequest } from '@/lib/base/dubbo-keys';
 import { nameRanker, nameRanks } from '@/lib/base/name-matches';
 import { dubboFolders } from '@/lib/base/registry-filter';
+import { percentDecoded } from '@/lib/base/url-names';
 import { ancestorPaths, joinPath, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
 import type { KnownNames } from '@/lib/queries/known-names';
 
@@ -20,6 +22,8 @@ export type KnownEntry = { readonly name: string; readonly isWhole: boolean } & 
     }
   | { readonly kind: 'host' | 'application'; readonly root: string }
 );
+
+type Registry = KnownNames['registries'][number];
 
 const kinds: readonly string[] = [
   'znode',
@@ -131,23 +135,35 @@ export function knownEntries(known: KnownNames, typed: string): KnownEntry[] {
   return entries.slice(0, shownMax);
 }
 
+/** A name without a package stands for the interfaces of that class name. */
+function namesIn({ lists }: KnownNames, { root, mappedOnly }: Registry, wanted: string): string[] {
+  const listed = lists.find(({ path }) => path === root)?.names ?? [];
+  const fits = (name: string, own: string): boolean =>
+    name === own || (!own.includes('.') && name.endsWith(`.${own}`));
+  const encoded = encodeURIComponent(wanted);
+  return [
+    ...listed.filter((name) => fits(name, encoded)).map((name) => percentDecoded(name) ?? name),
+    ...mappedOnly.filter((name) => fits(name, wanted)),
+  ];
+}
+
 /**
- * Returns an entry for each registry that has the interface, the default one first. If none has it, the first registry
- * says so.
+ * Returns an entry for each registry that has the interface: first those with the consumer's host, then the default one. If
+ * none has it, the first registry says so.
  */
-function requestEntries({ registries, lists }: KnownNames, request: ServiceRequest): KnownEntry[] {
-  const isDefault = ({ root }: { readonly root: string }): boolean => nodeName(root) === 'dubbo';
-  const all = [...registries.filter(isDefault), ...registries.filter((one) => !isDefault(one))];
-  const encoded = encodeURIComponent(request.name);
-  const own = all.filter(
-    ({ root, mappedOnly }) =>
-      mappedOnly.includes(request.name) ||
-      lists.some(({ path, names }) => path === root && names.includes(encoded)),
+function requestEntries(known: KnownNames, request: ServiceRequest): KnownEntry[] {
+  const rankOf = ({ root, hosts }: Registry): number =>
+    (hosts.includes(request.host) ? 0 : 2) + (nodeName(root) === 'dubbo' ? 0 : 1);
+  const all = known.registries.toSorted((one, other) => rankOf(one) - rankOf(other));
+  const own = all.flatMap((one) =>
+    namesIn(known, one, request.name).map((name) => ({ root: one.root, name })),
   );
-  return (own.length > 0 ? own : all.slice(0, 1)).slice(0, shownMax).map(({ root }) => ({
+  const isWhole = isClassName(request.name) || request.release !== '';
+  const first = all.slice(0, isWhole ? 1 : 0).map(({ root }) => ({ root, name: request.name }));
+  return (own.length > 0 ? own : first).slice(0, shownMax).map(({ root, name }) => ({
     kind: 'request',
-    path: providersPathOf(root, request.name),
-    name: keyTextOf(request),
+    path: providersPathOf(root, name),
+    name: keyTextOf({ ...request, name }),
     isWhole: true,
     root,
     request,
@@ -162,8 +178,8 @@ export function searchFor(
   const request = requestIn(typed);
   // `dubbo/com.example.Stock` is a path without its first slash.
   const isPath = known.registries.some(({ root }) => `/${typed.trim()}` === `${root}/${request?.name}`);
-  if (request === null || isPath) return { text: typed, found: knownEntries(known, typed) };
-  const found = requestEntries(known, request);
-  const isKey = found.length === 0 && !/\s/.test(typed.trim());
-  return { text: isKey ? typed : request.name, found };
+  const found = request === null || isPath ? [] : requestEntries(known, request);
+  if (found.length > 0) return { text: request!.name, found };
+  const text = (typed.trimStart().startsWith('/') ? null : interfaceIn(typed)) ?? typed;
+  return { text, found: knownEntries(known, text) };
 }

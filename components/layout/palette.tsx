@@ -240,7 +240,7 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
     case 'providers':
       return pagePaths.tree(cluster, entry.path);
     case 'request':
-      return pagePaths.providers(cluster, entry.path, { ...entry.request, key: entry.name });
+      return pagePaths.providers(cluster, entry.path, entry.name, entry.request);
     case 'host':
     case 'application':
       return pagePaths.systems(cluster, {

@@ -89,6 +89,8 @@ export function withParts<System extends Joinable>(whole: System, parts: readonl
         ...whole,
         findings: all
           .flatMap(({ findings }) => findings)
+          // Both say that a role covers only a part.
+          .filter(({ text }, index, list) => list.findIndex((one) => one.text === text) === index)
           .sort((one, other) => ranks[one.tone] - ranks[other.tone]),
         isPending: all.some(({ isPending }) => isPending),
         hasFailed: all.some(({ hasFailed }) => hasFailed),

@@ -1,5 +1,5 @@
 import { wordsOf } from '@/lib/base/matches-words';
-import { nameHas, type Clock } from '@/lib/base/readable-names';
+import { nameHas, nameHasWords, type Clock } from '@/lib/base/readable-names';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { appendChildren, type NodeRow, type TreeInput, type TreeRow } from './tree-model';
 
@@ -34,7 +34,7 @@ export function matcherOf({ text, clock }: Pick<TreeFilter, 'text' | 'clock'>): 
   const wanted = text.toLowerCase();
   if (text.startsWith('/')) return (path) => path.toLowerCase().startsWith(wanted);
   const words = wordsOf(wanted);
-  return (path) => words.every((word) => nameHas(nodeName(path), word, clock));
+  return (path) => nameHasWords(nodeName(path), words, clock);
 }
 
 /** Returns the match that Enter opens. A name with the text as it was typed precedes those that only have its words. */

@@ -18,6 +18,8 @@ export const serviceQuery = z.object({
     .describe('Also answers for this key, such as `gray/com.example.StockService:1.0.0`'),
   protocol: part.default('').describe('With `key`: the protocol that the consumer asks for'),
   release: part.default('').describe('With `key`: the consumer’s version of Dubbo'),
+  host: part.default('').describe('With `key`: the consumer’s host. If it is registered, its znode counts'),
+  providedBy: part.default('').describe('With `key`: the consumer’s `provided-by`'),
   application: part
     .default('')
     .describe('With `key`: the consumer’s application, whose rules are then listed'),
@@ -33,9 +35,14 @@ const verdict = z.object({
   providers: z.int(),
   /** The applications of those that register by application. */
   applications: z.array(z.string()),
-  /** What is asked for, and what the closest providers have. An empty value is unset. */
+  /** What is asked for, and what the closest providers have. An empty value is unset. `hasOthers`: other providers have further values. */
   differences: z.array(
-    z.object({ field: z.enum(matchedFields), asked: z.string(), offered: z.array(z.string()) }),
+    z.object({
+      field: z.enum(matchedFields),
+      asked: z.string(),
+      offered: z.array(z.string()),
+      hasOthers: z.boolean(),
+    }),
   ),
   /** The consumer's release ignores the `default.version` or `default.group` of a provider. */
   ignoresDefaults: z.boolean(),
@@ -69,6 +76,8 @@ const service = z.object({
   /** Registered by interface. */
   providers: z.int(),
   consumers: z.int(),
+  /** All providers have a `dubbo.tag`, and calls without one skip them. */
+  areTagged: z.boolean(),
   /** Whether it has any provider at all. */
   overall: verdict,
   /** The answer for `key`. */

@@ -13,6 +13,8 @@ export const verdictStates = {
   mayReject: 'unknown',
   /** The consumer also subscribes to another registry, which may serve it. */
   otherRegistry: 'unknown',
+  /** The providers that match are disabled, but a rule may enable them. */
+  overridden: 'unknown',
   unread: 'unknown',
   none: 'unserved',
   /** The version, group, classifier or protocol differs. */

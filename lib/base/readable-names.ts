@@ -84,6 +84,13 @@ export function nameHas(name: string, wanted: string, clock: Clock = utcClock): 
   return percent.test(name) && has(shortName(name, clock) + (wanted.includes('#') ? checksumOf(name) : ''));
 }
 
+/** A URL has so many parameters that it would match most words. So several must be in the part that its row shows. */
+export function nameHasWords(name: string, words: readonly string[], clock: Clock = utcClock): boolean {
+  if (!words.every((word) => nameHas(name, word, clock))) return false;
+  const shown = words.length > 1 && urlOfName(name) !== null ? shortName(name, clock).toLowerCase() : null;
+  return shown === null || words.every((word) => shown.includes(word));
+}
+
 /** Whether the stored or the short path contains `wanted`, which must be in lower case. */
 export function pathHas(path: string, wanted: string, clock: Clock = utcClock): boolean {
   const checksum = wanted.includes('#') && percent.test(path) ? checksumOf(path.split('/').at(-1)!) : '';

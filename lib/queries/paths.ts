@@ -1,3 +1,4 @@
+import { consumerFields, type ConsumerFields } from '@/lib/base/dubbo-keys';
 import type { samplePath } from '@/lib/api/znodes';
 import type { MetricRange } from '@/lib/api/metrics';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';
@@ -82,22 +83,11 @@ export const pagePaths = {
   /** `at` shows the tree at that point in time. */
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),
   /** A Dubbo interface's `providers`, with the answer for what a consumer asked for. */
-  providers: (
-    cluster: string,
-    path: string,
-    {
-      key,
-      protocol,
-      release,
-      application,
-    }: Readonly<Record<'key' | 'protocol' | 'release' | 'application', string>>,
-  ) =>
+  providers: (cluster: string, path: string, key: string, consumer: Partial<ConsumerFields>) =>
     withQuery(page(cluster, 'tree'), {
       path,
       key,
-      protocol: protocol || undefined,
-      release: release || undefined,
-      application: application || undefined,
+      ...Object.fromEntries(consumerFields.map((field) => [field, consumer[field] || undefined])),
     }),
   metrics: (
     cluster: string,

@@ -27,6 +27,15 @@ test.each([
   expect(answers(service, text)).toEqual([isFound, isFound, isFound]);
 });
 
+test('several words find a URL only by what its row shows', () => {
+  const url = encodeURIComponent(
+    'consumer://10.0.0.1/a.ItemService?application=order&methods=query&version=2.0',
+  );
+  expect(answers(url, 'order query').slice(1)).toEqual([false, false]);
+  expect(answers(url, 'order 10.0.0.1').slice(1)).toEqual([true, true]);
+  expect(answers(url, 'query').slice(1)).toEqual([true, true]);
+});
+
 test('a search without the option needs the text as it was typed', () => {
   expect(searchFinds(service, 'member address', false)).toBe(false);
   expect(searchFinds('member address', 'member address', false)).toBe(true);

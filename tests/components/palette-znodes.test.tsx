@@ -49,10 +49,24 @@ describe('a pasted error or key', () => {
     expect(rows('a.Outer$Unknown:1')).toEqual(['/dubbo/a.Outer%24Unknown/providers']);
   });
 
+  test('the registry with the consumer’s host comes first, and a key needs no package', () => {
+    const registries = [{ ...gray, hosts: ['10.9.0.1'] }, ...company.registries];
+    const error = `No provider available for the service ${query} on the consumer 10.9.0.1 using`;
+    expect(searchFor({ ...known, registries }, error).found.map(rowOf)[0]).toBe(`/gray/${query}/providers`);
+    expect(searchFor(known, 'Gray:1').found).toMatchObject([{ name: 'a.Gray:1' }]);
+    expect(rows('Note:1')).toEqual([]);
+  });
+
+  test('a cut line searches for the start of the name', () => {
+    expect(rows(`No provider available for the service ${query.slice(0, -4)}`)[0]).toBe(
+      `/dubbo/${query}/providers`,
+    );
+  });
+
   test('the other entries search for the interface, and not for the whole message', () => {
     const error = `No provider available for the service ${query} from registry zk:2181`;
     expect(searchFor(known, error)).toMatchObject({ text: query, found: [{ kind: 'request' }, {}] });
-    expect(searchFor({ ...known, registries: [] }, error)).toEqual({ text: query, found: [] });
+    expect(searchFor({ ...known, registries: [] }, error)).toMatchObject({ text: query });
   });
 
   test('a path without its first slash stays a path', () => {

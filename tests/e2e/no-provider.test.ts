@@ -50,7 +50,8 @@ async function inPage(url: string, locale: string, work: (page: Page) => Promise
   try {
     await page.goto(`${stage.console.url}${url}`);
     await work(page);
-    expect(faults).toEqual([]);
+    // The browser logs that this interface has no znode.
+    expect(faults.filter((fault) => !/404.*CartFacade/.test(fault))).toEqual([]);
   } finally {
     await close();
   }
@@ -69,13 +70,13 @@ const start = pagePaths.tree('mall', '/');
 describe.each([
   {
     locale: 'en-US',
-    cause: 'The consumer asks for group gray. The providers set none.',
+    cause: 'The consumer asks for version 1.0.0. The providers have 1.1.0.',
     other: 'has a matching provider',
     level: 'runs Dubbo 2',
   },
   {
     locale: 'zh-CN',
-    cause: '消费者需要分组 gray，而提供者未设置。',
+    cause: '它还需要分组 gray，而提供者未设置分组。',
     other: '有匹配的提供者',
     level: '使用 Dubbo 2',
   },
@@ -97,7 +98,7 @@ test('the folder compares what its consumers ask for with what is offered, and f
   inPage(start, 'en-US', async (page) => {
     await jump(page, `${refund}:1.1.0`);
     await says(page, '1 provider matches RefundFacade:1.1.0');
-    await page.getByRole('button', { name: 'No provider for 1 of 2 consumers' }).click();
+    await page.getByRole('button', { name: 'Show the registered consumer without a provider' }).click();
     await says(page, '1 consumer asks for version 1.0.0. The providers have 1.1.0. (cart)');
     await page.waitForURL((url) => !url.searchParams.has('key'));
   }));

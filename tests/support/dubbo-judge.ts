@@ -1,4 +1,4 @@
-import { requestIn } from '@/lib/base/dubbo-keys';
+import { requestIn } from '@/lib/base/dubbo-errors';
 import { verdictStates, type VerdictReason } from '@/lib/base/dubbo-verdicts';
 import { parameterOf } from '@/lib/lenses/dubbo/entries';
 import type { Reference } from '@/lib/lenses/dubbo/matching';
@@ -58,13 +58,13 @@ function admitsCause(
 /** What a user pastes: the error, or else the key. */
 function askedBy({ error, version, group, protocol, release }: Call): Reference {
   const pasted = requestIn(error ?? '') ?? { version, group, protocol, release };
-  return { ...pasted, classifier: '', providedBy: '' };
+  return { providedBy: '', ...pasted, classifier: '' };
 }
 
 async function answerFor(look: TreeLook, registries: readonly string[], call: Call): Promise<Service> {
   const { root, application } = call;
   const question = { root, encoded: encodeURIComponent(call.interface), asked: askedBy(call), application };
-  return (await readService(new Reading(look).reader(), { ...question, registries }))!;
+  return (await readService(new Reading(look).reader(), { ...question, registries, host: '' }))!;
 }
 
 /** Returns a line for each call that the console contradicts, or whose failure it neither explains nor admits. */
@@ -83,7 +83,7 @@ export async function disagreements(tree: Tree, calls: readonly Call[]): Promise
       parameterOf(one, 'application') === call.application;
     const demand = own.demands.find(({ consumers }) => consumers.some(isOwn));
     // Its znode shows more than its error, and the page has both answers.
-    const verdict = demand?.verdict ?? service.asked!;
+    const verdict = demand?.verdict ?? service.asked!.verdict;
     const isUnserved = (one: Verdict): boolean => verdictStates[one.reason] === 'unserved';
     const agrees =
       call.cause === null

@@ -50,12 +50,7 @@ export function ChildrenTab(props: ChildrenTabProps) {
   const isAnswered = state.service !== null && (state.service !== undefined || state.error === null);
   return (
     <div className="flex h-full min-h-0 flex-col">
-      <ServiceAnswer
-        cluster={cluster.id}
-        path={path}
-        state={state}
-        linked={overrides.map((one) => one.path)}
-      />
+      <ServiceAnswer cluster={cluster.id} path={path} state={state} overrides={overrides} />
       {data.total + deleted.length + others.length > 0 ? (
         <ChildrenView {...props} list={data} {...{ names, deleted, others, overrides }} />
       ) : (

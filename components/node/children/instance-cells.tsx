@@ -18,7 +18,7 @@ interface InstanceCellsProps {
 }
 
 /** On a phone, these values do not explain themselves without their header. */
-const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight', 'level'];
+const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
 /** On a phone, the cells share one line, and these give way first. */
 const minor: readonly Field[] = ['id', 'otherListeners', 'application'];
 const uncutCharacters = 8;
@@ -70,11 +70,11 @@ function Cell({ column: { field, style, isFigure }, instance, isOverridden }: Ce
         'relative min-w-0 truncate text-xs max-sm:!min-w-0 max-sm:!grow-0 max-sm:!basis-auto max-sm:empty:hidden',
         isFigure && 'tnum text-right',
         text.length <= uncutCharacters ? 'max-sm:!shrink-0' : minor.includes(field) && 'max-sm:!shrink-20',
-        field === 'since' && 'max-sm:hidden',
+        (field === 'since' || field === 'level') && 'max-sm:hidden',
         isOff ? 'font-medium text-warn-text' : (field === 'since' || field === 'id') && 'text-ink-2',
       )}
     >
-      {text !== '' && labelled.includes(field) && (
+      {text !== '' && (labelled.includes(field) || text === words.notStored) && (
         <span aria-hidden className="mr-1 text-ink-2 sm:hidden">
           {t(`columns.${field}`)}
         </span>

@@ -74,18 +74,22 @@ export function CauseText({ cluster, cause }: { readonly cluster: string; readon
     reason === 'mismatch' || reason === 'unread' || reason === 'byInterface' || reason === 'byApplication';
   return (
     <p>
-      {differences.map(({ field, asked, offered }, index) => {
+      {differences.map(({ field, asked, offered, hasOthers }, index) => {
         const words = { count, field };
+        const others = { field, hasOthers: String(hasOthers) };
         return (
           <Fragment key={field}>
             {index > 0 && <br />}
             {asked === ''
-              ? t('asksUnset', words)
-              : t.rich('asks', { ...words, values: () => <Chips values={[asked]} tone="asked" /> })}
+              ? t(index === 0 ? 'asksUnset' : 'alsoUnset', words)
+              : t.rich(index === 0 ? 'asks' : 'also', {
+                  ...words,
+                  values: () => <Chips values={[asked]} tone="asked" />,
+                })}
             {gap}
             {offered.every((one) => one === '')
-              ? t('offeredUnset')
-              : t.rich('offered', { values: () => <Chips values={offered} tone="offered" /> })}
+              ? t('offeredUnset', others)
+              : t.rich('offered', { ...others, values: () => <Chips values={offered} tone="offered" /> })}
           </Fragment>
         );
       })}

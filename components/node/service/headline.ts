@@ -21,6 +21,8 @@ export interface Headline {
     | null;
   /** Only a consumer without a provider is trouble. */
   readonly isTrouble: boolean;
+  /** False if it is about the registered consumers. */
+  readonly isForKey: boolean;
   readonly causes: readonly Cause[];
   readonly hasMoreCauses: boolean;
 }
@@ -49,16 +51,30 @@ function forKey({ reference, verdict }: NonNullable<DubboService['asked']>): Hea
         : reason === 'unread'
           ? 'unread'
           : 'unknownFor';
-  return { title, isTrouble: state === 'unserved', causes, hasMoreCauses: false };
+  return { title, isTrouble: state === 'unserved', isForKey: true, causes, hasMoreCauses: false };
+}
+
+/** Registered consumers with the same key show more than the key alone, such as a protocol or `provided-by`. */
+function isOutweighed(
+  { reference, verdict }: NonNullable<DubboService['asked']>,
+  demands: readonly ServiceDemand[],
+): boolean {
+  const same = demands.filter(
+    (one) => one.reference.version === reference.version && one.reference.group === reference.group,
+  );
+  const areUnserved = same.map((one) => one.verdict.state === 'unserved');
+  if (verdict.state !== 'unserved') return areUnserved.includes(true);
+  return reference.release === '' && same.length > 0 && !areUnserved.includes(true);
 }
 
 export function headlineOf(service: DubboService): Headline {
   const { asked, overall, totals, demands, providers, instances } = service;
-  if (asked !== null) return forKey(asked);
+  if (asked !== null && !isOutweighed(asked, demands)) return forKey(asked);
   const isTrouble = totals.unserved > 0;
   const shown = (title: Headline['title'], causes: readonly Cause[] = []): Headline => ({
     title,
     isTrouble,
+    isForKey: false,
     causes: causes.slice(0, causesMax),
     hasMoreCauses: causes.length > causesMax,
   });

@@ -5,6 +5,7 @@ import { cx } from '@/components/ui/cx';
 import { ErrorNote } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { DubboService } from '@/lib/api/dubbo-service';
+import type { Override } from '@/lib/api/instances';
 import { isProvidersOfClass, shortKeyOf } from '@/lib/base/dubbo-keys';
 import { CauseText, useNames } from './cause-text';
 import { headlineOf, type Headline } from './headline';
@@ -18,28 +19,29 @@ interface ServiceAnswerProps {
   /** Of `providers`. */
   readonly path: string;
   readonly state: ServiceState;
-  /** The rules that the page links to already. */
-  readonly linked: readonly string[];
+  /** The table links to these rules. */
+  readonly overrides: readonly Override[];
 }
 
 /** Says above a Dubbo interface's providers whether its consumers have one, and why not. */
 export function ServiceAnswer({
   cluster,
   path,
-  state: { service, error, retry },
-  linked,
+  state: { service: read, error, retry },
+  overrides,
 }: ServiceAnswerProps) {
   const t = useTranslations('node.service');
   // Other programs also have a folder `providers`, which must not get a placeholder or an error.
   const isLikely = isProvidersOfClass(path);
-  if (service === null || (service === undefined && !isLikely)) return null;
-  if (service === undefined)
+  if (read === null || (read === undefined && !isLikely)) return null;
+  if (read === undefined)
     return error === null ? (
       <div aria-hidden className="h-8.25 shrink-0 border-b border-line" />
     ) : (
       <ErrorNote error={error} subject={path} onRetry={retry} className="m-2" />
     );
-  const headline = headlineOf(service);
+  const headline = headlineOf(read);
+  const service = headline.isForKey ? read : { ...read, asked: null };
   return (
     <section
       aria-label={t('label')}
@@ -58,10 +60,13 @@ export function ServiceAnswer({
         <CauseText key={index} cluster={cluster} cause={cause} />
       ))}
       {headline.hasMoreCauses && <p>{t('moreCauses')}</p>}
+      {overrides.some(({ settings }) => settings.includes('disabled=true')) && (
+        <p className="font-medium text-warn-text">{t('mayBeDisabled')}</p>
+      )}
       <Absence cluster={cluster} path={path} service={service} />
       <OtherRegistries cluster={cluster} service={service} />
       <Unseen service={service} />
-      <RuleLinks cluster={cluster} service={service} linked={linked} />
+      <RuleLinks cluster={cluster} service={service} linked={overrides.map((one) => one.path)} />
       <AllConsumers service={service} />
       {error !== null && <p className="text-ink-2">{t('outdated')}</p>}
     </section>
@@ -126,14 +131,14 @@ function Absence({
 }
 
 /** The answer for a key leaves out the registered consumers. */
-function AllConsumers({ service: { asked, consumers, totals } }: { readonly service: DubboService }) {
+function AllConsumers({ service: { asked, totals } }: { readonly service: DubboService }) {
   const t = useTranslations('node.service');
   const [, setRequest] = useServiceRequest();
   if (asked === null || totals.unserved === 0) return null;
   return (
     <p>
       <button type="button" className="link" onClick={() => void setRequest(null)}>
-        {t('titles.unserved', { count: totals.unserved, total: consumers })}
+        {t('showUnserved', { count: totals.unserved })}
       </button>
     </p>
   );

@@ -25,11 +25,12 @@ export function OtherRegistries({ cluster, service }: NoteProps) {
   const hrefOf = (other: string): string =>
     asked === null
       ? pagePaths.tree(cluster, providersPathOf(other, name))
-      : pagePaths.providers(cluster, providersPathOf(other, name), {
-          ...asked.reference,
-          key: keyTextOf({ ...asked.reference, name }),
-          application: '',
-        });
+      : pagePaths.providers(
+          cluster,
+          providersPathOf(other, name),
+          keyTextOf({ ...asked.reference, name }),
+          asked.reference,
+        );
   const notes = elsewhere
     .filter(({ providers, isMatching }) => (isServed ? isMatching === false : providers > 0))
     .sort((one, other) => Number(other.isMatching === true) - Number(one.isMatching === true));
@@ -60,7 +61,7 @@ export function OtherRegistries({ cluster, service }: NoteProps) {
 }
 
 export function Unseen({
-  service: { asked, instances, unread, overall, demands },
+  service: { asked, instances, unread, overall, demands, areTagged },
 }: Pick<NoteProps, 'service'>) {
   const t = useTranslations('node.service');
   const usable = instances.filter(({ instance }) => instance.fields['status'] === undefined);
@@ -73,8 +74,15 @@ export function Unseen({
       {(unread.length === 0 && has('unread') ? (['damaged'] as const) : unread).map((reason) => (
         <p key={reason}>{t(`unread.${reason}`)}</p>
       ))}
+      {areTagged && <p>{t('tagged')}</p>}
       {asked === null && hasLocal && <p>{t('unseen.versions')}</p>}
-      {dependsOnInstances && !has('level') && <p>{t.rich('unseen.level', { code })}</p>}
+      {dependsOnInstances && !has('level') && (
+        <p>
+          {t.rich(asked?.reference.release.startsWith('3.') === true ? 'unseen.step' : 'unseen.level', {
+            code,
+          })}
+        </p>
+      )}
       {asked !== null && has('byInterface', 'byApplication', 'notStored') && (
         <p>{t.rich('unseen.others', { code })}</p>
       )}

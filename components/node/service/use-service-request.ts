@@ -6,7 +6,9 @@ const parameters = {
   key: parseAsString,
   protocol: parseAsString,
   release: parseAsString,
+  host: parseAsString,
   application: parseAsString,
+  providedBy: parseAsString,
 };
 
 /** The page's address has what the consumer of a pasted error asked for. */

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { DubboService } from '@/lib/api/dubbo-service';
-import { keyPartMax, requestOfKey, serviceOfProviders } from '@/lib/base/dubbo-keys';
+import { consumerFields, keyPartMax, requestOfKey, serviceOfProviders } from '@/lib/base/dubbo-keys';
 import { useDubboService } from '@/lib/queries/lenses';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useServiceRequest } from './use-service-request';
@@ -34,14 +34,12 @@ function usePaced(mark: string): string {
 
 /** `mark` changes with the list. The past has no answer, because a history may lack the znodes that it derives from. */
 export function useService(cluster: string, path: string, mark: string): ServiceState {
-  const [{ key, protocol, release, application }] = useServiceRequest();
+  const [{ key, ...asked }] = useServiceRequest();
   const place = serviceOfProviders(path);
   const isRead = usePointInTime() === null && place !== null;
-  const part = (text: string | null): string | undefined => text?.slice(0, keyPartMax);
+  const fields = consumerFields.map((field) => [field, asked[field]?.slice(0, keyPartMax)] as const);
   const request =
-    key !== null && requestOfKey(key)?.name === place?.name
-      ? { key, protocol: part(protocol), release: part(release), application: part(application) }
-      : {};
+    key !== null && requestOfKey(key)?.name === place?.name ? { key, ...Object.fromEntries(fields) } : {};
   const { data, error, refetch } = useDubboService(
     cluster,
     isRead ? { path, ...request } : null,

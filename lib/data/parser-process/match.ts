@@ -1,6 +1,6 @@
 import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
 import { wordsOf } from '@/lib/base/matches-words';
-import { readableName } from '@/lib/base/readable-names';
+import { readableName, shortPath } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { nodeName } from '@/lib/protocol/path';
@@ -111,11 +111,15 @@ export class Matcher {
   }
 
   private isIn(path: string): boolean {
-    return this.nameParts.every(
+    const hasAll = this.nameParts.every(
       (part) =>
         this.folded(path).includes(part) ||
         (encodedName.test(path) && this.folded(decodedPath(path)).includes(part)),
     );
+    if (!hasAll || this.nameParts.length === 1 || !/%3A%2F%2F/i.test(path)) return hasAll;
+    // As in `nameHasWords`.
+    const shown = this.folded(shortPath(path));
+    return this.nameParts.every((part) => shown.includes(part));
   }
 
   private withExcerpt(path: string, excerpt: string | null): Match | null {

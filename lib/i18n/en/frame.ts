@@ -195,7 +195,7 @@ export const frame = {
     bookmark: 'Bookmark',
     recent: 'Recent path',
     providers: 'Providers in {root}',
-    request: 'Check providers in {root}',
+    request: '{root} · Check providers',
     host: 'Dubbo host in {root}',
     application: 'Dubbo application in {root}',
     scanning: 'The console is still reading names. A search finds all.',

@@ -14,15 +14,20 @@ export const service = {
     unread: 'The console cannot tell whether there is a provider',
     unusable: 'No provider can be used',
   },
-  served: '{count, plural, one {Its consumer has} other {All # consumers have}} a matching provider.',
+  served:
+    '{count, plural, one {Its consumer has} =2 {Both consumers have} other {All # consumers have}} a matching provider.',
   noConsumers: 'No consumer is registered.',
   consumers: '{count, plural, one {# consumer is} other {# consumers are}} registered.',
   asks: '{count, plural, =0 {The consumer asks} one {# consumer asks} other {# consumers ask}} for {field} <values></values>.',
   asksUnset:
     '{count, plural, =0 {The consumer sets} one {# consumer sets} other {# consumers set}} no {field}.',
-  offered: 'The providers have <values></values>.',
-  offeredUnset: 'The providers set none.',
-  unset: 'none',
+  also: '{count, plural, =0 {It asks} one {It asks} other {They ask}} for {field} <values></values>.',
+  alsoUnset: '{count, plural, =0 {It sets} one {It sets} other {They set}} no {field}.',
+  offered:
+    '{hasOthers, select, true {The closest providers have {field}} other {The providers have}} <values></values>.',
+  offeredUnset:
+    '{hasOthers, select, true {The closest providers set no {field}} other {The providers set none}}.',
+  unset: '(unset)',
   reasons: {
     none: '{count, plural, =0 {The consumer finds} one {# consumer finds} other {# consumers find}} no provider.',
     disabled:
@@ -42,6 +47,7 @@ export const service = {
       '{count, plural, =0 {The consumer does} one {# consumer does} other {# consumers do}} not look for the application {names}.',
     otherRegistry:
       '{count, plural, =0 {The consumer also subscribes} one {# consumer also subscribes} other {# consumers also subscribe}} to another registry, which may serve the calls.',
+    overridden: 'The providers that match are registered as disabled, but a rule may enable them.',
     revision: 'The instances of {names} have no revision, so consumers skip them.',
     notExported: 'The application {names} is running, but its metadata does not list this interface.',
   },
@@ -57,7 +63,7 @@ export const service = {
     damaged: 'Some children are not in Dubbo’s format.',
   },
   unknownName:
-    'This registry has nothing of the interface. Check its name, and the consumer’s registry address.',
+    'This registry does not know the interface. Check its name, and the consumer’s registry address.',
   noInstance: 'The mapping names {names}, but no instance is registered.',
   left: 'The last one, <address></address>, left at <time></time>.',
   matchingLeft: 'The last matching provider, <address></address>, left at <time></time>.',
@@ -76,6 +82,7 @@ export const service = {
     versions: 'ZooKeeper does not store which versions and groups its instances offer.',
     level:
       'Consumers on Dubbo 2 or with <code>FORCE_INTERFACE</code> do not see instances that register only by application.',
+    step: 'A consumer with <code>FORCE_INTERFACE</code> does not see instances that register only by application.',
     others:
       'ZooKeeper cannot show whether the consumer reaches these addresses, uses this ensemble or has their protocol’s library. Nor does it show its tags, a local <code>FORCE_APPLICATION</code>, or rules that are stored elsewhere.',
   },
@@ -83,6 +90,10 @@ export const service = {
   more: 'and {count, number} more',
   moreCauses: 'Other consumers have further causes.',
   noneAtAll: 'No provider of any version or group is registered here.',
-  noZnode: 'This znode does not exist. The rows are the instances that the mapping leads to.',
+  noZnode: 'This znode does not exist. Dubbo creates it only for registration by interface.',
+  mayBeDisabled: 'A rule may disable these providers.',
+  tagged: 'All providers have a tag. Calls without a tag skip them.',
+  showUnserved:
+    'Show the {count, plural, one {registered consumer} other {# registered consumers}} without a provider',
   outdated: 'This answer may be outdated.',
 } as const;

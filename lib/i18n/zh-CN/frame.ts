@@ -205,7 +205,7 @@ export const frame: Translation<typeof source> = {
     bookmark: '书签',
     recent: '最近访问',
     providers: '{root} 中的提供者',
-    request: '排查 {root} 中的提供者',
+    request: '{root} · 排查提供者',
     host: '{root} 中的 Dubbo 主机',
     application: '{root} 中的 Dubbo 应用',
     scanning: '控制台仍在读取名称。搜索可以找到全部节点。',

@@ -82,7 +82,7 @@ export const children: Translation<typeof source> = {
     defaultWeight: '{weight}（默认）',
     disabled: '已禁用',
     noRevision: '缺少 revision',
-    notStored: '未保存',
+    notStored: '未知',
     levels: { interface: '接口级', application: '应用级' },
     others: {
       other: '非实例节点',

@@ -6,7 +6,7 @@ export const service: Translation<typeof source> = {
   titles: {
     none: '这里没有注册提供者',
     noneFor: '<key></key> 没有可用的提供者',
-    unserved: '{total, number} 个消费者中有 {count, number} 个没有可用的提供者',
+    unserved: '{total, plural, =1 {唯一的消费者} other {# 个消费者中有 {count, number} 个}}没有可用的提供者',
     matches: '有 {count, number} 个提供者匹配 <key></key>',
     provided: '{count, plural, =1 {由应用} other {由 # 个应用}} {names} 提供',
     unknown: '从 ZooKeeper 无法判断每个消费者是否都有提供者',
@@ -20,8 +20,13 @@ export const service: Translation<typeof source> = {
   asks: '{count, plural, =0 {消费者} other {# 个消费者}}需要{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}} <values></values>，',
   asksUnset:
     '{count, plural, =0 {消费者} other {# 个消费者}}未设置{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}}，',
-  offered: '而提供者是 <values></values>。',
-  offeredUnset: '而提供者未设置。',
+  also: '{count, plural, =0 {它} =1 {它} other {它们}}还需要{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}} <values></values>，',
+  alsoUnset:
+    '{count, plural, =0 {它} =1 {它} other {它们}}未设置{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}}，',
+  offered:
+    '而{hasOthers, select, true {最接近的} other {}}提供者的{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}}是 <values></values>。',
+  offeredUnset:
+    '而{hasOthers, select, true {最接近的} other {}}提供者未设置{field, select, version {版本} group {分组} protocol {协议} other {分类（classifier）}}。',
   unset: '未设置',
   reasons: {
     none: '{count, plural, =0 {消费者} other {# 个消费者}}找不到提供者。',
@@ -30,7 +35,7 @@ export const service: Translation<typeof source> = {
     level:
       '{count, plural, =0 {消费者} other {# 个消费者}}使用 Dubbo 2，发现不了 {names} 的应用级实例。请在提供者上设置 <code>register-mode=all</code>。',
     notStored:
-      '{count, plural, =0 {消费者} other {# 个消费者}}只可能由 {names} 的实例提供服务，但 ZooKeeper 不保存这些实例提供了什么。',
+      '{count, plural, =0 {消费者} other {# 个消费者}}能否调通，取决于 {names} 的实例，但 ZooKeeper 中没有这些实例的版本和分组。',
     otherFolder:
       '{count, plural, =0 {消费者} other {# 个消费者}}可能发现不了 {names} 的实例。未设置 <code>rootPath</code> 时，Dubbo 3.2 及以上在注册中心分组下查找实例，更早的版本在 <code>/services</code> 下查找。',
     mayReject: 'Dubbo 会选中这些提供者，但调用可能被拒绝。',
@@ -38,6 +43,7 @@ export const service: Translation<typeof source> = {
     providedBy: '{count, plural, =0 {消费者} other {# 个消费者}}不会查找应用 {names}。',
     otherRegistry:
       '{count, plural, =0 {消费者} other {# 个消费者}}同时订阅了另一个注册中心，调用可能由那里的提供者处理。',
+    overridden: '匹配的提供者注册时已禁用，但可能已被规则启用。',
     revision: '{names} 的实例缺少 revision，消费者会忽略。',
     notExported: '应用 {names} 正在运行，但其元数据中没有此接口。',
   },
@@ -68,6 +74,7 @@ export const service: Translation<typeof source> = {
   unseen: {
     versions: 'ZooKeeper 不保存这些实例提供的版本和分组。',
     level: 'Dubbo 2 的消费者，以及设置了 <code>FORCE_INTERFACE</code> 的消费者，发现不了仅应用级注册的实例。',
+    step: '设置了 <code>FORCE_INTERFACE</code> 的消费者发现不了仅应用级注册的实例。',
     others:
       '从 ZooKeeper 看不出消费者能否连通这些地址、是否使用本集群、有无对应协议的依赖，也看不到其标签、本地设置的 <code>FORCE_APPLICATION</code> 和存放在别处的规则。',
   },
@@ -75,6 +82,9 @@ export const service: Translation<typeof source> = {
   more: '另有 {count, number} 条',
   moreCauses: '其余消费者另有原因。',
   noneAtAll: '这里没有注册任何版本或分组的提供者。',
-  noZnode: '此节点不存在。下表是接口映射指向的实例。',
+  noZnode: '此节点不存在。Dubbo 只在接口级注册时创建它。',
+  mayBeDisabled: '这些提供者可能已被规则禁用。',
+  tagged: '所有提供者都带有标签，不带标签的调用会跳过它们。',
+  showUnserved: '查看没有提供者的 {count, number} 个已注册消费者',
   outdated: '此结论可能已过时。',
 };

@@ -17,7 +17,7 @@ const keptNames = [
   'classifier',
 ]
   .flatMap((name) => [name, `default.${name}`])
-  .concat('release', 'dubbo', 'provided-by');
+  .concat('release', 'dubbo', 'provided-by', 'dubbo.tag');
 
 /** Most values repeat. Random ones, such as timestamps, must not fill the memory. */
 const knownTexts = new LRUCache<string, string>({

@@ -30,7 +30,6 @@ export interface Interface extends Market {
   /** Where the instances of its applications were looked for. */
   readonly applicationPaths: readonly string[];
   readonly consumers: readonly Entry[];
-  readonly overrides: readonly Entry[];
   /** Leaves out those that a provider in `providers` serves. */
   readonly demands: readonly Demand[];
   /** The addresses of the providers, whether they are registered by interface or by application. */
@@ -122,6 +121,7 @@ export async function readInterface(
     providers: providers.entries,
     candidates,
     routers: routers.entries,
+    overrides: overrides.entries,
     isRead: providers.isWhole && providers.entries.length === providers.count && !isPartial,
   };
   const instances = candidates
@@ -136,7 +136,6 @@ export async function readInterface(
     sources: [path, mapping, ...sources],
     applicationPaths: sources,
     consumers: consumers.entries,
-    overrides: overrides.entries,
     demands: demandsOf(consumers.entries, market),
     addresses: [...new Set([...providers.entries, ...instances].map(({ address }) => address))],
     instances,

@@ -5,9 +5,9 @@ import type { LensReader } from '../lens';
 import { readEach } from '../lists';
 import { Applications } from './applications';
 import { decoded } from './entries';
-import { anyone, type Reference } from './matching';
+import { anyone, referenceOf, type Reference } from './matching';
 import { withOtherRegistries } from './other-registries';
-import { categories, readInterface, type Interface } from './read-interface';
+import { categories, isUnmet, readInterface, type Demand, type Interface } from './read-interface';
 import { ruleLinksOf, type RuleLink } from './rule-links';
 import { judge, type Verdict } from './verdict';
 
@@ -20,6 +20,7 @@ export interface ServiceQuestion {
   /** What a consumer without a znode asked for. */
   readonly asked: Reference | null;
   readonly application: string;
+  readonly host: string;
   /** The roots of the cluster's Dubbo registries. */
   readonly registries: readonly string[];
 }
@@ -40,7 +41,7 @@ export interface Service {
   readonly mapped: readonly string[] | undefined;
   /** Whether it has any provider at all. */
   readonly overall: Verdict;
-  readonly asked: Verdict | null;
+  readonly asked: Omit<Demand, 'consumers'> | null;
   readonly elsewhere: readonly Elsewhere[];
   readonly rules: readonly RuleLink[];
 }
@@ -74,6 +75,20 @@ async function elsewhereOf(
   );
 }
 
+/** The znode of the consumer that logged an error shows more than the error, such as its protocol. */
+function answerFor(own: Interface, asked: Reference, host: string): Omit<Demand, 'consumers'> {
+  const hasKey = ({ version, group }: Reference): boolean =>
+    version === asked.version && group === asked.group;
+  const same = own.consumers.filter((one) => one.address === host && hasKey(referenceOf(one)));
+  const demands = own.demands.filter(({ consumers }) => consumers.some((one) => same.includes(one)));
+  // A host can run several applications, and the one that failed to start has no znode.
+  const demand =
+    demands.find(isUnmet) ?? (asked.protocol === '' && asked.providedBy === '' ? demands[0] : undefined);
+  const isOwn =
+    demand !== undefined && (asked.release === '' || demand.reference.release.startsWith(asked.release));
+  return isOwn ? demand : { reference: asked, verdict: judge(asked, own) };
+}
+
 /** Returns null if nothing shows that the path belongs to Dubbo. Other programs also have a folder `providers`. */
 export async function readService(reader: LensReader, question: ServiceQuestion): Promise<Service | null> {
   const { root, encoded, registries } = question;
@@ -89,9 +104,9 @@ export async function readService(reader: LensReader, question: ServiceQuestion)
     : own.consumers.length + own.instances.length > 0 ||
       (folders.length > 0 && hasOwnFolders && isClassName(decoded(encoded)));
   if (!isDubbo) return null;
-  const asked = question.asked && judge(question.asked, own);
+  const asked = question.asked && answerFor(own, question.asked, question.host);
   const open = own.demands.filter(({ verdict }) => verdictStates[verdict.reason] !== 'served');
-  const wanted = question.asked === null ? open.map(({ reference }) => reference) : [question.asked];
+  const wanted = (asked === null ? open : [asked]).map(({ reference }) => reference);
   const isMissing = wanted.length > 0 || own.providerCount === 0;
   return {
     own,

@@ -68,8 +68,8 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
       );
     case 'level':
       return say(
-        `They run Dubbo 2, which does not see the instances of ${names.en}. Set register-mode=all in the provider.`,
-        `这些消费者使用 Dubbo 2，发现不了 ${names.zh} 的应用级实例。请在提供者上设置 register-mode=all。`,
+        `Dubbo 2 does not see the instances of ${names.en}. Set register-mode=all in the provider.`,
+        `Dubbo 2 的消费者发现不了 ${names.zh} 的应用级实例。请在提供者上设置 register-mode=all。`,
       );
     case 'mapping':
       return say(
@@ -97,8 +97,8 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
         .flatMap(({ field, offered }) => offered.map((value) => pairOf(field, value)));
       const offered = listSome([...new Set(pairs)]);
       return say(
-        `Its providers have ${offered.en}. Start a matching provider, or correct the consumers’ reference.`,
-        `现有提供者为 ${offered.zh}。请启动匹配的提供者，或修改消费者的引用配置。`,
+        `The closest providers have ${offered.en}. Start a matching provider, or correct the consumers’ reference.`,
+        `最接近的提供者为 ${offered.zh}。请启动匹配的提供者，或修改消费者的引用配置。`,
       );
     }
   }

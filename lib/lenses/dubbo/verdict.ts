@@ -27,6 +27,7 @@ export interface Market {
   readonly providers: readonly Entry[];
   readonly candidates: readonly Candidate[];
   readonly routers: readonly Entry[];
+  readonly overrides: readonly Entry[];
   /** Its providers of both kinds were read. */
   readonly isRead: boolean;
 }
@@ -36,6 +37,8 @@ export interface Difference {
   readonly asked: string;
   /** The values of the providers that come closest. */
   readonly offered: readonly string[];
+  /** Providers that differ in another field have further values. */
+  readonly hasOthers: boolean;
 }
 
 export interface Verdict {
@@ -108,7 +111,10 @@ function differencesOf(reference: Reference, options: readonly Option[]): Differ
   return matchedFields.flatMap((field) => {
     const own = closest.filter(({ differing }) => differing.includes(field));
     const offered = [...new Set(own.flatMap(({ offer }) => offeredIn(offer, field) ?? []))].sort();
-    return own.length === 0 ? [] : [{ field, asked: reference[field], offered }];
+    const hasOthers = options.some(({ offer }) =>
+      offeredIn(offer, field)?.some((one) => !offered.includes(one)),
+    );
+    return own.length === 0 ? [] : [{ field, asked: reference[field], offered, hasOthers }];
   });
 }
 
@@ -175,7 +181,8 @@ export function judge(reference: Reference, market: Market): Verdict {
   if (matches.length > 0) return served(reference, market, matches);
   if (!market.isRead) return verdict('unread', []);
   const disabled = visible.filter(({ differing }) => differing.length === 0);
-  if (disabled.length > 0) return verdict('disabled', disabled);
+  const mayBeEnabled = market.overrides.some(({ parameters }) => parameters.get('disabled') === 'false');
+  if (disabled.length > 0) return verdict(mayBeEnabled ? 'overridden' : 'disabled', disabled);
   const hidden = all.filter((one) => fits(one) && one.candidate!.twins.length === 0);
   if (hidden.length > 0) return verdict('level', hidden);
   if (all.length > 0) return compared('mismatch', reference, visible.length > 0 ? visible : all);

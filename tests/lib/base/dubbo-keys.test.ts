@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { keyTextOf, providersPathOf, requestIn, serviceOfProviders } from '@/lib/base/dubbo-keys';
+import { interfaceIn, requestIn } from '@/lib/base/dubbo-errors';
+import { keyTextOf, providersPathOf, serviceOfProviders } from '@/lib/base/dubbo-keys';
 
 // tests/lib/lenses/dubbo-calls has the messages of real consumers.
 
@@ -23,10 +24,16 @@ test.each([
     `${error} from the url dubbo://h/x?application=cart&protocol=tri to h use dubbo version 3.3.4-beta`,
     { protocol: 'tri', application: 'cart', release: '3.3.4' },
   ],
+  [`${error.replace('/', '\\/')} from`, stock],
+  ['"gray/com.example.StockService:1.0.0",', stock],
+  [`${error}，请检查服务是否启动`, stock],
+  [`${error}\u001B[0m`, stock],
   [
-    'Forbid consumer 10.0.0.1 access service a.Stock:2 from registry zk use dubbo version 2.5.3, Please',
-    { name: 'a.Stock', version: '2', release: '2.5.3' },
+    'for service a.Stock:${stock.version} on consumer 10.0.0.1 use',
+    { version: '${stock.version}', host: '10.0.0.1' },
   ],
+  [`${error} from the url consumer://h/x?provided-by=stock to`, { providedBy: 'stock' }],
+  ['StockService:1.0.0', { name: 'StockService' }],
 ])('reads %j', (text, request) => expect(requestIn(text)).toMatchObject(request));
 
 test.each([
@@ -37,7 +44,16 @@ test.each([
   '/dubbo/com.example.StockService',
   'https://example.com/a.Page',
   'No provider available',
+  'waiting for service discovery to start',
 ])('%s asks for nothing', (text) => expect(requestIn(text)).toBeNull());
+
+test.each([
+  'Forbid consumer 10.0.0.1 access service a.Stock from registry zk use dubbo version 2.5.3, Please',
+  'Failed to check the status of the service a.Stock. No provider available',
+  'No provider available for the service a.Stock',
+])('%s names only the interface', (text) => {
+  expect([requestIn(text), interfaceIn(text)]).toEqual([null, 'a.Stock']);
+});
 
 const settings = { seed: 116, numRuns: 500 };
 

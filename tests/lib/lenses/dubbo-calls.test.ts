@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requestIn } from '@/lib/base/dubbo-keys';
+import { requestIn } from '@/lib/base/dubbo-errors';
 import { disagreements } from '../../support/dubbo-judge';
 import { recordedCalls } from '../../support/lens-trees/dubbo-calls';
 
@@ -16,6 +16,9 @@ test('each error gives the key and the release of its consumer', () => {
     .flatMap(({ calls }) => calls)
     .filter(({ error }) => error?.includes('No provider available'));
   expect(failed.length).toBeGreaterThan(100);
-  for (const { error, interface: name, version, group, release } of failed)
-    expect(requestIn(error!), error!).toMatchObject({ name, version, group, release });
+  for (const { error, interface: name, version, group, release } of failed) {
+    // With several registries, the message of Dubbo 3.3 has no release.
+    const printed = error!.includes(release) ? release : '';
+    expect(requestIn(error!), error!).toMatchObject({ name, version, group, release: printed });
+  }
 });

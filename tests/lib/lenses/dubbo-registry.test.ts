@@ -87,6 +87,13 @@ test('an instance that is named by another port counts once, and hides no mismat
   expect(factsOf(seen)).toMatchObject({ providers: '1', unserved: '1' });
 });
 
+test('a disabled provider that a rule may enable is no finding', async () => {
+  const tree = { ...consumerOf('a.Stock', ''), ...providerOf('a.Stock', 'disabled=true') };
+  const rule = `/dubbo/a.Stock/configurators/${encodeURIComponent('override://0.0.0.0/a.Stock?disabled=false')}`;
+  expect(factsOf(await onlySeen(tree))['unserved']).toBe('1');
+  expect(sentences(await onlySeen({ ...tree, [rule]: null }))).toEqual([]);
+});
+
 test('an instance without a revision is not in service, which alone is no finding', async () => {
   const tree = instanceIn('/services', 'cart', '10.0.0.1', { 'dubbo.metadata.revision': '0' });
   const seen = await onlySeen(tree);

@@ -32,10 +32,11 @@ const verdictView = ({
   reason,
   providers: addresses.length,
   applications: some(applications),
-  differences: differences.map(({ field, asked, offered }) => ({
+  differences: differences.map(({ field, asked, offered, hasOthers }) => ({
     field,
     asked: cut(asked),
     offered: some(offered),
+    hasOthers,
   })),
   ignoresDefaults,
   route: route && { path: route.path, condition: cut(conditionOf(route)) },
@@ -79,7 +80,7 @@ const order = { unserved: 0, unknown: 1, served: 2 } as const;
 
 export function serviceView(
   { own, isKnown, mapped, overall, asked, elsewhere, rules }: Service,
-  { root, asked: reference }: ServiceQuestion,
+  { root }: ServiceQuestion,
   unread: readonly Unread[],
   mayRead: (path: string) => boolean,
 ): DubboService {
@@ -103,8 +104,12 @@ export function serviceView(
     isKnown,
     providers: own.providerCount - own.instances.length,
     consumers: own.consumerCount,
+    areTagged:
+      own.providers.length > 0 &&
+      own.instances.length === 0 &&
+      own.providers.every((one) => parameterOf(one, 'dubbo.tag') !== ''),
     overall: verdictView(overall),
-    asked: asked && reference && { reference: referenceView(reference), verdict: verdictView(asked) },
+    asked: asked && { reference: referenceView(asked.reference), verdict: verdictView(asked.verdict) },
     demands: demands.slice(0, listedMax),
     totals: { unserved: total('unserved'), unknown: total('unknown') },
     mapped: mapped === undefined ? null : some(mapped),

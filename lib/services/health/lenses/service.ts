@@ -18,7 +18,7 @@ import { reachableRoots } from './visible-roots';
 
 /** Answers for one Dubbo interface, as far as the caller may read. */
 
-function askedIn({ key, protocol, release }: ServiceQuery, name: string): Reference | null {
+function askedIn({ key, protocol, release, providedBy }: ServiceQuery, name: string): Reference | null {
   if (key === undefined) return null;
   const request = requestOfKey(key);
   if (request?.name !== name)
@@ -26,14 +26,14 @@ function askedIn({ key, protocol, release }: ServiceQuery, name: string): Refere
       key,
     });
   const { version, group } = request;
-  return { version, group, classifier: '', protocol: protocol || request.protocol, release, providedBy: '' };
+  return { version, group, classifier: '', protocol: protocol || request.protocol, release, providedBy };
 }
 
 export async function dubboServiceOf(
   cluster: ClusterSettings,
   query: ServiceQuery,
 ): Promise<ServiceResponse> {
-  const { path, application } = query;
+  const { path, application, host } = query;
   requirePath(path);
   requirePermission(cluster, 'read', { below: [path] });
   const place = serviceOfProviders(path);
@@ -44,6 +44,7 @@ export async function dubboServiceOf(
     encoded: nodeName(parentPath(path)),
     asked: askedIn(query, place.name),
     application,
+    host,
     registries: reachableRoots(cluster).flatMap((root) =>
       root.report?.directory === undefined ? [] : root.path,
     ),

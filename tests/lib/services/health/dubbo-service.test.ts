@@ -35,6 +35,8 @@ beforeAll(async () => {
     ...instanceIn('/services', 'secret-app', '10.7.7.7'),
     ...consumerOf('a.Lost', ''),
     '/dubbo/mapping/a.Lost': 'retired',
+    ...consumerOf('a.Tri', 'protocol=tri', '10.0.1.7'),
+    ...providerOf('a.Tri', 'dubbo.tag=gray'),
     '/oauth/login/providers/github': '{}',
   });
   await clusterLenses(cluster('main', [scene.server.port])).ready(25_000);
@@ -77,6 +79,13 @@ test('answers for a key, and refuses that of another interface', async () => {
   expect((await textFor('operator', 'a.Refund', '&key=a.Cart:1')).text).toContain(
     '[group/]a.Refund[:version], but it is a.Cart:1',
   );
+});
+
+test('the znode of the consumer that logged the error adds its protocol', async () => {
+  const { asked, areTagged } = await answer('operator', 'a.Tri', '&key=a.Tri&host=10.0.1.7');
+  expect(asked?.verdict.differences).toMatchObject([{ field: 'protocol', asked: 'tri' }]);
+  expect(areTagged).toBe(true);
+  expect((await answer('operator', 'a.Tri', '&key=a.Tri&host=10.0.1.8')).asked?.verdict.state).toBe('served');
 });
 
 test('lists the instances of an interface that has no znode', async () => {
