@@ -154,7 +154,7 @@ function namesIn({ lists }: KnownNames, { root, mappedOnly }: Registry, wanted: 
 function requestEntries(known: KnownNames, request: ServiceRequest): KnownEntry[] {
   const rankOf = ({ root, hosts }: Registry): number =>
     (hosts.includes(request.host) ? 0 : 2) + (nodeName(root) === 'dubbo' ? 0 : 1);
-  const all = known.registries.toSorted((one, other) => rankOf(one) - rankOf(other));
+  const all = [...known.registries].sort((one, other) => rankOf(one) - rankOf(other));
   const own = all.flatMap((one) =>
     namesIn(known, one, request.name).map((name) => ({ root: one.root, name })),
   );

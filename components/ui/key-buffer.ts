@@ -1,4 +1,4 @@
-/** Buffers the keys typed before the field of the palette or the search has the focus, for example while its code is loading. */
+/** Buffers what is typed or pasted before the field of the palette or the search has the focus, for example while its code is loading. */
 const timeoutMs = 30_000;
 
 let end: (() => string) | null = null;
@@ -16,12 +16,21 @@ export function startKeyBuffer(): void {
     event.preventDefault();
     event.stopPropagation();
   };
+  const onPaste = (event: ClipboardEvent): void => {
+    if (isOpen()) return;
+    // A field would join the lines too.
+    text += event.clipboardData?.getData('text').replace(/[\r\n]+/g, ' ') ?? '';
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  window.addEventListener('paste', onPaste, true);
   // Capture on the window, to run before the single-letter shortcuts that listen on the document.
   window.addEventListener('keydown', onKey, true);
   const cancel = (): void => void end?.();
   window.addEventListener('pointerdown', cancel, true);
   const timer = setTimeout(cancel, timeoutMs);
   end = () => {
+    window.removeEventListener('paste', onPaste, true);
     window.removeEventListener('keydown', onKey, true);
     window.removeEventListener('pointerdown', cancel, true);
     clearTimeout(timer);

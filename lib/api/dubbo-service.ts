@@ -82,6 +82,8 @@ const service = z.object({
   overall: verdict,
   /** The answer for `key`. */
   asked: z.object({ reference, verdict }).nullable(),
+  /** If the instances may serve `key`, but have never published a definition for it: those that they have, such as `1.0.0/gray`. */
+  published: z.array(z.string()),
   /** The consumers that no provider in `providers` serves, by what they ask for. Those without a provider come first. */
   demands: z.array(demand),
   /** All such consumers, also if `demands` is cut. */

@@ -7,7 +7,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { DubboService } from '@/lib/api/dubbo-service';
 import type { Override } from '@/lib/api/instances';
 import { isProvidersOfClass, shortKeyOf } from '@/lib/base/dubbo-keys';
-import { CauseText, useNames } from './cause-text';
+import { CauseText, Chips, useNames } from './cause-text';
 import { headlineOf, type Headline } from './headline';
 import { LastDeparture } from './last-departure';
 import { OtherRegistries, RuleLinks, Unseen } from './service-notes';
@@ -62,6 +62,11 @@ export function ServiceAnswer({
       {headline.hasMoreCauses && <p>{t('moreCauses')}</p>}
       {overrides.some(({ settings }) => settings.includes('disabled=true')) && (
         <p className="font-medium text-warn-text">{t('mayBeDisabled')}</p>
+      )}
+      {headline.isForKey && service.published.length > 0 && (
+        <p className="font-medium">
+          {t.rich('published', { values: () => <Chips values={service.published} tone="offered" /> })}
+        </p>
       )}
       <Absence cluster={cluster} path={path} service={service} />
       <OtherRegistries cluster={cluster} service={service} />

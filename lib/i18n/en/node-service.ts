@@ -11,7 +11,7 @@ export const service = {
       '{count, plural, one {Provided by the application} other {Provided by # applications:}} {names}',
     unknown: 'ZooKeeper does not show whether every consumer has a provider',
     unknownFor: 'ZooKeeper does not show whether <key></key> has a provider',
-    unread: 'The console cannot tell whether there is a provider',
+    unread: 'The console cannot check whether there is a provider',
     unusable: 'No provider can be used',
   },
   served:
@@ -91,6 +91,8 @@ export const service = {
   moreCauses: 'Other consumers have further causes.',
   noneAtAll: 'No provider of any version or group is registered here.',
   noZnode: 'This znode does not exist. Dubbo creates it only for registration by interface.',
+  published:
+    'The likely cause is the version or group: they have published definitions only for <values></values>.',
   mayBeDisabled: 'A rule may disable these providers.',
   tagged: 'All providers have a tag. Calls without a tag skip them.',
   showUnserved:

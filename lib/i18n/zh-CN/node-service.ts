@@ -83,6 +83,7 @@ export const service: Translation<typeof source> = {
   moreCauses: '其余消费者另有原因。',
   noneAtAll: '这里没有注册任何版本或分组的提供者。',
   noZnode: '此节点不存在。Dubbo 只在接口级注册时创建它。',
+  published: '很可能是版本或分组不一致：这些实例只上报过 <values></values> 的服务定义。',
   mayBeDisabled: '这些提供者可能已被规则禁用。',
   tagged: '所有提供者都带有标签，不带标签的调用会跳过它们。',
   showUnserved: '查看没有提供者的 {count, number} 个已注册消费者',

@@ -4,6 +4,7 @@ import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readEach } from '../lists';
 import { Applications } from './applications';
+import { readDefinitions } from './definitions';
 import { decoded } from './entries';
 import { anyone, referenceOf, type Reference } from './matching';
 import { withOtherRegistries } from './other-registries';
@@ -42,6 +43,8 @@ export interface Service {
   /** Whether it has any provider at all. */
   readonly overall: Verdict;
   readonly asked: Omit<Demand, 'consumers'> | null;
+  /** The variants that the instances' applications have ever published, if the asked one is not among them. */
+  readonly published: readonly string[];
   readonly elsewhere: readonly Elsewhere[];
   readonly rules: readonly RuleLink[];
 }
@@ -89,6 +92,19 @@ function answerFor(own: Interface, asked: Reference, host: string): Omit<Demand,
   return isOwn ? demand : { reference: asked, verdict: judge(asked, own) };
 }
 
+async function publishedInstead(
+  reader: LensReader,
+  { root, encoded }: ServiceQuestion,
+  { reference, verdict }: Omit<Demand, 'consumers'>,
+): Promise<string[]> {
+  const wanted = [reference.version, reference.group].filter(Boolean).join('/');
+  const own = (await readDefinitions(reader, root, encoded)).filter(({ application }) =>
+    verdict.applications.includes(application),
+  );
+  const variants = [...new Set(own.map(({ variant }) => variant))];
+  return /[*,]/.test(wanted) || variants.includes(wanted) ? [] : variants;
+}
+
 /** Returns null if nothing shows that the path belongs to Dubbo. Other programs also have a folder `providers`. */
 export async function readService(reader: LensReader, question: ServiceQuestion): Promise<Service | null> {
   const { root, encoded, registries } = question;
@@ -114,6 +130,7 @@ export async function readService(reader: LensReader, question: ServiceQuestion)
     mapped: await applications.mappedTo(own.name),
     overall: judge(anyone, { ...own, routers: [] }),
     asked,
+    published: asked?.verdict.reason === 'notStored' ? await publishedInstead(reader, question, asked) : [],
     elsewhere: isMissing ? await elsewhereOf(reader, question, wanted) : [],
     rules: await ruleLinksOf(reader, root, own, question.application),
   };

@@ -1,8 +1,7 @@
 import { groupBy } from '@/lib/base/group-by';
-import { joinPath } from '@/lib/protocol/path';
-import type { LensReader } from '../lens';
 import { isName } from '../values';
 import { defaultRootOf, servicesOf, type Applications, type Instance, type Instances } from './applications';
+import { readDefinitions } from './definitions';
 import { parameterOf, type Entry } from './entries';
 import { hostAndPortOf } from './instance';
 
@@ -32,25 +31,14 @@ export interface SupplyQuery {
   readonly isWanted: boolean;
 }
 
-/** A definition is at `metadata/<interface>/<version>/<group>/provider/<application>`, without the parts that are unset. */
-const definitions = { depthMax: 2, foldersMax: 20 };
-
-/** Returns the applications that have ever published the interface's definition. */
-async function publishersAt(reader: LensReader, path: string, depth = 0): Promise<string[]> {
-  const names = (await reader.someChildren(path)).filter((name) => name !== 'consumer');
-  const found = names.slice(0, definitions.foldersMax).map(async (name) => {
-    if (name === 'provider') return reader.someChildren(joinPath(path, name));
-    return depth < definitions.depthMax ? publishersAt(reader, joinPath(path, name), depth + 1) : [];
-  });
-  return (await Promise.all(found)).flat();
-}
-
 async function readAll(applications: Applications, query: SupplyQuery): Promise<Supply> {
   const { reader, root } = applications;
   const { name, encoded, providers, named, isWanted } = query;
   const mapped = await applications.mappedTo(name);
   const isUnmapped = mapped?.length === 0 && providers.length === 0 && isWanted && root !== '/';
-  const publishers = isUnmapped ? await publishersAt(reader, joinPath(root, `metadata/${encoded}`)) : [];
+  const publishers = isUnmapped
+    ? (await readDefinitions(reader, root, encoded)).map((one) => one.application)
+    : [];
   const names = new Set([...(mapped ?? []), ...named.filter(isName), ...publishers]);
   const found = await Promise.all([...names].map((one) => applications.instancesOf(one)));
   const instances = found.flatMap((one) => one.instances);

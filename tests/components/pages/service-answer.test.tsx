@@ -22,6 +22,9 @@ beforeAll(() =>
     ...consumerOf('a.Off', ''),
     ...providerOf('a.Off', 'enabled=false'),
     ...providerOf('a.Idle', ''),
+    '/dubbo/mapping/a.Local': 'stock',
+    '/dubbo/metadata/a.Local/1.0/eu/provider/stock': '{}',
+    '/dubbo/metadata/a.Local/2.0/consumer/cart': '{}',
   }),
 );
 
@@ -38,6 +41,8 @@ test.each([
     'a.Split:1',
     /closest providers have version 2.It sets no group. The closest providers have group gray/,
   ],
+  ['a.Local', 'a.Local:2.0', /^ZooKeeper does not show whether.*definitions only for 1.0\/eu/],
+  ['a.Local', 'eu/a.Local:1.0', /^ZooKeeper does not show whether(?!.*definitions)/],
   ['a.Off', '', /1 consumer matches only providers that are disabled/],
   ['a.Idle', '', /^No consumer is registered.$/],
   ['a.Idle', 'a.Idle', /^1 provider matches Idle.*ZooKeeper cannot show whether the consumer reaches/],

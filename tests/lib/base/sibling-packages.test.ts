@@ -23,7 +23,7 @@ test.each([
   expect(shown(services, columns, match)).toEqual(expected);
 });
 
-test('a part that tells two packages apart is cut for all classes if one needs the room', () => {
+test('the part in which two packages differ is cut for all classes if one needs the room', () => {
   const names = ['service.api.Cart', 'service.api.OrderStatistics', 'sync.api.Cart'].map(
     (end) => `com.example.order.${end}`,
   );

@@ -11,7 +11,7 @@ import { clusterLenses } from './rounds';
 import { LensZnodeCache } from './znode-cache';
 
 /**
- * Reads single interfaces for their pages. A round can be minutes old, and the answer stands above a live table. All
+ * Reads single interfaces for their pages. A round can be minutes old, and the table below the answer is live. All
  * viewers of an interface share a cache, so an unchanged tree costs one request.
  */
 

@@ -79,7 +79,7 @@ function instanceView(candidate: Candidate, name: string): DubboService['instanc
 const order = { unserved: 0, unknown: 1, served: 2 } as const;
 
 export function serviceView(
-  { own, isKnown, mapped, overall, asked, elsewhere, rules }: Service,
+  { own, isKnown, mapped, overall, asked, published, elsewhere, rules }: Service,
   { root }: ServiceQuestion,
   unread: readonly Unread[],
   mayRead: (path: string) => boolean,
@@ -110,6 +110,7 @@ export function serviceView(
       own.providers.every((one) => parameterOf(one, 'dubbo.tag') !== ''),
     overall: verdictView(overall),
     asked: asked && { reference: referenceView(asked.reference), verdict: verdictView(asked.verdict) },
+    published: some(published),
     demands: demands.slice(0, listedMax),
     totals: { unserved: total('unserved'), unknown: total('unknown') },
     mapped: mapped === undefined ? null : some(mapped),
