@@ -102,9 +102,16 @@ export async function searchLines(api: ConsoleApi, cookie: string, model: Model)
   const names = wantedNames(model);
   const knownNames = names.map(() => 'known-names');
   const filters = names.map((name) => `lenses/registry?path=/dubbo&filter=${name}`);
+  const answers = model.applications
+    .flatMap(({ provides }) => provides.slice(0, 1))
+    .slice(-samples)
+    .map(({ name }) => `lenses/service?path=/dubbo/${name}/providers&key=${name}:9.9`);
   const lines = [
     await lineOf('GET known-names', 0.5, () => requestTimes(api, knownNames)),
     await lineOf('GET lenses/registry with a filter', 0.5, () => requestTimes(api, filters)),
+    await lineOf('GET lenses/service, the first time for an interface', 0.5, () =>
+      requestTimes(api, answers),
+    ),
   ];
   const browser = await launchBrowser();
   try {
