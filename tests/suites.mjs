@@ -157,7 +157,7 @@ export const suites = {
     about: 'Real systems under their lenses',
     share: 4,
     needs: ['lensSystems', 'root'],
-    files: { e2e: 'lens*', lenses: '*' },
+    files: { e2e: 'lens*', interop: 'console-dubbo-answer', lenses: '*' },
   },
   login: {
     about: 'Logins, roles, tokens, the audit log and MCP',
