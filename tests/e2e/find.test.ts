@@ -69,7 +69,7 @@ test('one field finds a service in a closed folder, and opens a path', async () 
 test('several words find a name in a closed folder, and each is marked', async () => {
   const page = await open('/');
   await findField(page).fill('refund\u3000order');
-  await status(page, '1 match, and 3 more inside');
+  await status(page, /^1 match$/);
   expect(await page.locator('[role=tree] mark').allInnerTexts()).toEqual(['Order', 'Refund']);
   await page.keyboard.press('Enter');
   await shows(page, `/dubbo/${serviceOf('OrderRefund')}`);

@@ -130,12 +130,14 @@ export class Lineage {
 
   /** Checks the leader's zxid and the landmarks. Called for each new session. */
   check(client: ZooKeeperClient, members: readonly Member[]): Promise<void> {
+    // After the sync, the member has what was seen before it. Other sessions may see newer writes in the meantime.
+    const seen = this.newest;
     this.checking = client
       .sync('/')
       .then(() => Promise.all([originOf(client, members), roundTrip(client)]))
       .then(async ([origin, zxid]) => {
         const lostIn = this.lossAt(origin);
-        const isBehind = this.checkZxid(zxid, clock.now(), origin);
+        const isBehind = this.checkZxid(zxid, clock.now(), origin, seen);
         const isReplaced = await this.landmarks.wereReplaced(client);
         if (isReplaced && !isBehind) this.markReplaced(zxid, clock.now(), lostIn);
       })
@@ -182,11 +184,12 @@ export class Lineage {
     this.requireSame(at, what);
   }
 
-  /** Records the zxid, and returns true if it is behind the newest one seen. */
-  checkZxid(zxid: bigint, now: number, origin: Origin): boolean {
+  /** Records the zxid, and returns true if it is behind the newest one `seen` before it was requested. */
+  checkZxid(zxid: bigint, now: number, origin: Origin, seen = this.newest): boolean {
     const lostIn = this.lossAt(origin);
     this.origin = origin;
-    if (zxid < this.newest) this.markReplaced(zxid, now, lostIn);
+    // Another session may have reported the same rollback, which lowers `newest`.
+    if (zxid < seen && zxid < this.newest) this.markReplaced(zxid, now, lostIn);
     else {
       this.observe(zxid);
       return false;

@@ -102,3 +102,24 @@ test('a lower zxid counts as data loss on the same server, but not after moving 
   }
   expect(reported).toHaveLength(2);
 });
+
+test('a write that another session sees during a check is no loss of data', async () => {
+  const dir = await tempDir('lineage');
+  const server = await startInProcess(dir, { forceSync: 'no' });
+  const client = connectTo(server.port);
+  onTestFinished(async () => {
+    await client.close();
+    await server.close();
+    await removeDir(dir);
+  });
+  const listed = [{ host: '127.0.0.1', port: server.port }];
+  const { lineage, reported } = lineageIn();
+  await lineage.check(client, listed);
+  const checking = lineage.check(client, listed);
+  lineage.observe(client.lastZxid + 14n);
+  await checking;
+  expect(reported).toEqual([]);
+  // The member never gets that write, so the next session finds the loss.
+  await lineage.check(client, listed);
+  expect(reported).toHaveLength(1);
+});
