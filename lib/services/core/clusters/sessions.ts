@@ -166,7 +166,9 @@ export class ClusterSession {
   private onStatus(status: SessionStatus): void {
     const view = this.view();
     // Record the zxid now, because the client forgets it after a long disconnect.
-    if (this.client !== null) lineageOf(this.settings.id).observe(this.client.lastZxid);
+    // A session that outlives its cluster must not pass its zxid to the cluster that now has the id.
+    if (this.client !== null && !hasEnded(this.settings))
+      lineageOf(this.settings.id).observe(this.client.lastZxid);
     if (this.logged !== status.state) {
       this.logged = status.state;
       const fields = {
@@ -246,15 +248,15 @@ export class ClusterSession {
 
   private closeIfIdle(now: number): void {
     if (this.client !== null && this.holders === 0 && Math.abs(now - this.usedAt) >= idleMs)
-      void this.close();
+      void this.close(!hasEnded(this.settings));
   }
 
-  private close(): Promise<void> {
+  private close(recordsZxid = true): Promise<void> {
     const { client } = this;
     if (client === null) return Promise.resolve();
     this.client = null;
     this.idleSince = clock.now();
-    lineageOf(this.settings.id).observe(client.lastZxid);
+    if (recordsZxid) lineageOf(this.settings.id).observe(client.lastZxid);
     const closed = client.close();
     this.listeners.notify(this.view());
     return closed;
