@@ -95,7 +95,10 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
                 <span
                   key={figure}
                   role="gridcell"
-                  className={cx('relative shrink-0 truncate text-right text-xs text-ink-2', look)}
+                  className={cx(
+                    'relative shrink-0 truncate text-right text-xs text-ink-2 sm:leading-5',
+                    look,
+                  )}
                 >
                   {content !== null && figure !== 'modified' && (
                     <span aria-hidden className="mr-1 sm:hidden">
