@@ -78,7 +78,7 @@ const service = z.object({
   consumers: z.int(),
   /** All providers have a `dubbo.tag`, and calls without one skip them. */
   areTagged: z.boolean(),
-  /** Whether it has any provider at all. */
+  /** The verdict for a consumer that accepts every version and group. */
   overall: verdict,
   /** The answer for `key`. */
   asked: z.object({ reference, verdict }).nullable(),

@@ -83,10 +83,7 @@ function Title({ service, headline }: { readonly service: DubboService; readonly
   const namesOf = useNames();
   const { title, isTrouble } = headline;
   const { name, asked, consumers, totals, instances } = service;
-  if (title === null)
-    return (
-      <p className="text-ink-2">{consumers === 0 ? t('noConsumers') : t('served', { count: consumers })}</p>
-    );
+  if (title === null) return <ConsumerCount service={service} counted="served" />;
   const applications = [
     ...new Set(instances.flatMap(({ instance }) => instance.fields['application'] ?? [])),
   ];
@@ -108,6 +105,20 @@ function Title({ service, headline }: { readonly service: DubboService; readonly
   );
 }
 
+interface ConsumerCountProps {
+  readonly service: DubboService;
+  readonly counted: 'served' | 'consumers';
+}
+
+/** An unread list of consumers is not an empty one. */
+function ConsumerCount({ service: { consumers, unread }, counted }: ConsumerCountProps) {
+  const t = useTranslations('node.service');
+  if (consumers === 0 && unread.length > 0) return null;
+  return (
+    <p className="text-ink-2">{consumers === 0 ? t('noConsumers') : t(counted, { count: consumers })}</p>
+  );
+}
+
 /** What is known about the providers that are missing. */
 function Absence({
   cluster,
@@ -116,7 +127,7 @@ function Absence({
 }: Pick<ServiceAnswerProps, 'cluster' | 'path'> & { readonly service: DubboService }) {
   const t = useTranslations('node.service');
   const namesOf = useNames();
-  const { overall, asked, demands, mapped, consumers, isKnown, applicationPaths, elsewhere } = service;
+  const { overall, asked, demands, mapped, isKnown, applicationPaths, elsewhere } = service;
   if (overall.reason !== 'none') {
     const unmatched = (asked === null ? demands : [asked]).filter(
       ({ verdict }) => verdict.reason === 'mismatch',
@@ -130,7 +141,7 @@ function Absence({
       {asked !== null && <p>{t('noneAtAll')}</p>}
       <LastDeparture cluster={cluster} folders={[path, ...applicationPaths]} wanted={null} />
       {mapped !== null && mapped.length > 0 && <p>{t('noInstance', { names: namesOf(mapped) })}</p>}
-      {asked === null && <p>{consumers === 0 ? t('noConsumers') : t('consumers', { count: consumers })}</p>}
+      {asked === null && <ConsumerCount service={service} counted="consumers" />}
     </>
   );
 }

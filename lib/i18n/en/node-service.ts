@@ -55,7 +55,7 @@ export const service = {
     'Dubbo 2.7.6 to 2.7.8 ignores a provider’s <code>default.version</code> and <code>default.group</code>.',
   providedBy: 'The reference accepts only <values></values> (<code>provided-by</code>).',
   unread: {
-    role: 'Your role does not cover the instances that register by application.',
+    role: 'Your role does not cover all of its znodes, such as instances that register by application.',
     mask: 'A mask hides a znode that leads to its instances.',
     acl: 'An ACL does not let the console read all of its znodes.',
     limit: 'The console reached its size limit, and did not read all of its znodes.',

@@ -51,7 +51,7 @@ export const service: Translation<typeof source> = {
     'Dubbo 2.7.6 至 2.7.8 会忽略提供者的 <code>default.version</code> 和 <code>default.group</code>。',
   providedBy: '引用配置通过 <code>provided-by</code> 限定了 <values></values>。',
   unread: {
-    role: '您的角色无权查看应用级注册的实例。',
+    role: '您的角色无权查看此接口的部分节点，例如应用级注册的实例。',
     mask: '脱敏规则隐藏了查找实例所需的节点。',
     acl: 'ACL 不允许控制台读取此接口的部分节点。',
     limit: '已达到控制台的读取上限，未读取此接口的全部节点。',

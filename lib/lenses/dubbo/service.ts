@@ -40,7 +40,7 @@ export interface Service {
   readonly isKnown: boolean;
   /** The applications that its mapping names. Undefined if that is unread. */
   readonly mapped: readonly string[] | undefined;
-  /** Whether it has any provider at all. */
+  /** The verdict for a consumer that accepts every version and group. */
   readonly overall: Verdict;
   readonly asked: Omit<Demand, 'consumers'> | null;
   /** The variants that the instances' applications have ever published, if the asked one is not among them. */

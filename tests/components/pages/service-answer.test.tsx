@@ -2,6 +2,7 @@ import { screen } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
 import { ServiceAnswer } from '@/components/node/service/service-answer';
 import { useService } from '@/components/node/service/use-service';
+import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageScene } from '../../support/dom/page-scene';
 import { consumerOf, instanceIn, providerOf } from '../../support/lens-trees/dubbo';
@@ -54,4 +55,15 @@ test.each([
   );
   const answer = await screen.findByRole('region', { name: 'Whether consumers have a provider' });
   expect(answer.textContent).toMatch(text);
+});
+
+test('consumers that an ACL hides are not counted as none', async () => {
+  const path = '/dubbo/a.Closed/providers';
+  await plant(scene.client, providerOf('a.Closed', ''));
+  await scene.client.create('/dubbo/a.Closed/consumers', null, openAcl, 'persistent');
+  await scene.client.create('/dubbo/a.Closed/consumers/one', null, openAcl, 'ephemeral');
+  await scene.client.setACL('/dubbo/a.Closed/consumers', [{ perms: 31, scheme: 'digest', id: 'ann:x' }], -1);
+  open(pagePaths.tree('answer', path), <Answer path={path} />);
+  const answer = await screen.findByRole('region', { name: 'Whether consumers have a provider' });
+  expect(answer.textContent).toBe('An ACL does not let the console read all of its znodes.');
 });
