@@ -12,7 +12,7 @@ import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import { AllowedHosts, NameField, pasteLines } from './address-fields';
 import { DetailFields } from './detail-fields';
 import { NewCredential } from './digest-fields';
-import { emptyDraft, withMembers, type Draft } from './draft';
+import { emptyDraft, withMembers } from './draft';
 import { ExistingNote } from './existing-note';
 import { useFieldError } from './fields';
 import { MemberOffer, OfferBand, useMemberChoice, type MemberChoice } from './member-offer';
@@ -22,7 +22,6 @@ import { TestFailure } from './test-failure';
 import { causeOf, needsAttention } from './test-outcome';
 import { HostKeyOffer } from './test-result';
 import { useClusterForm, type ClusterFormState } from './use-cluster-form';
-import { offersWriteProbe, WriteProbeOffer } from './write-probe-offer';
 
 interface ConnectCardProps {
   readonly hosts: readonly string[] | null;
@@ -31,10 +30,9 @@ interface ConnectCardProps {
 }
 
 const hasOthers = ({ checkedMembers }: ConnectionTestResponse): boolean => checkedMembers.length > 0;
-const stopsAt = (result: ConnectionTestResponse, draft: Draft): boolean =>
-  needsAttention(result) || hasOthers(result) || (!draft.writeProbe && offersWriteProbe(result, draft));
+const stopsAt = (result: ConnectionTestResponse): boolean => needsAttention(result) || hasOthers(result);
 
-/** Adds a cluster with one field and one button. It stops only for a failed test, or to offer members or the write probe. */
+/** Adds a cluster with one field and one button. It stops only for a failed test, or to offer other members. */
 export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
   const t = useTranslations('settings.form');
   const form = useClusterForm({ kind: 'connect', cluster: null, stopsAt });
@@ -45,8 +43,7 @@ export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
   const [accepted, setAccepted] = useState<ConnectionTestResponse | null>(null);
   const failed = result !== null && needsAttention(result) && result !== accepted ? result : null;
   const passed = failed === null && busy !== 'testAndSave' ? result : null;
-  const offersProbe = passed !== null && offersWriteProbe(passed, fields.draft);
-  const offered = passed !== null && (hasOthers(passed) || offersProbe) ? passed : null;
+  const offered = passed !== null && hasOthers(passed) ? passed : null;
   const add = (members: readonly string[]): void =>
     run('save', { connect: withMembers(fields.draft.connect, members) });
   const submit = (event: FormEvent): void => {
@@ -82,8 +79,7 @@ export function ConnectCard({ hosts, title, isPrimary }: ConnectCardProps) {
         )}
         {offered !== null && (
           <OfferBand>
-            {hasOthers(offered) && <MemberOffer choice={choice} />}
-            {offersProbe && <WriteProbeOffer form={fields} />}
+            <MemberOffer choice={choice} />
             <OfferButtons choice={choice} listed={offered.members.length} onAdd={add} />
           </OfferBand>
         )}
@@ -149,10 +145,9 @@ interface OfferButtonsProps {
 /** The first button takes the focus, and adds what is selected. */
 function OfferButtons({ choice: { members, chosen }, listed, onAdd }: OfferButtonsProps) {
   const t = useTranslations('settings.test.others');
-  const connect = useTranslations('connect');
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus(), []);
-  const only = members.length === 0 ? connect('add') : t('only', { count: listed });
+  const only = t('only', { count: listed });
   const adding = t(chosen.length === members.length ? 'addAll' : 'addSome', {
     count: listed + chosen.length,
   });

@@ -4,12 +4,6 @@ export const connect = {
   own: 'Your cluster',
   another: 'Another cluster',
   exists: 'This address has already been added as <link></link>.',
-  add: 'Add cluster',
-  writeProbe: {
-    title: 'Connected, but ZooKeeper does not report its write latency.',
-    label: 'Measure it with the write probe',
-    cost: 'Each sample adds about 80 bytes per member to the transaction log, and changes no znode.',
-  },
   local: {
     title: '{count, plural, one {A server is} other {An ensemble is}} running on this computer',
     open: 'Open tree',

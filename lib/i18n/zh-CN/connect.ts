@@ -6,12 +6,6 @@ export const connect: Translation<typeof source> = {
   own: '连接已有集群',
   another: '连接其他集群',
   exists: '这个地址已经添加过：<link></link>',
-  add: '添加集群',
-  writeProbe: {
-    title: '连接成功，但 ZooKeeper 没有上报写延迟。',
-    label: '开启写探测，测量写延迟',
-    cost: '每次采样向每台服务器各发送一条约 80 字节的事务，只写入事务日志，不修改任何节点。',
-  },
   local: {
     title: '发现本机正在运行 ZooKeeper{count, plural, =1 {} other { 集群}}',
     open: '打开数据树',

@@ -125,39 +125,20 @@ test('members that do not answer are offered but not selected, so Enter adds onl
   expect((await landed()).connect).toBe(`127.0.0.1:${port}`);
 });
 
-test('a server that allows only srvr gets an offer of the write probe, unless the cluster is read-only', async () => {
+test('a server that allows only srvr is added in one step, without the write probe', async () => {
   const dir = await tempDir('stock');
   const server = await startInProcess(dir, { '4lw.commands.whitelist': 'srvr' });
   onTestFinished(() => server.close().then(() => removeDir(dir)));
-  for (const choice of ['declined', 'accepted', 'readOnly']) {
-    const user = openCard();
-    await user.keyboard(`127.0.0.1:${server.port}`);
-    expect(screen.queryByRole('checkbox')).toBeNull();
-    await user.click(await button('Password, SSH, TLS and more'));
-    // Another program may have their default ports.
-    for (const endpoint of ['AdminServer URL', 'Metrics provider URL']) {
-      await user.click(screen.getByLabelText(endpoint));
-      await user.paste('false');
-    }
-    if (choice === 'readOnly') await user.click(screen.getByRole('switch', { name: 'Read-only' }));
-    await user.click(await button('Connect'));
-    if (choice !== 'readOnly') {
-      const add = await button('Add cluster');
-      await waitFor(() => expect(document.activeElement).toBe(add));
-      const box = screen.getByRole('checkbox', {
-        name: /write probe/,
-        description: /80 bytes/,
-        checked: false,
-      });
-      if (choice === 'accepted') await user.click(box);
-      expect(await added()).toEqual([]);
-      await user.click(add);
-    }
-    const { id, writeProbe, readOnly } = await landed();
-    expect([writeProbe, readOnly]).toEqual([choice === 'accepted', choice === 'readOnly']);
-    cleanup();
-    await form.remove(id);
+  const user = openCard();
+  await user.keyboard(`127.0.0.1:${server.port}`);
+  await user.click(await button('Password, SSH, TLS and more'));
+  // Another program may have their default ports.
+  for (const endpoint of ['AdminServer URL', 'Metrics provider URL']) {
+    await user.click(screen.getByLabelText(endpoint));
+    await user.paste('false');
   }
+  await user.click(await button('Connect'));
+  expect(await landed()).toMatchObject({ latencyProbe: true, writeProbe: false });
 });
 
 test('trusting the key of a jump host continues the test, and adds the cluster', async () => {
