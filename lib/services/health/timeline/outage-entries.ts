@@ -1,4 +1,3 @@
-import type { LeaderTerm } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { StoredEvent } from '@/lib/services/core/databases/events';
 import { faultCodeOf } from '@/lib/services/core/four-letter/fault-codes';
@@ -43,12 +42,4 @@ export function outageEntriesOf(events: readonly StoredEvent[]): TimelineEntry[]
     else if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
   }
   return [...entries, ...[...open.values()].map((start) => outageOf(start, { until: null, lasts: true }))];
-}
-
-/** `terms` must be newest first. Each begins with an election, and the next term in the list has the previous leader. */
-export function electionsOf(terms: readonly LeaderTerm[]): TimelineEntry[] {
-  return terms.map((term, index) => {
-    const before = terms[index + 1]?.leader ?? null;
-    return { ...instant(term.from), kind: 'leader', term, before };
-  });
 }

@@ -25,7 +25,8 @@ import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
 import { PeriodStore } from '../periods/period-store';
 import { periodGapMaxMs } from '../periods/periods';
-import { electionsOf, outageEntriesOf } from './outage-entries';
+import { electionsOf } from './elections';
+import { outageEntriesOf } from './outage-entries';
 import { withRestarts } from './restart-entries';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
@@ -157,7 +158,7 @@ export function readTimeline(
     ? new NoteStore(journal).list(cluster, { ...range, limit: perKindMax + 1 })
     : [];
   const entries: TimelineEntry[] = [
-    ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
+    ...electionsOf(new TermStore(metrics).list(cluster, termsMax), events),
     ...outageEntriesOf([...events.reverse(), ...store.listAfter(cluster, readTo, now)]),
     ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
