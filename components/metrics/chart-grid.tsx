@@ -24,6 +24,7 @@ import { LatencyTabs } from './latency-tabs';
 import { CausesPanel } from './load/causes-panel';
 import { MissingCharts } from './missing-charts';
 import { withOutages } from './outages';
+import { attributedMembers, isAllShared } from './shared-series';
 import { SpecChart } from './spec-chart';
 import { stallBands } from './stalls';
 import { isMarked } from './summary-data';
@@ -56,14 +57,15 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
       timeline?.entries.filter((entry) => ['problem', 'note'].includes(entry.kind) || isMarked(entry)) ?? [],
     stalls: withOutages(stallBands(metrics), timeline?.gaps),
   };
-  const offered = latencySpecs(members, state.chart);
+  const attributed = attributedMembers(metrics);
+  const offered = latencySpecs(attributed, state.chart);
   const main =
     offered.find(({ id }) => id === state.chart) ??
     offered.find(({ id }) => id === state.latency) ??
-    firstLatencySpec(members);
+    firstLatencySpec(attributed);
   // An enlarged chart stays open when a zoom leaves it without values.
   const isDrawn = (spec: ChartSpec) =>
-    spec.id !== main.id && (spec.id === state.chart || hasData(members, spec));
+    spec.id !== main.id && (spec.id === state.chart || hasData(attributed, spec));
   const groups = chartGroups.map(({ id, specs }) => ({ id, specs: specs.filter(isDrawn) }));
   const origin = groups.flatMap(({ specs }) => specs).find(({ id }) => id === state.origin) ?? main;
   const originId = state.keys.find(({ name }) => name === state.origin)?.name ?? origin.id;
@@ -85,7 +87,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
       {causesAfter(key.name)}
     </Fragment>
   ));
-  const latency = { spec: main, metrics, view };
+  const latency = { spec: main, metrics: { ...metrics, members: attributed }, view };
   return (
     <div
       className={cx(
@@ -102,7 +104,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
           {[...(id === 'load' ? added : []), ...specs.map(chartOf)]}
         </Group>
       ))}
-      <MissingCharts metrics={metrics} />
+      {!isAllShared(metrics) && <MissingCharts metrics={metrics} />}
       {/* These charts are on the member's page, but older addresses can still enlarge one. */}
       {sinceResetSpecs.filter(({ id }) => id === state.chart).map(chartOf)}
       <Fold title={t('table.all')}>

@@ -24,7 +24,7 @@ export interface ChartSpec {
   /** The console's share, which the main series leaves out at the points where it is known. */
   readonly own?: SeriesName;
   /** Names the second line. */
-  readonly second?: 'least' | 'words' | 'limit';
+  readonly second?: 'least' | 'most' | 'words' | 'limit';
   readonly inStall?: StallShape;
   /** The members' values add up. */
   readonly isSummed?: boolean;
@@ -68,9 +68,28 @@ const network: LatencySpec = {
   note: 'probes',
   source: 'console',
 };
+/** The members' own figures, as other dashboards show them. */
+export const reported: LatencySpec = {
+  id: 'reported',
+  unit: 'ms',
+  lines: ['latencyAvg', 'latencyMax'],
+  second: 'most',
+  note: 'reported',
+  source: 'lifetime',
+};
 const stages = [span('fsync', 'fsync'), span('quorum', 'quorum'), span('commits', 'commit')];
 
+/** Replaces the members' requests behind an address that leads to several of them. */
+export const ensembleWrites: ChartSpec = {
+  id: 'writes',
+  unit: 'perSecond',
+  lines: ['writesPerSecond'],
+  note: 'writes',
+  source: 'zxid',
+};
+
 const loadSpecs: readonly ChartSpec[] = [
+  ensembleWrites,
   {
     id: 'received',
     unit: 'perSecond',
@@ -143,11 +162,13 @@ interface ChartGroup {
 
 /**
  * Returns the choices of the latency chart that have values or are `enlarged`. Without any timed request, only the
- * replies to four-letter words are left.
+ * replies to four-letter words and the members' own figures are left.
  */
 export function latencySpecs(members: Members, enlarged: string | null = null): LatencySpec[] {
-  const offered = [writes, reads, syncs].filter((spec) => spec.id === enlarged || hasData(members, spec));
-  return offered.length > 0 ? offered : [{ ...network, lines: ['probeMs'], note: 'words', inStall: 'gap' }];
+  const isOffered = (spec: LatencySpec) => spec.id === enlarged || hasData(members, spec);
+  const timed = [writes, reads, syncs].filter(isOffered);
+  const words: LatencySpec = { ...network, lines: ['probeMs'], note: 'words', inStall: 'gap' };
+  return [...(timed.length > 0 ? timed : [words]), ...[reported].filter(isOffered)];
 }
 
 /** Returns the choice that the latency chart opens on. */

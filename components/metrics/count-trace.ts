@@ -13,12 +13,12 @@ export interface CountTrace {
 }
 
 type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sharedAddresses'>;
-type Counted = 'receivedPerSecond' | 'connections' | 'znodes';
+type Counted = 'receivedPerSecond' | 'writesPerSecond' | 'latencyAvg' | 'connections' | 'znodes';
 
 /** A reading that is newer than the last sample extends the line. A rate has no such reading. */
 export function countTrace(samples: Samples, states: readonly MemberState[], name: Counted): CountTrace {
   const { times, members, sharedAddresses = [] } = samples;
-  const isSummed = name !== 'znodes';
+  const isSummed = name === 'receivedPerSecond' || name === 'connections';
   const lines = members.map(({ series }) => series[name] ?? []);
   const values = combined(lines, isSummed);
   const last = lastIndexOf(values);
@@ -27,7 +27,7 @@ export function countTrace(samples: Samples, states: readonly MemberState[], nam
     const state = states.find((one) => one.name === member.name);
     // Each reading of a shared address may be of another member.
     if (state === undefined || (isSummed && sharedAddresses.includes(member.name))) return [];
-    const value = name === 'receivedPerSecond' ? null : state[name];
+    const value = name === 'connections' || name === 'znodes' ? state[name] : null;
     return value === null ? [] : { value, at: state.probedAt };
   });
   const readAt = Math.max(...readings.map(({ at }) => at));

@@ -9,7 +9,8 @@ import { Segmented } from '@/components/ui/segmented';
 import { formatList } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
 import { PresentMark } from './chart-panel';
-import { headingFigure, latencySpecs, missingWrites } from './chart-specs';
+import { headingFigure, latencySpecs, missingWrites, reported } from './chart-specs';
+import { isAllShared } from './shared-series';
 import type { SpecChartProps } from './spec-chart';
 import { valueText } from './value-axis';
 
@@ -20,7 +21,13 @@ export function LatencyTabs(props: SpecChartProps) {
   const { locale } = useDisplay();
   const options = latencySpecs(metrics.members, view.state.chart).map((one) => {
     const [name, { value }] = [t(`tabs.${one.id}`), headingFigure(view, one)];
-    return { value: one.id, label: value === null ? name : `${name} ${valueText(value, one, locale)}` };
+    if (value === null) return { value: one.id, label: name };
+    const most = one.id === reported.id ? headingFigure(view, { ...one, lines: ['latencyMax'] }).value : null;
+    const [figure, max] = [valueText(value, one, locale), valueText(most, one, locale)];
+    return {
+      value: one.id,
+      label: most === null ? `${name} ${figure}` : t('reportedTab', { average: figure, max }),
+    };
   });
   return (
     <>
@@ -30,9 +37,13 @@ export function LatencyTabs(props: SpecChartProps) {
         value={spec.id}
         onChange={view.state.setLatency}
         options={options}
-        className="tnum whitespace-nowrap"
+        className="tnum h-auto! flex-wrap whitespace-nowrap *:h-5.5"
       />
-      <WriteNote {...props} />
+      {spec.id === reported.id ? (
+        <p className="text-xs text-ink-2">{t('reportedPeriod')}</p>
+      ) : (
+        <WriteNote {...props} />
+      )}
       {!view.state.hasCauses && (
         <p className="ml-auto pr-1 text-xs text-ink-3 @max-4xl:hidden">{t('dragHint')}</p>
       )}
@@ -41,7 +52,8 @@ export function LatencyTabs(props: SpecChartProps) {
 }
 
 /** Says that members have no write latency, and on request why, and how to get it. */
-function WriteNote({ metrics: { members }, view }: SpecChartProps) {
+function WriteNote({ metrics, view }: SpecChartProps) {
+  const { members } = metrics;
   const t = useTranslations('metrics.noWrites');
   const { locale } = useDisplay();
   const { nameOf } = useMemberNames();
@@ -60,7 +72,8 @@ function WriteNote({ metrics: { members }, view }: SpecChartProps) {
       }
     >
       <p>
-        {t(missing.reason)} {lacksWriteProbe(cluster) && <WriteProbeAdvice cluster={cluster} />}
+        {t(isAllShared(metrics) ? 'shared' : missing.reason)}{' '}
+        {lacksWriteProbe(cluster) && <WriteProbeAdvice cluster={cluster} />}
         {cluster?.probes === 'writes' && t('noResult')}
       </p>
     </Popover>

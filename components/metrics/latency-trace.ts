@@ -6,7 +6,7 @@ import {
 } from '@/components/ui/current-latency';
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { lastIndexOf, withNewPoint, type Values } from './chart-data';
+import { lastIndexOf, latestValue, withNewPoint, type Values } from './chart-data';
 import { firstLatency, slowestLine } from './summary-data';
 
 /** The figure and the line of the latency tile. The figure is always the last point of its line. */
@@ -28,7 +28,10 @@ const intervalsMax = 1.5;
 export function latencyTrace(samples: Samples, current: CurrentLatency): LatencyTrace {
   const { times, members, stepMs, sampleEveryMs, isSamplingEarly = false } = samples;
   const shown = shownLatency(current, 'write');
-  const kind = shown.figure === null ? firstLatency(members) : shown.kind;
+  const charted = shown.figure === null ? firstLatency(members) : shown.kind;
+  // A write of half an hour ago would leave the tile without a figure.
+  const isPast = current[charted] === null && latestValue(slowestLine(members, charted)) === null;
+  const kind = isPast && current.read !== null ? 'read' : charted;
   const [values, figure] = [slowestLine(members, kind), current[kind]];
   if (figure === null) return { times, values, kind, figure };
   const last = lastIndexOf(values);

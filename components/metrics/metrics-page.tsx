@@ -99,11 +99,7 @@ function Charts(props: ChartsProps) {
 function Caveats({ metrics }: { readonly metrics: MetricsResponse }) {
   const t = useTranslations('metrics');
   const { source, sourceFault, sourceNotes, sharedAddresses = [] } = metrics;
-  const warnings = [
-    ...(sourceFault === null ? [] : [`${t('historyFault')} ${sourceFault}`]),
-    ...sourceNotes,
-    ...sharedAddresses.map((address) => t('sharedAddress', { address })),
-  ];
+  const warnings = [...(sourceFault === null ? [] : [`${t('historyFault')} ${sourceFault}`]), ...sourceNotes];
   return (
     <>
       {source === 'console' ? (
@@ -114,6 +110,11 @@ function Caveats({ metrics }: { readonly metrics: MetricsResponse }) {
           <Hint about="Prometheus" text={t('fromPrometheusHint')} />
         </p>
       )}
+      {sharedAddresses.map((address) => (
+        <p key={address} className="text-xs wrap-anywhere text-ink-2">
+          {t('sharedAddress', { address })}
+        </p>
+      ))}
       {warnings.map((warning) => (
         <p key={warning} role="status" className="flex items-start gap-2 rounded-base bg-warn-soft px-3 py-2">
           <TriangleAlert aria-hidden size={15} className="mt-0.5 shrink-0 text-warn-text" />

@@ -6,7 +6,7 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { MembersLink } from '@/components/ui/members-link';
 import type { FolderState, MetricsResponse } from '@/lib/api/metrics';
 import { formatList } from '@/lib/base/format';
-import { chartGroups, hasData, jvmSpecs } from './chart-specs';
+import { chartGroups, ensembleWrites, hasData, jvmSpecs } from './chart-specs';
 import { Fold } from './fold';
 
 const folderGaps = ['notAllowed', 'notReported', 'keeper', 'unknownVersion'] as const;
@@ -22,7 +22,9 @@ export function MissingCharts({ metrics: { members, folders = {} } }: { readonly
       names.length < members.length ? t('folders.members', { members: formatList(names, locale) }) : '';
     return names.length > 0 && some + t(`folders.${state}`);
   };
-  const missing = chartGroups.flatMap(({ specs }) => specs).filter((spec) => !hasData(members, spec));
+  const missing = chartGroups
+    .flatMap(({ specs }) => specs)
+    .filter((spec) => spec !== ensembleWrites && !hasData(members, spec));
   const names = missing.map(({ id }) => t(`charts.${id}`));
   const notes = [
     missing.length > 0 && t('missing', { charts: formatList(names, locale) }),

@@ -3,7 +3,9 @@
 import { latencySeries } from '@/components/ui/current-latency';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { SeriesName } from '@/lib/api/measures';
+import type { MemberView } from '@/lib/api/overview';
 import { useMetrics } from '@/lib/queries/metrics';
 import type { MemberState } from './summary-data';
 
@@ -11,7 +13,7 @@ export interface SummaryChartsProps {
   readonly cluster: string;
   /** Shows this member instead of the whole cluster. */
   readonly member?: string;
-  readonly states: readonly MemberState[];
+  readonly states: readonly (MemberState & Pick<MemberView, 'blindSpots'>)[];
 }
 
 const grid = onDemand(() => import('./summary-grid'));
@@ -20,6 +22,8 @@ const series: readonly SeriesName[] = [
   ...latencySeries,
   'stallMs',
   'probeMs',
+  'latencyAvg',
+  'writesPerSecond',
   'receivedPerSecond',
   'ownPerSecond',
   'connections',
@@ -28,24 +32,35 @@ const series: readonly SeriesName[] = [
   'dataBytes',
 ];
 
-/** Latency, requests, connections and size in the last hour. The grid fills a taller parent. */
+/** Two columns, in which an odd first tile takes a whole row. Three tiles share one row if there is room. */
+const gridClass = [
+  'grid h-full auto-rows-[minmax(172px,1fr)] grid-cols-1 gap-3 sm:auto-rows-[minmax(188px,1fr)] sm:grid-cols-2',
+  'sm:*:first:nth-last-[odd]:col-span-2',
+  '@2xl:has-[>:nth-child(3):last-child]:grid-cols-3 @2xl:*:first:nth-last-3:col-span-1!',
+].join(' ');
+
+/** Latency, load and size in the last hour. The grid fills a taller parent. */
 export function SummaryCharts({ cluster, member, states }: SummaryChartsProps) {
   const { data, error, refetch } = useMetrics(cluster, { range: '1h', to: null }, series);
   const loaded = useOnDemand(grid, true);
+  const shown = states.filter(({ name }) => member === undefined || name === member);
+  const expected = shown.length > 0 && shown.every(isSharedAddress) ? 3 : 4;
   return (
-    <div className="grid h-full min-w-0 grid-cols-1 grid-rows-[repeat(4,minmax(172px,1fr))] gap-3 sm:grid-cols-2 sm:grid-rows-[repeat(2,minmax(188px,1fr))]">
-      {loaded === null || (data === undefined && error === null) ? (
-        Array.from({ length: 4 }, (_, index) => <Skeleton key={index} />)
-      ) : (
-        <loaded.SummaryGrid
-          cluster={cluster}
-          member={member}
-          states={states}
-          metrics={data}
-          error={error}
-          onRetry={() => void refetch()}
-        />
-      )}
+    <div className="@container h-full min-w-0">
+      <div className={gridClass}>
+        {loaded === null || (data === undefined && error === null) ? (
+          Array.from({ length: expected }, (_, index) => <Skeleton key={index} />)
+        ) : (
+          <loaded.SummaryGrid
+            cluster={cluster}
+            member={member}
+            states={states}
+            metrics={data}
+            error={error}
+            onRetry={() => void refetch()}
+          />
+        )}
+      </div>
     </div>
   );
 }

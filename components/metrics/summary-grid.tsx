@@ -17,11 +17,12 @@ import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange, figureOf, hasValue } from './chart-data';
-import { countTrace, type CountTrace } from './count-trace';
-import { latencyTrace, type LatencyTrace } from './latency-trace';
+import type { CountTrace } from './count-trace';
+import type { LatencyTrace } from './latency-trace';
 import { withOutages } from './outages';
 import { stallBands } from './stalls';
 import { isMarked, reportingMembers, type MemberState } from './summary-data';
+import { summaryTiles, type Count } from './summary-tiles';
 import { Tile, type TileProps } from './tile';
 import { valueText } from './value-axis';
 
@@ -34,19 +35,13 @@ interface SummaryGridProps {
   readonly onRetry: () => void;
 }
 
-/** The `extra` series is named in the hint. */
-const counts = [
-  { id: 'received', series: 'receivedPerSecond', extra: 'ownPerSecond', unit: 'perSecond' },
-  { id: 'connections', series: 'connections', extra: 'ownConnections', unit: 'count' },
-  { id: 'znodes', series: 'znodes', extra: 'dataBytes', unit: 'count' },
-] as const;
-
 export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }: SummaryGridProps) {
   const t = useTranslations('metrics');
   const [cursor] = useState(() => new Store<number | null>(null));
   const { styleOf } = useMemberNames();
   const { locale } = useDisplay();
   const timeline = useTimeline(cluster, { range: '1h', to: null });
+  const isProbed = useCluster(cluster)?.probes !== 'off';
   if (metrics === undefined)
     return (
       <ErrorState error={error} onRetry={onRetry} className="col-span-full row-span-full justify-center" />
@@ -54,11 +49,13 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
   const isShown = ({ name }: { readonly name: string }) => member === undefined || name === member;
   const members = metrics.members.filter(isShown);
   const events = timeline.data?.entries.filter((entry) => isMarked(entry, member)) ?? [];
-  const isYoung = metrics.oldest === null || metrics.to - metrics.oldest < 3 * metrics.stepMs;
   const shown = states.filter(isShown);
   const latency = slowestLatency(shown.map((state) => state.latency));
-  const trace = latencyTrace({ ...metrics, members }, latency);
-  const traces = counts.map(({ series }) => countTrace({ ...metrics, members }, shown, series));
+  const tiles = summaryTiles({ ...metrics, members }, shown, latency, isProbed);
+  const ends = [tiles.latency, ...tiles.counts.map(({ trace }) => trace)].flatMap(
+    (trace) => trace?.times.at(-1) ?? [],
+  );
+  const own = members.filter(({ name }) => metrics.sharedAddresses?.includes(name) !== true);
   const { from, to } = drawnRange(metrics);
   const shared: SharedProps = {
     members,
@@ -69,20 +66,29 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
         : t('summary.period'),
     color: member === undefined ? 'var(--accent-text)' : styleOf(member).color,
     times: metrics.times,
-    range: { from, to: Math.max(to, ...[trace, ...traces].map(({ times }) => times.at(-1) ?? to)) },
+    range: { from, to: Math.max(to, ...ends) },
     cursor,
     href: pagePaths.metrics(cluster, { member, range: '1h' }),
     marks: events,
     // Only the first tile names the events. The others keep the same room above their charts.
     events: [],
     stalls: withOutages(stallBands({ ...metrics, members }), timeline.data?.gaps),
-    empty: t(isYoung ? 'summary.waiting' : 'summary.noValues'),
+    empty: t(tiles.isYoung ? 'summary.waiting' : 'summary.noValues'),
   };
   return (
     <>
-      <LatencyTile {...shared} cluster={cluster} events={events} latency={latency} trace={trace} />
-      {counts.map((count, index) => (
-        <CountTile key={count.id} {...shared} count={count} trace={traces[index]!} />
+      {tiles.latency !== null && (
+        <LatencyTile {...shared} cluster={cluster} events={events} latency={latency} trace={tiles.latency} />
+      )}
+      {tiles.counts.map(({ count, trace }, index) => (
+        <CountTile
+          key={count.id}
+          {...shared}
+          {...{ count, trace }}
+          // A shared address has no counters, so it is not missing from them.
+          members={count.id === 'writes' || count.id === 'znodes' ? members : own}
+          events={index === 0 && tiles.latency === null ? events : []}
+        />
       ))}
     </>
   );
@@ -109,15 +115,16 @@ function Coverage({ members, states, reporting }: SharedProps & { readonly repor
 }
 
 function CountTile({
-  count: { id, extra, unit },
+  count: { id, extra, unit, isSummed },
   trace,
   ...props
-}: SharedProps & { readonly count: (typeof counts)[number]; readonly trace: CountTrace }) {
+}: SharedProps & { readonly count: Count; readonly trace: CountTrace }) {
   const { members, states, times, color, empty } = props;
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
-  const isSummed = id !== 'znodes';
-  const extras = reportingMembers(members, states).map(({ series }) => ({ values: series[extra] ?? [] }));
+  const extras = reportingMembers(members, states).map(({ series }) => ({
+    values: (extra && series[extra]) ?? [],
+  }));
   const more = figureOf(times, extras, null, isSummed).value;
   const { values, figure, reporting } = trace;
   const title = t(`charts.${id}`);
@@ -131,6 +138,7 @@ function CountTile({
       caveat={<Coverage {...props} reporting={reporting} />}
       notes={[
         t(`notes.${id}`),
+        id === 'latencyAll' && t('sources.lifetime'),
         members.length > 1 && t(isSummed ? 'figure.sum' : 'figure.most'),
         more !== null &&
           t(isSummed ? 'own' : 'summary.data', {

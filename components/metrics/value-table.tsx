@@ -10,7 +10,7 @@ import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { valueAt } from './chart-data';
-import { seriesIn, sinceResetSpecs, unitOf } from './chart-specs';
+import { reported, seriesIn, sinceResetSpecs, unitOf } from './chart-specs';
 import type { ChartView } from './chart-view';
 import { valueText } from './value-axis';
 import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures';
@@ -22,7 +22,7 @@ interface ValueTableProps {
 }
 
 type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
-const lifetimeSeries = sinceResetSpecs.flatMap(seriesIn);
+const lifetimeSeries = sinceResetSpecs.flatMap(seriesIn).filter((name) => !reported.lines.includes(name));
 /** The medians only serve as the lower edge of a band, so the table omits them. */
 const tableSeries = seriesNames.filter(
   (name): name is TableSeries => !name.endsWith('Median') && !lifetimeSeries.includes(name),

@@ -232,7 +232,9 @@ export const findings = {
   ownConnections: { unit: 'count', merge: 'average', place: 43 },
   /** How long the member had been stalled, at least. Absent without a stall. */
   stallMs: { unit: 'ms', merge: 'most', place: 46 },
-} as const satisfies Record<string, Pick<Gauge, 'unit' | 'merge' | 'place'>>;
+  /** The ensemble's transactions, from the zxid. Only for an address that leads to several members. */
+  writesPerSecond: { unit: 'perSecond', merge: 'average', place: 51 },
+} as const satisfies Record<string, Pick<Gauge, 'merge' | 'place'> & { unit: Gauge['unit'] | 'perSecond' }>;
 export type FindingName = keyof typeof findings;
 export const findingNames = Object.keys(findings) as FindingName[];
 
@@ -269,5 +271,6 @@ export const seriesNames: readonly SeriesName[] = [
   ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
   ...gaugeNames,
   ...rateNames,
+  'writesPerSecond',
   ...folderSeries,
 ];

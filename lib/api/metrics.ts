@@ -120,7 +120,7 @@ export const metricsResponse = z.object({
   sharedAddresses: z
     .array(z.string())
     .optional()
-    .describe('The addresses that now lead to several members. They get no rates.'),
+    .describe('The addresses that now lead to several members. Their only rate is `writesPerSecond`.'),
   /** By member, as of its last reply to `conf`. */
   folders: z.record(z.string(), folderState).optional(),
   /** Keys that name top-level znodes need the permission to read the whole tree. */

@@ -39,7 +39,7 @@ function fillSamples(db: Db, age: Age): void {
     const fields = storedFields.map((field, index) =>
       field === 'countedAt'
         ? '%d'
-        : field === 'switchedAt' || field === 'stallMs'
+        : field === 'switchedAt' || field === 'stallMs' || field === 'writesPerSecond'
           ? 'null'
           : String(index % 3 === 0 ? 1_000 + index : index),
     );

@@ -95,6 +95,16 @@ describe('latency', () => {
     expect(tabsOf([member('unprobed', {})])).toEqual(['probes']);
   });
 
+  test('the members’ own average is the last tab, and the chart does not open on it', () => {
+    const own = { latencyAvg: [0, 0], latencyMax: [3, 3] };
+    const clusters = [[member('stock', { readProbeMs: [1, 1], ...own })], [member('unprobed', own)]];
+    expect(clusters.map((members) => latencySpecs(members).map(({ id }) => id))).toEqual([
+      ['reads', 'reported'],
+      ['probes', 'reported'],
+    ]);
+    expect(clusters.map((members) => firstLatencySpec(members).id)).toEqual(['reads', 'probes']);
+  });
+
   test('the chart opens on writes, and without them on reads, unless a sync was slow', () => {
     const quick = member('quick', { readProbeMs: [0.3, 0.4], syncProbeMs: [0, 13] });
     const clusters = [[probed, onlySrvr], [quick], [quick, onlySrvr], [member('unprobed', {})]];

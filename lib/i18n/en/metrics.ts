@@ -10,8 +10,7 @@ export const metrics = {
     '7d': '7 d',
     '30d': '30 d',
   },
-  sharedAddress:
-    '{address} leads to several members, as a load balancer does, so its rates, connections and averages are not charted. List each member’s own address in the connection string instead.',
+  sharedAddress: '{address} leads to several members, so the charts show only the ensemble as a whole.',
   historyFault: 'Older values could not be loaded. The charts show the console’s own samples.',
   fromPrometheus: 'Loaded from Prometheus',
   fromPrometheusHint:
@@ -47,7 +46,9 @@ export const metrics = {
     'The console reads each member every {seconds} s. If this page stays empty, check the members on the Overview.',
   emptyRange: 'No samples in this range',
   emptyRangeNext: 'Choose another range. The oldest sample is from <time></time>.',
-  tabs: { updates: 'Write', reads: 'Read', syncs: 'Sync', probes: 'Round trip' },
+  tabs: { updates: 'Write', reads: 'Read', syncs: 'Sync', probes: 'Round trip', reported: 'Average' },
+  reportedTab: 'Avg {average} · max {max}',
+  reportedPeriod: 'Since start or srst · dotted: max',
   dragHint: 'Drag across a spike to see its causes',
   figure: {
     sum: 'The figure is the sum of the members',
@@ -106,6 +107,8 @@ export const metrics = {
     disk: 'Disk',
   },
   charts: {
+    reported: 'Average and maximum latency',
+    writes: 'Writes',
     reads: 'Read latency',
     updates: 'Write latency',
     fsync: 'Log fsync',
@@ -134,6 +137,8 @@ export const metrics = {
     fsyncAll: 'Average log fsync',
   },
   notes: {
+    reported: 'All requests since the member’s start or srst, as in srvr and mntr · dotted: the maximum',
+    writes: 'All transactions, including sessions that open or close, and the write probe',
     spread: 'Band: median to worst interval',
     writeProbe: 'A transaction that changes no znode',
     readProbe: 'One exists request per sample',
@@ -170,6 +175,7 @@ export const metrics = {
     mean: 'Reported by members · mean per {step}',
     most: 'Reported by members · highest per {step}',
     folders: 'Reported by members · read every 10 min',
+    zxid: 'Increase of the zxid · mean per {step}',
     lifetime: 'Reported by members · since start or reset',
   },
   noWrites: {
@@ -177,6 +183,7 @@ export const metrics = {
     title: 'Write latency unknown',
     titleSome: 'Write latency unknown on {members}',
     noWrites: 'No write latency, because no client wrote in this period.',
+    shared: 'The members’ own write latency needs their own addresses.',
     noResult: 'The write probe has no result in this period.',
   },
   folders: {
@@ -285,6 +292,7 @@ export const metrics = {
     updateP95: 'Write latency p95 since reset',
     updateP99: 'Write latency p99 since reset',
     receivedPerSecond: 'Requests of clients',
+    writesPerSecond: 'Writes of the ensemble',
     sentPerSecond: 'Packets out',
     outstanding: 'Outstanding requests',
     connections: 'Connections',

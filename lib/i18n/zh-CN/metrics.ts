@@ -13,8 +13,7 @@ export const metrics: Translation<typeof source> = {
     '7d': '7 天',
     '30d': '30 天',
   },
-  sharedAddress:
-    '{address} 背后有多台服务器（类似负载均衡），因此不显示速率、连接数和平均值的图表。请在连接地址中逐一填写各服务器的地址。',
+  sharedAddress: '{address} 背后有多台服务器，图表只显示集群整体的数据。',
   historyFault: '历史数据加载失败，图表只显示控制台采集的数据。',
   fromPrometheus: '数据来自 Prometheus',
   fromPrometheusHint: '所选范围的起点早于控制台最早的采样。速率和平均值的统计窗口至少为 5 分钟。',
@@ -48,7 +47,9 @@ export const metrics: Translation<typeof source> = {
   gatheringNext: '控制台每 {seconds} 秒采集一次各服务器的数据。如果一直没有数据，请到“概览”检查服务器状态。',
   emptyRange: '所选时间范围内没有数据',
   emptyRangeNext: '请选择其他时间范围。最早的采样时间是 <time></time>。',
-  tabs: { updates: '写', reads: '读', syncs: 'sync', probes: '往返' },
+  tabs: { updates: '写', reads: '读', syncs: 'sync', probes: '往返', reported: '平均' },
+  reportedTab: '平均 {average} · 最大 {max}',
+  reportedPeriod: '自启动或 srst 起累计 · 虚线为最大值',
   dragHint: '框选毛刺可查看原因',
   figure: {
     sum: '显示的数值是各服务器之和',
@@ -100,6 +101,8 @@ export const metrics: Translation<typeof source> = {
   },
   groups: { details: '延迟明细', load: '负载', latency: '延迟', jvm: 'JVM', data: '数据', disk: '磁盘' },
   charts: {
+    reported: '平均延迟和最大延迟',
+    writes: '写入速率',
     reads: '读延迟',
     updates: '写延迟',
     fsync: '日志刷盘耗时',
@@ -128,6 +131,8 @@ export const metrics: Translation<typeof source> = {
     fsyncAll: '日志刷盘平均耗时',
   },
   notes: {
+    reported: '与 srvr、mntr 一致，统计服务器启动或执行 srst 以来的所有请求 · 虚线为最大值',
+    writes: '所有事务，含会话的创建、关闭和写探测',
     spread: '阴影：各采样周期的中位数到最差值',
     writeProbe: '一条不修改任何节点的事务',
     readProbe: '每次采样发送一个 exists 请求',
@@ -163,6 +168,7 @@ export const metrics: Translation<typeof source> = {
     mean: '服务器上报 · 每 {step}取平均值',
     most: '服务器上报 · 每 {step}取最大值',
     folders: '服务器上报 · 每 10 分钟读取一次',
+    zxid: 'zxid 的增量 · 每 {step}取平均值',
     lifetime: '服务器上报 · 自启动或重置起累计',
   },
   noWrites: {
@@ -170,6 +176,7 @@ export const metrics: Translation<typeof source> = {
     title: '写延迟未知',
     titleSome: '{members} 的写延迟未知',
     noWrites: '这段时间没有客户端写入，所以没有写延迟。',
+    shared: '需要填写各服务器自己的地址，才能读取它们上报的写延迟。',
     noResult: '这段时间写探测没有结果。',
   },
   folders: {
@@ -274,6 +281,7 @@ export const metrics: Translation<typeof source> = {
     updateP95: '写延迟 p95（重置以来）',
     updateP99: '写延迟 p99（重置以来）',
     receivedPerSecond: '客户端请求速率',
+    writesPerSecond: '集群写入速率',
     sentPerSecond: '发包速率',
     outstanding: '排队请求数',
     connections: '连接数',

@@ -16,6 +16,7 @@ import { earlyEveryMs, type EarlyRound } from './early-rounds';
 import { sampleOf, withoutSetUp } from './fields';
 import { ProbeCursor } from './probe-findings';
 import { SampleStore } from './sample-store';
+import { WriteRate } from './write-rate';
 
 /**
  * Samples a new cluster each second while one of its pages is open, so that its charts have lines at once. These samples
@@ -37,6 +38,7 @@ const pauseMinMs = earlyEveryMs / 2;
 class EarlySampler {
   private rounds: readonly EarlyRound[] = [];
   private readonly cursors = new Map<string, ProbeCursor>();
+  private readonly writeRates = new Map<string, WriteRate>();
   private loop: Loop | null = null;
   private allowedAt: number | null = null;
   private isStopped = false;
@@ -125,7 +127,9 @@ class EarlySampler {
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
       const timed = mode === 'off' ? {} : this.cursorOf(member).next(at - earlyEveryMs, mode === 'writes');
-      const sample = sampleOf(reading, [reading], 0, timed);
+      if (!this.writeRates.has(member)) this.writeRates.set(member, new WriteRate());
+      const writes = this.writeRates.get(member)!.next(reading, earlyEveryMs);
+      const sample = sampleOf(reading, [reading], 0, { ...timed, ...writes });
       if (sample === null) return [];
       return {
         at,

@@ -30,6 +30,7 @@ import { keepKeys } from './keys';
 import { ProbeCursor, type ProbeFindings } from './probe-findings';
 import { SampleStore } from './sample-store';
 import { StallCursor } from './stall-cursor';
+import { WriteRate } from './write-rate';
 import { writeInSteps } from '@/lib/services/core/databases/steps';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
@@ -64,6 +65,8 @@ interface Entry {
   due: number;
   /** The time of its last round, or null before the first. */
   last: number | null;
+  /** By member. */
+  readonly writeRates: Map<string, WriteRate>;
 }
 
 /**
@@ -101,7 +104,13 @@ export class Sampler {
       };
       const delayMs = Math.floor(index / firstGroup) * turnMs;
       const phase = (start + index / clusters.length) % 1;
-      const entry: Entry = { loop: every('sampling', pause, work), phase, due: now + delayMs, last: null };
+      const entry: Entry = {
+        loop: every('sampling', pause, work),
+        phase,
+        due: now + delayMs,
+        last: null,
+        writeRates: new Map(),
+      };
       entry.loop.runIn(delayMs);
       this.entries.set(cluster.id, entry);
     });
@@ -138,7 +147,7 @@ export class Sampler {
   /** `sampledTo` has the time of the reading in each member's last sample. */
   private async sample(cluster: Sampled, entry: Entry, sampledTo: Map<string, number>): Promise<void> {
     const { id, prober, trailOf, timeRequests, precedesSetUp, stallOf, onRound } = cluster;
-    const { due, last } = entry;
+    const { due, last, writeRates } = entry;
     entry.last = due;
     // The second round may follow the first at once, and must not repeat its readings.
     const readings = await prober.refresh(Math.min(this.everyMs, Math.abs(due - (last ?? Infinity))) / 2);
@@ -152,7 +161,9 @@ export class Sampler {
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
       const [trail, since] = [trailOf(member), sampledTo.get(member) ?? 0];
-      const sample = sampleOf(reading, trail, since, isSilent ? undefined : timed?.get(member));
+      if (!writeRates.has(member)) writeRates.set(member, new WriteRate());
+      const writes = writeRates.get(member)!.next(reading, this.everyMs);
+      const sample = sampleOf(reading, trail, since, { ...(!isSilent && timed?.get(member)), ...writes });
       // The trail may have dropped the last sample's reading, so that an interval starts before it.
       const start = trail.findLast((one) => one.at <= since)?.at ?? trail[0]?.at ?? since;
       if (sample !== null && precedesSetUp !== undefined)

@@ -186,7 +186,8 @@ export function seriesOf(rows: readonly SampleRow[], grid: Points, gapMs: number
       const value = isSparse ? significantLevelOf(sample, field) : sample[field];
       if (value !== undefined) values.push({ at, value });
     }
-    if (values.length > 0) series[field] = onGrid(grid, values, (bucket) => merge(field, bucket));
+    const place = field === 'writesPerSecond' ? overIntervals : onGrid;
+    if (values.length > 0) series[field] = place(grid, values, (bucket) => merge(field, bucket));
   }
   // A sample lacks the reported connections while the console does not know its own share.
   if (!isSparse && rows.some(({ sample }) => sample.ownRequests !== undefined))

@@ -1,0 +1,22 @@
+import type { SeriesName } from '@/lib/api/measures';
+import type { MetricsResponse } from '@/lib/api/metrics';
+
+type Samples = Pick<MetricsResponse, 'members' | 'sharedAddresses'>;
+
+/** Facts about the ensemble, and the console's own measurements. */
+const common: ReadonlySet<string> = new Set<SeriesName>([
+  ...(['znodes', 'ephemerals', 'dataBytes', 'writesPerSecond', 'stallMs'] as const),
+  ...(['probeMs', 'readProbeMs', 'syncProbeMs', 'writeProbeMs', 'networkMs'] as const),
+]);
+
+/** Drops one member's counters from shared addresses. They have some from before the console noticed the others. */
+export function attributedMembers({ members, sharedAddresses = [] }: Samples): Samples['members'] {
+  return members.map((member) => {
+    if (!sharedAddresses.includes(member.name)) return member;
+    const kept = Object.entries(member.series).filter(([name]) => common.has(name));
+    return { ...member, series: Object.fromEntries(kept) };
+  });
+}
+
+export const isAllShared = ({ members, sharedAddresses = [] }: Samples): boolean =>
+  members.length > 0 && members.every(({ name }) => sharedAddresses.includes(name));
