@@ -11,12 +11,15 @@ import { isFrozen } from '@/lib/config/snapshot';
 import { isOnStandby, isRehearsal } from '@/lib/config/standby';
 import { localize } from '@/lib/i18n/localize';
 import { every } from '@/lib/services/core/periodic/every';
+import { isOutage, unionOf } from '@/lib/services/core/probes/harm/episodes';
+import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { absenceChecker } from './absence';
+import type { Recovery } from './closing-message';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
-import { ongoingConsoleOutage, ongoingOutage } from './ongoing-outage';
+import { ongoingConsoleOutage, ongoingOutage, worksAgain } from './ongoing-outage';
 import { keyOf, noCluster, type Condition } from './rounds';
 import { activeSilences, type ClusterSilence } from './silences';
 import { disabledAmong } from './stored-data-problems';
@@ -32,6 +35,20 @@ const sliceMs = 10;
 interface Diagnosed {
   readonly isInOutage: (alert: Condition) => boolean;
   readonly whyUnchecked: (alert: Condition) => LocalizedText | null;
+  readonly recovery?: Recovery;
+}
+
+/** An outage may pause for a moment when it changes its kind. */
+const sameOutageMs = 5_000;
+
+function recoveryOf(cluster: ClusterSettings, current: readonly Condition[]): Recovery {
+  const { members, quorum } = availabilityNow(cluster);
+  return {
+    works: worksAgain(members, current),
+    isStandalone: quorum.mode === 'standalone',
+    downtimes: () =>
+      hasEnded(cluster) ? [] : unionOf(harmRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),
+  };
 }
 
 /** Returns the conditions of the clusters, and those clusters that could be diagnosed. */
@@ -56,6 +73,7 @@ async function collect(clusters: readonly ClusterSettings[], isOverloaded: boole
           : {
               isInOutage: ongoingOutage(availabilityNow(cluster).members, found),
               whyUnchecked: absenceChecker(cluster, found),
+              recovery: recoveryOf(cluster, found),
             },
       );
     } catch (err) {
@@ -127,6 +145,7 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
         isConsoleOut(condition) ||
         (condition.kind === withheld?.kind && condition.target === name) ||
         diagnosed.get(condition.cluster)?.isInOutage(condition) === true,
+      recoveryOf: (cluster) => diagnosed.get(cluster)?.recovery,
       // Its outdated silences must not replace those of its successor in Alertmanager.
       silences: isReplaced ? undefined : silences,
     });

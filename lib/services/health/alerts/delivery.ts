@@ -13,6 +13,7 @@ import { Alertmanager } from './alertmanager';
 import { postableAlert, silencedLabels, type ClusterNames } from './alertmanager-labels';
 import { withApprovalOutcome } from './approval-alerts';
 import { Attempts } from './attempts';
+import { resolvedText, unresolvedText, type Recovery } from './closing-message';
 import { digestForPeople, type AlertsOfReceiver } from './incident-messages';
 import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
@@ -30,6 +31,8 @@ interface Channel {
   receiver: Receiver;
   readonly rounds: AlertRounds;
   readonly attempts: Attempts;
+  /** It is not stored. After a restart, the end of an incident names an alert that was still open. */
+  passed: readonly Notice[];
 }
 
 interface Message {
@@ -42,6 +45,7 @@ export interface RoundContext {
   readonly whyUnchecked?: (condition: Condition) => LocalizedText | null;
   /** Whether an outage of its member or cluster has replaced the condition, or hides it. */
   readonly isInOutage?: (condition: Condition) => boolean;
+  readonly recoveryOf?: (cluster: string) => Recovery | undefined;
   /** If absent, the silences in Alertmanager stay as they are. */
   readonly silences?: readonly ClusterSilence[] | undefined;
 }
@@ -51,6 +55,8 @@ type NamedCluster = Pick<ClusterSettings, 'id'> & ClusterNames;
 const consoleName = (): string =>
   consoleHost().settings.name ?? `${os.hostname()}:${consoleHost().settings.port}`;
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
+
+const isForPeople = ({ type }: AlertTarget): boolean => type === 'slack' || type === 'email';
 
 function forPeople({ shortText, checked, ...one }: Condition): Condition {
   return { ...one, text: shortText ?? one.text, ...(checked && { checked: forPeople(checked) }) };
@@ -78,6 +84,7 @@ export class Delivery {
   /** The indexes of the Alertmanagers with a request in progress. A slow one must not delay the others. */
   private readonly busy = new Set<number>();
   private isSending = false;
+  private recoveryOf: RoundContext['recoveryOf'];
 
   constructor(
     private target: AlertTarget,
@@ -104,6 +111,7 @@ export class Delivery {
           receiver,
           rounds: new AlertRounds(loadSentAlerts(receiver.key), now),
           attempts: new Attempts(),
+          passed: [],
         };
       if (!isChanged) return kept;
       kept.receiver = receiver;
@@ -130,14 +138,13 @@ export class Delivery {
     conditions: readonly Condition[],
     now: number,
     isSilenced: (condition: Condition) => boolean,
-    { whyUnchecked, isInOutage, silences = this.silences }: RoundContext = {},
+    { whyUnchecked, isInOutage, recoveryOf, silences = this.silences }: RoundContext = {},
   ): Promise<void> {
     const { target, channels } = this;
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
-    const isForPeople = target.type === 'slack' || target.type === 'email';
     const wanted = conditions
       .filter(({ cluster }) => this.covers(cluster))
-      .map(isForPeople ? forPeople : forPrograms);
+      .map(isForPeople(target) ? forPeople : forPrograms);
     const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
     const absenceOf = (condition: Condition): Absence => {
       if (!this.covers(condition.cluster)) return 'removed';
@@ -148,9 +155,12 @@ export class Delivery {
     for (const channel of channels)
       if (channel.rounds.update(wanted, now, isHeldBack, absenceOf)) this.save(channel);
     this.silences = silences;
+    this.recoveryOf = recoveryOf;
     if (target.type === 'alertmanager') return this.updateAlertmanagers(channels[0]!, now);
     if (this.isSending) return;
-    const round = isForPeople ? { current: wanted.filter((one) => !isHeldBack(one)), isSilenced } : null;
+    const round = isForPeople(target)
+      ? { current: wanted.filter((one) => !isHeldBack(one)), isSilenced }
+      : null;
     const waitingAt = (channel: Channel): Notice[] =>
       round ? this.digest(channel, round) : channel.rounds.waiting();
     this.isSending = true;
@@ -245,11 +255,13 @@ export class Delivery {
 
   private digest(channel: Channel, round: Pick<AlertsOfReceiver, 'current' | 'isSilenced'>): Notice[] {
     const { rounds } = channel;
-    const { messages, skipped } = digestForPeople({
+    const { messages, skipped, passed } = digestForPeople({
       ...round,
       waiting: rounds.waiting(),
       sent: rounds.sentAlerts(),
+      passed: channel.passed,
     });
+    channel.passed = passed;
     rounds.markSent(skipped);
     if (skipped.length > 0) this.save(channel);
     return messages;
@@ -315,8 +327,17 @@ export class Delivery {
   private addressed(notice: Notice): Addressed {
     const { status, condition } = notice;
     const { label } = this.namesOf(condition.cluster);
-    const sent = status === 'firing' ? condition : this.resolutionOf(notice);
+    const sent = status === 'firing' ? condition : this.endOf(notice);
     return { ...notice, label, condition: withSender(sent) };
+  }
+
+  private endOf(notice: Notice): Condition {
+    const condition = this.resolutionOf(notice);
+    if (!isForPeople(this.target)) return condition;
+    const { cluster, text } = condition;
+    if (notice.expired !== undefined || !this.covers(cluster))
+      return { ...condition, text: unresolvedText(notice, text) };
+    return { ...condition, text: resolvedText(notice, text, this.recoveryOf?.(cluster)) };
   }
 
   private resolutionOf({ condition, expired }: Notice): Condition {

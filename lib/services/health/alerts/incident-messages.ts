@@ -1,6 +1,6 @@
 import { isOutageKind, problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
 import { groupBy } from '@/lib/base/group-by';
-import { keyOf, totalOutages, type Condition, type Notice, type SentAlert } from './rounds';
+import { keyOf, totalOutages, type Condition, type Lifetime, type Notice, type SentAlert } from './rounds';
 
 /**
  * Reduces notices to the messages that people read. An incident of a cluster's members has one start and one end, and
@@ -38,12 +38,36 @@ export interface AlertsOfReceiver {
   /** The conditions of this round that are not held back, whether or not they have lasted long enough to fire. */
   readonly current: readonly Condition[];
   readonly isSilenced: (condition: Condition) => boolean;
+  /** The `passed` of the previous digest. */
+  readonly passed?: readonly Notice[];
 }
 
 export interface Digest {
   readonly messages: Notice[];
   /** These count as sent without a message. */
   readonly skipped: Notice[];
+  /** For each open incident, the main one of its alerts that have ended without a message. */
+  readonly passed: Notice[];
+}
+
+type Messages = Omit<Digest, 'passed'>;
+
+const isTotal = ({ condition }: Notice): number => Number(totalOutages.includes(condition.kind));
+
+/** Of several total outages, people last read about the latest. Kinds that took turns in one end together. */
+const byWeight = (one: Notice, other: Notice): number =>
+  levelOf(other.condition) - levelOf(one.condition) ||
+  isTotal(other) - isTotal(one) ||
+  (isTotal(one) && other.lifetime!.to - one.lifetime!.to) ||
+  (isTotal(one) && one.lifetime!.from! - other.lifetime!.from!) ||
+  byUrgency(one, other);
+
+/** Returns the main one of an incident's resolved alerts, with the time of all. */
+function summaryOf(resolved: readonly Notice[]): Notice {
+  const times = resolved.map((one) => one.incidentLifetime ?? one.lifetime!);
+  const last = times.reduce((one, other) => (other.to > one.to ? other : one));
+  const incidentLifetime: Lifetime = { ...last, from: Math.min(...times.map(({ from, to }) => from ?? to)) };
+  return { ...[...resolved].sort(byWeight)[0]!, incidentLifetime };
 }
 
 function headlineOf({ text, shortName }: Condition, all: readonly Condition[]): string {
@@ -53,7 +77,7 @@ function headlineOf({ text, shortName }: Condition, all: readonly Condition[]): 
   return isComplete ? text : `${text}. Affected: ${names.join(', ')}`;
 }
 
-function digestOf({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Digest {
+function digestOf({ waiting, sent, current, isSilenced, passed = [] }: AlertsOfReceiver): Messages {
   const firing = waiting.filter(({ status }) => status === 'firing').sort(byUrgency);
   const resolved = waiting.filter(({ status }) => status === 'resolved').sort(byUrgency);
   const open = sent.map((one): Condition => ({ ...one, tone: one.sent?.tone ?? one.tone }));
@@ -79,7 +103,9 @@ function digestOf({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Dig
   // An alert that ended unchecked waits for the end of its incident, which must not be reported as resolved.
   const expired = resolved.find((one) => one.expired !== undefined);
   const end = (covers: readonly Notice[]): Notice =>
-    expired === undefined ? message(resolved[0]!, 'ended', covers) : { ...expired, event: 'ended', covers };
+    expired === undefined
+      ? message(summaryOf([...passed, ...resolved]), 'ended', covers)
+      : { ...expired, event: 'ended', covers };
   if (!rises && isOver) return { messages: [end(waiting)], skipped: [] };
   const skipped = waiting.filter((one) => one.expired === undefined).map((one) => ({ ...one, headline }));
   if (!rises) return { messages: [], skipped };
@@ -89,15 +115,32 @@ function digestOf({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Dig
   return { messages: isOver ? [rise, end(resolved)] : [rise], skipped: [] };
 }
 
-export function digestForPeople({ waiting, sent, current, isSilenced }: AlertsOfReceiver): Digest {
+export function digestForPeople({
+  waiting,
+  sent,
+  current,
+  isSilenced,
+  passed = [],
+}: AlertsOfReceiver): Digest {
+  const open = new Set(sent.filter(isOfMembers).map(({ cluster }) => cluster));
+  const earlier = passed.filter(({ condition }) => open.has(condition.cluster));
   const ofMembers = waiting.filter(({ condition }) => isOfMembers(condition));
   const digests = [...groupBy(ofMembers, ({ condition }) => condition.cluster)].map(([cluster, own]) => {
     const isPart = (one: Condition): boolean => one.cluster === cluster && isOfMembers(one);
-    return digestOf({ waiting: own, sent: sent.filter(isPart), current: current.filter(isPart), isSilenced });
+    return digestOf({
+      waiting: own,
+      sent: sent.filter(isPart),
+      current: current.filter(isPart),
+      isSilenced,
+      passed: earlier.filter(({ condition }) => isPart(condition)),
+    });
   });
   const others = waiting.filter(({ condition }) => !isOfMembers(condition));
+  const skipped = digests.flatMap((one) => one.skipped);
+  const ended = [...earlier, ...skipped.filter(({ status }) => status === 'resolved')];
   return {
     messages: [...digests.flatMap(({ messages }) => messages), ...others],
-    skipped: digests.flatMap(({ skipped }) => skipped),
+    skipped,
+    passed: [...groupBy(ended, ({ condition }) => condition.cluster).values()].map(summaryOf),
   };
 }

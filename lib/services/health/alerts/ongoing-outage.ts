@@ -40,7 +40,17 @@ export function ongoingOutage(
     (isClusterOut || isPartOfSeries(kind) || (member !== null && affected.has(member)));
 }
 
-/** The same for an alert of the console. `own` are the console's problems. */
+/** Returns a function that checks whether an alert's member or cluster is seen to work, without any other outage. */
+export function worksAgain(
+  members: readonly MemberState[],
+  current: readonly Condition[],
+): (alert: Condition) => boolean {
+  const hasOutage = current.some(({ kind }) => isOutageKind(kind) || kind === 'unlistedDown');
+  return ({ member }) =>
+    !hasOutage && members.some((one) => responds(one) && (member === null || one.name === member));
+}
+
+/** `ongoingOutage` for an alert of the console. `own` are the console's problems. */
 export const ongoingConsoleOutage =
   (own: readonly Pick<Condition, 'kind'>[]) =>
   (alert: Condition): boolean =>

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { isOutageKind, subjectOf } from '@/lib/api/problem-kinds';
+import { isOutageKind, problemKinds, subjectOf, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, Unchecked } from '@/lib/api/problems';
 import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
@@ -32,6 +32,15 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly checked?: Condition | undefined;
 };
 
+/** How long a problem lasted. It does not include the wait before its alert is resolved. */
+export interface Lifetime {
+  /** Null if the console has restarted, and the problem's `since` is not its start. */
+  readonly from: number | null;
+  readonly to: number;
+  /** The console did not observe the end, which was at `to` or earlier. */
+  readonly isEndUnknown: boolean;
+}
+
 export interface Notice {
   readonly status: 'firing' | 'resolved';
   readonly condition: Condition;
@@ -41,6 +50,10 @@ export interface Notice {
   readonly event: 'opened' | 'changed' | 'escalated' | 'ended';
   /** Set if the alert ends because it could not be checked for a day. */
   readonly expired?: Unchecked | undefined;
+  /** Set if it is resolved. */
+  readonly lifetime?: Lifetime | undefined;
+  /** For people: the time of all alerts of the incident that ends. */
+  readonly incidentLifetime?: Lifetime;
   /** The notices that this message to people stands for. */
   readonly covers?: readonly Notice[];
   readonly headline?: Sent['headline'];
@@ -70,6 +83,10 @@ interface AlertState {
   readonly condition: Condition;
   readonly firstAt: number;
   readonly lastAt: number;
+  /** The earliest start that a reading gave. The condition's `since` can move, or be the time of a baseline. */
+  readonly began: number | null;
+  /** Whether a reading showed the problem, or an outage in its place, at `lastAt`. */
+  readonly wasSeen: boolean;
   /**
    * The last reading at the highest severity, once it has lasted long enough to fire. From then on it is sent, even if it
    * ends or becomes a warning before the receiver accepts it.
@@ -130,6 +147,9 @@ function hidesNewProblem(
   return unchecked !== null && known !== undefined && from?.every((path) => known.includes(path)) !== true;
 }
 
+const startOf = ({ kind, since }: Condition): number | null =>
+  problemKinds[kind as ProblemKind]?.since === 'baseline' ? null : since;
+
 /** Returns the state after a round that reported the condition. */
 function observed(
   one: AlertState | undefined,
@@ -145,7 +165,10 @@ function observed(
   const cannotRunSince = condition.cannotRun ? (one?.cannotRunSince ?? now) : null;
   const isFailureOver = cannotRunSince !== null && now - cannotRunSince >= endsAfterMs;
   const failsSince = isFailureOver ? null : (one?.failsSince ?? (condition.cannotRun ? null : now));
-  const times = { firstAt, lastAt: now, failsSince, cannotRunSince };
+  // A brief problem that sent no alert is not the start of one that follows after a pause.
+  const earlier = before === null && one?.wasSeen === false ? undefined : one?.began;
+  const began = earlier === null ? null : Math.min(earlier ?? now, startOf(condition) ?? now);
+  const times = { firstAt, lastAt: now, began, wasSeen: true, failsSince, cannotRunSince };
   const state = { ...times, condition, sent, isResolved: false, unchecked: null };
   if (before !== null && condition.cannotRun) {
     const due = { ...condition, tone: before.tone };
@@ -178,18 +201,24 @@ function observedUnchecked(
   if (one === undefined || one.due === null) return null;
   // Alertmanager takes the severity from the last reading.
   const last = { ...condition, tone: one.condition.tone, checked: undefined };
-  return { ...one, condition: last, lastAt: now, isResolved: false, unchecked: condition.unchecked ?? null };
+  const unchecked = condition.unchecked ?? null;
+  return { ...one, condition: last, lastAt: now, wasSeen: false, isResolved: false, unchecked };
 }
 
 /** Returns the state after a round that did not report the condition, or null if nothing remains of it. */
 function missed(one: AlertState, absence: Absence, now: number): AlertState | null {
   const isRecent = now - one.lastAt < endsAfterMs;
   // Kinds that take turns must still fire.
-  if (one.due === null) return isRecent && (absence === 'ended' || absence === 'outage') ? one : null;
-  if (absence === 'removed') return { ...one, isResolved: true, unchecked: null };
+  if (one.due === null)
+    return isRecent && (absence === 'ended' || absence === 'outage')
+      ? { ...one, wasSeen: absence === 'outage' }
+      : null;
+  if (absence === 'removed')
+    return { ...one, lastAt: one.isResolved ? one.lastAt : now, isResolved: true, unchecked: null };
   if (absence === 'outage') {
-    const unchecked = isOutageKind(one.condition.kind) ? null : one.unchecked;
-    return { ...one, lastAt: now, isResolved: false, unchecked };
+    const wasSeen = isOutageKind(one.condition.kind);
+    const unchecked = wasSeen ? null : one.unchecked;
+    return { ...one, lastAt: now, wasSeen, isResolved: false, unchecked };
   }
   if (absence === 'ended') {
     // An unchecked condition also disappears after a day, which does not show that it is over.
@@ -199,7 +228,7 @@ function missed(one: AlertState, absence: Absence, now: number): AlertState | nu
   }
   if (one.isResolved) return one;
   const unchecked = { since: one.unchecked?.since ?? now, why: absence.noEvidence };
-  return { ...one, lastAt: now, isResolved: hasExpired(unchecked, now), unchecked };
+  return { ...one, lastAt: now, wasSeen: false, isResolved: hasExpired(unchecked, now), unchecked };
 }
 
 /** Whether a sent alert has changed in a way that must survive a restart. */
@@ -222,6 +251,7 @@ function notAfter(one: AlertState, now: number): AlertState {
     ...one,
     firstAt: Math.min(firstAt, now),
     lastAt: Math.min(lastAt, now),
+    began: one.began && Math.min(one.began, now),
     failsSince: failsSince && Math.min(failsSince, now),
     cannotRunSince: cannotRunSince && Math.min(cannotRunSince, now),
     unchecked: uncheckedNotAfter(one.unchecked, now),
@@ -244,13 +274,18 @@ function noticesOf(alerts: readonly DueAlert[]): Notice[] {
     });
   const resolved = alerts
     .filter(({ isResolved }) => isResolved)
-    .map(({ due, unchecked }, index): Notice => {
+    .map(({ due, unchecked, began, lastAt, wasSeen }, index): Notice => {
       const event = index === alerts.length - 1 ? 'ended' : 'changed';
       return {
         status: 'resolved',
         condition: due,
         incident,
         event,
+        lifetime: {
+          from: began,
+          to: unchecked ? unchecked.since + uncheckedMs : lastAt,
+          isEndUnknown: !wasSeen,
+        },
         ...(unchecked && { expired: unchecked }),
       };
     });
@@ -272,6 +307,8 @@ export class AlertRounds {
         condition,
         firstAt: now,
         lastAt: now,
+        began: startOf(condition),
+        wasSeen: false,
         due,
         sent,
         isResolved: false,
@@ -332,7 +369,10 @@ export class AlertRounds {
       if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident, headline) });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
-      else this.known.set(key, { ...one, firstAt: one.lastAt, due: null, sent: null, unchecked: null });
+      else {
+        const times = { firstAt: one.lastAt, began: startOf(one.condition) ?? one.lastAt };
+        this.known.set(key, { ...one, ...times, due: null, sent: null, unchecked: null });
+      }
     }
   }
 

@@ -33,14 +33,14 @@ export const firstOfEachCluster = (notices: readonly Notice[]): Notice[] =>
     .slice(0, noticesMax)
     .map(({ notice }) => notice);
 
-const prefixes = { opened: '', escalated: 'Now critical: ', changed: 'Worse: ', ended: 'Resolved: ' };
+/** The text of an end begins with its outcome. */
+const prefixes = { opened: '', escalated: 'Now critical: ', changed: 'Worse: ', ended: '' };
 
-function lineOf({ event, expired, label, condition }: Addressed): string {
+function lineOf({ event, label, condition }: Addressed): string {
   // The cut may split a surrogate pair, which is not valid Unicode.
   const text = shortened(condition.text, textCharsMax).replace(/\p{Surrogate}/gu, '');
   const since = utcText(condition.since);
-  const prefix = expired === undefined ? prefixes[event] : 'Ended: ';
-  return `${label}: ${prefix}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
+  return `${label}: ${prefixes[event]}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
 }
 
 const withLink = (text: string, { link }: Condition, gap = ' '): string =>

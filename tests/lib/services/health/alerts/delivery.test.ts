@@ -276,7 +276,7 @@ test('30 unreachable clusters are one message and one end, despite restarts and 
   const headline = `${sentenceOf(silent)}. Affected: zk1, zk2, zk3`;
   expect(bodies.map(({ text }) => text.split('\n').map((line) => line.replace(/ http\S+$/, '')))).toEqual([
     sites.map(({ id }) => `${id}: ${headline} (since 1970-01-01 00:00:00 UTC)`),
-    sites.map(({ id }) => `${id}: Resolved: ${headline}`),
+    sites.map(({ id }) => `${id}: Resolved after at most 6 min 40 s: zk3 did not answer`),
   ]);
 });
 
@@ -285,7 +285,7 @@ test('the end of an incident says so if its cluster was only removed', async () 
   delivery.follow(slack(), clusters.slice(1), 40_000);
   await delivery.deliver([], 40_000, never);
   expect(bodies.slice(1)).toEqual([
-    { text: expect.stringMatching(/^a: Resolved: The cluster was removed .*: A problem\.$/) },
+    { text: expect.stringMatching(/^a: Alert ended after 40 s: The cluster was removed .*: A problem\.$/) },
   ]);
 });
 

@@ -49,7 +49,9 @@ async function expectEndAfterDay(): Promise<void> {
   expect(Object.keys(end).filter((key) => ['from', 'unchecked', 'checked'].includes(key))).toEqual([]);
   const [, ...later] = scene.hook.chat.filter((text) => text.includes('system=kafka'));
   expect(later).toEqual([
-    expect.stringMatching(/Ended: The problem could not be checked for a day, because /),
+    expect.stringMatching(
+      /: Alert ended after 1 d[^:]*: The problem could not be checked for a day, because /,
+    ),
   ]);
   expect(await uncheckedFor()).toBeUndefined();
 }
