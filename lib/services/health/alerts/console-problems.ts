@@ -32,8 +32,7 @@ import { activeTargets, seesTarget } from './targets';
 import { taskProblem } from '../diagnosis/detectors/console/failed-tasks';
 import { failingTasks } from '../tasks/task-troubles';
 import { PeriodStore } from '../periods/period-store';
-import { trackPeriods } from '../periods/periods';
-import { trackedPeriods } from '../periods/tracked-periods';
+import { trackProblems } from '../periods/tracked-periods';
 
 /** The problems of the console itself. They are no part of a cluster's diagnosis, so they make no cluster unhealthy. */
 
@@ -187,9 +186,8 @@ export function withConsoleProblems(problems: readonly Problem[], viewed: string
 /** Stores their periods for the list of past problems. A failure is logged, so that it stops no alert. */
 export function recordConsoleProblems(problems: readonly Problem[]): void {
   try {
-    const tracked = trackedPeriods(noCluster);
-    tracked.periods = trackPeriods(tracked.periods, problems, clock.now(), tracked.startedAt);
-    new PeriodStore(metricsDatabase()).put(noCluster, tracked.periods);
+    const periods = trackProblems(noCluster, problems, clock.now());
+    new PeriodStore(metricsDatabase()).put(noCluster, periods);
   } catch (error) {
     consoleHost().log.warn(
       { event: 'problemsNotKept', err: error },

@@ -43,6 +43,11 @@ export class PeriodStore {
        ON CONFLICT (cluster, began, kind, member) DO UPDATE SET
          seen = excluded.seen, ended = excluded.ended, problem = excluded.problem`,
     );
+    const remove = this.db.prepare(
+      'DELETE FROM problems WHERE cluster = ? AND began = ? AND kind = ? AND member = ?',
+    );
+    for (const { problem, formerBegan } of periods)
+      if (formerBegan !== undefined) remove.run(cluster, formerBegan, problem.kind, subjectOf(problem) ?? '');
     for (const { problem, began, seen, ended, isEndUnknown } of periods)
       statement.run(
         ...[
@@ -79,7 +84,7 @@ export class PeriodStore {
   last(cluster: string, kind: string, subject: string | null): Period | null {
     const row = this.db
       .prepare<PeriodRow>(
-        `SELECT ${columns} FROM problems WHERE cluster = ? AND kind = ? AND member = ? ORDER BY seen DESC LIMIT 1`,
+        `SELECT ${columns} FROM problems WHERE cluster = ? AND kind = ? AND member = ? ORDER BY seen DESC, began DESC LIMIT 1`,
       )
       .get(cluster, kind, subject ?? '');
     return row === undefined ? null : periodOf(row);

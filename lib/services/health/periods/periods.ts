@@ -1,11 +1,12 @@
 import { problemKinds, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { isInFuture } from '@/lib/base/clock-history';
+import { isGraver, isSamePhase, isSameTopic, worse } from './phases';
 
-/** Derives the start and end of each problem from successive diagnoses. Pure. */
+/** Derives the start and end of each phase of a problem from successive diagnoses. Pure. */
 
 export interface Period {
-  /** The problem with its worst values. */
+  /** The problem with the worst values of this phase. Its `since` is before `began` if another phase came first. */
   readonly problem: Problem;
   readonly began: number;
   /** When it was last found. */
@@ -14,6 +15,18 @@ export interface Period {
   readonly ended: number | null;
   /** It was ongoing when the console stopped observing, so it may have lasted beyond `ended`. */
   readonly isEndUnknown?: boolean;
+  /** Another phase that is still too brief for a period. Neither this nor the fields below are stored. */
+  readonly next?: NextPhase;
+  /** Set if a diagnosis may still correct `began` to an earlier time, which must be after this one. */
+  readonly notBefore?: number;
+  /** The start before that correction, under which the period was stored. */
+  readonly formerBegan?: number;
+}
+
+interface NextPhase extends Pick<Period, 'problem' | 'began'> {
+  readonly foundAt: number;
+  /** The end of the period before it. */
+  readonly previous: Pick<Period, 'seen' | 'ended' | 'isEndUnknown'>;
 }
 
 /** A problem that comes back within this time continues its period. */
@@ -22,6 +35,9 @@ export const periodGapMaxMs = 60_000;
 const downtimeMaxMs = 900_000;
 /** The console needs up to this long after its start to find a problem again. */
 const findAgainMs = 90_000;
+
+/** A briefer phase stays a part of the period before it, unless it is graver. */
+const phaseMinMs = 30_000;
 
 /** The fields that identify a problem and its start. */
 export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origin'>;
@@ -47,12 +63,76 @@ export function sinceOf(problem: Onset, tracked: readonly Period[], now: number,
   // One problem represents all znodes of its kind, and the viewer may see a different one than the console.
   const isSame =
     origin?.place?.path === undefined || origin.place.path === period.problem.origin?.place?.path;
-  const isEarlier = meaning === 'reading' || period.began < startedAt;
-  return isSame && isEarlier ? Math.min(since, period.began) : since;
+  const began = Math.min(period.began, period.problem.since);
+  const isEarlier = meaning === 'reading' || began < startedAt;
+  return isSame && isEarlier ? Math.min(since, began) : since;
 }
 
-function worse(kept: Problem, found: Problem): Problem {
-  return found.value > kept.value || (found.tone === 'danger' && kept.tone === 'warn') ? found : kept;
+const isBaseline = ({ kind }: Problem): boolean => problemKinds[kind].since === 'baseline';
+
+/** `last` is the problem's previous period, which ended too long ago to be tracked. */
+function started(problem: Problem, now: number, last: Period | null): Period[] {
+  const began = isBaseline(problem) ? now : Math.min(now, problem.since);
+  if (last === null || isInFuture(last.seen, now) || began > last.seen)
+    return [{ problem, began, seen: now, ended: null, notBefore: last?.seen ?? 0 }];
+  // Another problem had hidden it, so its `since` is in the time of that period.
+  if (isSamePhase(last.problem, problem)) return continued(last, problem, now);
+  return [{ problem, began: phaseStart(last, problem, now), seen: now, ended: null }];
+}
+
+/** The `since` of a later phase is usually still that of the first. */
+function phaseStart(before: Period, found: Problem, now: number): number {
+  const isOwn =
+    found.since > before.seen || (!isSameTopic(before.problem, found) && found.since > before.began);
+  return Math.max(before.began + 1, isOwn ? Math.min(now, found.since) : now);
+}
+
+/** Returns the period after another reading of its phase. */
+function withReading(period: Period, found: Problem): Period {
+  const problem = worse(period.problem, found);
+  if (isBaseline(found)) return { ...period, problem };
+  if (found.since >= period.began || found.since <= (period.notBefore ?? Infinity))
+    return { ...period, problem: { ...problem, since: period.problem.since } };
+  const { since } = found;
+  return { ...period, problem: { ...problem, since }, began: since, formerBegan: period.began };
+}
+
+function nextPhase(before: Period, found: Problem, now: number): NextPhase {
+  const { next, ended, seen } = before;
+  if (next !== undefined && ended === null && isSamePhase(next.problem, found))
+    return { ...next, problem: worse(next.problem, found) };
+  // One phase lasts until the next is found, unless the problem was absent or not observed in between.
+  const isUnobserved = ended === null && now - seen > periodGapMaxMs;
+  const end = ended === null && found.since <= seen && !isUnobserved ? now : seen;
+  const isEndUnknown = isUnobserved || before.isEndUnknown === true;
+  return {
+    problem: found,
+    began: phaseStart(before, found, now),
+    foundAt: now,
+    previous: { seen: end, ended: end, ...(isEndUnknown && { isEndUnknown }) },
+  };
+}
+
+/** Returns the ongoing period, followed by `before` if a new phase has ended it. */
+function continued(before: Period, found: Problem, now: number): Period[] {
+  const { next: _next, isEndUnknown: _isEndUnknown, ...kept } = before;
+  const ongoing = { ...kept, seen: now, ended: null };
+  if (isSamePhase(before.problem, found)) return [withReading(ongoing, found)];
+  const next = nextPhase(before, found, now);
+  const isAfterPause = next.previous.ended !== next.foundAt;
+  if (!isAfterPause && !isGraver(found, before.problem) && now - next.foundAt < phaseMinMs)
+    return [{ ...ongoing, next }];
+  return [
+    { problem: next.problem, began: next.began, seen: now, ended: null },
+    { ...kept, ...next.previous },
+  ];
+}
+
+/** Whether the periods differ in a way that must be stored at once. */
+export function hasNewBounds(before: readonly Period[], after: readonly Period[]): boolean {
+  const boundsOf = ({ problem, began, ended }: Period): string => `${keyOf(problem)} ${began} ${ended}`;
+  const known = new Set(before.map(boundsOf));
+  return after.some((period) => !known.has(boundsOf(period)));
 }
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
@@ -61,28 +141,34 @@ export function trackPeriods(
   found: readonly Problem[],
   now: number,
   startedAt = -Infinity,
+  lastOf: (problem: Problem) => Period | null = () => null,
 ): Period[] {
   // A period that was last seen while the clock was ahead must not end in the future.
   const tracked = earlier.map((one) =>
     isInFuture(one.seen, now) && one.began <= now ? { ...one, seen: now } : one,
   );
   const isRecent = (period: Period) => mayContinue(period, now, startedAt);
-  const known = new Map(tracked.filter(isRecent).map((period) => [keyOf(period.problem), period]));
-  const ongoing = found.map((problem): Period => {
+  // The newest phase of a problem comes first.
+  const known = new Map(
+    tracked
+      .filter(isRecent)
+      .reverse()
+      .map((period) => [keyOf(period.problem), period]),
+  );
+  const current = found.flatMap((problem) => {
     const before = known.get(keyOf(problem));
-    if (before !== undefined)
-      return { began: before.began, problem: worse(before.problem, problem), seen: now, ended: null };
-    const began = problemKinds[problem.kind].since === 'baseline' ? now : Math.min(now, problem.since);
-    return { problem, began, seen: now, ended: null };
+    return before === undefined ? started(problem, now, lastOf(problem)) : continued(before, problem, now);
   });
-  const continued = new Set(found.map((problem) => known.get(keyOf(problem))));
+  const followed = new Set(found.map((problem) => known.get(keyOf(problem))));
+  const isReopened = ({ problem, began }: Period): boolean =>
+    current.some((one) => one.began === began && keyOf(one.problem) === keyOf(problem));
   const absent = tracked.filter(
-    (period) => !continued.has(period) && (period.ended === null || isRecent(period)),
+    (period) => !followed.has(period) && (period.ended === null || isRecent(period)) && !isReopened(period),
   );
   const closed = absent.map((period) => ({
     ...period,
     ended: period.seen,
     ...(period.ended === null && period.seen < startedAt && { isEndUnknown: true }),
   }));
-  return [...ongoing, ...closed];
+  return [...current, ...closed];
 }

@@ -12,8 +12,8 @@ import { Task } from '@/lib/services/core/periodic/tasks';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { PeriodStore } from '../periods/period-store';
-import { trackPeriods, type Period } from '../periods/periods';
-import { trackedPeriods } from '../periods/tracked-periods';
+import { hasNewBounds } from '../periods/periods';
+import { trackedPeriods, trackProblems } from '../periods/tracked-periods';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** How often each cluster is looked at. With many clusters the interval grows, to limit the cost. */
@@ -69,16 +69,14 @@ class ProblemRecorder {
     const { id } = cluster;
     const tracked = trackedPeriods(id);
     const before = tracked.periods;
-    const periods = trackPeriods(before, backgroundProblemsOf(cluster), now, tracked.startedAt);
-    tracked.periods = periods;
-    const isKnown = ({ began, ended }: Period) =>
-      before.some((period) => period.began === began && (period.ended === null) === (ended === null));
+    const periods = trackProblems(id, backgroundProblemsOf(cluster), now);
+    const isNew = hasNewBounds(before, periods);
     const isDue =
       periods.some(({ ended }) => ended === null) &&
       Math.abs(now - (this.writtenAt.get(cluster) ?? 0)) >= writeEveryMs;
-    if (periods.every(isKnown) && !isDue) return;
+    if (!isNew && !isDue) return;
     this.writtenAt.set(cluster, now);
-    if (!periods.every(isKnown)) return this.store.put(id, periods);
+    if (isNew) return this.store.put(id, periods);
     // It reads the periods when it runs, because a problem may have ended by then.
     writeLater(metricsDatabase(), `problems ${id}`, () => this.store.write(id, tracked.periods));
   }
