@@ -69,7 +69,7 @@ function ClientRows({ cluster, member, reading, rows }: ClientRowsProps) {
   if (rows.length === 0 && sources.some(({ fault }) => fault !== null))
     return (
       <div className="p-3">
-        <ReadingNotes withAdvice sources={sources} />
+        <ReadingNotes withAdvice subject="sessions" sources={sources} />
       </div>
     );
   if (rows.length === 0)

@@ -12,6 +12,7 @@ import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ClientsHead } from '@/lib/api/reading';
+import { refusedWords } from '@/lib/base/readings';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLockList, useLocks, useLockScan } from '@/lib/queries/locks';
 import { useSessions } from '@/lib/queries/sessions';
@@ -116,11 +117,13 @@ function AllLocks({ cluster, head, onOpen, onRelease }: AllLocksProps) {
     return error === null ? loading() : <ErrorState error={error} onRetry={() => void refetch()} />;
   return (
     <>
-      <ReadingNotes sources={head.sources} coverage={head.coverage} />
+      <ReadingNotes withAdvice subject="locks" sources={head.sources} coverage={head.coverage} />
       {data.at === null ? (
-        <EmptyState icon={Lock} title={t('notLoaded')}>
-          {t('notLoadedNext')}
-        </EmptyState>
+        refusedWords(head.sources).length === 0 && (
+          <EmptyState icon={Lock} title={t('notLoaded')}>
+            {t('notLoadedNext')}
+          </EmptyState>
+        )
       ) : (
         <LockList cluster={cluster} list={data} onOpen={onOpen} onRelease={onRelease} />
       )}

@@ -1,11 +1,11 @@
-import { CircleCheck, CircleQuestionMark, OctagonAlert, TriangleAlert } from 'lucide-react';
+import { CircleCheck, Minus, OctagonAlert, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
 import { Hint } from '@/components/ui/hint';
 
 const styles = {
   good: { icon: CircleCheck, color: 'text-good-text' },
-  unknown: { icon: CircleQuestionMark, color: 'text-ink-3' },
+  unknown: { icon: Minus, color: 'text-ink-3' },
   warn: { icon: TriangleAlert, color: 'text-warn-text' },
   danger: { icon: OctagonAlert, color: 'text-danger-text' },
 } as const;

@@ -157,6 +157,7 @@ function Comparison({ overview, members: { reading, error, refresh }, url }: Com
           />
           <ReadingNotes
             withAdvice
+            subject="settings"
             shownLines={[...shownLines, reading.digests.enableWith]}
             sources={reading.sources.filter(({ member }) => isUp(member))}
           />

@@ -4,6 +4,7 @@ import { SearchX, Users } from 'lucide-react';
 import { useDeferredValue, useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { CheckOffNote } from '@/components/clients/check-off-note';
+import { needsSetting } from '@/components/clients/needs-setting';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { useNameSearch } from '@/components/clients/use-name-search';
 import { Button, buttonClass } from '@/components/ui/button';
@@ -12,7 +13,7 @@ import { useDisplay } from '@/components/ui/display';
 import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { usePageReading } from '@/components/ui/page-reading';
-import { formatList, formatNumber } from '@/lib/base/format';
+import { formatNumber } from '@/lib/base/format';
 import { Term } from '@/components/terms/term';
 import { SearchInput } from '@/components/ui/input';
 import { Link } from '@/components/ui/link';
@@ -20,7 +21,7 @@ import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
-import { hasAnswer, refusedWords } from '@/lib/base/readings';
+import { hasAnswer } from '@/lib/base/readings';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -84,9 +85,13 @@ function SessionsBody(props: {
   const number = (value: number) => formatNumber(value, locale);
   const counts = { shown: rows.length, total: reading.total };
   const all = reading.coverage === 'complete' ? 'countAll' : 'countAtLeast';
+  const notes = (
+    <ReadingNotes withAdvice subject="sessions" sources={reading.sources} coverage={reading.coverage} />
+  );
+  if (needsSetting(reading.sources)) return notes;
   return (
     <>
-      <ReadingNotes withAdvice sources={reading.sources} coverage={reading.coverage} />
+      {notes}
       <div className={cx('grid items-start gap-3', url.id !== null && 'lg:grid-cols-[minmax(0,1fr)_360px]')}>
         <div className="min-w-0 overflow-clip rounded-base border border-line bg-surface">
           <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
@@ -110,7 +115,6 @@ function SessionsBody(props: {
               filter={filter}
               total={reading.total}
               answered={hasAnswer(reading)}
-              refused={refusedWords(reading.sources)}
               isPartial={isPartial}
               onClear={() => url.setQ('')}
             />
@@ -147,18 +151,14 @@ function NoSessions(props: {
   readonly filter: string;
   readonly total: number;
   readonly answered: boolean;
-  readonly refused: readonly string[];
   /** Whether the user may see only the clients of some znodes. */
   readonly isPartial: boolean;
   readonly onClear: () => void;
 }) {
   const t = useTranslations('sessions');
-  const { locale } = useDisplay();
   if (props.total === 0) {
-    const failure =
-      props.refused.length > 0 ? t('refused', { words: formatList(props.refused, locale) }) : t('notLoaded');
     return (
-      <EmptyState icon={Users} title={props.answered ? t('none') : failure}>
+      <EmptyState icon={Users} title={props.answered ? t('none') : t('notLoaded')}>
         {!props.answered ? t('notLoadedNext') : t(props.isPartial ? 'nonePart' : 'noneNext')}
       </EmptyState>
     );

@@ -4,13 +4,14 @@ import { Eye, SearchX, X } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
+import { needsSetting } from '@/components/clients/needs-setting';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
-import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
+import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
@@ -20,7 +21,7 @@ import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { WatchCounts, WatchesReading } from '@/lib/api/watches';
-import { ownReadBytesMax, refusedWords, watchesBytes } from '@/lib/base/readings';
+import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
@@ -53,6 +54,10 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
     );
   }
   const { counts, reading } = data;
+  const { sources, coverage } = reading ?? counts;
+  const notes = <ReadingNotes withAdvice subject="watches" sources={sources} coverage={coverage} />;
+  // Members that cannot count their watches may still list them.
+  if (reading !== null && needsSetting(sources) && counts.coverage === 'none') return notes;
   return (
     <div className="flex flex-col gap-3">
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
@@ -67,13 +72,13 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         {needsConfirmation && <CostNote counts={counts} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <ReadingNotes
-        withAdvice
-        sources={(reading ?? counts).sources}
-        coverage={(reading ?? counts).coverage}
-      />
+      {notes}
       {reading?.coverage === 'none' ? (
-        <NotLoaded reading={reading} />
+        !needsSetting(sources) && (
+          <EmptyState icon={Eye} title={t('notLoaded')}>
+            {t('notLoadedNext')}
+          </EmptyState>
+        )
       ) : reading !== null ? (
         <WatchTables cluster={cluster} reading={reading} filter={filter} address={address} />
       ) : needsConfirmation && !read.isPending ? (
@@ -82,18 +87,6 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
         read.error === null && <Skeleton className="h-96" />
       )}
     </div>
-  );
-}
-
-function NotLoaded({ reading }: { readonly reading: WatchesReading }) {
-  const t = useTranslations('sessions.watches');
-  const { locale } = useDisplay();
-  const refused = refusedWords(reading.sources);
-  const title = refused.length > 0 ? t('refused', { words: formatList(refused, locale) }) : t('notLoaded');
-  return (
-    <EmptyState icon={Eye} title={title}>
-      {t('notLoadedNext')}
-    </EmptyState>
   );
 }
 

@@ -43,9 +43,9 @@ describe.each([
     locale: 'en-US',
     providers: 'Providers',
     ask: 'Show owner',
-    refusal: 'does not allow the four-letter words',
+    refusal: 'allow the four-letter words',
   },
-  { locale: 'zh-CN', providers: '提供者', ask: '查看所属会话', refusal: '未开放四字命令' },
+  { locale: 'zh-CN', providers: '提供者', ask: '查看所属会话', refusal: '需要四字命令' },
 ])('in $locale', ({ locale, providers, ask, refusal }) => {
   test('Applications lists all services of a host in view, and keeps the search in its address', () =>
     inPage(pagePaths.systems('mall'), locale, async (page) => {
@@ -118,14 +118,11 @@ test('in a new browser, Ctrl+K opens a service or a host with one Enter, and typ
     await page.getByRole('button', { name: 'Providers 7', pressed: true }).waitFor();
   }));
 
-test('the Overview and Locks link to Members, which has the advice', () =>
+test('the Overview links to Members, which has the advice', () =>
   inPage(pagePaths.overview('mall'), 'en-US', async (page) => {
     const main = page.getByRole('main');
     const link = main.getByRole('link', { name: 'Open Members' });
     await main.getByRole('button', { name: /cannot read everything/ }).click();
-    await link.waitFor();
-    expect(await main.innerText()).not.toMatch(advice);
-    await page.goto(`${stage.console.url}${pagePaths.locks('mall')}`);
     await link.waitFor();
     expect(await main.innerText()).not.toMatch(advice);
     await link.click();

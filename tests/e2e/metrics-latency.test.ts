@@ -65,7 +65,7 @@ test('a member that allows only srvr has reads and syncs, and the page says how 
   await page.getByRole('button', { name: 'Write latency unknown' }).click();
   await page.getByText(/These members do not report write latency, .*writeProbe/).waitFor();
   await page.keyboard.press('Escape');
-  expect(await tabNames(page)).toEqual(['Read', 'Sync']);
+  expect(await tabNames(page)).toEqual(['Read', 'Sync', 'Avg']);
   await tabsOf(page).first().click();
   await expect
     .poll(() => hintOf(panelOf(page, 'Latency')))
@@ -80,7 +80,7 @@ test('a mixed cluster has write latency of both sources, and the keyboard reads 
   const panel = panelOf(page, 'Latency');
   await expect.poll(() => hintOf(panel), patient).toMatch(/Members’ counters .* the console’s slowest probe/);
   await expect.poll(() => panel.locator('path.recharts-line-curve').count(), patient).toBe(2);
-  expect(await tabNames(page)).toEqual(['Write', 'Read', 'Sync']);
+  expect(await tabNames(page)).toEqual(['Write', 'Read', 'Sync', 'Avg']);
   await panel.getByRole('application').press('ArrowLeft');
   expect(await panel.getByRole('status').locator('p:has(svg)').count()).toBe(2);
   expect(await page.getByText('since reset').count()).toBe(0);

@@ -62,7 +62,7 @@ test('no page calls a client of an unlisted member disconnected', async () => {
 test('with only srvr, watches are unknown instead of zero', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(`${stage.console.url}${pagePaths.sessions('stock')}?view=watches`);
-  await page.getByText('Watches could not be loaded').waitFor();
+  await page.getByText('To list the watches, allow the four-letter word').waitFor();
   expect(await page.getByRole('main').innerText()).not.toMatch(/0 watches|No data watches/);
   expect(faults).toEqual([]);
   await close();

@@ -105,7 +105,7 @@ function Report({ report, children }: { readonly report: LogReport; readonly chi
   const { locale } = useDisplay();
   const { fault, lines, messages, assumesZone, otherServer } = report;
   if (fault !== null)
-    return <p className="px-3 py-2 wrap-anywhere text-warn-text">{inLanguage(fault, locale)}</p>;
+    return <p className="px-3 py-2 wrap-anywhere text-ink-2">{inLanguage(fault, locale)}</p>;
   return (
     <>
       <p className="flex flex-wrap gap-x-2 px-3 py-2 text-ink-2">

@@ -24,7 +24,11 @@ export function MemberSettings({ member, reading }: MemberSettingsProps) {
     .sort((left, right) => Number(right.differs) - Number(left.differs));
   return (
     <>
-      <ReadingNotes withAdvice sources={reading.sources.filter((source) => source.member === member)} />
+      <ReadingNotes
+        withAdvice
+        subject="settings"
+        sources={reading.sources.filter((source) => source.member === member)}
+      />
       {rows.length > 0 && (
         <Panel title={t('page.settings')} note={rows.length}>
           <dl className="gap-x-8 font-mono text-xs lg:columns-2">

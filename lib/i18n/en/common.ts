@@ -22,17 +22,18 @@ export const common = {
   readAgain: 'Read again',
   readingNotes: {
     failed: '{count, plural, one {One member} other {# members}} did not report everything',
-    disabled:
-      '{count, plural, one {One member} other {# members}} did not report everything, because commands are disabled',
     partial: 'Clients of other members may be missing',
     unlisted:
       'The connection string does not list every member, and each member reports only its own clients. Add the other members to it.',
     unverified:
       'The console cannot verify that the connection string reaches every member. List each member at its own address, including observers. The check also needs conf and mntr.',
-    refused: '{member} does not allow the four-letter {count, plural, one {word} other {words}} {words}.',
+    refused:
+      'The four-letter {count, plural, one {word {words} is} other {words {words} are}} not allowed on {all, select, yes {the members} other {{members}}}.',
     members: 'Open Members',
     truncated: '{member} answered {asked} with more than 8 MiB. The rest is missing.',
     enable: 'Add this line to its configuration, and keep the commands that it already allows:',
+    needs:
+      'To {subject, select, sessions {list the sessions} watches {list the watches} locks {list the locks} settings {read the settings} other {read this}}, allow the four-letter {count, plural, one {word} other {words}} {words} with this line in the configuration of {all, select, yes {each member} other {{members}}}, and keep any words that you already allow:',
   },
   dismiss: 'Dismiss',
   save: 'Save',

@@ -14,7 +14,6 @@ export const sessions = {
   none: 'No sessions',
   noneNext: 'No clients are connected to the members that responded.',
   nonePart: 'No clients use the znodes that you have permission to see.',
-  refused: 'Sessions could not be loaded without {words}',
   notLoaded: 'Sessions could not be loaded',
   notLoadedNext: 'There may be sessions. The note above explains why they could not be loaded.',
   noMatch: 'No session matches “{filter}”',
@@ -106,7 +105,6 @@ export const sessions = {
       'At least {watches, plural, one {# watch} other {# watches}} by {sessions, plural, one {# session} other {# sessions}}',
     listedAtLeast:
       'At least {watches, plural, one {# watch} other {# watches}} by {sessions, plural, one {# session} other {# sessions}} on {paths, plural, one {# path} other {# paths}}',
-    refused: 'Watches could not be loaded without {words}',
     notLoaded: 'Watches could not be loaded',
     notLoadedNext: 'There may be watches. The note above explains why they could not be loaded.',
     uncounted: 'The number of watches is unknown, because no member answers wchs.',

@@ -25,15 +25,17 @@ export const common: Translation<typeof source> = {
   readAgain: '重新读取',
   readingNotes: {
     failed: '{count, number} 台服务器返回的信息不完整',
-    disabled: '{count, number} 台服务器未开放部分四字命令',
     partial: '可能缺少其他服务器上的客户端',
     unlisted: '每台服务器只返回连接到自身的客户端，而连接地址未包含全部服务器。请在连接地址中补全。',
     unverified:
       '无法确认连接地址是否覆盖全部服务器。请逐台列出各服务器（含 Observer）自己的地址。此项检查还需要开放 conf 和 mntr。',
-    refused: '{member} 未开放{count, plural, other {四字命令}} {words}。',
+    refused:
+      '{all, select, yes {服务器} other {{members} }}未开放{count, plural, other {四字命令}} {words}。',
     members: '前往“服务器”页',
     truncated: '{member} 返回的 {asked} 结果超过 8 MiB，超出部分已截断。',
     enable: '请在服务器配置中添加下面这行，并保留已开放的命令：',
+    needs:
+      '{subject, select, sessions {列出会话} watches {列出监听} locks {列出锁} settings {读取配置} other {读取这些信息}}需要{count, plural, other {四字命令}} {words}，请在{all, select, yes {每台服务器} other { {members} }}的配置中添加下面这行，并保留已开放的命令：',
   },
   dismiss: '知道了',
   save: '保存',

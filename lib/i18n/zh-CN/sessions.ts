@@ -17,7 +17,6 @@ export const sessions: Translation<typeof source> = {
   none: '暂无会话',
   noneNext: '有响应的服务器上都没有客户端连接。',
   nonePart: '没有客户端使用您有权查看的节点。',
-  refused: '服务器未开放 {words}，无法列出会话',
   notLoaded: '无法加载会话',
   notLoadedNext: '详情见上方提示。',
   noMatch: '没有与“{filter}”匹配的会话',
@@ -106,7 +105,6 @@ export const sessions: Translation<typeof source> = {
     countAtLeast: '至少有 {watches, plural, other {# 个监听}}，来自 {sessions, plural, other {# 个会话}}',
     listedAtLeast:
       '至少有 {watches, plural, other {# 个监听}}，涉及 {sessions, plural, other {# 个会话}}、{paths, plural, other {# 个路径}}',
-    refused: '服务器未开放 {words}，无法列出监听',
     notLoaded: '无法加载监听',
     notLoadedNext: '详情见上方提示。',
     uncounted: '服务器都不响应 wchs，无法确定监听数。',

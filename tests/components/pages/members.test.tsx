@@ -1,7 +1,6 @@
 import { screen } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { MembersPage } from '@/components/members/members-page';
-import { SessionsPage } from '@/components/sessions/sessions-page';
 import { pageScene } from '../../support/dom/page-scene';
 import { startInProcess, type InProcessServer } from '../../support/in-process';
 import { removeDir, tempDir } from '../../support/temp';
@@ -34,8 +33,3 @@ test.each([
     expect(document.body.textContent).toContain('digest.enabled=true');
   },
 );
-
-test('Sessions counts the members that do not allow a command', async () => {
-  open('/c/members/sessions', <SessionsPage cluster="members" tabs={null} />, 'zh-CN');
-  await screen.findByText('2 台服务器未开放部分四字命令');
-});

@@ -3,6 +3,7 @@ import { EventSource } from 'eventsource';
 import type { ReactNode } from 'react';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { ClusterFrame } from '@/app/cluster-frame';
+import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { cluster, type HostOptions } from '../console-host';
 import { serviceScene, type ServiceScene } from '../service-scene';
@@ -19,8 +20,13 @@ export interface PageScene {
  * Pages in jsdom whose requests and event stream reach the real routes, services and one of our servers, all in this
  * process. Give each file its own cluster id: the browser's modules keep some state by cluster.
  */
-export function pageScene(id: string, options?: HostOptions, morePorts = (): number[] => []): PageScene {
-  const scene = serviceScene(id, (port) => [cluster(id, [port, ...morePorts()], options)]);
+export function pageScene(
+  id: string,
+  options?: HostOptions,
+  morePorts = (): number[] => [],
+  moreClusters = (): ClusterSettings[] => [],
+): PageScene {
+  const scene = serviceScene(id, (port) => [cluster(id, [port, ...morePorts()], options), ...moreClusters()]);
   let routes: RouteServer;
   beforeAll(async () => {
     // The first render can block this process, and so the server, for longer than a handshake may take.
@@ -42,8 +48,9 @@ export function pageScene(id: string, options?: HostOptions, morePorts = (): num
     scene,
     open(url, page, locale) {
       history.replaceState(null, '', url);
+      const shown = moreClusters().find((one) => url.startsWith(`/c/${one.id}/`))?.id ?? id;
       const framed = (
-        <ClusterFrame cluster={id} railCollapsed={false}>
+        <ClusterFrame cluster={shown} railCollapsed={false}>
           {page}
         </ClusterFrame>
       );

@@ -1,0 +1,6 @@
+import type { ReadingSource } from '@/lib/api/reading';
+import { refusedWords } from '@/lib/base/readings';
+
+/** Whether a list is missing only because the members do not allow its commands. The advice then replaces the list. */
+export const needsSetting = (sources: readonly ReadingSource[]): boolean =>
+  refusedWords(sources).length > 0 && sources.every(({ fault }) => fault !== null);
