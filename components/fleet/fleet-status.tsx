@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { stateTextClass } from '@/components/ui/cluster-state';
+import { isGreen, stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { useFirstLine } from '@/components/ui/first-line';
 import { Link } from '@/components/ui/link';
@@ -29,7 +29,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
       </span>
     );
   if (health === null) return <span className="text-ink-2">{t('unread')}</span>;
-  if (state === 'healthy' && health.problemCount === 0 && health.down.length === 0)
+  if (isGreen(state) && health.problemCount === 0 && health.down.length === 0)
     return (
       <span className="sr-only text-ink-3 sm:not-sr-only">
         <Sentence row={row} health={health} />
@@ -93,7 +93,10 @@ function ProblemLine({ row, problem, children }: ProblemLineProps) {
     <li>
       <Link
         href={problemPage(row.id, problem)}
-        className={cx('link mr-1', stateTextClass[problem.tone === 'danger' ? 'danger' : 'warn'])}
+        className={cx(
+          'link mr-1',
+          stateTextClass[problem.tone !== 'note' ? problem.tone : row.state === 'partly' ? 'partly' : 'warn'],
+        )}
       >
         {children ?? is(problem)}
       </Link>{' '}
@@ -120,7 +123,7 @@ function Verdict({ row, health }: HealthProps) {
     );
   if (state === 'unknown' || state === 'restarting') return null;
   return (
-    <li className={state === 'healthy' ? 'text-ink-3' : stateTextClass[state]}>
+    <li className={isGreen(state) ? 'text-ink-3' : stateTextClass[state]}>
       {sentence}
       {state === 'partly' && unchecked.length > 0 && (
         <Link href={pagePaths.overview(id)} className="link block text-xs text-ink-2">

@@ -154,6 +154,8 @@ const figureColumns = (t: Texts): Column<FleetRow>[] => [
     cell: ({ health }) =>
       health === null ? (
         <Unknown />
+      ) : health.isShared === true ? (
+        <span className="text-ink-2">{t('shared')}</span>
       ) : (
         <>
           {t(health.isUpLowerBound ? 'upAtLeast' : 'up', {
@@ -161,7 +163,7 @@ const figureColumns = (t: Texts): Column<FleetRow>[] => [
             members: health.members,
           })}
           {health.unlistedVoters > 0 && (
-            <span className="block text-xs text-warn-text">
+            <span className="block text-xs text-ink-2">
               {t('unlisted', { count: health.unlistedVoters })}
             </span>
           )}

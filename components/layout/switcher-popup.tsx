@@ -9,7 +9,7 @@ import { useVisitor } from '@/components/account/visitor';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { clusterKeywords } from '@/components/ui/cluster-options';
-import { clusterStateOf, ColorBar, StateIcon, stateTextClass } from '@/components/ui/cluster-state';
+import { clusterStateOf, ColorBar, isGreen, StateIcon, stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { FilterList } from '@/components/ui/filter-list';
 import { FilterPopover } from '@/components/ui/filter-popover';
@@ -101,10 +101,10 @@ function Choice({ cluster, isOutdated }: { readonly cluster: ClusterView; readon
         {cluster.label}
       </span>{' '}
       {cluster.production && <Badge>{t('frame.cluster.production')}</Badge>}{' '}
-      {state === 'healthy' && count > 0 && (
+      {isGreen(state) && count > 0 && (
         <span className="ml-auto shrink-0 text-xs text-warn-text">{t('fleet.problems', { count })}</span>
       )}
-      {state !== 'healthy' && (
+      {!isGreen(state) && (
         <span className={cx('ml-auto flex items-center gap-1 text-xs font-medium', stateTextClass[state])}>
           <StateIcon state={state} />
           <span className="max-sm:sr-only">{t(`fleet.states.${state}`)}</span>

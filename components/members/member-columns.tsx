@@ -10,6 +10,7 @@ import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { useMemberNames } from '@/components/ui/member-names';
 import type { Column } from '@/components/ui/table';
 import { Since, Unknown } from '@/components/ui/values';
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import { membersUpOf } from '@/lib/api/members-up';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
@@ -83,7 +84,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
       numeric: true,
       phone: 'hidden',
       sortKey: ({ connections }) => connections,
-      cell: (member) => <Connections member={member} />,
+      cell: (member) => (isSharedAddress(member) ? <Unknown /> : <Connections member={member} />),
     },
     uptime: {
       key: 'uptime',
@@ -92,7 +93,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
       numeric: true,
       phone: 'hidden',
       sortKey: ({ uptimeMs }) => uptimeMs,
-      cell: (member) => <Uptime member={member} />,
+      cell: (member) => (isSharedAddress(member) ? <Unknown /> : <Uptime member={member} />),
     },
     version: {
       key: 'version',
@@ -132,6 +133,7 @@ export function useUpCount(
   if (overview === undefined) return undefined;
   const { members, quorum } = overview;
   if (members.length < 2 || !members.every(({ up, role }) => up || role === 'down')) return undefined;
+  if (members.every(isSharedAddress)) return undefined;
   const { up, count, isLowerBound } = membersUpOf(members, quorum);
   return t(isLowerBound ? 'countAtLeast' : 'count', { up: String(up), count: String(count) });
 }

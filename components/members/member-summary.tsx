@@ -5,8 +5,10 @@ import { useTranslations } from 'use-intl';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
 import { Table } from '@/components/ui/table';
+import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useMemberColumns, type MemberColumn } from './member-columns';
+import { SharedAddressPanel } from './shared-address-panel';
 
 export interface MemberSummaryProps {
   readonly cluster: string;
@@ -18,6 +20,10 @@ export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
   const t = useTranslations('overview.members');
   const { member, role, lag, read, write, uptime, version } = useMemberColumns(cluster, overview);
   const [sort, setSort] = useQueryState('sort', parseAsString);
+  if (overview.members.every(isSharedAddress))
+    return overview.members.map((one) => (
+      <SharedAddressPanel key={one.name} cluster={cluster} member={one} />
+    ));
   const columns: MemberColumn[] = [
     member,
     role,

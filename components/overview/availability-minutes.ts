@@ -17,6 +17,9 @@ const gapMs = minuteMs / 2;
 /** A moment without evidence is usual during an election. */
 const briefMs = 5_000;
 
+/** An election or the restart of a standalone server takes less. */
+const outageMs = 10_000;
+
 const sharedMs = (one: Span, other: Span): number =>
   Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
 
@@ -25,13 +28,15 @@ const touches = (episode: Span, { from, to }: Span): boolean => episode.from < t
 const isSilence = ({ kind, member }: EpisodeView): boolean => kind === 'unanswered' && member === null;
 
 function stateOf(minute: Span, { observed, episodes }: AvailabilityView['lastHour']): MinuteState {
-  const own = episodes.filter((one) => touches(one, minute));
+  // Clients that leave are no trouble. If they may be locked out, the time is unknown.
+  const own = episodes.filter((one) => touches(one, minute) && one.kind !== 'vanished');
   const knownMs = (span: Span) => observed.reduce((sum, one) => sum + sharedMs(one, span), 0);
   const observedMs = knownMs(minute);
-  // A brief stall is downtime too, but does not make the whole minute an outage.
-  if (own.some((one) => one.isOutage && (one.kind !== 'stall' || one.to - one.from >= gapMs)))
-    return 'danger';
-  if (own.some(({ isOutage }) => isOutage)) return 'warn';
+  const outages = own.filter(({ isOutage }) => isOutage);
+  // An election or a brief stall is downtime too, but does not make the whole minute an outage.
+  const stoppedMs = outages.reduce((sum, one) => sum + (one.kind === 'stall' ? 0 : one.to - one.from), 0);
+  if (stoppedMs >= outageMs || outages.some((one) => one.to - one.from >= gapMs)) return 'danger';
+  if (outages.length > 0) return 'warn';
   if (observedMs === 0 || minute.to - minute.from - observedMs > gapMs) return 'unknown';
   const isOpen = (one: EpisodeView) =>
     isSilence(one) && sharedMs(one, minute) > 0 && one.to - one.from - knownMs(one) > briefMs;

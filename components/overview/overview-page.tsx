@@ -15,6 +15,7 @@ import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
 import { ProblemList, type ProblemListProps } from './problem-list';
 import { RecoveryPanel } from './recovery-panel';
 import { SampleOffer } from './sample-offer';
+import { UnseenLine } from './unseen-line';
 import { VerdictLine } from './verdict-line';
 
 const SystemsCard = lazyComponent(() =>
@@ -31,7 +32,6 @@ export interface OverviewParts {
   readonly Restart: EnsemblePart;
   readonly Picture: EnsemblePart;
   readonly Members: EnsemblePart;
-  readonly BlindSpots: ProblemListProps['blindSpots'];
   readonly WhatChanged: ProblemListProps['whatChanged'];
   readonly Charts: ComponentType<{ readonly cluster: string; readonly states: OverviewResponse['members'] }>;
   readonly Changes: ComponentType<{ readonly cluster: string; readonly limit: number }>;
@@ -70,7 +70,7 @@ function OverviewBody({
   parts,
 }: OverviewPageProps & { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.changes');
-  const { Restart, Picture, Members, BlindSpots, Charts, Changes } = parts;
+  const { Restart, Picture, Members, Charts, Changes } = parts;
   return (
     <>
       <div className="overflow-clip rounded-base border border-line bg-surface">
@@ -81,12 +81,8 @@ function OverviewBody({
           <AvailabilityStrip cluster={cluster} availability={overview.availability} />
         )}
         <Restart cluster={cluster} overview={overview} />
-        <ProblemList
-          cluster={cluster}
-          overview={overview}
-          blindSpots={BlindSpots}
-          whatChanged={parts.WhatChanged}
-        />
+        <ProblemList cluster={cluster} overview={overview} whatChanged={parts.WhatChanged} />
+        <UnseenLine overview={overview} />
       </div>
       <PartialNote cluster={cluster} subject="problems" />
       <RecoveryPanel overview={overview} />

@@ -1,13 +1,12 @@
 'use client';
 
-import { useState, type ComponentType } from 'react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { lazyComponent } from '@/components/ui/lazy';
 import { useMemberNames } from '@/components/ui/member-names';
 import { ProblemRow, type Disclosure } from '@/components/ui/problem-row';
 import { useProblemText } from '@/components/ui/problem-text';
-import { isNotExposed, lastingBlindGroups, type BlindGroup } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
@@ -24,12 +23,11 @@ const ProblemDetails = lazyComponent(() =>
 export interface ProblemListProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
-  readonly blindSpots: ComponentType<{ readonly groups: readonly BlindGroup[]; readonly isBrief?: boolean }>;
   readonly whatChanged: ProblemDetailsProps['whatChanged'];
 }
 
 /** Lists everything that needs attention, worst first. The problem of the first line does not repeat its sentence. */
-export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatChanged }: ProblemListProps) {
+export function ProblemList({ cluster, overview, whatChanged }: ProblemListProps) {
   const t = useTranslations('overview');
   const { is, brief } = useProblemText();
   const { inText } = useMemberNames();
@@ -38,9 +36,6 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
   const { problems, notes } = overview;
   const leading = verdictOf(overview).line.problem;
   const election = recentElection(overview);
-  const groups = lastingBlindGroups(overview);
-  const shared = groups.find(({ what }) => what === 'sharedAddress');
-  const blind = groups.filter((group) => group !== shared);
   // Kept here, so that a problem that comes and goes does not close while somebody reads it.
   const [opened, setOpened] = useState<readonly string[]>([]);
   const disclosure = (id: string): Disclosure => ({
@@ -79,26 +74,6 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots, whatCha
       <ElectionRow key="election" {...disclosure('election')} cluster={cluster} {...election} />
     ),
     ...notes.filter((one) => one !== leading).map(rowOf),
-    shared !== undefined && (
-      <ProblemRow
-        key="shared"
-        {...disclosure('shared')}
-        tone="note"
-        title={t('problems.shared', { address: shared.members[0]! })}
-      >
-        <BlindSpots groups={[shared]} />
-      </ProblemRow>
-    ),
-    blind.length > 0 && (
-      <ProblemRow
-        key="blind"
-        {...disclosure('blind')}
-        tone="note"
-        title={t(blind.every(isNotExposed) ? 'problems.notExposed' : 'problems.blind')}
-      >
-        <BlindSpots isBrief groups={blind} />
-      </ProblemRow>
-    ),
   ].filter((row) => row !== false);
   if (rows.length === 0) return null;
   return (

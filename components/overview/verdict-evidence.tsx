@@ -35,11 +35,18 @@ function CriteriaList({ criteria }: { readonly criteria: Criteria }) {
   );
 }
 
+interface VerdictEvidenceProps {
+  readonly overview: OverviewResponse;
+  /** The fault tolerance with its assumptions, if the verdict leaves it out. */
+  readonly premise: string | null;
+}
+
 /** The five criteria of health with their evidence, and the observations behind the quorum. */
-export function VerdictEvidence({ overview }: { readonly overview: OverviewResponse }) {
+export function VerdictEvidence({ overview, premise }: VerdictEvidenceProps) {
   return (
     <div className="flex basis-full flex-col gap-2.5 sm:pl-11">
       {overview.criteria !== undefined && <CriteriaList criteria={overview.criteria} />}
+      {premise !== null && <p className="text-xs text-ink-2">{premise}</p>}
       <EvidenceList evidence={overview.verdict?.evidence ?? []} />
     </div>
   );

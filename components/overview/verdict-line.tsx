@@ -3,7 +3,6 @@
 import { RefreshCw, Shield, ShieldAlert, ShieldCheck, ShieldX } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { useFirstLine } from '@/components/ui/first-line';
@@ -12,12 +11,13 @@ import { useNow } from '@/components/ui/now';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
 import type { FirstLine } from '@/lib/api/first-line';
-import { criteriaIn } from '@/lib/api/health-criteria';
+import { criteriaInDoubt } from '@/lib/api/health-criteria';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
 import { formatTime } from '@/lib/base/format';
 import { sentenceGap } from '@/lib/base/punctuation';
 import { useCauseLine } from './cause-line';
+import { VerdictCounts } from './verdict-counts';
 
 const VerdictEvidence = lazyComponent(() =>
   import('./verdict-evidence').then((module) => module.VerdictEvidence),
@@ -38,46 +38,48 @@ export interface VerdictLineProps {
   readonly children?: (isCalm: boolean) => ReactNode;
 }
 
+/** A green line has one word, and its sentence begins the second line. */
 function Headline({ line }: { readonly line: FirstLine }) {
-  const { zone } = useDisplay();
+  const t = useTranslations('overview.verdict');
+  const { zone, locale } = useDisplay();
   const now = useNow();
   const time =
     line.problem === null ? undefined : formatTime(line.problem.since, now, zone).replace(/:\d\d$/, '');
   const sentence = useFirstLine(line, undefined, time);
-  return <span className="block text-xl font-semibold wrap-anywhere text-ink">{sentence}</span>;
+  return (
+    <>
+      <span className="block text-xl font-semibold wrap-anywhere text-ink">
+        {line.calm ? t(`calm.${line.calm}`) : sentence}
+      </span>{' '}
+      {line.calm && t('sentence', { sentence }) + sentenceGap(locale)}
+    </>
+  );
 }
 
 /** ZooKeeper's own verdict in one sentence, with the cause if it was observed, and how many voters may fail. */
 export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
   const t = useTranslations('overview.verdict');
   const { locale } = useDisplay();
-  const facts = useTranslations('overview.facts');
-  const { title, detail, tone, line } = verdictOf(overview);
+  const verdict = verdictOf(overview);
+  const { title, detail, tone, line } = verdict;
   const causeLine = useCauseLine();
   const cause = line.problem === null ? undefined : causeLine(line.problem);
-  const { voters, votersUp, canLose } = ensembleStatusOf(overview);
-  const {
-    mode,
-    observersUp,
-    observersUnlisted = 0,
-    votersUnknown = 0,
-    canLoseAtLeast = 0,
-    assumes = [],
-  } = overview.quorum;
+  const { voters, canLose } = ensembleStatusOf(overview);
+  const { canLoseAtLeast = 0, assumes = [] } = overview.quorum;
   const evidence = overview.verdict?.evidence ?? [];
   // These explain why a cluster without a fault is not green.
-  const unchecked = title === 'unchecked' ? criteriaIn('unchecked', overview.criteria) : [];
+  const unchecked =
+    tone === 'neutral' && (title === 'unchecked' || title === 'partly')
+      ? criteriaInDoubt(overview.criteria)
+      : [];
   const [isOpen, setOpen] = useState(false);
-  const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];
   const counts = {
     // A lower bound has no room for the assumption that it rests on.
     canLose: canLose ?? (assumes.length === 0 ? canLoseAtLeast : 0),
+    all: voters,
     assumes: new Intl.ListFormat(locale).format(assumes.map((name) => t(`assumes.${name}`))),
   };
-  const hasCounts =
-    mode === 'ensemble' && votersUp > 0 && !['unreached', 'strangers', 'reading'].includes(title);
-  const lacksObservers = (observersUp ?? 0) < observers;
   return (
     <section
       aria-label={t('label')}
@@ -90,7 +92,7 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
         </span>
         <div className="min-w-0 text-ink-2">
           <p role="status" className="inline">
-            <Headline line={line} />{' '}
+            <Headline line={line} />
             {cause !== undefined && <span className="wrap-anywhere">{cause + sentenceGap(locale)}</span>}
             {detail !== null && <span>{t(`detail.${detail}`, counts)}</span>}
             {sentenceGap(locale)}
@@ -112,26 +114,19 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
           )}
         </div>
       </div>
-      {hasCounts && (line.voters === null || lacksObservers) && (
-        <p className="tnum flex flex-wrap gap-x-4 text-ink-2 max-sm:grow max-sm:pl-11">
-          {line.voters === null && (
-            <Term id="quorum" className="min-h-6">
-              {facts(overview.quorum.voters === null ? 'noTotal' : votersUnknown > 0 ? 'atLeast' : 'voters', {
-                up: votersUp,
-                all: voters,
-              })}
-            </Term>
-          )}{' '}
-          {lacksObservers && (
-            <Term id="observer" className="min-h-6">
-              {facts('observers', { up: observersUp ?? 0, all: observers })}
-            </Term>
-          )}
-        </p>
-      )}
+      <VerdictCounts overview={overview} verdict={verdict} />
       <RecoveryLink cluster={cluster} problems={overview.problems} />
       {children?.(box === '')}
-      {isOpen && <VerdictEvidence overview={overview} />}
+      {isOpen && (
+        <VerdictEvidence
+          overview={overview}
+          premise={
+            detail !== 'assumed' && assumes.length > 0 && canLose !== null
+              ? t('detail.assumed', counts)
+              : null
+          }
+        />
+      )}
     </section>
   );
 }

@@ -1,13 +1,28 @@
-import { CircleCheck, CircleDashed, CircleHelp, CircleX, RotateCw, TriangleAlert } from 'lucide-react';
-import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
+import {
+  CircleCheck,
+  CircleDashed,
+  CircleDot,
+  CircleHelp,
+  CircleX,
+  RotateCw,
+  TriangleAlert,
+} from 'lucide-react';
+import type { ClusterView } from '@/lib/api/clusters';
 import { cx } from './cx';
 
 /** Worst first. */
-export const clusterStates = ['danger', 'warn', 'unknown', 'partly', 'restarting', 'healthy'] as const;
+export const clusterStates = [
+  'danger',
+  'warn',
+  'unknown',
+  'partly',
+  'restarting',
+  'working',
+  'healthy',
+] as const;
 export type ClusterState = (typeof clusterStates)[number];
 
-const hasOwnProblem = ({ problemCount, otherProblemCount }: ClusterHealth): boolean =>
-  problemCount > otherProblemCount;
+export const isGreen = (state: ClusterState): boolean => state === 'healthy' || state === 'working';
 
 /**
  * Shortens the Overview's verdict to one state. A cluster is healthy only if recent readings show it. `isOutdated` means
@@ -19,23 +34,21 @@ export function clusterStateOf(
 ): ClusterState {
   if (snapshot?.mode === 'readOnly' && snapshot.isDamaged) return 'warn';
   if (health === null) return 'unknown';
-  const { title, tone } = health.verdict;
-  if (tone === 'danger') return 'danger';
-  // These verdicts describe what the console cannot see. Without a problem of the members, they are no alarm.
-  const isBlind = (title === 'partly' || title === 'unknown') && !hasOwnProblem(health);
-  if (tone === 'warn' && !isBlind) return 'warn';
+  const { title, tone, line } = health.verdict;
+  if (tone === 'danger' || tone === 'warn') return tone;
   if (isOutdated || health.isStale) return 'unknown';
   if (restart !== null) return 'restarting';
-  if (tone === 'good') return 'healthy';
-  return title === 'partly' || title === 'unchecked' ? 'partly' : 'unknown';
+  if (tone === 'good') return line.calm === 'working' ? 'working' : 'healthy';
+  return title === 'partly' || title === 'unchecked' || title === 'deserted' ? 'partly' : 'unknown';
 }
 
 export const stateTextClass: Readonly<Record<ClusterState, string>> = {
   danger: 'text-danger-text',
   warn: 'text-warn-text',
   unknown: 'text-ink-2',
-  partly: 'text-warn-text',
+  partly: 'text-ink-2',
   restarting: 'text-accent-text',
+  working: 'text-good-text',
   healthy: 'text-good-text',
 };
 
@@ -45,6 +58,7 @@ const icons = {
   unknown: CircleHelp,
   partly: CircleDashed,
   restarting: RotateCw,
+  working: CircleDot,
   healthy: CircleCheck,
 } as const;
 

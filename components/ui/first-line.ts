@@ -23,5 +23,7 @@ export function useFirstLine(line: FirstLine, names?: MemberNames, time?: string
           up,
           all,
         });
-  return voters === null || observed === 'ensembleUp' ? sentence : t('withVoters', { sentence, up, all });
+  return voters === null || observed === 'ensembleUp' || observed === 'unverified'
+    ? sentence
+    : t('withVoters', { sentence, up, all });
 }

@@ -4,7 +4,7 @@ import { availabilityFigure } from './availability';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
 import { faultCode } from './fault-code';
-import { observedStates, requestStates } from './first-line';
+import { calmStates, observedStates, requestStates } from './first-line';
 import { criterionNames } from './health-criteria';
 import { currentLatency, probeMode } from './latency';
 import { problem } from './problems';
@@ -50,6 +50,8 @@ export const clusterHealth = z.object({
   /** How many of `members` are up, as on the Overview. If `isUpLowerBound`, more may be. */
   up: z.int().optional(),
   isUpLowerBound: z.boolean().optional(),
+  /** Each address leads to several members, so `members` and `up` count addresses. */
+  isShared: z.boolean().optional(),
   /** The leader or standalone server, or null if no probed member reports that role. */
   leader: z.string().nullable(),
   /** A running member is looking for a leader. */
@@ -65,6 +67,7 @@ export const clusterHealth = z.object({
   verdict: z.object({
     title: z.enum(verdictTitles),
     tone: z.enum(verdictTones),
+    /** The voters that are not known to be up. */
     votersDown: z.int(),
     growth: z.enum(['znodes', 'watches']).nullable(),
     /** The criteria of health for which the console has no evidence. The Overview's `criteria` say why. */
@@ -76,6 +79,11 @@ export const clusterHealth = z.object({
       members: z.array(z.string()),
       requests: z.enum(requestStates),
       voters: z.object({ up: z.int(), all: z.int() }).nullable(),
+      calm: z
+        .enum(calmStates)
+        .nullable()
+        .optional()
+        .describe('Set if the tone is good. `working`: some voters cannot be verified.'),
     }),
   }),
   /** Several probes in a row are overdue, so the other fields may be outdated. */

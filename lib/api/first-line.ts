@@ -23,6 +23,9 @@ export const observedStates = [
 /** `complete`: a write or the latency probe has completed. `idle`: no request waits. */
 export const requestStates = ['complete', 'idle', 'unknown'] as const;
 
+/** `healthy`: each voter has answered at its own address. `working`: some cannot be verified. */
+export const calmStates = ['healthy', 'working'] as const;
+
 export interface FirstLine {
   /** The problem or note whose sentence it is. */
   readonly problem: Problem | null;
@@ -33,4 +36,6 @@ export interface FirstLine {
   readonly requests: (typeof requestStates)[number];
   /** Set if the line says how many voters serve. */
   readonly voters: { readonly up: number; readonly all: number } | null;
+  /** Set if the line is green. It then says only this, and its sentence is the second line. */
+  readonly calm?: (typeof calmStates)[number] | null | undefined;
 }

@@ -22,6 +22,7 @@ const progress = {
   nothingWaits: 'met',
   requestsWait: 'unchecked',
   queueUnread: 'unchecked',
+  otherQueuesUnread: 'unchecked',
 } as const;
 
 const agreement = {
@@ -50,7 +51,6 @@ const admission = {
   connectionsFell: 'unchecked',
   consoleRefused: 'unchecked',
   memberUnreached: 'unchecked',
-  limitUnseen: 'unchecked',
   noSessionTried: 'unchecked',
 } as const;
 
@@ -82,6 +82,23 @@ export type CriterionReason = keyof typeof criterionReasons;
 export type Criteria = Readonly<
   Record<CriterionName, { readonly state: CriterionState; readonly because: CriterionReason }>
 >;
+
+/** These only say what the console cannot see. The other unchecked reasons are signs that something may be wrong. */
+const unseen: ReadonlySet<CriterionReason> = new Set([
+  'digestMissing',
+  'noCommonZxid',
+  'oneMemberRead',
+  'epochUnread',
+  'electionsUnclear',
+  'noSessionTried',
+  'listsPending',
+  'listsUnread',
+  'votersUnverified',
+]);
+
+/** Returns the unchecked criteria that keep a cluster from being green. */
+export const criteriaInDoubt = (criteria: Criteria | undefined): CriterionName[] =>
+  criteriaIn('unchecked', criteria).filter((name) => !unseen.has(criteria![name].because));
 
 export const criteriaIn = (state: CriterionState, criteria: Criteria | undefined): CriterionName[] =>
   criterionNames.filter((name) => criteria?.[name].state === state);

@@ -109,6 +109,10 @@ export const memberView = z.object({
   fault: z.string().nullable(),
   faultCode: faultCode.optional(),
   blindSpots: z.array(blindSpot),
+  answers: z
+    .array(z.object({ role: memberRole, at: epochMs, version: z.string().nullable() }))
+    .optional()
+    .describe('Only if the address leads to several members: the last answer in each role.'),
 });
 export type MemberView = z.infer<typeof memberView>;
 

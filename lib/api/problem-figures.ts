@@ -60,6 +60,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     intended: 'no',
     stalls: 'no',
     standalone: 'no',
+    shared: 'no',
     time: 'no',
     ...words,
     brief: as === 'brief' ? 'yes' : 'no',

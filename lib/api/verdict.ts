@@ -1,5 +1,5 @@
 import type { FirstLine } from './first-line';
-import { criteriaIn, type Criteria, type CriterionName } from './health-criteria';
+import { criteriaIn, criteriaInDoubt, type Criteria, type CriterionName } from './health-criteria';
 import type { BlindSpot, MemberView, OverviewResponse } from './overview';
 import { problemKinds, type ProblemKind } from './problem-kinds';
 import type { Problem } from './problems';
@@ -103,6 +103,9 @@ interface Verdict {
     | 'zxidBack'
     | 'assumed'
     | 'weighted'
+    | 'counted'
+    | 'sharedAddress'
+    | 'unverified'
     | null;
 }
 
@@ -204,6 +207,42 @@ const isSilent = (one: Health['members'][number]): boolean =>
 const absentOf = ({ members, quorum }: Health): Health['members'] =>
   members.filter((one) => (isSilent(one) || isIdle(one)) && quorum.removed?.includes(one.name) !== true);
 
+const isShared = ({ blindSpots }: Health['members'][number]): boolean =>
+  blindSpots?.some(({ what }) => what === 'sharedAddress') === true;
+
+/** Whether the leader's count shows that a voter is missing. */
+const isShort = ({ quorum: { voters, votersUp, votersUnknown = 0 } }: Health): boolean =>
+  voters !== null && (votersUp ?? 0) + votersUnknown < voters;
+
+const absences: readonly ProblemKind[] = ['memberDown', 'notJoined', 'notServing', 'outOfReach'];
+
+/** Whether nothing that the console sees suggests a missing voter. It may not see them all. */
+const lacksNobody = (health: Health): boolean =>
+  absentOf(health).length === 0 &&
+  !isShort(health) &&
+  !health.problems.some(
+    ({ kind }) =>
+      absences.includes(kind) || kind === 'unlistedDown' || problemKinds[kind].fails === 'tolerance',
+  );
+
+/** Whether each voter has answered at an address of its own. */
+function areVerified(health: Health): boolean {
+  const { kind, voters } = ensembleStatusOf(health);
+  const own = health.members.filter((one) => !isShared(one) && one.role !== 'observer');
+  return (kind === 'standaloneUp' || kind === 'safe') && own.length >= voters;
+}
+
+/** Returns the verdict if writes work, and nothing is wrong. What the console cannot see leaves it green. */
+function calmOf(health: Subject, kind: 'safe' | 'standaloneUp' | 'partly'): Finding {
+  const { criteria, members, quorum } = health;
+  const title = kind !== 'partly' && criteriaIn('unchecked', criteria).length > 0 ? 'unchecked' : kind;
+  const tone = criteriaInDoubt(criteria).length > 0 ? 'neutral' : 'good';
+  // A figure that rests on assumptions is shown with the evidence.
+  if (areVerified(health)) return { title, tone, detail: quorum.assumes === undefined ? kind : null };
+  if (quorum.voters !== null && quorum.votersUp === quorum.voters) return { title, tone, detail: 'counted' };
+  return { title, tone, detail: members.every(isShared) ? 'sharedAddress' : 'unverified' };
+}
+
 function findingOf(health: Subject): Finding {
   const { members, restart, problems, criteria } = health;
   const own = problems.filter(isOfMembers);
@@ -214,26 +253,31 @@ function findingOf(health: Subject): Finding {
   const isAway = members.some(({ name, role }) => name === restart?.member && !servingRoles.has(role));
   if (isExpected(health, own) && isAway && own.length === 0 && kind !== 'unknown')
     return { title: 'restarting', tone: 'planned', detail: tolerance };
-  const isWhole = kind === 'safe' || kind === 'standaloneUp';
+  const isWhole = kind === 'safe' || kind === 'standaloneUp' || (kind === 'partly' && lacksNobody(health));
   const note = isWhole || absentOf(health).length === 0 ? leadingNote(health) : undefined;
   const problem = restartsIn(own) ?? problems.find(affectsVerdict) ?? note;
   // While all voters serve, their number has nothing to do with a problem.
   const detail = problem?.kind === 'recentOutage' ? 'recovered' : problem && isWhole ? null : tolerance;
   const warning = (title: Verdict['title']): Finding => ({ title, tone: 'warn', problem, detail });
-  if (problem?.kind === 'clientsGone') return warning('deserted');
+  // Clients that close their sessions look like a deployment.
+  const hasLeft = isWhole && problem?.tone === 'note' && problem.words?.['why'] !== 'expired';
+  if (problem?.kind === 'clientsGone') return { ...warning('deserted'), tone: hasLeft ? 'neutral' : 'warn' };
+  if (kind === 'unknown' && problem === undefined && lacksNobody(health))
+    return { title: kind, tone: 'neutral', detail };
   if (!isWhole) return warning(kind);
   const isHarmed = problems.some((one) => problemKinds[one.kind].verdict === 'harm');
   const hasFailed = criteriaIn('failed', criteria).length > 0;
   if (isHarmed || hasFailed || note?.kind === 'hostAtLimit') return warning('troubled');
-  if (own.length > 0) return warning(kind === 'safe' ? 'troubled' : kind);
+  if (own.length > 0) return warning(kind === 'standaloneUp' ? kind : 'troubled');
   if (problem) return warning(problem.kind === 'recentOutage' ? 'recovered' : 'growing');
-  return criteriaIn('unchecked', criteria).length > 0
-    ? { title: 'unchecked', tone: 'neutral', detail }
-    : { title: kind, tone: 'good', detail };
+  return calmOf(health, kind);
 }
 
 /** Says what the members do, if no problem says it. */
-function observedOf(health: Subject, { title, tone }: Finding): Pick<FirstLine, 'observed' | 'members'> {
+function observedOf(
+  health: Subject,
+  { title, tone, detail }: Finding,
+): Pick<FirstLine, 'observed' | 'members'> {
   const { kind, voters, votersUp } = ensembleStatusOf(health);
   const state = (observed: FirstLine['observed'], members: Health['members'] = []) => ({
     observed,
@@ -242,17 +286,16 @@ function observedOf(health: Subject, { title, tone }: Finding): Pick<FirstLine, 
   const isAlone = health.quorum.mode === 'standalone';
   if (title === 'reading') return state(title);
   if (tone === 'planned') return { observed: 'restarting', members: [health.restart?.member ?? []].flat() };
+  if (detail === 'counted') return state('unverified');
   if (kind === 'safe' || kind === 'standaloneUp') return state(isAlone ? 'standaloneUp' : 'ensembleUp');
   if ((title === 'stopped' || title === 'leaderless') && !isAlone) return state('noLeader');
   const absent = absentOf(health);
   const silent = absent.filter(isSilent);
   if (absent.length > 0) return silent.length > 0 ? state('silent', silent) : state('idle', absent);
-  if (kind === 'partly') return state('unverified');
+  if (kind === 'partly') return state(isShort(health) ? 'missing' : 'unverified');
   if (kind !== 'noSpare' && kind !== 'degraded') return state('unknown');
   return state(votersUp < voters ? 'missing' : 'noSpare');
 }
-
-const absences: readonly ProblemKind[] = ['memberDown', 'notJoined', 'notServing', 'outOfReach'];
 
 function lineOf(health: Subject, finding: Finding): FirstLine {
   const { quorum, criteria } = health;
@@ -263,8 +306,11 @@ function lineOf(health: Subject, finding: Finding): FirstLine {
   const { kind, voters, votersUp } = ensembleStatusOf(health);
   const works = quorum.mode === 'ensemble' && quorum.writes === 'yes' && kind !== 'reading';
   const addsVoters = (problem === null || absences.includes(problem.kind)) && requests !== 'unknown';
-  const hasVoters = said.observed === 'ensembleUp' || (works && addsVoters && quorum.voters !== null);
-  return { problem, ...said, requests, voters: hasVoters ? { up: votersUp, all: voters } : null };
+  // The sentence names the members that do not answer. Any other voter that may be up makes this a lower bound.
+  const isCount = quorum.voters !== null && (quorum.votersUnknown ?? 0) <= absentOf(health).length;
+  const hasVoters = said.observed === 'ensembleUp' || (works && addsVoters && isCount);
+  const calm = finding.tone !== 'good' ? null : areVerified(health) ? 'healthy' : 'working';
+  return { problem, ...said, requests, voters: hasVoters ? { up: votersUp, all: voters } : null, calm };
 }
 
 /** Returns ZooKeeper's own verdict. Problems of applications and checks never change it. */

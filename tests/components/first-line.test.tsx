@@ -69,7 +69,7 @@ function listed(overview: OverviewResponse, locale: 'en' | 'zh-CN' = 'en'): stri
 }
 
 test.each<[string, string, OverviewResponse]>([
-  ['Requests complete through 3 of 3 voters', '运行正常，3/3 台投票服务器在线', healthy()],
+  ['Requests complete through 3 of 3 voters', '请求处理正常，3/3 台投票服务器在线', healthy()],
   [
     '3 of 3 voters are up, and no request waits',
     '3/3 台投票服务器在线，没有请求积压',
@@ -139,14 +139,18 @@ function show(overview: OverviewResponse): HTMLElement {
   return renderComponent(
     <>
       <VerdictLine cluster="c" overview={overview} />
-      <ProblemList cluster="c" overview={overview} blindSpots={nothing} whatChanged={nothing} />
+      <ProblemList cluster="c" overview={overview} whatChanged={nothing} />
     </>,
   ).container;
 }
 
 test('fewer connections lead with their time, are not green, and are not called a refusal', () => {
-  for (const tone of ['note', 'warn'] as const)
-    expect(verdictOf(healthy({ ...fell, tone }))).toMatchObject({ title: 'deserted', tone: 'warn' });
+  expect(verdictOf(healthy({ ...fell, tone: 'note' }))).toMatchObject({ title: 'deserted', tone: 'neutral' });
+  for (const problem of [
+    { ...fell, tone: 'warn' },
+    { ...fell, words: { why: 'expired' } },
+  ] as const)
+    expect(verdictOf(healthy(problem))).toMatchObject({ title: 'deserted', tone: 'warn' });
   show(healthy(fell));
   expect(screen.getByRole('status').textContent).toMatch(/^Connections fell from 12 to 0 at \d\d:\d\d\s*$/);
 });

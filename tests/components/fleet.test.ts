@@ -65,7 +65,7 @@ test('a cluster without recent evidence is never shown as healthy', () => {
 });
 
 test('a cluster’s state is the verdict of its Overview, and other problems stay visible', () => {
-  const partly = ensemble(5, 2, { writes: 'yes', canLose: null });
+  const partly = ensemble(5, 2, { writes: 'yes', canLose: null, votersUnknown: 3 });
   const rows = worstFirst(
     [
       view('noSpare', having('memberDown', 'danger', oneDown, ensemble(3, 2))),
@@ -79,7 +79,7 @@ test('a cluster’s state is the verdict of its Overview, and other problems sta
   );
   expect(rows.map(({ id, state }) => `${id} ${state}`)).toEqual([
     ...['noSpare warn', 'partlyAndSlow warn', 'degraded warn'],
-    ...['partly partly', 'dubbo healthy', 'safe healthy'],
+    ...['partly working', 'dubbo healthy', 'safe healthy'],
   ]);
   expect(filtered(rows, { text: '', labels: [], state: 'problems' }).at(-1)?.id).toBe('dubbo');
 });

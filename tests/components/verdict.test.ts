@@ -96,9 +96,9 @@ describe('the verdict', () => {
     expect(verdictOf({ ...health, notes: [problem('refusedLogins', 'note')] }).title).toBe('safe');
   });
 
-  test('reports data loss first, and marks a result that rests on an assumption', () => {
+  test('reports data loss first, and gives no figure that rests on an assumption in a green line', () => {
     expect(verdict(allUp, ensemble(3, 3), [problem('dataLost')])).toBe('dataLost null danger');
-    expect(verdict(allUp, ensemble(3, 3, { assumes: ['distinctIds'] }), [])).toBe('safe assumed good');
+    expect(verdict(allUp, ensemble(3, 3, { assumes: ['distinctIds'] }), [])).toBe('safe null good');
   });
 
   test('reports unreachable members without claiming that they are down', () => {

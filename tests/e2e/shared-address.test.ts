@@ -6,7 +6,7 @@ import { startForwarder } from '../support/relay';
 import { startEnsemble } from '../support/test-ensemble';
 import { axeFaults } from './axe';
 
-test('the Overview, Members and Metrics say that an address leads to several members', async () => {
+test('the Overview is green behind one address, and offers the members’ own addresses', async () => {
   const ensemble = await startEnsemble({ kinds: ['zoodeck', 'zoodeck', 'zoodeck'], isSteady: true });
   const balancer = await startForwarder(ensemble.members);
   onTestFinished(balancer.stop);
@@ -21,10 +21,13 @@ test('the Overview, Members and Metrics say that an address leads to several mem
   const advice = page.getByText(/List each member’s own address in the connection string instead/);
 
   await page.goto(console.url + pagePaths.overview('lb'));
-  await page.getByRole('button', { name: `${address} leads to several members` }).click();
-  await advice.waitFor();
+  const health = page.getByRole('region', { name: 'Health' });
+  await health.getByText('The leader reports 3 of 3 voters in sync.').waitFor();
+  await health.getByText('Working', { exact: true }).waitFor();
+  expect(await page.getByRole('main').innerText()).not.toMatch(/[12] of 3|cannot verify/);
+  expect(await axeFaults(page)).toEqual([]);
 
-  await page.goto(console.url + pagePaths.members('lb'));
+  await page.getByRole('link', { name: 'Add their own addresses for figures by member' }).click();
   await page.getByText('Several members', { exact: true }).waitFor();
   await advice.waitFor();
 

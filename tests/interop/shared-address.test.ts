@@ -4,6 +4,7 @@ import { GET as getMetrics } from '@/app/api/clusters/[cluster]/metrics/route';
 import { GET as getOverview } from '@/app/api/clusters/[cluster]/overview/route';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import type { OverviewResponse } from '@/lib/api/overview';
+import { verdictOf } from '@/lib/api/verdict';
 import type { Member } from '@/lib/base/connection-string';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -83,8 +84,9 @@ test.each(Object.keys(installations) as (keyof typeof installations)[])(
         'sharedAddress',
       ]);
       expect([...own.events, ...listed.events].filter(({ member }) => member !== null)).toEqual([]);
-      // Only the leader could prove a spare voter, and it answers by chance.
-      expect(own.quorum).toMatchObject({ writes: 'yes', canLose: null });
+      expect(own.quorum.writes).toBe('yes');
+      // Only the leader's mntr shows a spare voter.
+      if (isStock) expect(own.quorum.canLose).toBeNull();
       expect(listed.quorum).toMatchObject({ voters: 3, votersUp: 3, canLose: 1 });
       expect(listed.problems).toEqual([]);
     }
@@ -111,6 +113,47 @@ test.each(Object.keys(installations) as (keyof typeof installations)[])(
     await notShared();
   },
 );
+
+test('behind a load balancer, a healthy ensemble is green, a missing follower is a problem, and only a lost quorum is downtime', async () => {
+  const ensemble = await startEnsemble({ kinds: ['apache', 'apache', 'apache'], isSteady: true });
+  const balancer = await startBalancer(ensemble.members);
+  const settings = cluster('behind', [balancer.port]);
+  await startConsole({}, [settings]);
+  await untilShared(settings);
+  const shown = (what: string, isWanted: (view: OverviewResponse) => boolean) =>
+    until(what, async () => {
+      await clusterProber(settings).refresh(1_000);
+      const view = await overviewOf('behind');
+      return isWanted(view) ? view : undefined;
+    });
+  const has = (wanted: string) => (view: OverviewResponse) =>
+    view.problems.some(({ kind }) => kind === wanted);
+  const healthy = await shown(
+    'the leader has counted',
+    (view) => verdictOf(view).detail === 'counted' && verdictOf(view).tone === 'good',
+  );
+  expect(verdictOf(healthy).line).toMatchObject({ calm: 'working', voters: { up: 3, all: 3 } });
+
+  const leader = await ensemble.leader();
+  const [first, second] = ensemble.members.filter((member) => member !== leader);
+  await first!.kill();
+  const short = await shown('a follower is missed', has('unlistedDown'));
+  expect(short.problems).toMatchObject([{ kind: 'unlistedDown', member: null, value: 1, against: 3 }]);
+  expect(short.availability!.downMs).toBe(0);
+
+  const killedAt = Date.now();
+  await second!.kill();
+  await shown('the outage is a problem', has('noLeader'));
+  await Promise.all([first!.start(), second!.start()]);
+  const { availability } = await shown(
+    'all are back',
+    ({ quorum }) => quorum.votersUp === 3 && quorum.writes === 'yes',
+  );
+  const outages = availability!.lastHour.episodes.filter(({ isOutage }) => isOutage);
+  expect(outages[0]).toMatchObject({ kind: 'noLeader', member: null });
+  expect(outages[0]!.from).toBeGreaterThanOrEqual(killedAt - 1_000);
+  expect(availability!.downMs).toBeGreaterThan(0);
+});
 
 test('a name with the addresses of several servers is shared, and a name with several addresses of one is not', async () => {
   const dir = await tempDir('shared-name');

@@ -20,7 +20,7 @@ export interface EnsemblePictureProps {
 export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
   const t = useTranslations('overview.picture');
   const { members } = overview;
-  if (members.length < 2 || members.length > picturedMax) return null;
+  if (members.length < 2 || members.length > picturedMax || members.every(isSharedAddress)) return null;
   const newest = referenceZxid(overview);
   return (
     <section

@@ -7,8 +7,10 @@ export const fleet = {
     problems:
       '{count, number} of {total, plural, one {# cluster} other {# clusters}} {count, plural, one {has} other {have}} problems',
     unknown: 'The state of {count, plural, one {# cluster} other {# clusters}} is unknown',
-    partly: '{count, plural, one {# cluster is} other {# clusters are}} only partly monitored',
+    partly: '{count, plural, one {# cluster is} other {# clusters are}} only partly checked',
     restarting: 'No problems. {count, plural, one {# cluster is} other {# clusters are}} restarting',
+    working:
+      '{total, plural, one {The cluster is} =2 {Both clusters are} other {All # clusters are}} working',
     healthy:
       '{total, plural, one {The cluster is} =2 {Both clusters are} other {All # clusters are}} healthy',
   },
@@ -16,8 +18,9 @@ export const fleet = {
     danger: 'Unhealthy',
     warn: 'Needs attention',
     unknown: 'Unknown',
-    partly: 'Partly monitored',
+    partly: 'Partly checked',
     restarting: 'Restarting',
+    working: 'Working',
     healthy: 'Healthy',
   },
   stateCount: '{state}: {count, number}',
@@ -50,6 +53,7 @@ export const fleet = {
   latencyHint: 'The slowest member’s average since its last sample, or else the console’s probe',
   up: '{up, number} of {members, number} up',
   upAtLeast: 'At least {up, number} of {members, number} up',
+  shared: 'One address',
   unlisted: '{count, number} not listed',
   problems: '{count, plural, one {# problem} other {# problems}}',
   otherProblems: '{count, plural, one {# other problem} other {# other problems}}',

@@ -2,6 +2,7 @@ export const overview = {
   title: 'Overview',
   verdict: {
     label: 'Health',
+    calm: { healthy: 'Healthy', working: 'Working' },
     observed: {
       reading: 'Checking the members',
       restarting: '{members} is restarting as planned',
@@ -10,13 +11,15 @@ export const overview = {
       noLeader: 'The members that answer have no leader',
       unknown: 'The console cannot determine whether writes work',
       missing: 'Not every voter is in sync with the leader',
-      unverified: 'The console cannot verify every voter',
+      unverified:
+        '{requests, select, complete {Requests complete} idle {No request waits} other {A member serves}}',
       noSpare: 'The ensemble has no spare voter',
       ensembleUp:
         '{requests, select, complete {Requests complete through {up, number} of {all, number} voters} idle {{up, number} of {all, number} voters are up, and no request waits} other {{up, number} of {all, number} voters are up}}',
       standaloneUp:
         'The server is up{requests, select, complete {, and requests complete} idle {, and no request waits} other {}}',
     },
+    sentence: '{sentence}.',
     withVoters: '{sentence}. Writes work on {up, number} of {all, plural, one {# voter} other {# voters}}.',
     showEvidence: 'Show evidence',
     hideEvidence: 'Hide evidence',
@@ -37,6 +40,9 @@ export const overview = {
         '{canLose, plural, =0 {The number of voters that may fail is unknown} one {At least one voter may fail} other {At least # voters may fail}}.',
       assumed:
         '{canLose, plural, =0 {No voter may fail. This assumes} one {One voter may fail, provided} other {# voters may fail, provided}} that {assumes}.',
+      counted: 'The leader reports {all, number} of {all, number} voters in sync.',
+      sharedAddress: 'This address does not show how many members are up.',
+      unverified: 'The console cannot verify every voter.',
       weighted: 'Writes can stop if one more voter fails.',
       leaderless: 'The console cannot rule out a quorum among other voters.',
       recovered: 'The cluster works again.',
@@ -97,6 +103,8 @@ export const overview = {
       nothingWaits: 'No requests pile up on the members.',
       requestsWait:
         'Requests are waiting, and the zxid stands still. The latency probe shows whether they complete.',
+      otherQueuesUnread:
+        'Nothing is being written, and requests may wait on members that the console does not read. With latencyProbe, it checks whether requests complete.',
       queueUnread:
         'No member reports its outstanding requests. The latency probe shows whether they complete.',
       // Agreement
@@ -112,7 +120,7 @@ export const overview = {
       // Stability
       steadyLeader: 'The console has seen no repeated, unexplained elections.',
       noElections: 'A standalone server has no elections.',
-      epochUnread: 'No member reports its epoch. List each member’s own address.',
+      epochUnread: 'No member reports its epoch.',
       electionsUnclear:
         'There were several elections, and restarts may have caused them. Only mntr of every member shows that (ZooKeeper 3.6 or later).',
       // Admission
@@ -128,8 +136,6 @@ export const overview = {
         'The console cannot log in, so it cannot test a session. Check this cluster’s credentials.',
       memberUnreached:
         'The console cannot connect to a member that is part of the quorum. Check its client port.',
-      limitUnseen:
-        'One host may have reached maxClientCnxns, and the member does not report rejected connections. Only mntr shows them (ZooKeeper 3.6 or later), and only conf shows a limit above 60.',
       noSessionTried:
         'Neither the console nor a client has a session yet. With latencyProbe, the console opens one on each member.',
       // Tolerance
@@ -160,9 +166,6 @@ export const overview = {
     tones: { danger: 'Critical', warn: 'Warning', note: 'Note' },
     leading: 'What to check',
     elected: 'An election made {leader} the leader',
-    blind: 'The console cannot read everything from the members',
-    notExposed: 'The console cannot read everything: some metrics are not exposed',
-    shared: '{address} leads to several members',
     pages: {
       metrics: 'Open metrics',
       members: 'Open members',
@@ -183,6 +186,19 @@ export const overview = {
       storage: 'Open storage',
       targets: 'Open alert targets',
     },
+  },
+  unseen: {
+    unlisted: 'The connection string may not list every member.',
+    notExposed: 'The members do not expose some metrics.',
+    settings: 'The console cannot read the members’ settings.',
+    other: 'The console cannot read everything from the members.',
+    shared: 'One of the addresses leads to several members.',
+  },
+  address: {
+    label: 'Answers at {address}',
+    several: 'One address for several members',
+    add: 'Add their own addresses for figures by member',
+    answered: 'answered {age}',
   },
   picture: {
     label: 'Ensemble',
@@ -282,7 +298,7 @@ export const overview = {
     noIds:
       'The server ids are unknown, because the members do not answer conf and their server lines have no client address.',
     sharedAddress:
-      'This address leads to several members, as a load balancer does. Their roles, rates, restarts and elections cannot be shown. List each member’s own address in the connection string instead.',
+      'This address leads to several members, as a load balancer does. The console monitors the ensemble there, but cannot show figures by member or compare their data. List each member’s own address in the connection string instead.',
     sharedAdminServer:
       'The AdminServer at the configured port is not used, because it seems to belong to another server. Correct the cluster’s adminServer. Members on one host each need their port in it, such as :8081,8082,8083.',
     notServing: 'It answers but does not serve requests, because it is not part of a quorum.',

@@ -48,7 +48,7 @@ export const problems = {
     check:
       'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
     unlistedDown:
-      'Voters that the connection string omits are not in sync with the leader: {value} of {against} voters',
+      '{shared, select, yes {The leader is missing {value} of {against} voters} other {Voters that the connection string omits are not in sync with the leader: {value} of {against} voters}}',
     twoQuorums:
       'The members’ server lists allow two separate quorums: {own} on one side, and {others} on the other',
     neededVoter:
@@ -61,7 +61,7 @@ export const problems = {
     loginFailed:
       '{method, select, kerberos {The console’s Kerberos login failed} other {The console’s login to the members failed}}{reason, select, no {} other {: {reason}}}',
     strangers:
-      '{alone, select, yes {{members} runs standalone, and is not part of an ensemble with the other members} several {These members do not belong to one ensemble, because each runs standalone: {members}} other {These members do not belong to one ensemble: {members}}}',
+      '{alone, select, yes {{members} runs standalone, and is not part of an ensemble with the other members} shared {A standalone server and the members of an ensemble both answer at {members}} several {These members do not belong to one ensemble, because each runs standalone: {members}} other {These members do not belong to one ensemble: {members}}}',
     dataLost:
       '{how, select, empty {The data is gone: the tree is now empty} older {Data was lost: the zxid went back} rebuilt {The ensemble was rebuilt: the oldest znodes are not the same as before} other {The data was replaced: the oldest znodes are not the same as before}}{intended, select, yes { (acknowledged as intended)} other {}}',
     dataDiffers:
@@ -201,7 +201,7 @@ export const problems = {
     check:
       '{unread, select, yes {Give the console access to these znodes} other {Fix the znodes}}, or edit the check.',
     unlistedDown:
-      'Add every voter to the connection string. The console can then name the missing ones and find the cause.',
+      '{shared, select, yes {Check which of the members behind this address is not running. List each member’s own address in} other {Add every voter to}} the connection string. The console can then name the missing ones and find the cause.',
     twoQuorums:
       'If the network separates them, each side can elect a leader and accept different writes. Give all members the same server lines. Add or remove one voter at a time, or use reconfig.',
     neededVoter:

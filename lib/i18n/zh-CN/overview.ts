@@ -5,6 +5,7 @@ export const overview: Translation<typeof source> = {
   title: '概览',
   verdict: {
     label: '健康状况',
+    calm: { healthy: '健康', working: '运行正常' },
     observed: {
       reading: '正在检查服务器',
       restarting: '{members} 正在按计划重启',
@@ -13,13 +14,15 @@ export const overview: Translation<typeof source> = {
       noLeader: '有响应的服务器都没有 Leader',
       unknown: '控制台无法判断能否写入',
       missing: '有投票服务器未与 Leader 同步',
-      unverified: '控制台无法确认部分投票服务器的状态',
+      unverified:
+        '{requests, select, complete {请求处理正常} idle {没有请求积压} other {有服务器在提供服务}}',
       noSpare: '集群没有冗余的投票服务器',
       ensembleUp:
-        '{requests, select, complete {运行正常，} other {}}{up, number}/{all, number} 台投票服务器在线{requests, select, idle {，没有请求积压} other {}}',
+        '{requests, select, complete {请求处理正常，} other {}}{up, number}/{all, number} 台投票服务器在线{requests, select, idle {，没有请求积压} other {}}',
       standaloneUp:
-        '{requests, select, complete {运行正常} idle {服务器在线，没有请求积压} other {服务器在线}}',
+        '{requests, select, complete {服务器在线，请求处理正常} idle {服务器在线，没有请求积压} other {服务器在线}}',
     },
+    sentence: '{sentence}。',
     withVoters: '{sentence}。{up, number}/{all, plural, other {#}} 台投票服务器在线，仍可写入。',
     showEvidence: '查看依据',
     hideEvidence: '收起依据',
@@ -39,6 +42,9 @@ export const overview: Translation<typeof source> = {
         '{canLose, plural, =0 {无法确定能容忍几台投票服务器故障} other {至少可容忍 # 台投票服务器故障}}。',
       assumed:
         '{canLose, plural, =0 {不能容忍任何投票服务器故障。此判断假定} other {可容忍 # 台投票服务器故障，前提是}}：{assumes}。',
+      counted: 'Leader 显示 {all, number}/{all, number} 台投票服务器已同步。',
+      sharedAddress: '通过这个地址无法得知有几台服务器在线。',
+      unverified: '控制台无法确认部分投票服务器的状态。',
       weighted: '再有 1 台投票服务器故障，就可能无法写入。',
       leaderless: '不排除其他投票服务器已形成多数派。',
       recovered: '服务现已恢复。',
@@ -97,6 +103,8 @@ export const overview: Translation<typeof source> = {
       probeCompletes: '控制台的延迟探测能正常完成，说明写入没有卡住。',
       nothingWaits: '服务器上没有请求积压。',
       requestsWait: '有请求在排队，zxid 也没有增长。可通过延迟探测确认请求能否完成。',
+      otherQueuesUnread:
+        '当前没有写入，控制台读不到的服务器上可能有请求在排队。可通过延迟探测确认请求能否完成。',
       queueUnread: '服务器都没有上报排队请求数。可通过延迟探测确认请求能否完成。',
       // Agreement
       sameDigests: '在同一 zxid 上，各服务器的 digest 一致。',
@@ -111,7 +119,7 @@ export const overview: Translation<typeof source> = {
       // Stability
       steadyLeader: '控制台未发现原因不明的反复选举。',
       noElections: '单机模式不需要选举。',
-      epochUnread: '服务器都没有上报 epoch。请列出每台服务器各自的地址。',
+      epochUnread: '服务器都没有上报 epoch。',
       electionsUnclear:
         '发生过多次选举，可能是重启引起的。要读到每台服务器的 mntr 才能确认（ZooKeeper 3.6 及以上）。',
       // Admission
@@ -123,8 +131,6 @@ export const overview: Translation<typeof source> = {
       connectionsFell: '连接几乎全部断开，控制台自己的会话不能反映这些客户端的情况。',
       consoleRefused: '控制台登录失败，无法测试能否建立会话。请检查此集群的认证信息。',
       memberUnreached: '有服务器仍在多数派中，但控制台无法连接。请检查它的客户端端口。',
-      limitUnseen:
-        '某台主机的连接数可能已达到 maxClientCnxns，但服务器没有上报拒绝了多少连接。拒绝的连接数只能从 mntr 读到（ZooKeeper 3.6 及以上），高于 60 的上限只能从 conf 读到。',
       noSessionTried:
         '控制台和客户端都还没有建立会话。启用 latencyProbe 后，控制台会在每台服务器上各建立一个会话。',
       // Tolerance
@@ -153,9 +159,6 @@ export const overview: Translation<typeof source> = {
     tones: { danger: '严重', warn: '警告', note: '提示' },
     leading: '排查建议',
     elected: '发生选举，{leader} 成为 Leader',
-    blind: '部分监控指标无法获取',
-    notExposed: '部分监控指标未开放',
-    shared: '{address} 指向多台服务器',
     pages: {
       metrics: '查看指标',
       members: '查看服务器列表',
@@ -176,6 +179,19 @@ export const overview: Translation<typeof source> = {
       storage: '查看存储',
       targets: '查看告警目标',
     },
+  },
+  unseen: {
+    unlisted: '连接地址可能没有列出全部服务器。',
+    notExposed: '服务器未开放部分指标。',
+    settings: '控制台无法读取服务器的配置。',
+    other: '控制台无法读取服务器的部分信息。',
+    shared: '其中一个地址指向多台服务器。',
+  },
+  address: {
+    label: '{address} 的响应',
+    several: '多台服务器共用这个地址',
+    add: '添加各服务器的地址，查看每台的指标',
+    answered: '最近响应：{age}',
   },
   picture: {
     label: '集群拓扑',
@@ -272,7 +288,7 @@ export const overview: Translation<typeof source> = {
     noConfig: '无法读取集群配置，控制台按各服务器上报的角色统计投票服务器。',
     noIds: '无法确定服务器 ID：服务器不响应 conf，server.N 配置中也没有客户端地址。',
     sharedAddress:
-      '这个地址指向多台服务器（例如负载均衡地址），因此无法显示各服务器的角色、速率、重启和选举。请在连接地址中改为列出每台服务器各自的地址。',
+      '这个地址指向多台服务器（例如负载均衡地址）。控制台可以监控整个集群，但无法显示每台服务器的指标，也无法比较它们的数据。请在连接地址中改为列出每台服务器各自的地址。',
     sharedAdminServer:
       '配置的端口上的 AdminServer 似乎属于另一台服务器，因此没有使用。请修改集群的 adminServer。同一主机上有多台服务器时，要逐个列出端口，例如 :8081,8082,8083。',
     notServing: '服务器有响应，但不在多数派中，因此不处理请求。',

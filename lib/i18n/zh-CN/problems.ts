@@ -45,7 +45,8 @@ export const problems: Translation<typeof source> = {
     tunnel: '{finding}',
     check:
       '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个节点）} other {}}：{finding}',
-    unlistedDown: '不在连接地址中的投票服务器未与 Leader 同步：{against} 台投票服务器中有 {value} 台',
+    unlistedDown:
+      '{shared, select, yes {{against} 台投票服务器中有 {value} 台未与 Leader 同步} other {不在连接地址中的投票服务器未与 Leader 同步：{against} 台投票服务器中有 {value} 台}}',
     twoQuorums: '按各服务器配置的服务器列表，可能形成两个独立的多数派：一方是 {own}，另一方是 {others}',
     neededVoter:
       '各服务器配置的服务器列表不一致，{whose, select, member {{members} } other {{members} 中任意一台}}一旦故障，{known, select, yes {就可能} other {不排除会}}导致无法写入',
@@ -57,7 +58,7 @@ export const problems: Translation<typeof source> = {
     loginFailed:
       '{method, select, kerberos {控制台的 Kerberos 登录失败} other {控制台登录 ZooKeeper 失败}}{reason, select, no {} other {：{reason}}}',
     strangers:
-      '{alone, select, yes {{members} 以单机模式运行，没有和其他服务器组成集群} several {以下服务器各自以单机模式运行，没有组成集群：{members}} other {以下服务器不属于同一集群：{members}}}',
+      '{alone, select, yes {{members} 以单机模式运行，没有和其他服务器组成集群} shared {{members} 后面既有单机模式的服务器，也有集群模式的服务器} several {以下服务器各自以单机模式运行，没有组成集群：{members}} other {以下服务器不属于同一集群：{members}}}',
     dataLost:
       '{how, select, empty {数据全部丢失：数据树已为空} older {数据丢失：zxid 发生回退} rebuilt {集群已重建：最早创建的节点与之前不同} other {数据被替换：最早创建的节点与之前不同}}{intended, select, yes {（已确认符合预期）} other {}}',
     dataDiffers:
@@ -192,7 +193,8 @@ export const problems: Translation<typeof source> = {
   next: {
     tunnel: '{advice}',
     check: '{unread, select, yes {请授予控制台访问这些节点的权限} other {请修正这些节点}}，或修改这项检查。',
-    unlistedDown: '请把所有投票服务器加入连接地址，控制台才能指出是哪几台，并分析原因。',
+    unlistedDown:
+      '{shared, select, yes {请检查这个地址后面的哪台服务器没有运行。把各服务器自己的地址} other {请把所有投票服务器}}加入连接地址，控制台才能指出是哪几台，并分析原因。',
     twoQuorums:
       '一旦发生网络分区，双方可能各自选出 Leader，接受不同的写入。请统一所有服务器的 server.N 配置。每次只增减一台投票服务器，或使用 reconfig。',
     neededVoter:

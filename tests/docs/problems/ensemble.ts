@@ -30,7 +30,7 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning: 'The members in the connection string do not belong to one ensemble.',
     evidence:
-      'One runs standalone, or two have been leaders for 10 seconds. Or their server lines share no address, and their ids or zxids conflict.',
+      'One runs standalone, or two have been leaders for 10 seconds. Or their server lines share no address, and their ids or zxids conflict. At a shared address, a standalone server and a member of an ensemble have both answered within three minutes.',
     severity: critical,
     causes: ['detectors/members/identities.ts', 'strangers', 'otherEnsembles'],
   },
@@ -160,7 +160,8 @@ export const ensembleProblems = {
   },
   unlistedDown: {
     subject: 'ensemble',
-    meaning: 'Voters that the connection string omits are not in sync with the leader.',
+    meaning:
+      'Voters that the connection string omits, or that are behind a shared address, are not in sync with the leader.',
     evidence:
       "The leader has not counted them for 20 seconds. This needs the leader's `mntr` or AdminServer.",
     severity: 'Warning, or critical after [five minutes](../operate/alerts.md#severity).',

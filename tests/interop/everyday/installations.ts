@@ -15,7 +15,7 @@ export const versions = {
 export const limits = {
   closedRoot: 'the root cannot be listed',
   partlyMonitored: 'the other members are not monitored, so agreement and tolerance are unchecked',
-  sharedAddress: 'no roles or rates by member, so agreement, stability and tolerance are unchecked',
+  sharedAddress: 'no roles or rates by member, so agreement and tolerance are unchecked',
   subtreeWatch: 'the terminal needs the recorder to watch a subtree',
   noIpRange: 'no `ip` ranges in ACLs',
   noWatchList: 'no list of watches',

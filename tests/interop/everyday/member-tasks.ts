@@ -22,7 +22,6 @@ const untilAddressIsShared = () =>
 
 /** No criterion may fail. Some need the answers of several members, or of the same member twice. */
 function stateOf(scene: Scene, name: CriterionName): 'met' | 'unchecked' {
-  if (scene.has('sharedAddress') && name === 'stability') return 'unchecked';
   const isPartial = scene.has('sharedAddress') || scene.has('partlyMonitored');
   return isPartial && (name === 'agreement' || name === 'tolerance') ? 'unchecked' : 'met';
 }
@@ -41,13 +40,16 @@ const readVerdict: Task = async (scene) => {
   }));
   const seen = async () => {
     const view = await overview();
-    return { ...view, title: verdictOf(view).title };
+    const { title, tone, line } = verdictOf(view);
+    return { ...view, title, tone, calm: line.calm };
   };
   await expect.poll(seen).toMatchObject({
     members: await Promise.all(members),
-    quorum: { mode: 'ensemble', writes: 'yes', ...(isWhole ? { voters: 3, canLose: 1 } : { canLose: null }) },
+    quorum: { mode: 'ensemble', writes: 'yes', voters: 3, canLose: scene.has('partlyMonitored') ? null : 1 },
     criteria: Object.fromEntries(criterionNames.map((name) => [name, { state: stateOf(scene, name) }])),
-    title: isWhole ? 'safe' : 'partly',
+    title: isWhole ? 'safe' : scene.has('sharedAddress') ? 'unchecked' : 'partly',
+    tone: 'good',
+    calm: isWhole ? 'healthy' : 'working',
     problems: [],
   });
 };

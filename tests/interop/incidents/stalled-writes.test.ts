@@ -139,12 +139,12 @@ test('behind a load balancer, the leader’s disk hangs and a follower stops', a
 
   await second!.kill();
   await disks[leader.id - 1]!.setDelay(Infinity);
-  await untilShown('the stall is reported', settings, writer, has('memberStalled'));
+  await untilShown('the stall is reported', settings, writer, has('writesStalled'));
   // The connections reach each member in turn.
   for (let round = 0; round < 6; round += 1) {
     await clusterProber(settings).refresh(0);
     const { problems, quorum } = await untilShown('the next reading', settings, writer, () => true);
-    expect([problems.map(({ kind }) => kind), quorum.writes]).toEqual([['memberStalled'], 'unknown']);
+    expect([problems.map(({ kind }) => kind), quorum.writes]).toEqual([['writesStalled'], 'unknown']);
   }
 
   await disks[leader.id - 1]!.setDelay(0);

@@ -1,6 +1,5 @@
 'use client';
 
-import { BlindSpots } from '@/components/members/blind-spots';
 import { MemberSummary } from '@/components/members/member-summary';
 import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
 import { RestartRow } from '@/components/members/restart/restart-row';
@@ -27,7 +26,6 @@ const parts: OverviewParts = {
   Restart: RestartRow,
   Picture: EnsemblePicture,
   Members: MemberSummary,
-  BlindSpots,
   WhatChanged,
   Charts: SummaryCharts,
   Changes: RecentChanges,

@@ -57,6 +57,15 @@ function hasOtherRoleWithoutElection(before: Sighting, after: Sighting): boolean
   return was.mode === 'leader' && is.mode === 'follower' && keepsConnection(before, after);
 }
 
+/** An observer must become a voter and win an election before it leads. */
+const leadsAfterObserving = ({ srvr: was }: Sighting, { srvr: is }: Sighting): boolean =>
+  was.mode === 'observer' &&
+  is.mode === 'leader' &&
+  was.zxid !== null &&
+  is.zxid !== null &&
+  epochOf(BigInt(is.zxid)) > 0 &&
+  epochOf(BigInt(is.zxid)) === epochOf(BigInt(was.zxid));
+
 /** Whether the two connections of one probe may have reached different members. */
 const isMixed = ({ reading, srvr }: Sighting): boolean =>
   reading.role !== roleOf(srvr.mode) || isLower(srvr.received, reading.packetsReceived);
@@ -95,6 +104,7 @@ export class AddressMonitor {
   private checkedAt = -Infinity;
   private sharedAt: number | null = null;
   private switchedAt: number | null = null;
+  private hasAlternated = false;
 
   /** Without `checksFirst`, the first reading is trusted until another contradicts it. */
   constructor(private readonly checksFirst: boolean) {}
@@ -103,12 +113,19 @@ export class AddressMonitor {
     return this.sharedAt !== null;
   }
 
+  /** Whether a series has shown that successive connections reach different members. */
+  get isSpread(): boolean {
+    return this.isShared && this.hasAlternated;
+  }
+
   /** Call it for each probe, in order. `sighting` is null if no serving member answered `srvr`. */
   async attribute(at: number, sighting: Sighting | null, ask: AskSrvr): Promise<Attribution> {
     if (sighting !== null) await this.judge(sighting, ask);
     this.last = sighting ?? this.last;
     this.wasInterrupted = sighting === null;
-    if (this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) this.sharedAt = null;
+    // While no member serves, nothing can renew the proof.
+    if (sighting !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs)
+      [this.sharedAt, this.hasAlternated] = [null, false];
     else if (this.sharedAt !== null) this.switchedAt = at;
     if (this.switchedAt !== null && Math.abs(at - this.switchedAt) > switchKeptMs) this.switchedAt = null;
     return { sharedAt: this.sharedAt, switchedAt: this.switchedAt };
@@ -118,7 +135,9 @@ export class AddressMonitor {
     const { last } = this;
     const { at } = next.reading;
     if (last !== null && this.isOtherMember(last, next)) {
+      const isDue = !this.isShared || Math.abs(at - this.checkedAt) >= recheckMs;
       this.sharedAt = at;
+      if (isDue && !this.hasAlternated) await this.check(next, ask, seriesLength.thorough);
       return;
     }
     const rate = last === null || this.isShared ? 0 : rateOf(last, next);
@@ -127,16 +146,20 @@ export class AddressMonitor {
     if (last !== null && (dropsWhileRunning(last, next) || (isJump && mayHaveMoved(last, next))))
       this.switchedAt = at;
     const length = this.seriesFor(next, isJump);
-    if (length === 0) return;
+    if (length > 0) await this.check(next, ask, length);
+  }
+
+  private async check({ reading: { at }, srvr }: Sighting, ask: AskSrvr, length: number): Promise<void> {
     this.checkedAt = at;
-    const answerers = await answerersAt(next.srvr, ask, length);
-    if (answerers === 'several') this.sharedAt = at;
+    const answerers = await answerersAt(srvr, ask, length);
+    if (answerers === 'several') [this.sharedAt, this.hasAlternated] = [at, true];
     else if (answerers === 'unsure') this.switchedAt = at;
   }
 
   private isOtherMember(last: Sighting, next: Sighting): boolean {
     return (
       hasOtherStart(last.reading, next.reading) ||
+      leadsAfterObserving(last, next) ||
       (!this.wasInterrupted && hasOtherRoleWithoutElection(last, next))
     );
   }
@@ -145,7 +168,8 @@ export class AddressMonitor {
   private seriesFor(next: Sighting, isJump: boolean): number {
     const { last } = this;
     if (this.isShared) {
-      const isDue = Math.abs(next.reading.at - Math.max(this.checkedAt, this.sharedAt!)) >= recheckMs;
+      const provenAt = Math.max(this.checkedAt, this.hasAlternated ? this.sharedAt! : -Infinity);
+      const isDue = Math.abs(next.reading.at - provenAt) >= recheckMs;
       return isDue ? seriesLength.thorough : 0;
     }
     if (isJump || isMixed(next)) return seriesLength.thorough;

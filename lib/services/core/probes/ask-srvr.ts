@@ -9,7 +9,7 @@ import type { AskSrvr } from './turns';
 
 const bytesMax = 16_384;
 /** One of a name's addresses may be unreachable, and the reading waits for the series. */
-const seriesTimeoutMs = 1_000;
+export const seriesTimeoutMs = 1_000;
 
 export function srvrReader(member: Member, dialer: Dialer, timeoutMs = 2_000): AskSrvr {
   return async () => {
@@ -19,10 +19,10 @@ export function srvrReader(member: Member, dialer: Dialer, timeoutMs = 2_000): A
   };
 }
 
-/** Like `srvrAsker`, but takes the addresses of a name in turn, as sessions do. Words otherwise keep to one. */
-export function seriesReader(member: Member, dialer: Dialer): AskSrvr {
-  const inTurn: Dialer = {
-    connect: (target, how) => dialer.connect(target, { ...how, onAddresses: () => undefined }),
-  };
-  return srvrReader(member, inTurn, seriesTimeoutMs);
-}
+/** Takes the addresses of a name in turn, as sessions do. Words otherwise keep to one. */
+export const inTurn = (dialer: Dialer): Dialer => ({
+  connect: (target, how) => dialer.connect(target, { ...how, onAddresses: () => undefined }),
+});
+
+export const seriesReader = (member: Member, dialer: Dialer): AskSrvr =>
+  srvrReader(member, inTurn(dialer), seriesTimeoutMs);

@@ -22,10 +22,11 @@ interface FormerLeader {
   readonly measured: number | null;
 }
 
-/** Removes what only a known member's reading can show. A shared address has no zxid either. */
+/** Removes what only a known member's reading can show. */
 const anonymous = (reading: ProbeReading): ProbeReading => ({
   ...reading,
   role: 'unknown',
+  zxid: null,
   leaderlessCount: null,
 });
 
@@ -140,8 +141,9 @@ export class EnsembleHistory {
   }
 
   /** Returns how far a reading lagged in time, or null if it did not lag or that is unknown. */
-  lag({ zxid, at }: Pick<ProbeReading, 'zxid' | 'at'>): TimeLag | null {
-    return zxid === null ? null : this.clock.lag(BigInt(zxid), at);
+  lag(reading: Pick<ProbeReading, 'zxid' | 'at' | 'sharedAt'>): TimeLag | null {
+    const { zxid, at } = reading;
+    return zxid === null || isShared(reading) ? null : this.clock.lag(BigInt(zxid), at);
   }
 
   /** Newest first. */

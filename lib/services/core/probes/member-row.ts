@@ -213,12 +213,16 @@ function sharedAddress(name: string): BlindSpot {
   return { what: 'sharedAddress', message, enableWith: null };
 }
 
+export const blindSpotsOf = ({ name, sharedAt, reading }: MemberRow): BlindSpot[] => [
+  ...(sharedAt === null ? [] : [sharedAddress(name)]),
+  ...(reading?.blindSpots ?? []),
+];
+
 export function memberView(row: MemberRow, now: number, { serverId, lag }: MemberContext): MemberView {
   const { name, since } = row;
   const reading = row.reading ?? { ...unread, at: now };
   const { latencyMin: min, latencyAvg: avg, latencyMax: max } = reading;
   const latencyMs = min === null || avg === null || max === null ? null : { min, avg, max };
-  const blindSpots = [...(row.sharedAt === null ? [] : [sharedAddress(name)]), ...reading.blindSpots];
   const { at, ...read } = reading;
   const role = roleOf(row);
   const lastSeen = { role: memberRole.safeParse(row.lastRole).data ?? null, zxid: row.lastZxid };
@@ -226,12 +230,13 @@ export function memberView(row: MemberRow, now: number, { serverId, lag }: Membe
   return Object.assign(read, {
     role,
     latencyMs,
-    blindSpots,
+    blindSpots: blindSpotsOf(row),
     name,
     since,
     lastSeen,
     probedAt: at,
     serverId,
     lag,
+    answers: reading.shared?.answers.map((one) => ({ ...one })),
   });
 }

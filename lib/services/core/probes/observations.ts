@@ -234,6 +234,15 @@ export function hasJustLooked({ readings, contact, served }: ObservedMember): bo
   return contact.at - at <= replyValidMs && at > (served?.at ?? -Infinity);
 }
 
+/** Whether it has no leader, also if it closed the last probe. Behind a shared address, the members that are down fail probes too. */
+export const isLooking = (one: ObservedMember): boolean =>
+  hasNoLeader(one) ||
+  ((one.contact.kind === 'closes' || (one.contact.kind === 'silent' && one.row.sharedAt !== null)) &&
+    hasJustLooked(one));
+
+/** Whether its answers come from all members that the address leads to. */
+export const isSpread = ({ row }: ObservedMember): boolean => row.reading?.shared?.isSpread === true;
+
 export const isKeeper = ({ served }: ObservedMember): boolean => served?.productName === 'ClickHouse Keeper';
 
 export const isRefused = ({ contact }: ObservedMember): boolean =>

@@ -5,16 +5,16 @@ import { memberName } from '@/lib/base/connection-string';
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
 import { clock } from '@/lib/config/clock';
 import { waitAtMost } from '@/lib/config/wait-at-most';
-import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
+import { WordError } from '../four-letter/send';
 import type { CountedTraffic, OwnTraffic } from '../clusters/own-traffic';
-import { notZooKeeperError } from '../four-letter/verified';
 import { reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state';
-import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
+import { keeperRefusal, whitelistLine } from '../command-output/refusals';
 import { faultFields, faultMessage } from '../four-letter/fault-codes';
 import type { AddressMonitor } from './address-monitor';
 import { type AdminTarget, proofOf, unprovenMonitor } from './admin-server';
-import { seriesReader, srvrReader } from './ask-srvr';
+import { inTurn, seriesReader, seriesTimeoutMs, srvrReader } from './ask-srvr';
+import { askWord, isAnswer, isNotServing, isRefusal, type ProbeWord, type WordResult } from './ask-word';
 import type { Rejection } from './endpoint-proof';
 import type { Monitor } from './monitors';
 import { unprovenMetrics } from './prometheus';
@@ -30,7 +30,7 @@ import {
   roleOf,
   type ReadingParts,
 } from './reading';
-import type { SharedStall } from './shared-stall';
+import type { SharedProbe, SharedRound } from './shared-probe';
 import { silenceOf } from './silence';
 
 /**
@@ -42,7 +42,6 @@ import { silenceOf } from './silence';
 export const probeTimeoutMs = 2_000;
 /** mntr waits for the end of srvr, so that the member counts only one of their connections, but not for a member that hangs. */
 const staggerMs = (lastMs = 0): number => Math.min(probeTimeoutMs, 250 + 2 * lastMs);
-const answerBytesMax = 262_144;
 const probedValues = mntrReader(monitorKeys);
 
 export interface ProbeTarget extends AdminTarget {
@@ -55,7 +54,7 @@ export interface ProbeTarget extends AdminTarget {
   /** The time of the previous probe, if the member answered it. */
   readonly lastMs?: number | undefined;
   readonly address?: AddressMonitor;
-  readonly sharedStall?: SharedStall;
+  readonly shared?: SharedProbe;
   readonly own?: {
     readonly traffic: OwnTraffic;
     /** Returns the fields that change when the console's share is left out. */
@@ -63,36 +62,11 @@ export interface ProbeTarget extends AdminTarget {
   };
 }
 
-type WordReply = Pick<WordAnswer, 'text' | 'firstByteMs'> & {
-  readonly kind: 'answer' | 'refused' | 'notServing';
-};
-type WordResult = WordReply | WordError;
-
-/** Patterns that every genuine reply matches, from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. */
-const replyPatterns = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper) version: /m } as const;
-
-async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResult> {
-  const options = { dialer: target.dialer, timeoutMs: probeTimeoutMs, bytesMax: answerBytesMax };
-  try {
-    const { text, firstByteMs } = await sendFourLetterWord(target.member, word, options);
-    const kind = replyKind(text);
-    if (kind === 'answer' && !replyPatterns[word].test(text)) return notZooKeeperError(target.member, word);
-    return { kind, text, firstByteMs };
-  } catch (error) {
-    if (error instanceof WordError) return error;
-    const facts = { member: memberName(target.member), detail: (error as Error).message };
-    return new WordError('unreachable', { code: 'notDialled', ...facts }, { cause: error });
-  }
-}
-
 /** Retries a transient failure immediately, so that one lost packet does not mark a member as down. */
-async function ask(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResult> {
-  const first = await askOnce(target, word);
-  return first instanceof WordError && first.isTransient ? askOnce(target, word) : first;
-}
-
-function isAnswer(result: WordResult): result is WordReply & { kind: 'answer' } {
-  return !(result instanceof WordError) && result.kind === 'answer';
+async function ask(target: ProbeTarget, word: ProbeWord): Promise<WordResult> {
+  const once = () => askWord(target.member, target.dialer, word, probeTimeoutMs);
+  const first = await once();
+  return first instanceof WordError && first.isTransient ? once() : first;
 }
 
 /** A question to the member, with the console's traffic at that time. */
@@ -127,12 +101,6 @@ async function askBoth(
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 
-/**
- * At a shared address, the zxid may be another member's than the figures. A leader's counts would change the verdict
- * whenever it happens to answer.
- */
-const unattributable = { zxid: null, syncedFollowers: null, syncedObservers: null, learners: null } as const;
-
 /** A reading's content. `from` is the question that its figures answer, if that was not a word. */
 type Interpreted = readonly [
   parts: ReadingParts,
@@ -149,11 +117,10 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const openBefore = target.own?.traffic.openNumbers() ?? [];
   const [mntr, srvr] = await askBoth(target);
   const open = target.own?.traffic.openNumbers().filter((one) => openBefore.includes(one)) ?? [];
-  const first = isAnswer(srvr.result) ? parseSrvr(srvr.result.text) : null;
-  const found = await interpret(target, mntr.result, srvr.result, first, at);
-  const other = await otherServingMember(target, found[0]);
-  const lines = other ?? first;
-  const [parts, measured, from] = other === null ? found : fromOtherMember(other);
+  const wasShared = target.address?.isShared === true;
+  const round = await roundOf(target, at, { mntr: mntr.result, srvr: srvr.result });
+  const lines = round.states[0] ?? (isAnswer(round.srvr) ? parseSrvr(round.srvr.text) : null);
+  const [parts, measured, from] = await interpret(target, round.mntr, round.srvr, lines, at);
   const reading = readingOf({ at, probeMs: Math.max(mntr.ms, srvr.ms) + (from?.ms ?? 0) }, parts, measured);
   const wordMs = srvr.result instanceof WordError ? null : (srvr.result.firstByteMs ?? null);
   const { own, startedAt, ms } = from ?? (reading.source === 'mntr' ? mntr : srvr);
@@ -164,37 +131,25 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
     const askAgain = seriesReader(target.member, target.dialer);
     Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
   }
+  // The member that does not serve may be the only one.
+  if (isShared(reading) && !wasShared && (reading.role === 'looking' || reading.role === 'readOnly'))
+    return probeMember(target);
   // The console's sessions may be on any of the members, so its share is not subtracted.
-  if (isShared(reading)) {
-    const stalledSince = target.sharedStall?.add(at, lines ?? reading) ?? null;
-    return Object.assign(reading, unattributable, { stalledSince });
-  }
+  if (isShared(reading))
+    return target.shared?.complete(reading, round.states, target.address!.isSpread) ?? reading;
   return own === undefined ? reading : Object.assign(reading, target.own!.correct(reading, own));
 }
 
-/** Enough for a round-robin over five members, of which two have failed, while other clients take turns too. */
-const otherMemberTries = 6;
-
-/** One member that fails behind a load balancer says nothing about the others, so they are asked. */
-async function otherServingMember(target: ProbeTarget, parts: ReadingParts): Promise<SrvrAnswer | null> {
-  const { address, member, dialer } = target;
-  if (address?.isShared !== true || !['down', 'looking', 'unknown'].includes(parts.role)) return null;
-  const [ask, startedAt] = [seriesReader(member, dialer), performance.now()];
-  for (
-    let tries = 0;
-    tries < otherMemberTries && performance.now() - startedAt < probeTimeoutMs;
-    tries += 1
-  ) {
-    const answer = await ask();
-    if (answer !== null) return answer;
-  }
-  return null;
+async function roundOf(
+  { address, shared, member, dialer }: ProbeTarget,
+  at: number,
+  { mntr, srvr }: Omit<SharedRound, 'states'>,
+): Promise<SharedRound> {
+  if (address?.isShared !== true || shared === undefined)
+    return { mntr, srvr, states: isAnswer(srvr) ? [parseSrvr(srvr.text)] : [] };
+  const askNext = (word: ProbeWord) => askWord(member, inTurn(dialer), word, seriesTimeoutMs);
+  return shared.askOthers(at, { mntr, srvr }, askNext, address.isSpread);
 }
-
-const fromOtherMember = (srvr: SrvrAnswer): Interpreted => [
-  { up: true, role: roleOf(srvr.mode), zxid: srvr.zxid, source: 'srvr', fault: null, blindSpots: [] },
-  fromSrvr(srvr),
-];
 
 async function interpret(
   target: ProbeTarget,
@@ -210,6 +165,12 @@ async function interpret(
     const zxid = srvrLines?.zxid ?? null;
     return [{ zxid, up: true, role, source: 'mntr', fault: null, blindSpots: [] }, fromMonitor(values)];
   }
+  // The two words may have reached different members, and the one that failed says nothing about the other.
+  if (target.address?.isShared === true && srvrLines !== null && !isRefusal(mntr))
+    return [
+      { up: true, role: roleOf(srvrLines.mode), source: 'srvr', fault: null, blindSpots: [] },
+      fromSrvr(srvrLines),
+    ];
   const doubt = [mntr, srvr].find((one): one is WordError => one instanceof WordError && one.isInconclusive);
   if (doubt !== undefined) return [inconclusive(target, doubt)];
   if (isNotServing(mntr) || isNotServing(srvr)) return [notServing(target)];
@@ -228,10 +189,6 @@ function inconclusive({ member }: ProbeTarget, error: WordError): ReadingParts {
     inconclusive: error.isExhaustion ? 'exhausted' : 'late',
     blindSpots: [],
   };
-}
-
-function isNotServing(result: WordResult): boolean {
-  return !(result instanceof WordError) && result.kind === 'notServing';
 }
 
 /** A blind spot that no configuration line fixes. */

@@ -35,7 +35,7 @@ import { probeMember, type ProbeTarget } from './probe-member';
 import { reportedConfigs } from './read-config';
 import { isShared, type ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
-import { SharedStall } from './shared-stall';
+import { lacksFollowers, SharedProbe } from './shared-probe';
 import { adminTarget } from './admin-server';
 
 /**
@@ -146,8 +146,10 @@ export class Prober {
 
   /** Keeps probing quickly, for a limited time, while the ensemble is unsettled. */
   private followUp(reading: ProbeReading, happened: boolean): void {
-    const looking = this.list().some((row) => row.reading?.role === 'looking');
-    if (!happened && !looking) {
+    const isUnsettled = this.list().some(
+      (row) => row.reading !== null && (row.reading.role === 'looking' || lacksFollowers(row.reading)),
+    );
+    if (!happened && !isUnsettled) {
       this.unsettledSince = null;
       return;
     }
@@ -271,8 +273,8 @@ function makeProber(settings: ClusterSettings): Prober {
   // A list of several addresses rarely has a load balancer, so a large fleet waits for a sign of one.
   const checksFirst = settings.members.length === 1 || !isLargeFleet();
   const addresses = new Map(settings.members.map((member) => [member, new AddressMonitor(checksFirst)]));
-  const stalls = new Map(
-    settings.members.map((one) => [one, new SharedStall(() => session.causeTransactions())]),
+  const sharedProbes = new Map(
+    settings.members.map((one) => [one, new SharedProbe(() => session.causeTransactions())]),
   );
   const target = (member: Member): ProbeTarget => {
     const view = session.view();
@@ -290,7 +292,7 @@ function makeProber(settings: ClusterSettings): Prober {
       lastMs,
       own: shares.get(member)!,
       address: addresses.get(member)!,
-      sharedStall: stalls.get(member)!,
+      shared: sharedProbes.get(member)!,
       ...adminTarget(settings, member),
     };
   };

@@ -16,6 +16,7 @@ import {
 } from './observations';
 import type { Conclusion, Standing } from './quorum-conclusion';
 import { servesWrites, whileServing } from './quorum-serving';
+import { behindSharedAddress } from './quorum-shared';
 import { noLists, type ServerLists, serverListsOf, withinLists } from './server-lists';
 import {
   formQuorum,
@@ -204,7 +205,8 @@ export function availabilityOf(
   const isEnsemble = voters.reported !== null || voters.members.some(({ served }) => served !== null);
   if (sources.length === 1 && (!isEnsemble || servingRole(first!) === 'standalone')) return alone(first!);
   const isServing = voters.members.some(servesWrites);
-  const byLeader = isServing ? whileServing(voters) : withoutLeader(voters);
+  const conclude = voters.isShared ? behindSharedAddress : whileServing;
+  const byLeader = isServing ? conclude(voters) : withoutLeader(voters);
   const lists = isServing ? serverListsOf(voters, byLeader) : noLists;
   const found = withinLists(byLeader, lists, voters);
   const former = formerMembersOf(voters);

@@ -69,6 +69,37 @@ interface OwnPart {
   readonly ownRequests: number | null;
 }
 
+/** The leader's count of its voting followers that are in sync. */
+export interface LeaderCount {
+  readonly at: number;
+  readonly followers: number;
+  /** The highest count in this epoch. */
+  readonly highest: number;
+  /** Since when the count has not risen, or else when it fell from `highest`. */
+  readonly since: number;
+}
+
+/** What the answers at a shared address show about the ensemble. */
+export interface SharedFacts {
+  /** Successive connections reach different members. Otherwise the address may only have moved to another one. */
+  readonly isSpread: boolean;
+  /** The last answer in each role. */
+  readonly answers: readonly {
+    readonly role: MemberRole;
+    readonly at: number;
+    readonly version: string | null;
+  }[];
+  readonly count: LeaderCount | null;
+  /** The longest queue among the members that answered this probe. */
+  readonly outstanding: number | null;
+  /** Since when the members have completed no write, although requests wait. */
+  readonly stalledSince: number | null;
+  /** The same, before it is certain. */
+  readonly waitingSince: number | null;
+  /** Requests may have begun to wait, so the next reading should come soon. */
+  readonly isQueueing: boolean;
+}
+
 export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnPart {
   readonly at: number;
   readonly up: boolean;
@@ -85,8 +116,8 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   readonly sharedAt?: number | null;
   /** The last recent reading that may be another process's than the one before. Counters do not continue across it. */
   readonly switchedAt?: number | null;
-  /** Only for a shared address: since when its members have completed no write, although requests wait. */
-  readonly stalledSince?: number | null;
+  /** Only for a shared address. Its `zxid` is the highest of its members. */
+  readonly shared?: SharedFacts | null;
   /** Set if the console caused the failure, or may have. Such a reading says nothing about the member. */
   readonly inconclusive?: 'late' | 'exhausted';
   readonly fault: string | null;
@@ -157,7 +188,7 @@ export const unread: ProbeReading = {
   ownWatches: 0,
   sharedAt: null,
   switchedAt: null,
-  stalledSince: null,
+  shared: null,
   blindSpots: [],
   ...faultFields({ code: 'firstReading' }),
 };

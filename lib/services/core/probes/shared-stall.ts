@@ -1,5 +1,6 @@
 import type { SrvrAnswer } from '../command-output/state';
 import { stallMs } from './harm/stall-signs';
+import type { SharedFacts } from './reading';
 
 /**
  * Finds a stall behind an address that leads to several members. Their queues cannot be compared, but they have one zxid.
@@ -9,6 +10,13 @@ import { stallMs } from './harm/stall-signs';
 /** Some of the members may have no clients, and so no queue. */
 const waitingKeptMs = 60_000;
 const attemptEveryMs = 30_000;
+/** A session usually opens within this time. */
+const opensMs = 2_000;
+/** The member with the queue answers by chance, so the console looks for it again for this long. */
+const soughtMs = 6_000;
+
+type Signs = Pick<SharedFacts, 'stalledSince' | 'waitingSince' | 'isQueueing'>;
+const noSigns: Signs = { stalledSince: null, waitingSince: null, isQueueing: false };
 
 export class SharedStall {
   private highest = -1n;
@@ -20,22 +28,30 @@ export class SharedStall {
   /** `opensSession` resolves with whether it succeeded. */
   constructor(private readonly opensSession: () => Promise<boolean>) {}
 
-  /** Takes each answer in order. Returns since when writes are known to be stalled, or null. */
-  add(at: number, { zxid, outstanding }: Pick<SrvrAnswer, 'zxid' | 'outstanding'>): number | null {
+  /** Takes each answer in order. */
+  add(at: number, { zxid, outstanding }: Pick<SrvrAnswer, 'zxid' | 'outstanding'>): Signs {
     const hasAdvanced = zxid !== null && BigInt(zxid) > this.highest;
     if (hasAdvanced) this.highest = BigInt(zxid);
     if (hasAdvanced || at - (this.waiting?.lastAt ?? at) > waitingKeptMs) this.waiting = null;
     if (outstanding) (this.waiting ??= { since: at, lastAt: at, triedAt: null, looks: 0 }).lastAt = at;
     const { waiting } = this;
-    if (waiting === null || waiting.since === waiting.lastAt) return null;
+    if (waiting === null || hasAdvanced) return noSigns;
+    const mayTry = !this.isTrying && Math.abs(at - this.attemptedAt) >= attemptEveryMs;
+    if (waiting.since === waiting.lastAt)
+      return { ...noSigns, isQueueing: mayTry && at - waiting.since <= soughtMs };
     // The console may have been paused, so the first answer after an attempt does not decide.
     if (waiting.triedAt !== null) waiting.looks += 1;
-    if (!this.isTrying && Math.abs(at - this.attemptedAt) >= attemptEveryMs) {
+    if (mayTry) {
       waiting.triedAt ??= at;
       this.attemptedAt = at;
       void this.attempt();
     }
-    return waiting.looks > 1 && at - waiting.triedAt! >= stallMs ? waiting.since : null;
+    const triedMs = at - (waiting.triedAt ?? Infinity);
+    return {
+      stalledSince: waiting.looks > 1 && triedMs >= stallMs ? waiting.since : null,
+      waitingSince: triedMs >= opensMs ? waiting.since : null,
+      isQueueing: triedMs >= 0 && triedMs <= stallMs + opensMs,
+    };
   }
 
   private async attempt(): Promise<void> {

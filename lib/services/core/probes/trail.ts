@@ -1,4 +1,5 @@
 import { isShared, type ProbeReading } from './reading';
+import { ensembleReading } from './shared-facts';
 
 const keptMs = 900_000;
 /** Members are probed more often while a page is open. Readings closer together than this are thinned out. */
@@ -7,9 +8,13 @@ const apartMs = 4_000;
 export class Trail {
   private readings: ProbeReading[] = [];
 
-  add(reading: ProbeReading): void {
-    // Readings of different members must not be compared.
-    if (isShared(reading) || isShared(this.readings.at(-1) ?? reading)) this.readings = [];
+  add(read: ProbeReading): void {
+    // The figures of different members must not be compared.
+    const reading = isShared(read) ? ensembleReading(read) : read;
+    const wasShared = isShared(this.readings.at(-1) ?? read);
+    if (isShared(read) && !wasShared)
+      this.readings = this.readings.map((one) => ensembleReading({ ...one, sharedAt: read.sharedAt }));
+    else if (wasShared && !isShared(read)) this.readings = [];
     // The clock was set back, and the rules rely on the order of time.
     if (reading.at < (this.readings.at(-1)?.at ?? 0) - apartMs) this.readings = [];
     const before = this.readings.at(-2);

@@ -29,6 +29,8 @@ export interface Voters {
   readonly members: readonly ObservedMember[];
   /** Null if it is unreadable, or if the leader reports another number of voters. */
   readonly config: EnsembleConfig | null;
+  /** Each address leads to several members. */
+  readonly isShared: boolean;
   /** The members that report to be the leader, newest epoch first. */
   readonly leaders: readonly ObservedMember[];
   /** The leader's count of its followers. */
@@ -127,6 +129,15 @@ function syncedOf(leader: ObservedMember | undefined): Observation<'syncedFollow
   });
 }
 
+/** Returns the newest count of a leader behind these addresses. */
+function sharedSynced(members: readonly ObservedMember[]): Observation<'syncedFollowers'> | null {
+  const counts = members.flatMap(({ name, row }) => {
+    const count = row.reading?.shared?.count;
+    return count ? [observed('syncedFollowers', name, 'mntr', count.at, { count: count.followers })] : [];
+  });
+  return counts.sort((left, right) => right.at - left.at)[0] ?? null;
+}
+
 /** The leader's view decides, because a member's own zoo.cfg may differ from it. */
 function configOf(sources: readonly MemberSources[], znode: EnsembleConfig | null): EnsembleConfig | null {
   const leader = sources.find(({ row }) => row.reading?.role === 'leader');
@@ -175,9 +186,10 @@ export function votersOf(
   const staleBefore = other.staleBefore && Math.max(other.staleBefore, newest - comparableMs);
   const members = sources.map((one) => observeMember(one, config, { ...other, staleBefore }));
   const direct = directMembers(members);
-  const leaders = distinctProcesses(direct.filter((one) => servingRole(one) === 'leader'));
+  const isShared = members.every(({ row }) => row.sharedAt !== null);
+  const leaders = isShared ? [] : distinctProcesses(direct.filter((one) => servingRole(one) === 'leader'));
   leaders.sort((left, right) => (epochOf(left) < epochOf(right) ? 1 : -1));
-  const synced = syncedOf(leaders[0]);
+  const synced = isShared ? sharedSynced(members) : syncedOf(leaders[0]);
   const readAt = Math.max(0, ...members.map(({ contact }) => contact.at));
   const reported =
     config === null
@@ -185,7 +197,7 @@ export function votersOf(
       : observed('voters', null, config === znode ? 'config' : 'conf', readAt, {
           count: participantIds(config).length,
         });
-  const parts = direct.map((one) => partOf(one, config));
+  const parts = direct.map((one) => (isShared ? 'voter' : partOf(one, config)));
   const listed = direct.filter(
     (one, index) =>
       parts[index] === 'voter' ||
@@ -193,6 +205,6 @@ export function votersOf(
   );
   const count = reported?.values.count ?? Math.max(votesOf(listed), (synced?.values.count ?? 0) + 1);
   const observers = direct.filter((_, index) => parts[index] === 'observer');
-  const voters = { members, config, leaders, synced, reported, count, listed, observers };
-  return { ...voters, isPartial: reported === null && omitsVoters(voters) };
+  const voters = { members, config, isShared, leaders, synced, reported, count, listed, observers };
+  return { ...voters, isPartial: reported === null && (isShared || omitsVoters(voters)) };
 }

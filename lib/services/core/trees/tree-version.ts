@@ -66,7 +66,9 @@ export function recentRows(cluster: ClusterSettings): MemberRow[] {
 }
 
 function positionOf(rows: readonly MemberRow[]): TreePosition | null {
-  const zxids = rows.flatMap(({ reading }) => parseZxid(reading?.zxid ?? '') ?? []);
+  // Behind a shared address, the session's member may not have reached the highest zxid.
+  const direct = rows.filter(({ sharedAt }) => sharedAt === null);
+  const zxids = direct.flatMap(({ reading }) => parseZxid(reading?.zxid ?? '') ?? []);
   if (zxids.length === 0 || zxids.length < rows.length) return null;
   zxids.sort((left, right) => (left < right ? -1 : 1));
   const source = rows.map(({ name, since, starts }) => `${name} ${since} ${starts.at(-1)}`).join();

@@ -111,7 +111,8 @@ function causeOf(
   { rows, isWatching }: ElectionInputs,
   epoch: number,
 ): Elections['cause'] {
-  if (!isWatching && rows.some((row) => hasMissedElections(record, row))) return 'explained';
+  if (!isWatching && rows.some((row) => row.sharedAt === null && hasMissedElections(record, row)))
+    return 'explained';
   if (record.leader === null) return 'unknown';
   // ClickHouse Keeper has no epoch in its zxid, and keeps sessions connected during an election.
   return record.counters[record.leader] !== undefined || (isWatching && epoch > 0)
@@ -120,9 +121,9 @@ function causeOf(
 }
 
 function withEpoch(record: ElectionRecord, inputs: ElectionInputs): ElectionRecord {
-  const serving = inputs.rows.flatMap(({ name, reading }) =>
+  const serving = inputs.rows.flatMap(({ name, reading, sharedAt }) =>
     reading?.zxid && servesInEnsemble(reading)
-      ? [{ name, role: reading.role, zxid: reading.zxid, at: reading.at }]
+      ? [{ name, role: sharedAt === null ? reading.role : 'unknown', zxid: reading.zxid, at: reading.at }]
       : [],
   );
   if (serving.length === 0) return record;
@@ -142,9 +143,10 @@ function withEpoch(record: ElectionRecord, inputs: ElectionInputs): ElectionReco
 }
 
 /** Takes the last reading of every member. */
-export function advanceElections(record: ElectionRecord, all: ElectionInputs): ElectionRecord {
-  const inputs = { ...all, rows: all.rows.filter(({ sharedAt }) => sharedAt === null) };
-  const { rows, now, configVersion } = inputs;
+export function advanceElections(record: ElectionRecord, inputs: ElectionInputs): ElectionRecord {
+  const { now, configVersion } = inputs;
+  // A shared address shows the epoch, but not who has stopped or started.
+  const rows = inputs.rows.filter(({ sharedAt }) => sharedAt === null);
   const next = withEpoch(record, inputs);
   const counters = rows.flatMap(({ name, reading }) => {
     const { elections: count = null, answerBytes = null } = reading ?? {};

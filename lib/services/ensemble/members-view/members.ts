@@ -53,9 +53,10 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
   const sessions = clusterSessions(cluster).current();
   const agreement = agreementMonitor(cluster).look(clock.now());
   // The digests from an address that leads to several members belong to none of them.
-  const shared = clusterProber(cluster)
-    .list()
-    .filter(({ sharedAt }) => sharedAt !== null);
+  const isShared = (member: string): boolean =>
+    clusterProber(cluster)
+      .list()
+      .some(({ name, sharedAt }) => name === member && sharedAt !== null);
   return {
     at: reading.at,
     sources: [...reading.sources],
@@ -66,7 +67,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     agreement,
     digests: compareDigests(
       members
-        .filter(({ name }) => shared.every((row) => row.name !== name))
+        .filter(({ name }) => !isShared(name))
         .map(({ name, digests, isUp, now }) => ({
           member: name,
           log: digests,
@@ -84,7 +85,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
         role: now?.role ?? 'unknown',
         monitor: isUp ? monitor : null,
         before: recent ? (reading.before!.monitors.get(name) ?? null) : null,
-        behindMs: !isUp || (now?.zxid ?? null) === null ? null : (now?.lag?.ms ?? 0),
+        behindMs: !isUp || (now?.zxid ?? null) === null || isShared(name) ? null : (now?.lag?.ms ?? 0),
       })),
       recent ? windowMs : null,
     ),

@@ -34,7 +34,7 @@ const withReasons = (criteria: Criteria): object[] =>
   }));
 
 const aboutVerdict =
-  'A cluster is healthy only if the tone of its "verdict" is "good". The title "unchecked" means that no fault was found, but some criteria have no evidence.';
+  'A cluster works only if the tone of its "verdict" is "good". The titles "unchecked" and "partly" mean that no fault was found, but some criteria or voters could not be verified.';
 
 /** An assistant would otherwise take the figure with the plainest name for the current one. */
 const aboutLatency =

@@ -24,7 +24,7 @@ import { healthOf } from '../diagnosis/diagnosis';
 import { activeJobs } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
 import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-monitor';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
-import { roleOf } from '@/lib/services/core/probes/member-row';
+import { blindSpotsOf, roleOf } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
@@ -71,6 +71,7 @@ function clusterHealth(
     members: listed,
     up,
     isUpLowerBound: isLowerBound,
+    isShared: rows.every(({ sharedAt }) => sharedAt !== null),
     // A proxy accepts connections and closes them when its member is gone.
     down: members
       .filter(({ row, contact }) => row.reading?.up === false || contact.kind === 'closes')
@@ -88,8 +89,7 @@ function clusterHealth(
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
     verdict: verdictView({
       members: rows.map((row, index) => {
-        const { up: answers, blindSpots } = readings[index]!;
-        return { name: row.name, role: roleOf(row), up: answers, blindSpots };
+        return { name: row.name, role: roleOf(row), up: readings[index]!.up, blindSpots: blindSpotsOf(row) };
       }),
       notes: findings.filter(({ tone }) => tone === 'note').map(withoutReasoning),
       quorum,

@@ -47,7 +47,10 @@ class RecoveryMonitor {
   /** Takes in the latest readings. */
   update(now: number): void {
     const rows = clusterProber(this.cluster).list();
-    const read = rows.flatMap(({ name, reading }) => (reading === null ? [] : [{ name, reading }]));
+    // The zxid of a shared address says nothing about the data of any one member.
+    const read = rows.flatMap(({ name, reading, sharedAt }) =>
+      reading === null ? [] : [{ name, reading: sharedAt === null ? reading : { ...reading, zxid: null } }],
+    );
     if (read.length < rows.length) return;
     this.continuity = advanceContinuity(this.continuity, read);
     const before = this.record;

@@ -74,6 +74,11 @@ export class ClientSigns {
     return this.fall !== null || isRefusing;
   }
 
+  /** Whether some clients are connected. Those that are refused at their login also advance the zxid. */
+  get haveRemained(): boolean {
+    return (this.samples.at(-1)?.clients ?? 0) > 0;
+  }
+
   addReading(before: ProbeReading, after: ProbeReading): void {
     if (isSwitchBetween(before, after) || isShared(after)) return;
     const rise = (name: Exclude<keyof Counts, 'unanswered'> | 'packetsReceived' | 'packetsSent') =>
@@ -96,6 +101,7 @@ export class ClientSigns {
         ? (reading.connections ?? [])
         : [];
     });
+    if (serving.some(({ row }) => row.sharedAt !== null)) this.forgetClients();
     if (counts.length < serving.length) return false;
     const clients = counts.reduce((sum, count) => sum + count, 0);
     const sample = { from: Math.min(from, at), to: at, clients, ...this.counts };
@@ -108,6 +114,12 @@ export class ClientSigns {
       this.addWave('expired', 'expiredSessions', own),
     ];
     return waves.includes(true);
+  }
+
+  /** At a shared address, no later count could end a fall. */
+  private forgetClients(): void {
+    if (this.fall !== null) this.log.close('vanished', null);
+    [this.samples, this.fall, this.residentSince] = [[], null, null];
   }
 
   private addWave(kind: 'reconnects' | 'expired', name: keyof Counts, own: number): boolean {

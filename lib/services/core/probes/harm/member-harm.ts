@@ -50,6 +50,7 @@ export class MemberHarm {
   needsReading(hasProbe: boolean): boolean {
     const { stall, last, signs } = this;
     if (last === null || stall?.isConfirmed === true) return false;
+    if (last.shared?.isQueueing === true) return true;
     if (stall === null || last.at - stall.since > 2 * stallMs)
       return hasProbe ? this.isProbeWaiting && stall === null : signs.isQueueing;
     // A single write that is applied between two readings is usual.

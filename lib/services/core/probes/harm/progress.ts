@@ -10,7 +10,9 @@ const roundMs = 3_000;
 
 function quorumWhileStalled({ quorum, members }: Availability, stalled: readonly JudgedMember[]): QuorumView {
   // Without a queue on the member, only the probe's connection may be broken.
-  const queued = stalled.filter(({ row }) => row.reading!.outstanding && row.reading!.zxid !== null);
+  const queued = stalled.filter(
+    ({ row }) => row.reading!.outstanding && row.reading!.zxid !== null && row.sharedAt === null,
+  );
   const leads = (one: JudgedMember) => servingRole(one) === 'leader';
   const followers = members.filter((one) => servingRole(one) === 'follower');
   const isEverywhere =
@@ -43,21 +45,24 @@ export function withProgress(found: Availability, record: HarmRecord): Availabil
       (one) =>
         stalls.get(one.name)?.isConfirmed &&
         stalls.get(one.name)!.of === of &&
-        servingRole(one) !== 'observer',
+        (servingRole(one) !== 'observer' || one.row.sharedAt !== null),
     );
   const stalled = confirmed('requests');
   const synced = Math.max(0, ...serving.map(({ name }) => record.syncedAt(name)));
+  const answeredAt = Math.max(0, ...serving.map(({ name }) => record.answeredAt(name)));
   const since = Math.max(...stalled.map(({ name }) => stalls.get(name)!.since)) + roundMs;
   const others = serving.filter((one) => !stalled.includes(one));
+  // The probe may wait on one of the members behind a shared address, while the others commit.
+  const witnesses = serving.filter((one) => others.includes(one) || one.row.sharedAt !== null);
   const isStalled =
     stalled.length > 0 &&
-    zxidAdvance(others, since) === null &&
+    zxidAdvance(witnesses, since) === null &&
     !others.some(({ name }) => record.syncedAt(name) > since);
   return {
     ...found,
     quorum: isStalled
       ? quorumWhileStalled(found, stalled)
       : quorumWithout(found.quorum, confirmed('disk').length),
-    progress: { stalls, isStalled, syncedAt: synced },
+    progress: { stalls, isStalled, syncedAt: synced, answeredAt },
   };
 }

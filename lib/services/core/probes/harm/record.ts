@@ -7,8 +7,8 @@ import type { ProbeReading } from '../reading';
 import { ClientSigns } from './client-signs';
 import { episode, type Episode, EpisodeLog } from './episodes';
 import { MemberHarm } from './member-harm';
-import { isWorking, serviceStateOf, sharedStall } from './service-state';
-import { type Stall, syncedAt } from './stall-signs';
+import { hasWritten, isWorking, serviceStateOf, sharedStall } from './service-state';
+import { answeredAt, type Stall, syncedAt } from './stall-signs';
 import { type Finding, Timeline } from './timeline';
 import { storedUptime, Uptime } from './uptime';
 
@@ -27,6 +27,8 @@ export type StoredHarm = z.infer<typeof storedHarm>;
 export interface Harm {
   readonly episodes: readonly Episode[];
   readonly observed: readonly Span[];
+  /** The members that the console reads have lost all their clients. */
+  readonly isDeserted?: boolean;
 }
 
 /** Stalls that are further apart are separate events. After each sign, the console looks closely for this long. */
@@ -70,6 +72,10 @@ export class HarmRecord implements Harm {
     return this.uptime.observed;
   }
 
+  get isDeserted(): boolean {
+    return this.clients.areInDoubt && !this.clients.haveRemained;
+  }
+
   /** False until this process has added something to the stored record. */
   get isConcluded(): boolean {
     return this.timeline.last !== null;
@@ -111,7 +117,9 @@ export class HarmRecord implements Harm {
       clients.ownReturnUntil = at + ownReturnMs;
     if (state === 'silent') for (const member of this.members.values()) member.forgetLateAnswers();
     if (state === 'up' && clients.add(at, found, this.readings)) this.waveAt = at;
-    const hasWorked = state === 'up' && !clients.areInDoubt && isWorking(found, hasOwnSession);
+    const hasWorked =
+      state === 'up' &&
+      (clients.areInDoubt ? clients.haveRemained && hasWritten(found) : isWorking(found, hasOwnSession));
     const finding: Finding = state !== 'up' ? state : hasWorked ? 'worked' : 'serves';
     timeline.add(at, finding, found, gapMaxMs);
     const isStated = (stall: Episode) => this.members.get(stall.member!)?.hasStated(stall) === true;
@@ -140,6 +148,11 @@ export class HarmRecord implements Harm {
   syncedAt(name: string): number {
     const reading = this.readings.get(name);
     return reading === undefined ? 0 : syncedAt(reading, this.resultsOf(name));
+  }
+
+  /** When the member's latency probe last completed a sync, or 0. */
+  answeredAt(name: string): number {
+    return answeredAt(this.resultsOf(name));
   }
 
   /** Whether clients have suffered so recently that it may happen again. */

@@ -1,5 +1,5 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
-import { hasJustLooked, hasNoLeader, isRefused, servingRole } from '../observations';
+import { isLooking, isRefused, isSpread, servingRole } from '../observations';
 import type { Availability, JudgedMember } from '../quorum';
 import { type Episode, lengthOf, overlap, stallMinMs } from './episodes';
 
@@ -12,7 +12,7 @@ export const listedMembers = ({ members }: Availability): JudgedMember[] =>
   members.filter(({ isRemoved }) => !isRemoved);
 
 export const listedVoters = (found: Availability): JudgedMember[] =>
-  listedMembers(found).filter(({ row }) => row.lastRole !== 'observer');
+  listedMembers(found).filter(({ row }) => row.lastRole !== 'observer' || row.sharedAt !== null);
 
 /** An address that has been part of an ensemble has at least two peers, unless the members say otherwise. */
 function voterCount(found: Availability): number {
@@ -31,16 +31,18 @@ export const blockingCount = (found: Availability): number => Math.ceil(voterCou
 export const listsAllMembers = (found: Availability): boolean =>
   listedVoters(found).length >= voterCount(found) && found.quorum.unlisted.length === 0;
 
-const isLooking = (one: JudgedMember): boolean =>
-  hasNoLeader(one) || (one.contact.kind === 'closes' && hasJustLooked(one));
-
 /** A timeout says nothing, because the console's own network may fail. */
 export const isAbsent = (one: JudgedMember): boolean =>
   one.presence !== 'serving' && (one.presence === 'down' || isLooking(one) || isRefused(one));
 
-/** A single follower, or an unknown member behind a load balancer, does not show what the others do. */
+/**
+ * A single follower does not show what the others do. Behind a shared address, the console's own request may wait on any
+ * member, so the members must have stated that requests wait.
+ */
 export function seesAllWrites({ members }: Availability): boolean {
-  const witnesses = members.filter((one) => servingRole(one) !== null && one.row.reading!.zxid !== null);
+  const serving = members.filter((one) => servingRole(one) !== null && one.row.reading!.zxid !== null);
+  if (serving.some((one) => isSpread(one) && one.row.reading!.shared!.stalledSince !== null)) return true;
+  const witnesses = serving.filter(({ row }) => row.sharedAt === null);
   return witnesses.length > 1 || witnesses.some((one) => servingRole(one) !== 'follower');
 }
 
@@ -50,6 +52,8 @@ export function serviceStateOf(found: Availability): ServiceState {
   if (progress?.isStalled === true) return seesAllWrites(found) ? 'stall' : null;
   if (quorum.writes === 'no') return quorum.mode === 'standalone' ? 'noAnswer' : 'noLeader';
   if (quorum.writes === 'yes' || members.some((one) => servingRole(one) !== null)) return 'up';
+  // Such a reading has asked many times, and no member that answered had a leader.
+  if (members.some((one) => isSpread(one) && isLooking(one))) return 'noLeader';
   // Ports that refuse the console may be a firewall, unless a member that answers has no leader.
   const out = listedVoters(found).filter(isAbsent);
   return out.length >= blockingCount(found) && out.some(isLooking) ? 'noLeader' : 'silent';
@@ -63,8 +67,13 @@ const recentReadings = ({ readings, contact }: JudgedMember) =>
 
 function hasCommitted(one: JudgedMember): boolean {
   const [before, last] = one.readings.slice(-2);
-  return last !== undefined && before!.role === last.role && (before!.zxid ?? last.zxid) !== last.zxid;
+  if (last === undefined || (before!.role !== last.role && one.row.sharedAt === null)) return false;
+  return (before!.zxid ?? last.zxid) !== last.zxid;
 }
+
+/** Whether the zxid has advanced since the reading before. */
+export const hasWritten = ({ members }: Availability): boolean =>
+  members.some((one) => servingRole(one) !== null && hasCommitted(one));
 
 /** A queue that was empty or has halved is being served. */
 function drains(one: JudgedMember): boolean {
@@ -72,8 +81,13 @@ function drains(one: JudgedMember): boolean {
   return counts.some((count, index) => count === 0 || count * 2 <= (counts[index - 1] ?? 0));
 }
 
+/** Otherwise, requests may be waiting on a member that the console does not read. */
+const seesAllQueues = (found: Availability): boolean =>
+  listsAllMembers(found) || found.members.some(isSpread);
+
 /** Returns the evidence that requests complete, or why there is none. The verdict and the timeline share it. */
-export function progressEvidence({ members, progress }: Availability): CriterionReason {
+export function progressEvidence(found: Availability): CriterionReason {
+  const { members, progress } = found;
   const serving = members.filter((one) => servingRole(one) !== null && !one.isRemoved);
   const suspected = [...(progress?.stalls.values() ?? [])];
   if (suspected.some(({ of }) => of === 'requests')) return 'requestsWait';
@@ -82,16 +96,18 @@ export function progressEvidence({ members, progress }: Availability): Criterion
   if ((progress?.syncedAt ?? 0) >= readFrom) return 'probeCompletes';
   const counted = serving.filter(({ row }) => row.reading!.outstanding !== null);
   if (counted.length === 0) return 'queueUnread';
-  return counted.every(drains) ? 'nothingWaits' : 'requestsWait';
+  if (!counted.every(drains)) return 'requestsWait';
+  return seesAllQueues(found) || (progress?.answeredAt ?? 0) >= readFrom
+    ? 'nothingWaits'
+    : 'otherQueuesUnread';
 }
 
 /** Whether the zxid advances, or a serving quorum completes requests. Each session sends some, if only pings. */
 export function isWorking(found: Availability, hasOwnSession: boolean): boolean {
-  if (found.members.some((one) => servingRole(one) !== null && hasCommitted(one))) return true;
+  if (hasWritten(found)) return true;
   const hasSessions = hasOwnSession || found.members.some(({ row }) => row.reading?.connections);
   const evidence = progressEvidence(found);
-  // Requests may be waiting on a member that the console does not read.
-  const completes = evidence === 'probeCompletes' || (evidence === 'nothingWaits' && listsAllMembers(found));
+  const completes = evidence === 'probeCompletes' || (evidence === 'nothingWaits' && seesAllQueues(found));
   return found.quorum.writes === 'yes' && hasSessions && completes;
 }
 

@@ -1,8 +1,10 @@
 import type { Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
+import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
 import { isNewProcess, isSameEpoch } from '../member-row';
+import { isSpread } from '../observations';
 import type { Availability, JudgedMember } from '../quorum';
-import { closes, type ProbeReading } from '../reading';
+import { closes, isShared, type ProbeReading } from '../reading';
 import { stallMinMs } from './episodes';
 import { blockingCount, listedVoters } from './service-state';
 import { serves } from './stall-signs';
@@ -20,6 +22,8 @@ const paceShareMin = 0.75;
 const justStartedMs = { byUptime: 20_000, byCounters: 2_000 };
 /** The cluster has served without a member that fell silent earlier, as when only its port-forward ended. */
 const togetherMs = 5_000;
+/** The console's own sessions may have ended and begun again. */
+const ownTransactions = 4;
 /** The requests with which a client comes back. */
 const packetsPerClient = 10;
 
@@ -51,7 +55,8 @@ function keptWriting(run: Run, after: ProbeReading, own: number): boolean {
   const expected = atPace(run, committedIn(run), after.at - last.at);
   const hasWaited = after.latencyMax! >= stallMinMs && after.latencyMax! > last.latencyMax!;
   const committed = committedIn({ first: last, last: after }) - own;
-  return !isNewProcess(last, after) && !hasWaited && expected > 0 && committed >= expected * paceShareMin;
+  const isSameTerm = isShared(after) ? isSameEpoch(last, after) : !isNewProcess(last, after);
+  return isSameTerm && !hasWaited && expected > 0 && committed >= expected * paceShareMin;
 }
 
 /** `answers` are the readings since the member's silence, of which the last is the first in which it serves. */
@@ -65,6 +70,17 @@ function hasJustRestarted(run: Run, answers: readonly ProbeReading[], silentAt: 
   if (wasStarting || after.uptimeMs !== null) return wasStarting || after.uptimeMs! <= withinMs;
   const usual = atPace(run, last.packetsReceived! - first.packetsReceived!, withinMs);
   return after.packetsReceived! <= usual + packetsPerClient * (1 + (after.connections ?? 0));
+}
+
+/** Behind a shared address, no member's counters continue, but a new epoch shows when the ensemble began to serve. */
+function hasJustBegun(run: Run, one: JudgedMember, wasStarting: boolean, silentAt: number): boolean {
+  const { at, zxid, uptimeMs } = one.row.reading!;
+  if (zxid === null || epochOf(BigInt(zxid)) <= epochOf(BigInt(run.last.zxid ?? zxid))) return false;
+  if (wasStarting) return true;
+  if (uptimeMs !== null) return uptimeMs <= at - silentAt + justStartedMs.byUptime;
+  const usual = atPace(run, committedIn(run), at - silentAt + justStartedMs.byCounters);
+  // Without writes, an election at any time of the silence would look the same.
+  return usual > 0 && zxidCounter(BigInt(zxid)) <= BigInt(Math.ceil(usual) + ownTransactions);
 }
 
 export class SilentPeriod {
@@ -83,7 +99,8 @@ export class SilentPeriod {
     const voters = listedVoters(found);
     const servedAt = Math.max(...[...this.runs.values()].map((run) => run?.last.at ?? 0));
     let restarted = 0;
-    for (const { name, readings } of voters) {
+    for (const member of voters) {
+      const { name, readings } = member;
       const run = this.runs.get(name) ?? null;
       const index = readings.findLastIndex((one) => !one.up || one.silence !== undefined || closes(one));
       const since = readings.slice(index + 1);
@@ -91,7 +108,13 @@ export class SilentPeriod {
       const silentAt = readings[index]?.at ?? -Infinity;
       if (run === null || answers.length === 0 || silentAt < run.last.at) continue;
       if (keptWriting(run, answers.at(-1)!, 2 * (voters.length + 1))) return 'worked';
-      if (servedAt - run.last.at <= togetherMs && hasJustRestarted(run, answers, silentAt)) restarted += 1;
+      if (isSpread(member) && hasJustBegun(run, member, answers.length > 1, silentAt)) return 'failed';
+      if (
+        member.row.sharedAt === null &&
+        servedAt - run.last.at <= togetherMs &&
+        hasJustRestarted(run, answers, silentAt)
+      )
+        restarted += 1;
     }
     return restarted >= blockingCount(found) ? 'failed' : null;
   }

@@ -1,6 +1,6 @@
 import type { Span } from '@/lib/api/availability';
 import { type Measurement, probeKinds, type ProbeResults } from '../../latency/measurements';
-import type { ProbeReading } from '../reading';
+import { isShared, type ProbeReading } from '../reading';
 
 /**
  * Recognises that a member reports a role, but completes no requests or no writes to its disk. Four-letter words bypass
@@ -25,6 +25,8 @@ export interface Progress {
   readonly isStalled: boolean;
   /** When the latency probe last proved that no write was stuck, or 0. */
   readonly syncedAt: number;
+  /** When it last completed a sync, even on a member that lets it pass waiting writes, or 0. */
+  readonly answeredAt: number;
 }
 
 /** Longer than a slow disk or a usual garbage collection takes, and short enough to report a stall within 30 s. */
@@ -54,12 +56,18 @@ function pilesUp(first: ProbeReading, last: ProbeReading): boolean {
 
 /**
  * Returns when a sync last proved that no write was stuck, or 0. A leader of 3.6 or later, and a standalone server other
- * than Apache's, answer without waiting for the writes of other sessions.
+ * than Apache's, answer without waiting for the writes of other sessions. Behind a balancer, the probe may be on the leader.
  */
-export function syncedAt({ role, product }: ProbeReading, results: ProbeResults): number {
-  if (role === 'leader' || (role === 'standalone' && product !== 'apache')) return 0;
-  return results('sync').findLast(({ atLeast }) => !atLeast)?.from ?? 0;
+export function syncedAt(reading: ProbeReading, results: ProbeResults): number {
+  const { role, product } = reading;
+  const mayPass =
+    role === 'leader' || reading.shared?.isSpread === true || (role === 'standalone' && product !== 'apache');
+  return mayPass ? 0 : answeredAt(results);
 }
+
+/** Returns when the last sync that completed was sent, or 0. */
+export const answeredAt = (results: ProbeResults): number =>
+  results('sync').findLast(({ atLeast }) => !atLeast)?.from ?? 0;
 
 /** Returns the probes that got no reply, and were followed by none that did. */
 function unanswered(results: ProbeResults): Measurement[] {
@@ -132,7 +140,7 @@ export class StallSigns {
   current(results: ProbeResults): Stall | null {
     const { last, disk } = this;
     if (last === null || !serves(last)) return null;
-    if (last.zxid === null) return behindBalancer(last, results);
+    if (last.zxid === null || isShared(last)) return behindBalancer(last, results);
     const requests = last.at < syncedAt(last, results) ? null : this.waitingRequests(results);
     if (requests?.isConfirmed === true) return requests;
     // A write is logged before it is applied, and a reading can fall between the two.
@@ -159,12 +167,16 @@ export class StallSigns {
 }
 
 /** Behind a load balancer no two readings can be compared. The probe is sent again after a reconnect. */
-function behindBalancer({ at, stalledSince = null }: ProbeReading, results: ProbeResults): Stall | null {
+function behindBalancer({ at, shared }: ProbeReading, results: ProbeResults): Stall | null {
+  const { stalledSince = null, waitingSince = null } = shared ?? {};
   if (stalledSince !== null)
     return { of: 'requests', since: stalledSince, isConfirmed: true, waitedMs: null };
   const waiting = unanswered(results);
   const waitedMs = Math.max(0, ...waiting.map(({ ms }) => ms));
-  if (waitedMs < suspectedMs || !waiting.some(({ to }) => at - to <= 2 * stallMs)) return null;
+  if (waitedMs < suspectedMs || !waiting.some(({ to }) => at - to <= 2 * stallMs))
+    return waitingSince === null
+      ? null
+      : { of: 'requests', since: waitingSince, isConfirmed: false, waitedMs: null };
   const since = Math.min(...waiting.map(({ from }) => from));
   return { of: 'requests', since, isConfirmed: waitedMs >= stallMs, waitedMs };
 }

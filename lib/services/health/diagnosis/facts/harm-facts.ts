@@ -12,8 +12,8 @@ import { clusterConnections } from '@/lib/services/ensemble/sessions/session-rea
 
 export function harmOf(cluster: ClusterSettings): Harm {
   harmMonitor(cluster);
-  const { episodes, observed } = harmRecordOf(cluster);
-  return { episodes, observed };
+  const { episodes, observed, isDeserted } = harmRecordOf(cluster);
+  return { episodes, observed, isDeserted };
 }
 
 /** The host with the most connections to a member, from a recent list of them. */

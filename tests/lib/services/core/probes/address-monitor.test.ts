@@ -5,6 +5,7 @@ import { AddressMonitor } from '@/lib/services/core/probes/address-monitor';
 import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
 import { OwnShare } from '@/lib/services/core/probes/own-share';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
+import { SharedProbe } from '@/lib/services/core/probes/shared-probe';
 import { Trail } from '@/lib/services/core/probes/trail';
 import { sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { gridOf, seriesOf } from '@/lib/services/ensemble/metrics/series';
@@ -29,6 +30,7 @@ function observe(seed: number) {
   const share = new OwnShare();
   const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
   const address = new AddressMonitor(true);
+  const shared = new SharedProbe(async () => true);
   const trail = new Trail();
   const seen = {
     row: firstRow('zk:2181', world.now),
@@ -39,7 +41,7 @@ function observe(seed: number) {
     world.now += afterMs;
     await world.keepSession();
     const reading = await probeMember({
-      ...{ member: { host: 'zk', port: 2181 }, dialer: world.dialer, holdsSession: true, address },
+      ...{ member: { host: 'zk', port: 2181 }, dialer: world.dialer, holdsSession: true, address, shared },
       ...{ adminServer: null, metricsProvider: null },
       own: { traffic: world.traffic, correct: (one, counted) => share.without(one, counted, totals) },
     });
@@ -86,25 +88,34 @@ test('a member at rest gets no words besides those of the probe', async () => {
   expect(world.asked - asked).toBe(40);
 });
 
-test.each(['in turn', 'at random'])('nothing is derived from members that answer %s', async (order) => {
-  for (const seed of seeds) {
-    const { random, world, seen, trail, read, rates } = observe(seed);
-    const { members } = world;
-    let turn = 0;
-    world.route = () => (order === 'in turn' ? members[turn++ % members.length]! : random.pick(members));
-    for (let round = 0; round < 6; round += 1) {
-      const { sharedAt, reading } = await read();
-      if (order === 'in turn' || round === 5) expect(sharedAt, `seed ${seed}`).not.toBeNull();
-      if (sharedAt === null) continue;
-      expect(reading).toMatchObject({ zxid: null, ownConnections: null });
-      expect(reading!.connections).toBeGreaterThan(0);
-      expect(trail.list()).toEqual([reading]);
+test.each(['in turn', 'at random'])(
+  'only the ensemble’s facts are kept from members that answer %s',
+  async (order) => {
+    for (const seed of seeds) {
+      const { random, world, seen, trail, read, rates } = observe(seed);
+      const { members } = world;
+      let turn = 0;
+      world.route = () => (order === 'in turn' ? members[turn++ % members.length]! : random.pick(members));
+      for (let round = 0; round < 6; round += 1) {
+        const { sharedAt, reading } = await read();
+        if (order === 'in turn' || round === 5) expect(sharedAt, `seed ${seed}`).not.toBeNull();
+        if (sharedAt === null) continue;
+        expect(reading).toMatchObject({ zxid: expect.any(String), ownConnections: null });
+        expect(reading!.connections).toBeGreaterThan(0);
+        for (const kept of trail.list())
+          expect(kept).toMatchObject({
+            connections: null,
+            packetsReceived: null,
+            uptimeMs: null,
+            latencyMax: null,
+          });
+      }
+      expect([seen.events, seen.row.starts], `seed ${seed}`).toEqual([[], []]);
+      // The members have no clients.
+      expect(Math.max(0, ...rates().map(Number)), `seed ${seed}`).toBeLessThan(2);
     }
-    expect([seen.events, seen.row.starts], `seed ${seed}`).toEqual([[], []]);
-    // The members have no clients.
-    expect(Math.max(0, ...rates().map(Number)), `seed ${seed}`).toBeLessThan(2);
-  }
-});
+  },
+);
 
 test('a load balancer serves while one of its members is in an election', async () => {
   for (const seed of seeds) {

@@ -16,7 +16,7 @@ async function reported(
     const { zxid, outstanding } = answerAt(seconds);
     // The third member has no clients.
     const answer = { zxid: `0x${zxid.toString(16)}`, outstanding: seconds % 15 === 10 ? 0 : outstanding };
-    if (stall.add(seconds * 1_000, answer) !== null) found.seconds.push(seconds);
+    if (stall.add(seconds * 1_000, answer).stalledSince !== null) found.seconds.push(seconds);
     await Promise.resolve();
   }
   return found;

@@ -9,7 +9,7 @@ import { storedSample, storedText } from '@/lib/services/ensemble/metrics/stored
 import { WriteRate } from '@/lib/services/ensemble/metrics/write-rate';
 
 const everyMs = 10_000;
-/** A double cannot tell neighbouring zxids of this epoch apart. */
+/** A double cannot distinguish neighbouring zxids of this epoch. */
 const wide = 0x7fff_0000;
 
 const readingAt = (at: number, epoch: number, counter: number): ProbeReading => ({

@@ -110,11 +110,9 @@ test('refusals are a doubt at first, then a problem, and end with the last one',
   expect(after(60, 60, 60, 0, 0)).toEqual({ problems: [], because: 'sessionOpened' });
 });
 
-test('a member that counts no rejected connections leaves admission unchecked once a host may be at its limit', () => {
-  const because = (more: Partial<ProbeReading>) => judged({}, [reading(now, more)]).because;
-  expect(because({ connections: 59 })).toBe('sessionOpened');
-  expect(because({ connections: 60 })).toBe('limitUnseen');
-  expect(because({ connections: 60, rejectedConnections: 0 })).toBe('sessionOpened');
+test('a number of clients is no sign of a refusal, even on a member that counts no rejected connections', () => {
+  for (const connections of [59, 60, 5_000])
+    expect(judged({}, [reading(now, { connections })]).because).toBe('sessionOpened');
 });
 
 test('the console’s own refused session is not reported as that of a client', () => {

@@ -1,7 +1,7 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
-import { hostLimitOf } from '@/lib/services/core/probes/harm/client-signs';
 import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
+import { listsAllMembers } from '@/lib/services/core/probes/harm/service-state';
 import { growthOf, recurringCondition } from '@/lib/services/core/probes/intervals';
 import { observed } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
@@ -201,12 +201,6 @@ export const admissionProblems: ProblemDetector<Kind> = (facts) => {
   ];
 };
 
-/** Whether one host may have all the connections that it is allowed, on a member that does not count the next ones. */
-function mayRefuseUnseen(one: JudgedMember): boolean {
-  const [limit, { reading }] = [hostLimitOf(one), one.row];
-  return limit > 0 && reading!.rejectedConnections === null && (reading!.connections ?? 0) >= limit;
-}
-
 /** The console's own session is evidence, but not against a sign that others are refused. */
 export function admissionOf(facts: Facts): CriterionReason {
   const { ownSessions, logs, failedLogin, availability } = facts;
@@ -229,7 +223,8 @@ export function admissionOf(facts: Facts): CriterionReason {
   if (serving.some(isRefusing) || spread >= spreadMin.all) return 'someRefused';
   if (availability.members.some(({ presence, quietSince }) => presence === 'serving' && quietSince !== null))
     return 'memberUnreached';
-  if (serving.some(mayRefuseUnseen)) return 'limitUnseen';
+  // They may have moved to other members, so this is no problem.
+  if (facts.harm.isDeserted === true && !listsAllMembers(availability)) return 'connectionsFell';
   if (main.state === 'connected' || probes.some(({ isOpen }) => isOpen)) return 'sessionOpened';
   return serving.some(({ row }) => (row.reading?.connections ?? 0) > 0)
     ? 'clientsConnected'

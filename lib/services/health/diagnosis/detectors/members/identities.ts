@@ -19,6 +19,8 @@ type Kind = 'strangers' | 'duplicateId';
 const twoLeadersMs = 10_000;
 /** The members of one ensemble pass through the same zxids within this time. */
 const comparedMs = 60_000;
+/** Each member behind a balancer answers within this time. */
+const answeredMs = 180_000;
 
 const namesOf = (members: readonly JudgedMember[]): string => members.map(({ name }) => name).join(', ');
 
@@ -80,6 +82,24 @@ function strangers({ availability: { members, leaders }, now, logs }: Facts): Pr
   return [withReasoning(outageProblem(now, { kind: 'strangers', since, words }), evidence, hypotheses, logs)];
 }
 
+/** The same behind a balancer, where each member answers by chance. */
+function strangersBehindAddress({ availability: { members }, now, logs }: Facts): ProblemOf<Kind>[] {
+  const named = members.filter(({ row: { reading } }) => {
+    if (reading?.shared?.isSpread !== true) return false;
+    const roles = reading.shared.answers
+      .filter(({ at }) => reading.at - at <= answeredMs)
+      .map(({ role }) => role);
+    return roles.includes('standalone') && (roles.includes('leader') || roles.includes('follower'));
+  });
+  if (named.length === 0) return [];
+  const problem = outageProblem(now, {
+    kind: 'strangers',
+    since: now,
+    words: { members: namesOf(named), alone: 'shared' },
+  });
+  return [withReasoning(problem, [], [{ cause: 'noServerLines' }, { cause: 'wrongAddress' }], logs)];
+}
+
 function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): ProblemOf<Kind> {
   const first = twins[0]!;
   const other = twins.find((one) => one !== first && !mayBeSameProcess(first, one));
@@ -116,5 +136,7 @@ function duplicateIds(facts: Facts): ProblemOf<Kind>[] {
 
 export const identities: ProblemDetector<Kind> = (facts) => {
   const others = otherEnsembles(facts);
-  return others.length > 0 ? others : [...strangers(facts), ...duplicateIds(facts)];
+  return others.length > 0
+    ? others
+    : [...strangers(facts), ...strangersBehindAddress(facts), ...duplicateIds(facts)];
 };

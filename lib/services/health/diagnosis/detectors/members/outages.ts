@@ -6,6 +6,7 @@ import { notServing, type MemberTrail, type NonServingMember } from '@/lib/servi
 import {
   hasJustLooked,
   hasNoLeader,
+  isLooking,
   isRefused,
   observed,
   servesInEnsemble,
@@ -61,7 +62,7 @@ function wordsOf(one: JudgedMember): Record<string, string> {
 function isQuiet(one: JudgedMember): boolean {
   const { contact, quietSince, presence } = one;
   if (quietSince === null) return false;
-  if (contact.kind === 'silent') return true;
+  if (contact.kind === 'silent') return !isLooking(one);
   return contact.at - quietSince >= closesForMs && (presence === 'serving' || !hasJustLooked(one));
 }
 
@@ -183,7 +184,5 @@ export function outages(facts: Facts): ProblemOf<Kind>[] {
   if (members.length > 1 && members.every(isQuiet)) return [noneAnswers(facts), ...own];
   if (facts.availability.quorum.mode === 'standalone')
     return own.length > 0 ? own : starting(members[0]!, facts);
-  const isLooking = (one: JudgedMember) =>
-    hasNoLeader(one) || (one.contact.kind === 'closes' && hasJustLooked(one));
   return members.some(isLooking) ? [noLeader(facts, own), ...own] : own;
 }

@@ -60,8 +60,7 @@ export const repeatedElections: ProblemDetector<'repeatedElections'> = (facts) =
 export function stabilityCriterion(facts: Facts): CriterionReason {
   if (facts.availability.quorum.mode === 'standalone') return 'noElections';
   const isRead = facts.rows.some(
-    ({ reading, sharedAt }) =>
-      reading !== null && reading.zxid !== null && servesInEnsemble(reading) && sharedAt === null,
+    ({ reading }) => reading !== null && reading.zxid !== null && servesInEnsemble(reading),
   );
   if (!isRead) return 'epochUnread';
   const series = currentSeries(facts);

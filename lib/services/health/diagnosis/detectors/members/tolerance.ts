@@ -3,7 +3,7 @@ import type { ProblemOf } from '@/lib/api/problems';
 import { participantIds } from '@/lib/services/core/probes/ensemble-config';
 import { observed, servingRole, votingFollowers } from '@/lib/services/core/probes/observations';
 import { reportsList } from '@/lib/services/core/probes/own-list';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { asAbsence } from './missing-members';
@@ -68,31 +68,45 @@ export const formerMembers: ProblemDetector<'notInEnsemble'> = ({ availability, 
 /** An election or a restart takes less. */
 const missingForMs = 20_000;
 
-/** Only the leader's count shows that a voter is missing which the connection string omits. */
-export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = (facts) => {
-  const { availability, now } = facts;
-  const { quorum, members, leaders, evidence } = availability;
+type Shortage = Pick<ProblemOf<'unlistedDown'>, 'since' | 'value' | 'against' | 'words'> & {
+  readonly at: number;
+};
+
+/** Without a reported number of voters, the followers that the leader has counted in its term are known to be some. */
+function shortageBehindAddress({ members, quorum }: Availability): Shortage | null {
+  const counts = members.flatMap(({ row }) => row.reading?.shared?.count ?? []);
+  const [count] = counts.sort((left, right) => right.at - left.at);
+  if (count === undefined) return null;
+  const { at, since, followers, highest } = count;
+  const against = quorum.voters ?? highest + 1;
+  return { at, since, value: against - 1 - followers, against, words: { shared: 'yes' } };
+}
+
+function shortageAtLeader({ quorum, members, leaders }: Availability): Shortage | null {
   const leader = members.find((one) => servingRole(one) === 'leader' && one.row.sharedAt === null);
-  if (leader === undefined || leaders.length > 1 || quorum.voters === null || quorum.writes !== 'yes')
-    return [];
+  const count = leader === undefined ? null : votingFollowers(leader.row.reading!);
+  if (count === null || leaders.length > 1 || quorum.voters === null) return null;
   const listed = members.filter(({ isRemoved, served }) => !isRemoved && served?.role !== 'observer');
   const absent = listed.filter(({ presence }) => presence !== 'serving');
   const missing = quorum.voters - (quorum.votersUp ?? 0) - (quorum.votersUnknown ?? 0);
   // A listed member may answer and still be missing from the count.
   const value = Math.min(missing - absent.length, quorum.voters - listed.length);
-  const count = votingFollowers(leader.row.reading!);
-  if (value <= 0 || count === null) return [];
-  const { readings } = leader;
+  const { readings, contact } = leader!;
   const before = readings.findLastIndex((one) => (votingFollowers(one) ?? Infinity) > count);
-  const since = readings[before + 1]?.at ?? now;
-  if (leader.contact.at - since < missingForMs) return [];
-  const figures = { since, value, against: quorum.voters };
-  return [
-    asAbsence(
-      outageProblem(now, { kind: 'unlistedDown', ...figures, evidence: evidenceOf(evidence) }),
-      facts,
-    ),
-  ];
+  return { at: contact.at, since: readings[before + 1]?.at ?? contact.at, value, against: quorum.voters };
+}
+
+/** Only the leader's count shows that a voter is missing which the connection string does not name. */
+export const unlistedVotersDown: ProblemDetector<'unlistedDown'> = (facts) => {
+  const { availability, now } = facts;
+  if (availability.quorum.writes !== 'yes') return [];
+  const isShared = availability.members.every(({ row }) => row.sharedAt !== null);
+  const shortage = isShared ? shortageBehindAddress(availability) : shortageAtLeader(availability);
+  if (shortage === null) return [];
+  const { at, ...figures } = shortage;
+  if (figures.value <= 0 || at - figures.since < missingForMs) return [];
+  const evidence = evidenceOf(availability.evidence);
+  return [asAbsence(outageProblem(now, { kind: 'unlistedDown', ...figures, evidence }), facts)];
 };
 
 export function checkTolerance({ availability: { quorum, members, lists } }: Facts): CriterionReason {

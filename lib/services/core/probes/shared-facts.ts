@@ -1,0 +1,98 @@
+import type { MemberRole } from '@/lib/api/overview';
+import { epochOf } from '@/lib/protocol/zxid';
+import type { SrvrAnswer } from '../command-output/state';
+import { votingFollowers } from './observations';
+import {
+  type LeaderCount,
+  nothingMeasured,
+  type ProbeReading,
+  readingOf,
+  roleOf,
+  type SharedFacts,
+  shortVersion,
+} from './reading';
+
+/** Keeps what holds for the whole ensemble, whichever of its members answers at a shared address. Pure. */
+
+/** A member may lag, so a lower zxid counts only after no answer has reached the highest one for this long. */
+const headKeptMs = 60_000;
+/** The leader answers by chance, so its count stays valid for several probes. */
+const countKeptMs = 90_000;
+const roleKeptMs = 600_000;
+
+export class SharedRecord {
+  private head: { readonly zxid: string; readonly at: number } | null = null;
+  private count: (LeaderCount & { readonly epoch: number | null }) | null = null;
+  private readonly roles = new Map<MemberRole, SharedFacts['answers'][number]>();
+
+  /** The highest zxid that a member has recently reported. */
+  get zxid(): string | null {
+    return this.head?.zxid ?? null;
+  }
+
+  /** Whether this answer shows a transaction that no earlier one did. */
+  isAhead({ zxid }: SrvrAnswer): boolean {
+    return zxid !== null && (this.head === null || BigInt(zxid) > BigInt(this.head.zxid));
+  }
+
+  /** `states` are the answers to `srvr` of one probe, and `reading` is its result. */
+  add(reading: ProbeReading, states: readonly SrvrAnswer[]): Pick<SharedFacts, 'answers' | 'count'> {
+    const { at } = reading;
+    for (const { zxid, mode, version } of states) {
+      if (zxid !== null) this.addZxid(at, zxid);
+      this.addRole({ at, role: roleOf(mode), version: shortVersion(version) });
+    }
+    if (reading.version !== null) this.addRole({ at, role: reading.role, version: reading.version });
+    const answers = [...this.roles.values()].filter((one) => Math.abs(at - one.at) <= roleKeptMs);
+    return { answers, count: this.countAfter(reading) };
+  }
+
+  private addZxid(at: number, zxid: string): void {
+    const { head } = this;
+    if (head === null || BigInt(zxid) >= BigInt(head.zxid) || Math.abs(at - head.at) > headKeptMs)
+      this.head = { zxid, at };
+  }
+
+  private addRole(answer: SharedFacts['answers'][number]): void {
+    if (answer.role !== 'unknown') this.roles.set(answer.role, answer);
+  }
+
+  /** ClickHouse Keeper counts a follower as synced even if it is gone. */
+  private countAfter(reading: ProbeReading): LeaderCount | null {
+    const { at, role, productName } = reading;
+    const epoch = this.head && epochOf(BigInt(this.head.zxid));
+    const followers =
+      role === 'leader' && productName !== 'ClickHouse Keeper' ? votingFollowers(reading) : null;
+    if (role === 'looking' || epoch !== this.count?.epoch) this.count = null;
+    const last = this.count;
+    if (followers !== null) {
+      const since = last !== null && followers <= last.followers && last.at <= at ? last.since : at;
+      const highest = Math.max(followers, last?.highest ?? 0);
+      // A fall from the full number is the beginning of a shortage.
+      const isFirstFall = last !== null && followers < last.followers && last.followers === last.highest;
+      this.count = { at, followers, highest, epoch, since: isFirstFall ? at : since };
+    }
+    return this.count !== null && Math.abs(at - this.count.at) <= countKeptMs ? this.count : null;
+  }
+}
+
+/** Returns a reading without the figures of one member, so that it can be compared with those of others. */
+export function ensembleReading(reading: ProbeReading): ProbeReading {
+  const { at, up, role, source, fault, silence, blindSpots, sharedAt, shared } = reading;
+  const { version, product, productName, zxid, znodes, ephemerals, dataBytes, quorumSize } = reading;
+  const measured = {
+    ...nothingMeasured,
+    version,
+    product,
+    productName,
+    zxid,
+    znodes,
+    ephemerals,
+    dataBytes,
+    quorumSize,
+    outstanding: shared?.outstanding ?? null,
+    syncedFollowers: shared?.count?.followers ?? null,
+  };
+  const parts = { up, role, source, fault, silence, blindSpots, sharedAt, shared };
+  return readingOf({ at, probeMs: 0 }, parts, measured);
+}

@@ -1,0 +1,152 @@
+import 'server-only';
+import { mntrReader, parseSrvr, type SrvrAnswer } from '../command-output/state';
+import {
+  isAnswer,
+  isNotServing,
+  isRefusal,
+  type ProbeWord,
+  type WordReply,
+  type WordResult,
+} from './ask-word';
+import type { ProbeReading } from './reading';
+import { SharedRecord } from './shared-facts';
+import { SharedStall } from './shared-stall';
+
+/**
+ * Completes a probe of an address that leads to several members. One answer says little about the others, so it asks
+ * again: for a member that serves, for the leader's count, and for waiting requests while the zxid stands still.
+ */
+
+/** If two of five members do not serve, a random choice misses the others this often once in 150,000 probes. */
+const triesMax = 13;
+/** An outage that is known needs less proof. */
+const triesInOutage = 4;
+const queueLooks = 7;
+/** Words go out together, because each one that meets a silent host waits for its timeout. */
+const batch = 3;
+const withinMs = 2_000;
+/** An open page makes the probes more frequent, but not these questions. */
+const extraEveryMs = 8_000;
+/** The address may lead only to followers or observers. */
+const fruitless = { searches: 3, everyMs: 60_000 };
+
+const leaderValues = mntrReader(['server_state', 'quorum_size']);
+
+const notServing: WordReply = { kind: 'notServing', text: '' };
+
+type Ask = (word: ProbeWord) => Promise<WordResult>;
+
+export interface SharedRound {
+  /** The replies from which the reading is built. */
+  readonly mntr: WordResult;
+  readonly srvr: WordResult;
+  /** The answers of all serving members to `srvr`. */
+  readonly states: readonly SrvrAnswer[];
+}
+
+/** A member in read-only mode has no leader, like one that does not serve. */
+const isReadOnly = (result: WordResult): boolean =>
+  isAnswer(result) && /^(Mode: |zk_server_state\t)read-only/m.test(result.text);
+
+const isServing = (result: WordResult): result is WordReply => isAnswer(result) && !isReadOnly(result);
+const hasNoLeader = (result: WordResult): boolean => isNotServing(result) || isReadOnly(result);
+
+const statesOf = (results: readonly WordResult[]): SrvrAnswer[] =>
+  results.flatMap((one) => (isServing(one) ? [parseSrvr(one.text)] : []));
+
+const isLeader = (result: WordResult): boolean =>
+  isAnswer(result) && leaderValues(result.text).get('server_state') === 'leader';
+
+export class SharedProbe {
+  private readonly record = new SharedRecord();
+  private readonly stall: SharedStall;
+  private last: ProbeReading | null = null;
+  private lookedAt = -Infinity;
+  private soughtAt = -Infinity;
+  private missedSearches = 0;
+
+  /** `opensSession` resolves with whether it succeeded. */
+  constructor(opensSession: () => Promise<boolean>) {
+    this.stall = new SharedStall(opensSession);
+  }
+
+  /** `isSpread`: successive connections are known to reach different members. */
+  async askOthers(
+    at: number,
+    first: Omit<SharedRound, 'states'>,
+    ask: Ask,
+    isSpread: boolean,
+  ): Promise<SharedRound> {
+    const replies = await this.askStates(at, first.srvr, ask, isSpread);
+    const states = statesOf(replies);
+    const srvr = replies.find(isServing) ?? replies.find(hasNoLeader) ?? first.srvr;
+    const mntr = states.length > 0 && isSpread ? await this.seekLeader(at, first.mntr, ask) : first.mntr;
+    // Without that answer, the reading is built from srvr.
+    return { mntr: states.length > 0 && isReadOnly(mntr) ? notServing : mntr, srvr, states };
+  }
+
+  private async askStates(at: number, first: WordResult, ask: Ask, isSpread: boolean): Promise<WordResult[]> {
+    const [replies, startedAt] = [[first], performance.now()];
+    const mayLook = isSpread && Math.abs(at - this.lookedAt) >= extraEveryMs;
+    const wanted = (): number => {
+      const states = statesOf(replies);
+      if (states.length > 0)
+        return mayLook && !states.some((one) => this.record.isAhead(one)) ? queueLooks : 0;
+      if (replies.some(isRefusal)) return 0;
+      const isKnown =
+        this.last?.role === 'looking' || this.last?.role === 'readOnly'
+          ? replies.some(hasNoLeader)
+          : this.last?.up === false;
+      return isKnown ? triesInOutage : triesMax;
+    };
+    while (replies.length < wanted() && performance.now() - startedAt < withinMs)
+      replies.push(...(await Promise.all(Array.from({ length: batch }, () => ask('srvr')))));
+    if (replies.length >= queueLooks) this.lookedAt = at;
+    return replies;
+  }
+
+  /** On average, that takes as many words as the members would get at their own addresses. */
+  private async seekLeader(at: number, first: WordResult, ask: Ask): Promise<WordResult> {
+    const everyMs = this.missedSearches >= fruitless.searches ? fruitless.everyMs : extraEveryMs;
+    const isDue = Math.abs(at - this.soughtAt) >= everyMs || (this.isShort && this.missedSearches === 0);
+    if (isRefusal(first) || !isDue) return first;
+    const [replies, startedAt] = [[first], performance.now()];
+    const tries = Math.min(triesMax, 2 * (this.last?.quorumSize ?? 3) + 1);
+    while (!isLeader(replies.at(-1)!) && replies.length < tries && performance.now() - startedAt < withinMs)
+      replies.push(await ask('mntr'));
+    this.soughtAt = at;
+    this.missedSearches = isLeader(replies.at(-1)!) ? 0 : this.missedSearches + 1;
+    return replies.findLast(isServing) ?? first;
+  }
+
+  private get isShort(): boolean {
+    return this.last !== null && lacksFollowers(this.last);
+  }
+
+  /** Replaces what a reading cannot say about its own member with the facts about the ensemble. */
+  complete(reading: ProbeReading, states: readonly SrvrAnswer[], isSpread: boolean): ProbeReading {
+    const { answers, count } = this.record.add(reading, states);
+    const queues = [reading, ...states].flatMap(({ outstanding }) => outstanding ?? []);
+    const outstanding = queues.length === 0 ? null : Math.max(...queues);
+    const zxid = states.length === 0 ? null : this.record.zxid;
+    const signs = this.stall.add(reading.at, { zxid, outstanding });
+    const shared = { isSpread, answers, count, outstanding, ...signs };
+    // Assign in place, so that all readings keep the same V8 object shape.
+    this.last = Object.assign(reading, {
+      zxid,
+      shared,
+      // This probe's mntr may have reached a member that does not serve.
+      quorumSize: reading.quorumSize ?? (count && this.last?.quorumSize) ?? null,
+      syncedFollowers: null,
+      syncedObservers: null,
+      learners: null,
+    });
+    return reading;
+  }
+}
+
+/** Whether the leader behind a shared address counts fewer followers than it should. */
+export function lacksFollowers({ shared, quorumSize }: ProbeReading): boolean {
+  const count = shared?.count ?? null;
+  return count !== null && count.followers < (quorumSize === null ? count.highest : quorumSize - 1);
+}

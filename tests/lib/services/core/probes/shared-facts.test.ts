@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { SrvrAnswer } from '@/lib/services/core/command-output/state';
+import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
+import { SharedRecord } from '@/lib/services/core/probes/shared-facts';
+
+const state = (zxid: string) => ({ zxid, mode: 'follower', version: '3.9.3' }) as SrvrAnswer;
+
+const follower = { up: true, role: 'follower', source: 'mntr', fault: null, blindSpots: [] } as const;
+
+function recorded() {
+  const record = new SharedRecord();
+  const add = (second: number, zxid: string, more: Partial<ProbeReading> = {}) =>
+    record.add({ ...readingOf({ at: second * 1_000, probeMs: 1 }, follower), ...more }, [state(zxid)]).count;
+  const lead = (second: number, syncedFollowers: number, zxid = '0x100000001') =>
+    add(second, zxid, { role: 'leader', syncedFollowers });
+  return { record, add, lead };
+}
+
+test('a member that lags does not take the zxid back, but a loss of data does after a minute', () => {
+  const { record, add } = recorded();
+  add(0, '0x7fffffff00000002');
+  add(10, '0x7fffffff00000001');
+  expect(record.zxid).toBe('0x7fffffff00000002');
+  add(61, '0x100000000');
+  expect(record.zxid).toBe('0x100000000');
+});
+
+test('a shortage begins with the first lower count, and lasts while followers answer', () => {
+  const { add, lead } = recorded();
+  lead(0, 4);
+  expect(lead(10, 3)).toMatchObject({ followers: 3, highest: 4, since: 10_000 });
+  expect(lead(20, 2)).toMatchObject({ followers: 2, since: 10_000 });
+  expect(add(100, '0x100000001')).toMatchObject({ followers: 2, at: 20_000 });
+  expect(add(111, '0x100000001')).toBeNull();
+});
+
+test('the count ends with its leader’s term', () => {
+  const { add, lead } = recorded();
+  lead(0, 2);
+  expect(add(10, '0x200000000')).toBeNull();
+  expect(lead(20, 1, '0x200000000')).toMatchObject({ followers: 1, highest: 1 });
+  expect(add(30, '0x200000000', { role: 'looking' })).toBeNull();
+});
