@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { balancings } from '../lib/services/health/diagnosis/generated/balancer';
 import { resultOf } from '../lib/services/health/diagnosis/generated/clients/experience';
 import { simulate, simulateAdvice, simulateClients } from './simulate';
 import { stalls } from './stall-scenario';
@@ -34,6 +35,13 @@ test.each([6, 55, 104, 153, 202])(
     const { code, output } = await simulateAdvice(['--seeds', `${first}..${first + 48}`]);
     expect(output).toContain('49 seeds, 0 failed');
     expect(code).toBe(0);
+  },
+);
+
+test.each(balancings)(
+  'in 500 more incidents behind a %s balancer, the verdict matches what the clients experience',
+  async (balancing) => {
+    expect((await resultOf(36, 500, balancing)).failures).toEqual([]);
   },
 );
 

@@ -1,6 +1,17 @@
 import { Random } from '../../../../../sim/random';
+import { keepsLoading } from './answers';
+import { Balancer, type Balancing } from './balancer';
 import { type FaultName, faults, needsRestart, randomWorld } from './faults';
-import { type Explanation, explanations, falseStatements, firstLineOf, flips, omissions } from './judge';
+import {
+  type Explanation,
+  explanations,
+  falseOfEnsemble,
+  falseStatements,
+  firstLineOf,
+  flips,
+  omissions,
+  omissionsOfEnsemble,
+} from './judge';
 import { Observer } from './observer';
 import type { State, World } from './world';
 
@@ -48,16 +59,30 @@ function scriptOf(world: World, random: Random): Script {
  * A firewall that rejects connections looks like a stopped process, unless the console reaches a member that serves.
  * docs/operate/diagnosis.md states this limit, so such worlds are not judged.
  */
-function isIndistinguishable({ members, joined }: World): boolean {
-  const listed = members.filter(({ isListed }) => isListed);
+function isIndistinguishable({ members, joined }: World, isBalanced: boolean): boolean {
+  const listed = members.filter(({ isListed }) => isListed || isBalanced);
   const isWitness = (one: (typeof listed)[number]) =>
     joined.has(one) && one.link === 'open' && one.limit === null && one.process === 'running';
   return listed.some(({ link }) => link === 'reject') && !listed.some(isWitness);
 }
 
-export async function runIncident(seed: number): Promise<Outcome> {
+/** Only a standalone server serves, so the clients of the address work with it. */
+const isReplaced = (world: World): boolean =>
+  !world.actual().canCommit && world.members.some(({ isStandalone }) => isStandalone);
+
+/**
+ * Behind a random balancer, the first line follows the answers if the console reaches members only by chance, or if the
+ * leader's count flaps with a member that keeps loading. Only members that serve show that the address leads to several.
+ */
+const answersSteadily = (world: World, { isShared }: Observer): boolean =>
+  isShared &&
+  !isReplaced(world) &&
+  world.members.every((one) => one.link === 'open' && one.limit === null && !keepsLoading(one));
+
+export async function runIncident(seed: number, balancing: Balancing | null = null): Promise<Outcome> {
   const random = new Random(seed);
   const world = randomWorld(random);
+  if (balancing !== null) for (const member of world.members) Object.assign(member, { isListed: false });
   const script = scriptOf(world, random);
   const startsAt = random.chance(0.2) ? 50 : 0;
   const overloadedUntil = random.pick([0, 0, 0, 0, 45, 95]);
@@ -71,9 +96,9 @@ export async function runIncident(seed: number): Promise<Outcome> {
     const { now } = world;
     for (const { at, run } of script) if (at === now) run();
     history.push([world.actual(), world.believed()]);
-    if (isIndistinguishable(world)) unjudgedAt = now;
+    if (isIndistinguishable(world, balancing !== null)) unjudgedAt = now;
     if (now < startsAt) continue;
-    observer ??= new Observer(world, readsConfig);
+    observer ??= new Observer(world, readsConfig, balancing && new Balancer(world, balancing, seed));
     observer.keepSession();
     if (now % probeEverySeconds !== 0) continue;
     // Some probes are still under way. An overloaded console drops most.
@@ -85,15 +110,28 @@ export async function runIncident(seed: number): Promise<Outcome> {
     );
     if (unjudgedAt >= observer.informedSince) continue;
     const current = observer.statements(overloadedUntil > 0 && now < overloadedUntil + 10);
-    const found = falseStatements(world, history, observer.informedSince, current);
-    if (now >= settledSecond) lines.push(firstLineOf(current));
+    const found = (balancing === null ? falseStatements : falseOfEnsemble)(
+      world,
+      history,
+      observer.informedSince,
+      current,
+    );
+    if (now >= settledSecond && (balancing === null || answersSteadily(world, observer)))
+      lines.push(firstLineOf(current));
     statements += 1;
     errors.push(...found.map((statement) => `false at ${now} s: ${statement}`));
   }
   const said = observer!.statements(false);
-  const explained = unjudgedAt < lastSecond - 15 ? explanations(world, said) : [];
+  const explained = unjudgedAt < lastSecond - 15 && balancing === null ? explanations(world, said) : [];
   errors.push(...explained.flatMap((one) => one.errors));
-  errors.push(...omissions(world, said), ...flips(lines));
+  errors.push(
+    ...(balancing === null
+      ? omissions(world, said)
+      : balancing === 'random' && answersSteadily(world, observer!)
+        ? omissionsOfEnsemble(world, said)
+        : []),
+    ...flips(lines),
+  );
   if (script.length === 0) errors.push(...said.problems.map(({ kind }) => `false alarm: ${kind}`));
   const { product, whitelist, groups } = world.setup;
   const members = world.members.map(

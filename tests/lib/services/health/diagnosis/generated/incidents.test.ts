@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { balancings } from './balancer';
 import { type Outcome, runIncident } from './incident';
 
 /** `INCIDENT_SEEDS=5000` runs more seeds, and `INCIDENT_FIRST=n` begins with another one. */
@@ -28,3 +29,16 @@ test('in generated incidents no statement is false, nor is a cause wrongly confi
   expect(explained.length).toBeGreaterThan(seeds / 2);
   expect(claims).toBeGreaterThan(seeds / 10);
 }, 600_000);
+
+test.each(balancings)(
+  'behind a %s balancer, no statement about the ensemble is false',
+  async (balancing) => {
+    const failures: string[] = [];
+    for (let seed = first; seed < first + seeds; seed += 1) {
+      const { story, errors } = await runIncident(seed, balancing);
+      if (errors.length > 0) failures.push(`${errors[0]} (${errors.length}) ${story}`);
+    }
+    expect(failures).toEqual([]);
+  },
+  600_000,
+);

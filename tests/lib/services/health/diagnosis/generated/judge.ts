@@ -33,36 +33,65 @@ function assumptionsHold(world: World, { quorum, problems }: Statements): boolea
   return (quorum.assumes ?? []).every((name) => holds[name]);
 }
 
+type Check = (statement: string, isMade: boolean, isTrue: (state: State) => boolean) => void;
+
+function checker(history: readonly State[][], since: number): { found: string[]; check: Check } {
+  const states = history.slice(since).flat();
+  const found: string[] = [];
+  const check: Check = (statement, isMade, isTrue) => {
+    if (isMade && !states.some(isTrue)) found.push(statement);
+  };
+  return { found, check };
+}
+
 /**
- * Returns the false statements. A statement counts as true if it held at any second from `since`, the time of the
+ * Returns the false statements about the ensemble as a whole. A statement counts as true if it held at any second from `since`, the time of the
  * oldest reading in use. `history` has the actual and the believed state of each second, because members notice a
  * silent failure only after syncLimit.
  */
-export function falseStatements(
+export function falseOfEnsemble(
   world: World,
   history: readonly State[][],
   since: number,
   said: Statements,
 ): string[] {
-  const states = history.slice(since).flat();
+  const { found, check } = checker(history, since);
   const { quorum, problems } = said;
-  const found: string[] = [];
-  const check = (statement: string, isMade: boolean, isTrue: (state: State) => boolean) => {
-    if (isMade && !states.some(isTrue)) found.push(statement);
-  };
-  const { title } = verdictOf(said);
+  const { title, tone } = verdictOf(said);
   const isAlone = quorum.mode === 'standalone';
-  const works = ['safe', 'troubled', 'noSpare', 'degraded', 'partly'].includes(title);
+  const works = ['safe', 'troubled', 'noSpare', 'degraded', 'partly'].includes(title) || tone === 'good';
   check('writes work', !isAlone && (works || quorum.writes === 'yes'), ({ canCommit }) => canCommit);
   const fails = problems.some(({ kind, words }) => kind === 'noLeader' && words?.['writes'] === 'no');
   check('writes fail', fails || title === 'stopped' || quorum.writes === 'no', ({ canCommit }) => !canCommit);
   if (!isAlone && quorum.writes === 'yes' && assumptionsHold(world, said)) {
     check(`${quorum.canLose} may fail`, quorum.canLose !== null, ({ canLose }) => canLose === quorum.canLose);
     check('at least so many may fail', true, ({ canLose }) => canLose >= (quorum.canLoseAtLeast ?? 0));
+    check('all voters are in sync', title === 'safe', ({ votes }) => votes === world.voterIds.length);
+  }
+  const missing = problems.find(({ kind, words }) => kind === 'unlistedDown' && words?.['shared'] === 'yes');
+  check('the leader is missing a voter', missing !== undefined, ({ votes }) => votes < world.voterIds.length);
+  const has = (wanted: Problem['kind']) => problems.some(({ kind }) => kind === wanted);
+  if (has('dataLost') && world.lostDataAt === null) found.push('data was lost');
+  if (has('duplicateId') && world.members.every(({ line, myid }) => line === myid))
+    found.push('an id is used twice');
+  if (has('strangers') && !world.members.some(({ isStandalone }) => isStandalone))
+    found.push('not one ensemble');
+  return found;
+}
+
+/** Adds the false statements about each member. */
+export function falseStatements(
+  world: World,
+  history: readonly State[][],
+  since: number,
+  said: Statements,
+): string[] {
+  const { found, check } = checker(history, since);
+  const { quorum, problems } = said;
+  if (quorum.mode !== 'standalone' && quorum.writes === 'yes' && assumptionsHold(world, said)) {
     const { up } = membersUpOf(said.members, quorum);
     const listedIn = ({ members }: State): number => [...members].filter(({ isListed }) => isListed).length;
     check(`${up} members are up`, true, (state) => listedIn(state) >= up);
-    check('all voters are in sync', title === 'safe', ({ votes }) => votes === world.voterIds.length);
   }
   for (const view of said.members) {
     const member = world.members.find((one) => nameOf(one) === view.name)!;
@@ -80,13 +109,7 @@ export function falseStatements(
   for (const { member } of recovery?.isCertain === true ? recovery.start : [])
     if (world.members.some((one) => nameOf(one) === member && one.process === 'running' && one.since < since))
       found.push(`start ${member}`);
-  const has = (wanted: Problem['kind']) => problems.some(({ kind }) => kind === wanted);
-  if (has('dataLost') && world.lostDataAt === null) found.push('data was lost');
-  if (has('duplicateId') && world.members.every(({ line, myid }) => line === myid))
-    found.push('an id is used twice');
-  if (has('strangers') && !world.members.some(({ isStandalone }) => isStandalone))
-    found.push('not one ensemble');
-  return found;
+  return [...falseOfEnsemble(world, history, since, said), ...found];
 }
 
 function whyQuiet(member: Member): string {
@@ -163,6 +186,20 @@ export function omissions(world: World, said: Statements): string[] {
   const isFaulty = (one: Member) => failureOf(one) !== null || !world.joined.has(one);
   const unnamed = listed.length > 1 ? listed.filter((one) => isFaulty(one) && !isNamed(one)) : [];
   return unnamed.map((one) => `${nameOf(one)} is not named`);
+}
+
+/** Behind a balancer that reaches every member, a lost quorum must show, and with `mntr` a missing follower. */
+export function omissionsOfEnsemble(world: World, said: Statements): string[] {
+  const { canCommit, votes } = world.actual();
+  const { leader, setup, voterIds } = world;
+  const isCounted =
+    leader !== null && failureOf(leader) === null && (setup.whitelist?.includes('mntr') ?? true);
+  // The leader also counts a follower that is loading or has another's id, and ClickHouse Keeper one that is gone.
+  const isMiscounted =
+    setup.product === 'keeper' || world.members.some((one) => keepsLoading(one) || one.myid !== one.line);
+  const isFaulty =
+    !canCommit || (isCounted && !isMiscounted && said.quorum.voters !== null && votes < voterIds.length);
+  return isFaulty && said.problems.length === 0 ? ['the fault is not reported'] : [];
 }
 
 /** Returns the verdict's title and the wording of its sentence, without the figures. */

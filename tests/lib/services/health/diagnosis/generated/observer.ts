@@ -1,7 +1,4 @@
-import { Duplex } from 'node:stream';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
-import { DialFault } from '@/lib/client/dial-fault';
-import type { Dialer } from '@/lib/client/dialer';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
 import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
 import { type EnsembleConfig, parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
@@ -15,46 +12,19 @@ import type { ReportedConfig } from '@/lib/services/core/probes/observations';
 import { listFromConf, type OwnList, reportsList } from '@/lib/services/core/probes/own-list';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { Trail } from '@/lib/services/core/probes/trail';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { factsWith } from '../../../../../support/facts';
 import { failureOf, membership, type Reply, replyOf } from './answers';
+import { type Balancer, sharedName } from './balancer';
+import { dialerOf } from './dialer';
 import type { Member, World } from './world';
 
 /** A console that observes a simulated world. The probes, parsers and diagnosis are real, and only the sockets are fake. */
-
-const codes = {
-  refused: 'ECONNREFUSED',
-  timeout: 'ETIMEDOUT',
-  hangs: 'ETIMEDOUT',
-  closes: 'ECONNRESET',
-  noAddress: 'ENOTFOUND',
-};
-
-function dialerOf(replies: Readonly<Record<string, Reply>>): Dialer {
-  return {
-    async connect() {
-      const first = replies['srvr']!;
-      if ('failure' in first) {
-        // A timeout after the connection was accepted is reported like one in the TLS handshake, without the wait.
-        const step = first.failure === 'hangs' ? 'tls' : 'connection';
-        throw new DialFault(first.failure, step, codes[first.failure], null, null, {});
-      }
-      return new Duplex({
-        read: () => undefined,
-        write(word: Buffer, _, done) {
-          const reply = replies[String(word)]!;
-          if ('text' in reply) this.push(reply.text);
-          this.push(null);
-          done();
-        },
-      });
-    },
-  };
-}
 
 const parsed = new Map<string, ProbeReading>();
 
@@ -71,12 +41,12 @@ async function readingOf(
   };
   // A stall of the test's own process makes a probe inconclusive.
   while (parsed.get(key) === undefined || parsed.get(key)!.inconclusive !== undefined)
-    parsed.set(key, await probeMember({ ...target, dialer: dialerOf(replies) }));
+    parsed.set(key, await probeMember({ ...target, dialer: dialerOf(() => (word) => replies[word]!) }));
   return parsed.get(key)!;
 }
 
 export const nameOf = ({ line }: Member): string => `zk${line}:2181`;
-export const timeOf = ({ now }: World): number => 1_700_000_000_000 + now * 1_000;
+export const timeOf = ({ now }: Pick<World, 'now'>): number => 1_700_000_000_000 + now * 1_000;
 
 const sessionTimeoutSeconds = 30;
 /** A client drops a connection that has been silent for two thirds of its timeout. */
@@ -84,9 +54,10 @@ const sessionSilenceSeconds = 20;
 const staleSeconds = 60;
 
 interface Watched {
-  readonly member: Member;
+  /** Behind a balancer: the member that has the session of the latency probe. */
+  member: Member;
   row: MemberRow;
-  readonly readings: ProbeReading[];
+  readings: readonly ProbeReading[];
   /** The second of its last reading. */
   readAt: number;
   report?: ReportedConfig;
@@ -101,21 +72,26 @@ export type Statements = Pick<
 export class Observer {
   protected readonly watched: Watched[];
   private readonly data = new DataLossMonitor();
+  private readonly trail = new Trail();
   private config: EnsembleConfig | null = null;
   private session: { readonly member: Member; readonly joinedAt: number; heardAt: number } | null = null;
 
   constructor(
     private readonly world: World,
     private readonly readsConfig: boolean,
+    protected readonly balancer: Balancer | null = null,
   ) {
-    this.watched = world.members
-      .filter(({ isListed }) => isListed)
-      .map((member) => ({
-        member,
-        row: firstRow(nameOf(member), timeOf(world)),
-        readings: [],
-        readAt: world.now,
-      }));
+    const listed = balancer === null ? world.members.filter(({ isListed }) => isListed) : [balancer.route()];
+    this.watched = listed.map((member) => ({
+      member,
+      row: firstRow(this.addressOf(member), timeOf(world)),
+      readings: [],
+      readAt: world.now,
+    }));
+  }
+
+  private addressOf(member: Member): string {
+    return this.balancer === null ? nameOf(member) : sharedName;
   }
 
   /** Call it every second. */
@@ -129,9 +105,8 @@ export class Observer {
       const isClosed = !isSilent && (!world.joined.has(member) || member.since !== session.joinedAt);
       if (!isClosed && world.now - session.heardAt < sessionSilenceSeconds) return;
     }
-    const next = this.watched.find(
-      ({ member }) => world.joined.has(member) && failureOf(member) === null,
-    )?.member;
+    const accepts = ({ member }: Watched) => world.joined.has(member) && failureOf(member) === null;
+    const next = this.balancer === null ? this.watched.find(accepts)?.member : this.balancer.connect();
     this.session = next === undefined ? null : { member: next, joinedAt: next.since, heardAt: world.now };
     if (next !== undefined && this.readsConfig)
       this.config ??= parseEnsembleConfig(membership(world, next).join('\n'));
@@ -145,16 +120,17 @@ export class Observer {
     const { world } = this;
     const at = timeOf(world);
     for (const one of this.watched.filter(isRead)) {
-      const { member } = one;
-      const luck = isUnlucky();
-      const replies = {
-        srvr: replyOf(world, member, 'srvr', luck),
-        mntr: replyOf(world, member, 'mntr', luck),
-      };
-      const reading = { ...(await readingOf(replies, this.session?.member === member)), at, probeMs: 2 };
+      const member = this.balancer?.route() ?? one.member;
+      const reading = await (this.balancer?.probe(at, this.hasSession) ??
+        this.readingOf(member, isUnlucky()));
       one.row = advanceMemberRow(one.row, reading).row;
-      one.readings.push(reading);
+      if (this.balancer !== null) this.trail.add(reading);
+      one.readings = this.balancer === null ? [...one.readings, reading] : this.trail.list();
       one.readAt = world.now;
+      if (isShared(reading)) {
+        [one.report, one.list] = [undefined, undefined];
+        continue;
+      }
       this.data.add(one.row.name, reading);
       // The list comes from `conf`, or else from the znode and the id of a session.
       if (world.joined.has(member) && reportsList(reading) && this.readsConfig)
@@ -167,6 +143,19 @@ export class Observer {
     }
   }
 
+  private async readingOf(member: Member, isUnlucky: boolean): Promise<ProbeReading> {
+    const { world } = this;
+    const replies = {
+      srvr: replyOf(world, member, 'srvr', isUnlucky),
+      mntr: replyOf(world, member, 'mntr', isUnlucky),
+    };
+    return { ...(await readingOf(replies, this.session?.member === member)), at: timeOf(world), probeMs: 2 };
+  }
+
+  get isShared(): boolean {
+    return this.watched.some(({ row }) => row.sharedAt !== null);
+  }
+
   get hasSession(): boolean {
     return this.session !== null;
   }
@@ -177,7 +166,8 @@ export class Observer {
       this.world.now - staleSeconds,
       Math.min(...this.watched.map(({ readAt }) => readAt)),
     );
-    return Math.min(read, this.session?.heardAt ?? Infinity);
+    const countedAt = this.watched[0]!.row.reading?.shared?.count?.at ?? Infinity;
+    return Math.min(read, (countedAt - timeOf({ now: 0 })) / 1_000, this.session?.heardAt ?? Infinity);
   }
 
   /** Adds what other parts of the console know. */
@@ -189,10 +179,10 @@ export class Observer {
     const now = timeOf(this.world);
     const sources = this.watched.map((one) => ({
       ...one,
-      member: { host: `zk${one.member.line}`, port: 2181 },
+      member: { host: one.row.name.split(':')[0]!, port: 2181 },
     }));
     const session = this.session && {
-      member: nameOf(this.session.member),
+      member: this.addressOf(this.session.member),
       at: now,
       timeoutMs: sessionTimeoutSeconds * 1_000,
     };

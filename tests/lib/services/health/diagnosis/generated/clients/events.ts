@@ -267,4 +267,25 @@ export const harmlessEvents = {
     },
   },
   allPaused: { steps: () => [], pauseSeconds: 45 },
+  /** Most clients close their sessions, and the others keep writing. */
+  scaledDown: {
+    steps: (world, random) => {
+      world.clients = random.int(40, 80);
+      return [[50, () => (world.clients = random.int(1, 6))]];
+    },
+    endsAs: 'deserted',
+  },
+  idle: { steps: (world) => [[0, () => (world.load = { ...world.load, writeEverySeconds: 1e9 })]] },
 } satisfies Record<string, Event>;
+
+/** The harmless events in which no member, and no path to one, fails even for a moment. */
+export const faultlessEvents = [
+  'nothing',
+  'idle',
+  'srst',
+  'bulkDelete',
+  'heavyReads',
+  'deployment',
+  'scaledDown',
+  'batchJobs',
+] as const satisfies readonly (keyof typeof harmlessEvents)[];

@@ -1,12 +1,11 @@
-import { criteriaIn } from '@/lib/api/health-criteria';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { verdictOf } from '@/lib/api/verdict';
 import { Random } from '../../../../../../sim/random';
+import { Balancer, type Balancing } from '../balancer';
 import { plainSetup } from '../faults';
 import { memberOf } from '../world';
 import { type Event, harmlessEvents, recursSeconds, serviceFaults } from './events';
-import { ServiceObserver } from './service-observer';
+import { type Said, ServiceObserver } from './service-observer';
 import { ServiceWorld } from './service-world';
 import { type Shares, wrongPeriod } from './timeline-judge';
 
@@ -39,9 +38,9 @@ const needsPast: ReadonlySet<string> = new Set([
   'crashesInTurn',
 ]);
 
-function installationOf(random: Random): ServiceWorld {
-  const size = random.pick([1, 3, 3, 3, 5]);
-  const listed = size > 1 && random.chance(0.2) ? random.int(1, size) : null;
+function installationOf(random: Random, isBalanced: boolean): ServiceWorld {
+  const size = random.pick(isBalanced ? [3, 3, 3, 5] : [1, 3, 3, 3, 5]);
+  const listed = size > 1 && !isBalanced && random.chance(0.2) ? random.int(1, size) : null;
   const members = Array.from({ length: size }, (_, index) =>
     memberOf(index + 1, false, (listed ?? index + 1) === index + 1),
   );
@@ -52,11 +51,12 @@ function installationOf(random: Random): ServiceWorld {
   return new ServiceWorld({ ...plainSetup, product, whitelist }, members, random.pick(members), load, draw);
 }
 
-function stage(seed: number) {
+function stage(seed: number, balancing: Balancing | null) {
   const random = new Random(seed);
-  const name = eventNames[seed % eventNames.length]!;
+  const names = eventNames.filter((one) => balancing === null || one !== 'laptopCloses');
+  const name = names[seed % names.length]!;
   for (;;) {
-    const world = installationOf(random);
+    const world = installationOf(random, balancing !== null);
     const steps = events[name]!.steps(world, random);
     if (steps !== null) return { random, name, world, steps };
   }
@@ -88,14 +88,15 @@ function missedPauses(world: ServiceWorld): (isProbed: boolean) => number {
 const listedOf = ({ members, leader }: ServiceWorld): string =>
   members.map((one) => (one.isListed ? (one === leader ? 'L' : 'f') : '-')).join('');
 
-function saidBy(observer: ServiceObserver): { tone: string; text: string; problems: Problem[] } {
-  const statements = observer.statements(false);
-  const criteria = observer.criteria(statements.problems);
-  const problems = statements.problems.filter(({ tone }) => tone !== 'note');
-  const notes = statements.problems.filter(({ tone }) => tone === 'note');
-  const { title, tone } = verdictOf({ ...statements, problems, notes, criteria });
-  const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
-  return { tone, problems, text: [title, ...problems.map(({ kind }) => kind), ...open].join() };
+function storyOf(world: ServiceWorld, script: object): string {
+  const { product, whitelist } = world.setup;
+  return JSON.stringify({ ...script, product, whitelist, listed: listedOf(world), ...world.load });
+}
+
+/** The limits in docs/reference/members.md: a shared address drops the counters that show refusals, and a leader's sync passes stuck writes. */
+function showsAtOneAddress(world: ServiceWorld, observer: ServiceObserver): boolean {
+  if (world.refusal !== null) return !observer.isShared;
+  return !world.commits && !(observer.readsOnlyLeader && !world.holdsSync(world.leader!));
 }
 
 function wrongDowntime(
@@ -118,8 +119,12 @@ function wrongDowntime(
 }
 
 /** Returns the first thing that the console got wrong, with the story, or null. */
-async function judgeByClients(seed: number, shares: Shares): Promise<string | null> {
-  const { random, name, world, steps } = stage(seed);
+async function judgeByClients(
+  seed: number,
+  shares: Shares,
+  balancing: Balancing | null,
+): Promise<string | null> {
+  const { random, name, world, steps } = stage(seed, balancing);
   const { isVisible = () => true, pauseSeconds = 0, alerts = [] } = events[name]!;
   const { recurs, isQuiet, isDowntime, endsAs } = events[name]!;
   const [isFault, hasProbe, beginsAt] = [
@@ -128,23 +133,11 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
     random.int(21, 40),
   ];
   const startsAt = !needsPast.has(name) && random.chance(0.2) ? 50 : 0;
-  const isWhole = world.members.every(({ isListed }) => isListed);
-  const listed = listedOf(world);
-  const { product, whitelist } = world.setup;
-  const story = JSON.stringify({
-    seed,
-    name,
-    product,
-    whitelist,
-    listed,
-    hasProbe,
-    beginsAt,
-    startsAt,
-    ...world.load,
-  });
+  const isWhole = balancing === null && world.members.every(({ isListed }) => isListed);
+  const story = storyOf(world, { seed, name, hasProbe, beginsAt, startsAt });
   const firstSeen = new Map<string, number>();
   let observer: ServiceObserver | undefined;
-  let said = { tone: 'neutral', text: '', problems: [] as Problem[] };
+  let said: Said = { tone: 'neutral', calm: null, text: '', problems: [] };
   const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
   const [downSeconds, waitSeconds, alerted] = [[] as number[], [] as number[], new Set<string>()];
   // Members that are all paused look like a stuck port-forward, so that time is unknown.
@@ -157,15 +150,10 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
     const { now } = world;
     if (now < startsAt) continue;
     const isSample = observer === undefined || now % sampleSeconds === 0;
-    observer ??= new ServiceObserver(world, hasProbe);
+    observer ??= new ServiceObserver(world, hasProbe, balancing && new Balancer(world, balancing, seed));
     observer.keepSession();
     if (isSample || observer.needsCloserLook) {
-      await observer.probe(
-        () => true,
-        () => false,
-      );
-      await observer.follow();
-      said = saidBy(observer);
+      said = await observer.look();
       const { problems } = said;
       for (const key of alerting(firstSeen, problems, now)) alerted.add(key);
       if (!isFault && [...alerted].some((key) => !alerts.includes(key.split(' ')[0]!)))
@@ -187,7 +175,12 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
     if (recurs && isWhole && isRaised && !said.text.startsWith('intermittent,recurringStalls'))
       return wrong('recurring stalls are not the first line');
     const isOutage = isFault && now - Math.max(world.wroteAt, startsAt) >= limitSeconds;
-    if (isOutage && said.tone === 'good' && isVisible(world))
+    if (
+      isOutage &&
+      said.tone === 'good' &&
+      isVisible(world) &&
+      (isWhole || showsAtOneAddress(world, observer))
+    )
       return wrong('healthy while clients cannot work');
   }
   const period = wrongPeriod(
@@ -195,11 +188,14 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
     { downSeconds, waitSeconds, from: startsAt, to: world.now },
     shares,
   );
-  if (period !== null && (world.refusal === null || isVisible(world))) return wrong(period);
-  // The members that the connection string omits cannot be verified.
-  if (!isWhole) return said.tone === 'good' ? wrong('healthy with one member listed') : null;
-  const downtime = wrongDowntime(observer!, world, downSeconds, isDowntime === true);
+  if (period !== null && (world.refusal === null || (isVisible(world) && !observer!.isShared)))
+    return wrong(period);
+  // One member alone does not show that the others have no leader.
+  const isRecorded = isDowntime === true && (isWhole || balancing === 'random');
+  const downtime = wrongDowntime(observer!, world, downSeconds, isRecorded);
   if (downtime !== null) return wrong(downtime);
+  // The members that the connection string omits cannot be verified.
+  if (!isWhole) return said.calm === 'healthy' ? wrong('healthy with one address') : null;
   if (recurs && [...alerted].join() !== 'recurringStalls ') return wrong(`alerts for ${[...alerted].join()}`);
   if (recurs) return said.problems.length > 0 ? wrong('the problem does not end') : null;
   if (isFault) return isVisible(world) && !isQuiet && said.problems.length === 0 ? wrong('no problem') : null;
@@ -212,9 +208,10 @@ async function judgeByClients(seed: number, shares: Shares): Promise<string | nu
 export async function resultOf(
   first: number,
   count: number,
+  balancing: Balancing | null = null,
 ): Promise<{ failures: string[]; shares: Shares }> {
   const [failures, shares] = [[] as string[], { worked: 0, failed: 0, unknown: 0 }];
   for (let seed = first; seed < first + count; seed += 1)
-    failures.push(...[(await judgeByClients(seed, shares)) ?? []].flat());
+    failures.push(...[(await judgeByClients(seed, shares, balancing)) ?? []].flat());
   return { failures, shares };
 }

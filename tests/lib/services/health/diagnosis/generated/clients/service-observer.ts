@@ -1,10 +1,12 @@
-import type { Criteria } from '@/lib/api/health-criteria';
+import { criteriaIn } from '@/lib/api/health-criteria';
 import type { Problem } from '@/lib/api/problems';
+import { verdictOf } from '@/lib/api/verdict';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { withProgress } from '@/lib/services/core/probes/harm/progress';
 import { HarmRecord } from '@/lib/services/core/probes/harm/record';
 import type { Measurement, ProbeResults } from '@/lib/services/core/latency/measurements';
 import { servesInEnsemble } from '@/lib/services/core/probes/observations';
+import { lacksFollowers } from '@/lib/services/core/probes/shared-probe';
 import { DataComparison } from '@/lib/services/ensemble/agreement/comparison';
 import { compareMembers, pauseAfter, type RoundPorts } from '@/lib/services/ensemble/agreement/round';
 import {
@@ -15,15 +17,26 @@ import {
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { replyOf } from '../answers';
-import { nameOf, Observer, timeOf } from '../observer';
+import type { Balancer } from '../balancer';
+import { Observer, timeOf } from '../observer';
 import type { Member } from '../world';
 import type { ServiceWorld } from './service-world';
 
 /** Adds the latency probe, the comparison of data, and the records of harm and elections. Only their schedules are simplified. */
 
+export interface Said {
+  readonly tone: string;
+  readonly calm: string | null;
+  readonly text: string;
+  readonly problems: readonly Problem[];
+}
+
+/** A client gives up on a member that has been silent for this long. */
+const silentMs = 20_000;
+
 export class ServiceObserver extends Observer {
   readonly record = new HarmRecord((name) => (kind) => this.resultsOf(name)(kind));
-  private readonly syncs = new Map<Member, Measurement[]>();
+  private readonly syncs = new Map<string, Measurement[]>();
   private readonly comparison = new DataComparison(this.watched.map(({ row }) => row.name));
   private readonly startedAt: number;
   private elections = noElections;
@@ -31,19 +44,59 @@ export class ServiceObserver extends Observer {
   private compareAt = 0;
   private undecided = 0;
   private facts!: Facts;
+  private opening: {
+    readonly member: Member | undefined;
+    readonly at: number;
+    readonly resolve: (isOpen: boolean) => void;
+  }[] = [];
 
   constructor(
     private readonly service: ServiceWorld,
     private readonly hasProbe: boolean,
+    balancer: Balancer | null = null,
+    readsConfig = service.setup.product !== '3.4' && service.members.length > 1,
   ) {
-    super(service, service.setup.product !== '3.4' && service.members.length > 1);
+    super(service, readsConfig, balancer);
     this.startedAt = timeOf(service);
+    if (balancer === null) return;
+    balancer.onWord = (member) => this.countPackets(member, 1);
+    balancer.opensSession = () =>
+      new Promise((resolve) => {
+        const member = balancer.connect();
+        if (member !== undefined && service.serverOf(member).hang !== 'pipeline') service.propose();
+        this.opening.push({ member, at: service.now, resolve });
+      });
+  }
+
+  private countPackets(member: Member, count: number): void {
+    const { counters } = this.service.serverOf(member);
+    counters.received += count;
+    counters.sent += count;
+  }
+
+  /** The probe's session moves when it has lost its member, and new sessions open when their write has committed. */
+  private followBalancer(balancer: Balancer): void {
+    const { service } = this;
+    const own = this.watched[0]!;
+    const last = this.syncs.get(own.row.name)?.at(-1);
+    const isSilent = last?.atLeast === true && last.ms >= silentMs;
+    if (!service.joined.has(own.member) || own.member.link === 'reject' || isSilent) {
+      own.member = balancer.connect() ?? own.member;
+      if (last?.atLeast === true) this.syncs.get(own.row.name)!.pop();
+    }
+    this.opening = this.opening.filter(({ member, at, resolve }) => {
+      const isOpen = member !== undefined && service.commits && !service.holdsSync(member);
+      if (isOpen || (service.now - at) * 1_000 >= silentMs) resolve(isOpen);
+      else return true;
+      return false;
+    });
   }
 
   /** The console looks at the leader's port when it loses its connection, so it sees even a brief restart. */
   override keepSession(): void {
     super.keepSession();
-    const { service, elections } = this;
+    const { service, elections, balancer } = this;
+    if (balancer !== null) this.followBalancer(balancer);
     const leader = elections.leader === null ? undefined : this.memberOf(elections.leader);
     if (leader?.process === 'stopped' && leader.since === service.now)
       this.elections = withChanges(elections, [timeOf(service)]);
@@ -53,9 +106,9 @@ export class ServiceObserver extends Observer {
   timeSyncs(isDue: boolean): void {
     const { service, record } = this;
     const now = timeOf(service);
-    for (const { member } of this.hasProbe ? this.watched : []) {
-      const all = this.syncs.get(member) ?? [];
-      this.syncs.set(member, all);
+    for (const { member, row } of this.hasProbe ? this.watched : []) {
+      const all = this.syncs.get(row.name) ?? [];
+      this.syncs.set(row.name, all);
       const waiting = all.at(-1)?.atLeast === true ? all.pop() : undefined;
       if (
         !service.joined.has(member) ||
@@ -72,17 +125,25 @@ export class ServiceObserver extends Observer {
   }
 
   private resultsOf(name: string): ProbeResults {
-    const all = this.syncs.get(this.memberOf(name)) ?? [];
+    const all = this.syncs.get(name) ?? [];
     return (kind) => (kind === 'sync' ? all.filter(({ atLeast, ms }) => !atLeast || ms > 0) : []);
   }
 
   private memberOf(name: string): Member {
-    return this.service.members.find((one) => nameOf(one) === name)!;
+    return this.watched.find(({ row }) => row.name === name)!.member;
+  }
+
+  get readsOnlyLeader(): boolean {
+    return this.watched.every(
+      ({ row: { reading } }) => reading?.role === 'leader' && reading.shared?.isSpread !== true,
+    );
   }
 
   get needsCloserLook(): boolean {
     const { record, hasProbe } = this;
-    const elects = this.watched.some(({ row }) => row.reading?.role === 'looking');
+    const elects = this.watched.some(
+      ({ row: { reading } }) => reading !== null && (reading.role === 'looking' || lacksFollowers(reading)),
+    );
     // Without a session of the probe, the console looks closely with four-letter words.
     const isProbing = hasProbe && this.hasSession;
     return (
@@ -101,20 +162,18 @@ export class ServiceObserver extends Observer {
     transact: async () => this.service.propose(),
   };
 
-  /** Call it after each round of probes. */
-  async follow(): Promise<void> {
+  private async follow(): Promise<void> {
     const { comparison } = this;
     const now = timeOf(this.service);
     const rows = this.watched.map(({ row }) => row);
     for (const { name, reading } of rows) this.record.addReading(name, reading!);
     // Members count the two words of a probe as packets.
-    for (const { member } of this.watched.filter((one) => one.member.link === 'open')) {
-      const { counters } = this.service.serverOf(member);
-      counters.received += 2;
-      counters.sent += 2;
-    }
+    for (const { member } of this.balancer === null ? this.watched : [])
+      if (member.link === 'open') this.countPackets(member, 2);
     this.elections = advanceElections(this.elections, { now, rows, configVersion: null, isWatching: true });
-    const comparable = rows.filter(({ reading }) => reading?.zxid && servesInEnsemble(reading));
+    const comparable = rows.filter(
+      ({ reading, sharedAt }) => sharedAt === null && reading?.zxid && servesInEnsemble(reading),
+    );
     const serving = new Map(comparable.map(({ name, reading }) => [name, reading!]));
     for (const { name } of rows) if (!serving.has(name)) comparison.forgetEqual(name);
     comparison.addProbes(serving, rows.length, now);
@@ -135,15 +194,27 @@ export class ServiceObserver extends Observer {
     return (this.facts = {
       ...facts,
       availability,
-      harm: { episodes: record.episodes, observed: record.observed },
+      harm: record,
       agreement: this.comparison.view(),
       elections: this.elections.recent,
       ownSessions: { main: { state: 'connected', since: this.startedAt }, probes: [] },
     });
   }
 
-  /** `problems` are those of the last statements. */
-  criteria(problems: readonly Problem[]): Criteria {
-    return judgeCriteria(this.facts, problems);
+  /** Probes the members, and returns what the Overview then says. */
+  async look(): Promise<Said> {
+    await this.probe(
+      () => true,
+      () => false,
+    );
+    await this.follow();
+    const statements = this.statements(false);
+    const criteria = judgeCriteria(this.facts, statements.problems);
+    const problems = statements.problems.filter(({ tone }) => tone !== 'note');
+    const notes = statements.problems.filter(({ tone }) => tone === 'note');
+    const { title, tone, line } = verdictOf({ ...statements, problems, notes, criteria });
+    const open = criteriaIn('unchecked', criteria).map((one) => criteria[one].because);
+    const text = [title, ...problems.map(({ kind }) => kind), ...open].join();
+    return { tone, calm: line.calm ?? null, problems, text };
   }
 }

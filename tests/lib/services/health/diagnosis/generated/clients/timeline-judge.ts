@@ -1,7 +1,6 @@
 import { isOutage, unionOf } from '@/lib/services/core/probes/harm/episodes';
 import type { Harm } from '@/lib/services/core/probes/harm/record';
 import { timeOf } from '../observer';
-import type { World } from '../world';
 
 /** Compares a cluster's timeline with what its simulated clients experienced. Unknown is always allowed. */
 
@@ -21,7 +20,7 @@ const limitSeconds = 30;
 /** The console dates a change to the middle between two readings. */
 const errorSeconds = 6;
 
-const at = (now: number): number => timeOf({ now } as World);
+const at = (now: number): number => timeOf({ now });
 
 /** Returns the first period that the timeline gets wrong, or null. */
 export function wrongPeriod(
