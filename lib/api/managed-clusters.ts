@@ -311,6 +311,8 @@ export const connectionTestResponse = z.object({
   checkedMembers: z.array(checkedMember).default([]),
   /** Why the addresses do not seem to be different members of one ensemble. */
   warnings: z.array(z.object({ en: z.string(), zh: z.string() })).default([]),
+  /** The one address leads to several members, and the console knows no others. Its warning then asks for nothing. */
+  isOnlyAddress: z.boolean().optional(),
   /** `connect` with the other members added, or null if there are none. */
   suggestedConnect: z.string().nullable(),
   /** The key that the jump host presented, if it is not trusted yet. Send `key` as `ssh.hostKey` to trust it. */

@@ -180,7 +180,9 @@ function failureOf(health: Subject, kind: EnsembleStatusKind, own: readonly Prob
   if (isStopped) {
     const isAlone = quorum.mode === 'standalone';
     const problem = restartsIn(own) ?? (isAlone ? outage : find('noLeader'));
-    const isSaid = isAlone || (kind === 'stopped' && problem?.kind !== 'crashLoop');
+    // Behind a balancer, the console has asked the other voters too.
+    const isSaid =
+      isAlone || members.every(isShared) || (kind === 'stopped' && problem?.kind !== 'crashLoop');
     return danger(kind, problem, isSaid ? null : kind);
   }
   const loss = find('dataLost');

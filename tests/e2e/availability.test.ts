@@ -25,11 +25,11 @@ beforeAll(async () => {
   await member.kill();
   await until('the silence is recorded', async () => {
     const { episodes } = (await availability()).lastHour;
-    return episodes.some(({ member: name, from, to }) => name === null && to - from > 4_000) || undefined;
+    return episodes.some(({ member: name, from, to }) => name === null && to - from > 10_000) || undefined;
   });
   expect((await availability()).downMs).toBe(0);
   await member.restart();
-  await until('the restart shows an outage', async () => (await availability()).downMs > 4_000 || undefined);
+  await until('the restart shows an outage', async () => (await availability()).downMs > 10_000 || undefined);
   await until('the outage has ended', async () => {
     const { observed, episodes } = (await availability()).lastHour;
     return episodes.every(({ to }) => to < observed.at(-1)!.to) || undefined;

@@ -32,6 +32,6 @@ test('the Overview is green behind one address, and offers the members’ own ad
   await advice.waitFor();
 
   await page.goto(console.url + pagePaths.metrics('lb'));
-  await advice.filter({ hasText: address }).waitFor();
+  await page.getByText(`${address} leads to several members, so the charts show only the ensemble`).waitFor();
   expect([...(await axeFaults(page)), ...faults]).toEqual([]);
 });

@@ -95,6 +95,7 @@ test.each(Object.keys(installations) as (keyof typeof installations)[])(
     expect(tested).toMatchObject({ ok: true, otherMembers: [], suggestedConnect: null });
     const members = ensemble.members.map(({ address }) => address).join(',');
     expect(tested.warnings[0]!.en).toContain(clientPortInLine ? `instead: ${members}` : 'own address');
+    expect(tested.isOnlyAddress).toBe(clientPortInLine ? undefined : true);
 
     const notShared = async () => expect(await sharedOf(plain)).toEqual([false, false, false]);
     await notShared();
@@ -153,6 +154,11 @@ test('behind a load balancer, a healthy ensemble is green, a missing follower is
   expect(outages[0]).toMatchObject({ kind: 'noLeader', member: null });
   expect(outages[0]!.from).toBeGreaterThanOrEqual(killedAt - 1_000);
   expect(availability!.downMs).toBeGreaterThan(0);
+
+  // The balancer then accepts each connection, and closes it.
+  await Promise.all(ensemble.members.map((member) => member.kill()));
+  const { problems } = await shown('the silence is a problem', has('noneAnswers'));
+  expect(problems[0]).toMatchObject({ kind: 'noneAnswers', tone: 'danger' });
 });
 
 test('a name with the addresses of several servers is shared, and a name with several addresses of one is not', async () => {

@@ -24,7 +24,7 @@ export function summaryOf(result: ConnectionTestResponse) {
   const usable = result.members.filter(isUsable).length;
   if (usable === 0) return result.members.some(({ steps }) => steps.some(isFailedLogin)) ? 'denied' : 'none';
   if (usable < result.members.length) return 'some';
-  if (result.warnings.length > 0) return 'mismatch';
+  if (result.warnings.length > 0 && result.isOnlyAddress !== true) return 'mismatch';
   if (warnsAt(result, 'session')) return 'chroot';
   // ZooKeeper accepts any digest password, so a wrong one shows only as a warning.
   return warnsAt(result, 'login') ? 'login' : 'all';

@@ -4,8 +4,14 @@ const limits = [
   'default of zoo.cfg ensemble syncLimit changed from 0 to 5',
 ];
 
+// A number of clients is no sign of a fault, so this reason is no longer sent. Readers of the others are not affected.
+const reasons = [
+  'GET /api/clusters/{cluster}/overview reply.criteria[].because can no longer be "limitUnseen"',
+];
+
 /** The differences from each stored surface that are intended. Give a reason for each, and name it in the changelog. */
 export const acceptedBreaks: Readonly<Record<string, readonly string[]>> = {
-  '0.6.0-programs': limits,
-  '0.7.0-programs': limits,
+  '0.6.0-programs': [...reasons, ...limits],
+  '0.7.0-programs': [...reasons, ...limits],
+  '0.8.0-programs': reasons,
 };

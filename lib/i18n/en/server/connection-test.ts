@@ -67,9 +67,9 @@ export const connectionTest = {
   },
   mismatch: {
     shared:
-      '{address} leads to several members, as a load balancer does. Roles, rates and elections cannot be shown for it. List each member’s own address instead.',
+      '{address} leads to several members, as a load balancer does. For figures by member, list each member’s own address instead.',
     sharedBy:
-      '{address} leads to several members, as a load balancer does. Roles, rates and elections cannot be shown for it. List the members instead: {members}',
+      '{address} leads to several members, as a load balancer does. For figures by member, list the members instead: {members}',
     standalone:
       '{members} {count, plural, one {runs} other {run}} standalone, not in an ensemble with the other addresses. List one standalone server, or the members of one ensemble.',
     servers:

@@ -55,9 +55,8 @@ export const connectionTest: Translation<typeof source> = {
       '服务器不响应 mntr，所配端口上的 AdminServer 又属于另一台服务器，大部分指标将缺失。请更正 AdminServer 地址，或开放 mntr。',
   },
   mismatch: {
-    shared:
-      '{address} 背后有多台服务器（如负载均衡），无法显示角色、速率和选举。请改填每台服务器自己的地址。',
-    sharedBy: '{address} 背后有多台服务器（如负载均衡），无法显示角色、速率和选举。请改填：{members}',
+    shared: '{address} 背后有多台服务器（如负载均衡）。如需查看每台的指标，请改填每台服务器自己的地址。',
+    sharedBy: '{address} 背后有多台服务器（如负载均衡）。如需查看每台的指标，请改填：{members}',
     standalone:
       '{members} {count, plural, other {以单机模式运行}}，与其他地址不属于同一集群。请只填一台单机服务器，或同一集群的各台服务器。',
     servers: '{member} 与 {others} 的 server.N 配置中没有相同的地址，很可能属于不同集群。请分别添加。',

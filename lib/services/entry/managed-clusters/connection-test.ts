@@ -60,15 +60,17 @@ async function usable<Found extends Member>(
 async function sharedWarning(
   cluster: ClusterSettings,
   { member, config }: TestedMember,
-): Promise<LocalizedText> {
+): Promise<{ readonly text: LocalizedText; readonly namesMembers: boolean }> {
   // The address is not that of the member that issued the session.
   const anyone = { member, config: config && { ...config, serverId: '' } };
   const { found, count } = otherMembersOf({ ...cluster, members: [] }, [anyone]);
   const members = await usable(cluster, found);
   const address = memberName(member);
-  return members.length > 1 && members.length === count
+  const namesMembers = members.length > 1 && members.length === count;
+  const text = namesMembers
     ? localize('connectionTest.mismatch.sharedBy', { address, members: members.map(memberName).join(',') })
     : localize('connectionTest.mismatch.shared', { address });
+  return { text, namesMembers };
 }
 
 async function resultOf(context: TestContext, checksOthers: boolean): Promise<ConnectionTestResponse> {
@@ -77,7 +79,7 @@ async function resultOf(context: TestContext, checksOthers: boolean): Promise<Co
   const shared = await Promise.all(
     tested.filter(({ isShared }) => isShared).map((one) => sharedWarning(cluster, one)),
   );
-  const warnings = shared.length > 0 ? shared : mismatchesOf(tested);
+  const warnings = shared.length > 0 ? shared.map(({ text }) => text) : mismatchesOf(tested);
   // Until the addresses belong together, it is unknown which ensemble is meant.
   const sources = warnings.length === 0 ? tested : [];
   const { found, count } = otherMembersOf(cluster, sources);
@@ -94,6 +96,7 @@ async function resultOf(context: TestContext, checksOthers: boolean): Promise<Co
     missingMembers: Math.max(0, count - others.length),
     checkedMembers,
     warnings,
+    ...(tested.length === 1 && shared[0]?.namesMembers === false && { isOnlyAddress: true }),
     suggestedConnect:
       others.length === 0
         ? null

@@ -1,4 +1,4 @@
-import { problemKinds, subjectOf } from '@/lib/api/problem-kinds';
+import { isOutageKind, problemKinds, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { isInFuture } from '@/lib/base/clock-history';
 import { isGraver, isSamePhase, isSameTopic, worse } from './phases';
@@ -71,13 +71,21 @@ export function sinceOf(problem: Onset, tracked: readonly Period[], now: number,
 const isBaseline = ({ kind }: Problem): boolean => problemKinds[kind].since === 'baseline';
 
 /** `last` is the problem's previous period, which ended too long ago to be tracked. */
-function started(problem: Problem, now: number, last: Period | null): Period[] {
+function started(problem: Problem, now: number, last: Period | null, notBefore: number): Period[] {
   const began = isBaseline(problem) ? now : Math.min(now, problem.since);
   if (last === null || isInFuture(last.seen, now) || began > last.seen)
-    return [{ problem, began, seen: now, ended: null, notBefore: last?.seen ?? 0 }];
+    return [{ problem, began, seen: now, ended: null, notBefore: Math.max(last?.seen ?? 0, notBefore) }];
   // Another problem had hidden it, so its `since` is in the time of that period.
   if (isSamePhase(last.problem, problem)) return continued(last, problem, now);
   return [{ problem, began: phaseStart(last, problem, now), seen: now, ended: null }];
+}
+
+/** One silence of a member can be described in two ways in turn. The second description does not hold from its start. */
+function endOfOtherOutage(problem: Problem, tracked: readonly Period[], now: number): number {
+  const isOther = ({ kind, member }: Problem): boolean =>
+    member !== null && member === problem.member && kind !== problem.kind && isOutageKind(kind);
+  const ends = tracked.filter((period) => isOther(period.problem)).map(({ seen }) => Math.min(seen, now));
+  return isOutageKind(problem.kind) ? Math.max(0, ...ends) : 0;
 }
 
 /** The `since` of a later phase is usually still that of the first. */
@@ -157,7 +165,14 @@ export function trackPeriods(
   );
   const current = found.flatMap((problem) => {
     const before = known.get(keyOf(problem));
-    return before === undefined ? started(problem, now, lastOf(problem)) : continued(before, problem, now);
+    if (before !== undefined) return continued(before, problem, now);
+    const notBefore = endOfOtherOutage(problem, tracked, now);
+    return started(
+      { ...problem, since: Math.max(problem.since, notBefore) },
+      now,
+      lastOf(problem),
+      notBefore,
+    );
   });
   const followed = new Set(found.map((problem) => known.get(keyOf(problem))));
   const isReopened = ({ problem, began }: Period): boolean =>

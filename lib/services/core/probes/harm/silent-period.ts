@@ -24,6 +24,8 @@ const justStartedMs = { byUptime: 20_000, byCounters: 2_000 };
 const togetherMs = 5_000;
 /** The console's own sessions may have ended and begun again. */
 const ownTransactions = 4;
+/** By then the others have noticed that their leader is gone, and have another. */
+const electsWithinMs = 15_000;
 /** The requests with which a client comes back. */
 const packetsPerClient = 10;
 
@@ -83,6 +85,28 @@ function hasJustBegun(run: Run, one: JudgedMember, wasStarting: boolean, silentA
   return usual > 0 && zxidCounter(BigInt(zxid)) <= BigInt(Math.ceil(usual) + ownTransactions);
 }
 
+/**
+ * One member without a leader may only be cut off from the others. But they would then have kept their leader, or elected
+ * one early, and have written since.
+ */
+function endedWithElection(run: Run, { readings }: JudgedMember): boolean {
+  const since = readings.filter(({ at }) => at > run.last.at);
+  const index = since.findIndex(serves);
+  const [first, last, after] = [since.find(({ role }) => role === 'looking'), since[index - 1], since[index]];
+  if (
+    last?.role !== 'looking' ||
+    !after?.zxid ||
+    since.slice(0, index).some(({ role }, at) => at > 1 && role === 'down')
+  )
+    return false;
+  const writesIn = (ms: number): number => atPace(run, committedIn(run), ms);
+  const allowed = Math.ceil(writesIn(after.at - last.at + justStartedMs.byCounters)) + ownTransactions;
+  const zxid = BigInt(after.zxid);
+  const isNew =
+    epochOf(zxid) > epochOf(BigInt(run.last.zxid ?? after.zxid)) && zxidCounter(zxid) <= BigInt(allowed);
+  return isNew && writesIn(last.at - first!.at - electsWithinMs) > allowed;
+}
+
 export class SilentPeriod {
   /** The time between the readings around it, without the time in which the console did not run. */
   watched: Span[] = [];
@@ -102,6 +126,7 @@ export class SilentPeriod {
     for (const member of voters) {
       const { name, readings } = member;
       const run = this.runs.get(name) ?? null;
+      if (voters.length === 1 && run !== null && endedWithElection(run, member)) return 'failed';
       const index = readings.findLastIndex((one) => !one.up || one.silence !== undefined || closes(one));
       const since = readings.slice(index + 1);
       const answers = since.slice(0, since.findIndex(serves) + 1);

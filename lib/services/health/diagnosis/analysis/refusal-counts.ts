@@ -78,6 +78,8 @@ export function countedRefusals(
   // The counters are not read at one instant, so the next interval may take a surplus back.
   const count = recent.slice(first).reduce((sum, { value }) => sum + value, 0);
   if (first < 0 || count < least) return null;
+  // Without a count of connect requests, the replies of the last interval may still be on their way.
+  if (last.connects === null && first === recent.length - 1) return null;
   const all = after(from);
   const ongoing = recurringCondition(all, (value) => value > 0, last.at, 1);
   if (ongoing === null) return null;

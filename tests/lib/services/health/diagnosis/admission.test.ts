@@ -110,6 +110,18 @@ test('refusals are a doubt at first, then a problem, and end with the last one',
   expect(after(60, 60, 60, 0, 0)).toEqual({ problems: [], because: 'sessionOpened' });
 });
 
+test('with only srvr, replies that are missing in one interval may be on their way', () => {
+  const because = (...counts: number[]) =>
+    judged(
+      {},
+      readingsOf(
+        counts.map((refused) => ({ refused, reads: 3 })),
+        false,
+      ),
+    ).because;
+  expect([because(0, 0, 60), because(0, 60, 60)]).toEqual(['sessionOpened', 'someRefused']);
+});
+
 test('a number of clients is no sign of a refusal, even on a member that counts no rejected connections', () => {
   for (const connections of [59, 60, 5_000])
     expect(judged({}, [reading(now, { connections })]).because).toBe('sessionOpened');

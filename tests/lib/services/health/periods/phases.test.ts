@@ -51,6 +51,15 @@ test('the election that ends a lost quorum does not replace its text', () => {
   expect(history(times(6, lost), times(1, electing))).toEqual([`0–60 ${lostText}`]);
 });
 
+test('a member that is found to work at the end of its silence has not worked since its start', () => {
+  const working = problem('outOfReach', { member: 'zk1', tone: 'warn', words: { how: 'refused' } });
+  const rows = recorded([...times(7, down('refused')), ...times(2, working)]);
+  expect(rows.map(({ problem: { kind }, began }) => [kind, began])).toEqual([
+    ['memberDown', start],
+    ['outOfReach', at(60)],
+  ]);
+});
+
 test('a quorum that is lost during an election has its own start, however brief it is', () => {
   expect(history(times(12, electing), times(2, lost))).toEqual([
     `0–120 ${electingText}`,

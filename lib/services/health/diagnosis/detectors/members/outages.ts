@@ -8,6 +8,7 @@ import {
   hasNoLeader,
   isLooking,
   isRefused,
+  isSpread,
   observed,
   servesInEnsemble,
 } from '@/lib/services/core/probes/observations';
@@ -181,7 +182,8 @@ export function outages(facts: Facts): ProblemOf<Kind>[] {
     ...idleMembers(facts),
   ].filter(({ member }) => !members.some(({ name, isRemoved }) => isRemoved && name === member));
   if (hop.length > 0 || members.some(({ presence }) => presence === 'serving')) return [...hop, ...own];
-  if (members.length > 1 && members.every(isQuiet)) return [noneAnswers(facts), ...own];
+  if ((members.length > 1 || members.some(isSpread)) && members.every(isQuiet))
+    return [noneAnswers(facts), ...own];
   if (facts.availability.quorum.mode === 'standalone')
     return own.length > 0 ? own : starting(members[0]!, facts);
   return members.some(isLooking) ? [noLeader(facts, own), ...own] : own;

@@ -174,7 +174,12 @@ export const serviceFaults = {
   disksStall: {
     steps: (world, random) => {
       const set = (part: 'disk' | null) => () => world.members.forEach((one) => world.hang(one, part));
-      return recurring(random, set('disk'), set(null));
+      // A disk stalls during a write. Otherwise a client that writes rarely might not wait at all.
+      const begin = () => {
+        set('disk')();
+        world.propose();
+      };
+      return recurring(random, begin, set(null));
     },
     recurs: true,
   },
