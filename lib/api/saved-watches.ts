@@ -89,7 +89,9 @@ export const savedWatchesRequest = z.strictObject({
           .array(znodePath)
           .max(watchLimits.ignored)
           .optional()
-          .describe('Subtrees below the path that are neither read nor reported'),
+          .describe(
+            'Subtrees below the path that are neither read nor reported. A name can be `*` or end with `*`',
+          ),
         isMuted: z.boolean().optional(),
         target: z.string().max(200).nullable().optional().describe('Needs the permission `settings`'),
       }),

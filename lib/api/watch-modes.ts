@@ -1,4 +1,5 @@
-import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
+import { isIgnored } from './ignored-paths';
 
 /** Which changes a user's watch reports. Every page loads this file, so it has no schemas. */
 
@@ -9,7 +10,7 @@ export type WatchScope = (typeof watchScopes)[number];
 export interface WatchFilter {
   readonly path: string;
   readonly mode: WatchScope;
-  /** Subtrees below `path` that are left out, each with its own root. */
+  /** Patterns of the subtrees below `path` that are left out, each with its own root. */
   readonly ignored?: readonly string[] | undefined;
 }
 
@@ -46,7 +47,7 @@ export function watchCovers(
   { kind, path }: { readonly kind: string; readonly path: string },
 ): boolean {
   const { mode, ignored } = watch;
-  if (ignored?.some((root) => isWithin(path, root)) === true) return false;
+  if (isIgnored(ignored, path)) return false;
   if (mode === 'subtree' && isDescendant(path, watch.path)) return true;
   if (kind === 'gap') return path === watch.path || isDescendant(watch.path, path);
   if (kind === 'set' || kind === 'acl') return path === watch.path && mode !== 'children';

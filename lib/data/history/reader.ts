@@ -24,7 +24,7 @@ import { listSegments } from './segments';
 export interface HistoryRoot {
   readonly path: string;
   readonly depth: number;
-  /** Subtrees that watches need not read. A search of the history does not leave them out. */
+  /** Patterns of the subtrees that watches need not read. A search of the history does not leave them out. */
   readonly ignored?: readonly string[];
 }
 

@@ -21,7 +21,8 @@ export const filterKey = ({ path, mode, ignored = [] }: WatchFilter): string =>
 /** `path` is the change's path, relative to the chroot. */
 export function reports(watch: WatchFilter, { kind, thinned, before }: StoredChange, path: string): boolean {
   if (kind !== 'gap') return watchCovers(watch, { kind, path });
-  if (thinned > 0) return watchCovers(watch, { kind: 'create', path: joinPath(path, 'child') });
+  // The names of missed children are unknown, so only a pattern for all children ignores them.
+  if (thinned > 0) return watchCovers(watch, { kind: 'create', path: joinPath(path, '*') });
   return (
     path === '/' || (before === null ? path === watch.path : watchCovers(watch, { kind: 'create', path }))
   );

@@ -1,6 +1,7 @@
 import { exactChildren, type Visibility } from '@/lib/access/visibility';
+import { ignoredWithin, isIgnored } from '@/lib/api/ignored-paths';
 import type { HistoryRoot } from '@/lib/data/history/reader';
-import { isDescendant, isWithin, joinPath } from '@/lib/protocol/path';
+import { joinPath } from '@/lib/protocol/path';
 import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
 import { rootOf } from './matching';
 import type { StoredWatch } from './watch-store';
@@ -33,11 +34,10 @@ export function readableParts(
   const parts = { roots: [] as HistoryRoot[], lists: [] as string[], visibility, isCut: false };
   const hasRoom = (): boolean => !(parts.isCut ||= parts.roots.length + parts.lists.length >= partsMax);
   const add = (path: string, depth: number): void => {
-    const ignored = watch.ignored.filter((one) => isDescendant(one, path));
-    if (hasRoom()) parts.roots.push({ path, depth, ignored });
+    if (hasRoom()) parts.roots.push({ path, depth, ignored: ignoredWithin(watch.ignored, path) });
   };
   const visit = (path: string, depth: number, isCovered: boolean): void => {
-    if (parts.isCut || watch.ignored.some((one) => isWithin(path, one))) return;
+    if (parts.isCut || isIgnored(watch.ignored, path)) return;
     // No role can name this child, so it stands for any.
     const anyChild = joinPath(path, '*');
     if (depth > 1 && visibility.seesBelow(anyChild)) return add(path, depth);

@@ -1,7 +1,7 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
-import { watchLimits } from '@/lib/api/watch-modes';
-import { isDescendant } from '@/lib/protocol/path';
+import { ignoredPatternError, isBelowWatch, widestIgnored } from '@/lib/api/ignored-paths';
+import { watchLimits, type WatchFilter } from '@/lib/api/watch-modes';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
 /** A member drops the connection for a request that is too large, and all users' watches share one. */
@@ -14,16 +14,26 @@ export function requireWatchPath(path: string): void {
   requirePath(path);
 }
 
-/** Returns the topmost of these subtrees, in order. */
-export function ignoredBelow(watched: string, paths: readonly string[]): string[] {
-  for (const path of paths) {
+/** Validates the new ignored paths of a watch. A stored one may have a literal `*` inside a name, and stays valid. */
+export function ignoredBelow(
+  { path: watched, ignored: stored = [] }: WatchFilter,
+  paths: readonly string[],
+): string[] {
+  for (const path of paths.filter((one) => !stored.includes(one))) {
     requireWatchPath(path);
-    if (!isDescendant(path, watched))
+    if (!isBelowWatch(watched, path))
       throw new ApiError(
         'BAD_REQUEST',
         `A watch of ${shortened(watched, 300)} can ignore only paths below it, not ${shortened(path, 300)}.`,
         { path },
       );
+    const error = ignoredPatternError(watched, path);
+    if (error !== null)
+      throw new ApiError(
+        'BAD_REQUEST',
+        `The ignored path ${shortened(path, 300)} is not a valid pattern: ${shortened(error, 300)}.`,
+        { path },
+      );
   }
-  return [...new Set(paths)].filter((path) => !paths.some((other) => isDescendant(path, other))).sort();
+  return widestIgnored(paths);
 }

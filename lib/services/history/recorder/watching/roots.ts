@@ -1,8 +1,9 @@
+import { isIgnored } from '@/lib/api/ignored-paths';
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { minuteMs } from '@/lib/base/duration';
 import { reaches, type HistoryRoot } from '@/lib/data/history/reader';
-import { ancestorPaths, isWithin } from '@/lib/protocol/path';
+import { ancestorPaths } from '@/lib/protocol/path';
 
 /** Which znodes a watch recorder covers, and which of them fit its limits. Paths are relative to the chroot. Pure. */
 
@@ -89,7 +90,7 @@ export class Root implements WatchRoot {
   }
 
   covers(path: string): boolean {
-    return reaches(this, path) && !this.ignored.some((one) => isWithin(path, one));
+    return reaches(this, path) && !isIgnored(this.ignored, path);
   }
 
   countReads(count: number, nowMs: number): void {

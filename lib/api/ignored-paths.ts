@@ -1,0 +1,48 @@
+import {
+  accessPattern,
+  accessPatternError,
+  intersectPatterns,
+  mayMatchDescendant,
+  patternMatchesPath,
+  patternOfNames,
+  type PathPattern,
+} from '@/lib/access/path-pattern';
+import { isDescendant, joinPath } from '@/lib/protocol/path';
+
+/** The ignored paths of a watch. They are patterns like those of roles, but each always covers whole subtrees. Pure. */
+
+const subtreePattern = (text: string): PathPattern => patternOfNames(accessPattern(text).names, true);
+
+/** Scans test every znode and every change against the same list. */
+const parsedLists = new WeakMap<readonly string[], readonly PathPattern[]>();
+
+export function isIgnored(ignored: readonly string[] | undefined, path: string): boolean {
+  if (ignored === undefined || ignored.length === 0) return false;
+  let patterns = parsedLists.get(ignored);
+  if (patterns === undefined) parsedLists.set(ignored, (patterns = ignored.map(subtreePattern)));
+  return patterns.some((pattern) => patternMatchesPath(pattern, path));
+}
+
+/** Returns those that can match a descendant of this znode. */
+export const ignoredWithin = (ignored: readonly string[], path: string): string[] =>
+  ignored.filter((text) => mayMatchDescendant(subtreePattern(text), path));
+
+/** A final `/**` includes the znode before it, so directly after the watched path it would ignore the whole watch. */
+export const isBelowWatch = (watched: string, text: string): boolean =>
+  isDescendant(text, watched) && text !== joinPath(watched, '**');
+
+/** Returns why a path below the watched one is not a valid pattern, or null. The watched path itself is literal. */
+export const ignoredPatternError = (watched: string, text: string): string | null =>
+  accessPatternError(watched === '/' ? text : text.slice(watched.length));
+
+/** Sorts them, and drops each one that another covers. */
+export function widestIgnored(ignored: readonly string[]): string[] {
+  const all = [...ignored].sort().map((text) => ({ text, pattern: subtreePattern(text) }));
+  const covers = (wide: PathPattern, narrow: PathPattern): boolean =>
+    intersectPatterns(wide, narrow)?.text === narrow.text;
+  const isCovered = (pattern: PathPattern, index: number): boolean =>
+    all.some((other, at) =>
+      other.pattern.text === pattern.text ? at < index : covers(other.pattern, pattern),
+    );
+  return all.filter(({ pattern }, index) => !isCovered(pattern, index)).map(({ text }) => text);
+}
