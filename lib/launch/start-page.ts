@@ -42,16 +42,29 @@ ol + p { display: flex; font-variant-numeric: tabular-nums }
 @keyframes turn { to { rotate: 360deg } }
 @media (prefers-reduced-motion: reduce) { li[data-state=running]::before { border-color: var(--accent); animation: none } }`;
 
-/** The stream ends with `ready` or `failed`. A running console has no such stream, so the EventSource stays closed. */
+/**
+ * The stream ends with `ready` or `failed`. A running console has no such stream, so the EventSource stays closed.
+ * `progress` arrives every second. A silent stream is replaced after two timers, as in lib/queries/silence-timer.ts.
+ */
 const script = `
 const { events, states } = JSON.parse(document.body.dataset.settings);
 const show = (id) => {
   for (const section of document.querySelectorAll('section')) section.hidden = section.id !== id;
   document.title = document.querySelector('#' + id + ' h1').textContent;
 };
-const stream = new EventSource(events);
+let stream, silence;
 let hasFailed = false;
-stream.addEventListener('progress', ({ data }) => {
+const awaitEvent = () => {
+  clearTimeout(silence);
+  silence = setTimeout(() => (silence = setTimeout(reconnect, 15000)), 15000);
+};
+const reconnect = () => {
+  stream.close();
+  show('silent');
+  connect();
+};
+const onProgress = ({ data }) => {
+  awaitEvent();
   const { current, elapsed } = JSON.parse(data);
   document.querySelectorAll('li').forEach((step, index) => {
     const state = index < current ? 'done' : index === current ? 'running' : 'waiting';
@@ -62,16 +75,23 @@ stream.addEventListener('progress', ({ data }) => {
   document.querySelector('time').textContent = elapsed;
   hasFailed = false;
   show('starting');
-});
-stream.addEventListener('ready', () => {
-  stream.close();
-  location.reload();
-});
-stream.addEventListener('failed', () => (hasFailed = true));
-stream.addEventListener('error', () => {
-  if (stream.readyState === EventSource.CLOSED) location.reload();
-  else show(hasFailed ? 'failed' : 'stopped');
-});`;
+};
+const connect = () => {
+  awaitEvent();
+  stream = new EventSource(events);
+  stream.addEventListener('progress', onProgress);
+  stream.addEventListener('ready', () => {
+    stream.close();
+    location.reload();
+  });
+  stream.addEventListener('failed', () => (hasFailed = true));
+  stream.addEventListener('error', () => {
+    awaitEvent();
+    if (stream.readyState === EventSource.CLOSED) location.reload();
+    else show(hasFailed ? 'failed' : 'stopped');
+  });
+};
+connect();`;
 
 const logo =
   '<svg xmlns="http://www.w3.org/2000/svg" width="32" height="32" viewBox="0 0 32 32"><rect width="32" height="32" rx="8" fill="#3350c4"/>' +
@@ -120,6 +140,7 @@ export function startPage(
 </section>
 <section id="failed" hidden><h1>${texts.failedTitle}</h1><p>${texts.failed}</p></section>
 <section id="stopped" hidden><h1>${texts.stoppedTitle}</h1><p>${texts.stopped}</p></section>
+<section id="silent" hidden><h1>${texts.silentTitle}</h1><p>${texts.silent}</p></section>
 </main>
 <script nonce="${nonce}">${script}</script>
 </body>

@@ -10,6 +10,8 @@ import type {
 } from '@/lib/api/live';
 import { watchesPerStreamMax } from '@/lib/api/limits';
 import { Listeners, Store } from '@/lib/base/store';
+import { requestTimeoutMs } from './fetcher';
+import { SilenceTimer } from './silence-timer';
 
 /**
  * The browser side of the live stream: one EventSource per tab and cluster. If many tabs are open, the console ends
@@ -20,6 +22,8 @@ import { Listeners, Store } from '@/lib/base/store';
  * stream could not be resumed, the server dropped events, or the znode changed between the read and the start of its
  * watch. The first two emit `resync`, which makes components read again. The third emits `armed`, with the Stats to
  * compare.
+ *
+ * A stalled connection stays open and reports no error, so a stream without heartbeats is replaced.
  */
 
 const debounceMs = 20;
@@ -27,6 +31,8 @@ const retryFirstMs = 500;
 const retryMaxMs = 15_000;
 /** A hidden tab closes its stream after this time, because all tabs share a limit of six connections per host. */
 const hiddenMs = 120_000;
+/** The console sends a heartbeat every 15 s. Each half of this time is longer than that. */
+const silenceMs = 40_000;
 
 export type LiveConnection = 'connecting' | 'open' | 'lost' | 'asleep';
 
@@ -125,7 +131,7 @@ export type LiveMessage =
     };
 
 export interface LiveTransport {
-  /** Returns the stream's URL. `lastEventId` resumes the stream. */
+  /** Returns the URL of a stream with `heartbeat` events. `lastEventId` resumes the stream. */
   readonly eventsUrl: (lastEventId: string | null) => string;
   readonly setWatches: (
     stream: string,
@@ -133,6 +139,8 @@ export interface LiveTransport {
     statsOf: readonly string[],
   ) => Promise<SetWatchesResponse>;
   readonly open: (url: string) => EventSource;
+  /** Called before a silent stream is replaced. */
+  readonly onSilence?: () => void;
 }
 
 export class LiveClient {
@@ -146,6 +154,7 @@ export class LiveClient {
   private retryTimer: ReturnType<typeof setTimeout> | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private sleepTimer: ReturnType<typeof setTimeout> | undefined;
+  private readonly silence = new SilenceTimer(() => this.replaceSilentStream());
   private putting = false;
   private isHidden = false;
   private isKeptAwake = false;
@@ -173,8 +182,10 @@ export class LiveClient {
     if (this.source !== null) return;
     const source = this.transport.open(this.transport.eventsUrl(this.lastEventId));
     this.source = source;
+    this.silence.restart(requestTimeoutMs);
     const on = (name: string, handle: (data: never) => void): void => {
       source.addEventListener(name, (message: MessageEvent<string>) => {
+        this.silence.restart(silenceMs);
         if (message.lastEventId !== '') this.lastEventId = message.lastEventId;
         handle(JSON.parse(message.data) as never);
       });
@@ -195,6 +206,7 @@ export class LiveClient {
     });
     on('overview', () => this.listeners.notify({ kind: 'overview' }));
     on('watched', () => this.listeners.notify({ kind: 'watched' }));
+    on('heartbeat', () => undefined);
     source.onerror = () => this.onError(source);
   }
 
@@ -202,9 +214,7 @@ export class LiveClient {
     clearTimeout(this.retryTimer);
     clearTimeout(this.debounceTimer);
     clearTimeout(this.sleepTimer);
-    this.source?.close();
-    this.source = null;
-    this.step({ kind: 'lost' });
+    this.close();
   }
 
   /** Reconnects immediately, for example after a new login. */
@@ -258,8 +268,7 @@ export class LiveClient {
       this.isBrief = false;
       return;
     }
-    this.source = null;
-    this.step({ kind: 'lost' });
+    this.close();
     clearTimeout(this.retryTimer);
     this.retryTimer = setTimeout(() => this.start(), this.retryMs * (0.75 + Math.random() / 2));
     this.retryMs = Math.min(retryMaxMs, this.retryMs * 2);
@@ -299,10 +308,21 @@ export class LiveClient {
     }
   }
 
-  private reopen(): void {
+  private close(): void {
+    this.silence.stop();
     this.source?.close();
     this.source = null;
     this.step({ kind: 'lost' });
+  }
+
+  private replaceSilentStream(): void {
+    this.close();
+    this.transport.onSilence?.();
+    this.start();
+  }
+
+  private reopen(): void {
+    this.close();
     clearTimeout(this.retryTimer);
     this.retryTimer = setTimeout(() => this.start(), this.retryMs);
     this.retryMs = Math.min(retryMaxMs, this.retryMs * 2);

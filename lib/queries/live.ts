@@ -24,6 +24,7 @@ import { usePointInTime } from './point-in-time';
 import { ReconnectRefetcher } from './reconnect-refetcher';
 import { useRefreshEvery } from './refresh';
 import { RowStats } from './row-stats';
+import { closeStalledConnections } from './stalled-connections';
 
 interface Live {
   readonly client: LiveClient;
@@ -77,13 +78,17 @@ export function LiveProvider({
 function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
   const client = new LiveClient({
     eventsUrl: (lastEventId) =>
-      apiUrl('GET clusters/[cluster]/events', { cluster, query: { lastEventId: lastEventId ?? undefined } }),
+      apiUrl('GET clusters/[cluster]/events', {
+        cluster,
+        query: { lastEventId: lastEventId ?? undefined, heartbeat: 'true' },
+      }),
     setWatches: (stream, watches, statsOf) =>
       api('PUT clusters/[cluster]/events/[stream]', { cluster, stream, body: { watches, statsOf } }),
     open: (url) => {
       ensureBrowserId();
       return new EventSource(url);
     },
+    onSilence: closeStalledConnections,
   });
   return {
     client,

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { SessionView } from '@/lib/api/clusters';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { Coalescer } from '@/lib/queries/coalescer';
@@ -10,6 +10,7 @@ import {
   type LiveMessage,
 } from '@/lib/queries/live-client';
 import { coveredBy, emptyFeed, reduceFeed, type FeedState } from '@/lib/queries/live-feed';
+import { heartbeatMs } from '@/lib/services/tree/live/stream';
 
 const session: SessionView = {
   state: 'connected',
@@ -174,11 +175,13 @@ describe('the client', () => {
     client.start();
     client.keepAwake(true);
     client.setVisible(false);
+    const heartbeats = setInterval(() => sources[0]?.send('heartbeat', {}), heartbeatMs);
     await vi.advanceTimersByTimeAsync(600_000);
     expect(sources[0]?.closed).toBe(false);
     client.keepAwake(false);
     await vi.advanceTimersByTimeAsync(600_000);
     expect(client.getState().connection).toBe('asleep');
+    clearInterval(heartbeats);
     client.keepAwake(true);
     expect(sources.map(({ closed }) => closed)).toEqual([true, false]);
     client.stop();
@@ -197,6 +200,73 @@ describe('the client', () => {
     expect(puts.map((put) => put.watches.length)).toEqual([1, 0]);
     client.stop();
     vi.useRealTimers();
+  });
+});
+
+describe('a silent stream', () => {
+  const hello = { stream: 's1', resumed: false, session, brief: false };
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
+  function opened(brief = false) {
+    const parts = harness();
+    parts.client.watch([{ path: '/a', mode: 'node' }]);
+    parts.client.start();
+    parts.sources[0]!.send('hello', { ...hello, brief }, 's1:7');
+    return parts;
+  }
+
+  test('is lost after 40 s, resumed at once, and its znodes are compared again', async () => {
+    const { client, sources, messages } = opened();
+    await vi.advanceTimersByTimeAsync(39_999);
+    expect(client.getState().connection).toBe('open');
+    await vi.advanceTimersByTimeAsync(1);
+    expect(client.getState().connection).toBe('lost');
+    expect(sources.map(({ url, closed }) => [url, closed])).toEqual([
+      ['/events', true],
+      ['/events?lastEventId=s1:7', false],
+    ]);
+    messages.length = 0;
+    sources[1]!.send('hello', { ...hello, resumed: true });
+    await vi.advanceTimersByTimeAsync(100);
+    expect(client.getState().connection).toBe('open');
+    expect(messages.map(({ kind }) => kind)).toEqual(['session', 'watched', 'arming', 'armed']);
+  });
+
+  test('is replaced every 20 s while new connections are silent too, also the first one', async () => {
+    const { client, sources } = harness();
+    client.start();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(client.getState().connection).toBe('lost');
+    expect(sources.map(({ closed }) => closed)).toEqual([true, true, true, false]);
+    client.stop();
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  test('is noticed between two brief responses', async () => {
+    const { client, sources } = opened(true);
+    sources[0]!.readyState = 0;
+    sources[0]!.onerror?.();
+    await vi.advanceTimersByTimeAsync(40_000);
+    expect([client.getState().connection, sources.length]).toEqual(['lost', 2]);
+  });
+
+  test('is not suspected on a quiet cluster', async () => {
+    const { client, sources } = opened();
+    setInterval(() => sources[0]!.send('heartbeat', {}), heartbeatMs);
+    await vi.advanceTimersByTimeAsync(3_600_000);
+    expect([client.getState().connection, sources.length]).toEqual(['open', 1]);
+  });
+
+  test('is not suspected if a timer fires an hour late, and a heartbeat follows in time', async () => {
+    const { client, sources } = opened();
+    await vi.advanceTimersByTimeAsync(100);
+    vi.setSystemTime(Date.now() + 3_600_000);
+    await vi.advanceTimersToNextTimerAsync();
+    await vi.advanceTimersByTimeAsync(heartbeatMs);
+    sources[0]!.send('heartbeat', {});
+    await vi.advanceTimersByTimeAsync(heartbeatMs);
+    expect([client.getState().connection, sources.length]).toEqual(['open', 1]);
   });
 });
 

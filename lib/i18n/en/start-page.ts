@@ -16,4 +16,6 @@ export const startPage = {
   failed: 'The terminal shows the reason. Fix it and run npm start again; this page then continues.',
   stoppedTitle: 'Zoodeck is not running',
   stopped: 'The start was interrupted. Run npm start again; this page then continues.',
+  silentTitle: 'Zoodeck does not respond',
+  silent: 'This page is reconnecting. If that takes long, check your network and the terminal.',
 } as const;

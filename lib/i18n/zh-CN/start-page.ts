@@ -17,4 +17,6 @@ export const startPage: Translation<typeof source> = {
   failed: '请在终端查看原因，解决后重新运行 npm start，本页会自动继续。',
   stoppedTitle: 'Zoodeck 未运行',
   stopped: '启动已中断。重新运行 npm start 后，本页会自动继续。',
+  silentTitle: 'Zoodeck 无响应',
+  silent: '正在重连。如果长时间未恢复，请检查网络和终端输出。',
 };

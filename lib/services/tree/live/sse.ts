@@ -22,11 +22,16 @@ export const eventStreamHeaders = {
   'x-accel-buffering': 'no',
 } as const;
 
+interface StreamOptions {
+  readonly lastEventId: string | null;
+  readonly hasHeartbeatEvents: boolean;
+}
+
 /** Returns the response of GET /events: server-sent events until either side closes it. */
 export function eventStream(
   cluster: ClusterSettings,
   request: Request,
-  lastEventId: string | null,
+  { lastEventId, hasHeartbeatEvents }: StreamOptions,
 ): Response {
   const encoder = new TextEncoder();
   let stream: LiveStream | null = null;
@@ -42,6 +47,7 @@ export function eventStream(
       start(controller) {
         sink = {
           isBrief: release === null,
+          hasHeartbeatEvents,
           mayRead,
           ready: () => open && (controller.desiredSize ?? 0) > 0,
           write: (text) => {

@@ -39,6 +39,8 @@ const lostSession: DroppedEvent = { count: null, reason: 'session' };
 export interface StreamSink {
   /** The response ends once all queued events are sent. */
   readonly isBrief: boolean;
+  /** Otherwise a heartbeat is a comment, which an EventSource does not report. */
+  readonly hasHeartbeatEvents?: boolean;
   /** Whether the reader still has the same permissions. If not, the response ends. */
   readonly mayRead?: () => boolean;
   /** False while the browser has not read the previous data. */
@@ -163,11 +165,12 @@ export class LiveStream implements Listener {
   }
 
   private startHeartbeat(sink: StreamSink): NodeJS.Timeout {
+    const text = sink.hasHeartbeatEvents === true ? message('heartbeat', {}, null) : ': heartbeat\n\n';
     let missed = 0;
     return setInterval(() => {
       missed = sink.ready() ? 0 : missed + 1;
       if (missed >= heartbeatsMissedMax || sink.mayRead?.() === false) this.detach(sink);
-      else if (missed === 0) sink.write(': heartbeat\n\n');
+      else if (missed === 0) sink.write(text);
     }, heartbeatMs);
   }
 

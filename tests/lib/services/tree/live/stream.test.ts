@@ -47,6 +47,18 @@ test('disconnects a browser that stops reading after a minute, and sends it noth
   expect([stream.hasReader, isClosed(), sent.length]).toEqual([false, true, before]);
 });
 
+test('a heartbeat is an event without an id only for a reader that asks for it', () => {
+  const heartbeatOf = (hasHeartbeatEvents: boolean): string[] => {
+    const { sink, sent } = sinkOf(() => true);
+    new LiveStream('s', new EventRing(10)).attach({ ...sink, hasHeartbeatEvents }, session, null, false);
+    sent.length = 0;
+    vi.advanceTimersByTime(heartbeatMs);
+    return sent;
+  };
+  expect(heartbeatOf(false)).toEqual([': heartbeat\n\n']);
+  expect(heartbeatOf(true)).toEqual(['event: heartbeat\ndata: {}\n\n']);
+});
+
 test('retries a watch that could not be counted when it is requested again', () => {
   const stream = new LiveStream('s', new EventRing(10));
   const [a, b] = [{ path: '/a', mode: 'node' } as const, { path: '/b', mode: 'node' } as const];
