@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { newWatch, storedWatches, writeWatches } from '@/lib/services/history/watches/watch-store';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/store/sqlite/open';
@@ -25,10 +26,31 @@ test('a watch keeps its topmost ignored subtrees across a restart, and neither l
   expect((await me.list()).unread).toBe(1);
 });
 
+test('patterns apply in a chroot and across a restart, also to the changes in between', async () => {
+  const options = { chroot: '/config' };
+  start(options);
+  await me.add({ path: '/', ignored: ['/*/c'] });
+  await restart(() => Promise.all([set('/config/b/c', '3'), set('/config/a', '2')]), options);
+  await me.untilLine('set /a 1 → 2');
+  expect(await me.untilState('/', 'active')).toMatchObject({ ignored: ['/*/c'], znodes: 3 });
+  expect((await me.lines()).filter((line) => line.includes('/b/c'))).toEqual([]);
+});
+
+test('a stored pattern for the whole watch, which 0.8.0 accepted, still ignores nothing', () => {
+  start();
+  const watch = newWatch('', { path: '/config', mode: 'subtree' }, 0, 1);
+  writeWatches('main', [{ ...watch, ignored: ['/config/**', '/config/b'] }], []);
+  expect(storedWatches('main')[0]!.ignored).toEqual(['/config/b']);
+});
+
 test.each([
   [['/other'], /only paths below it, not \/other/],
   [['/config'], /only paths below it/],
   [['/config/'], /path/],
+  [['/config/**'], /only paths below it/],
+  [['/*/b'], /only paths below it/],
+  [['/config/*.lock'], /\/config\/\*\.lock is not a valid pattern: \* must be a whole name or its last/],
+  [['/config/**/b'], /not a valid pattern: \*\* is allowed only at the end/],
   [Array.from({ length: 51 }, (_, n) => `/config/n${n}`), /50/],
 ])('refusal %#', async (ignored, message) => {
   start();

@@ -142,6 +142,26 @@ describe.each([
     expect(read.filter((path) => /^\/config\/(b|child)/.test(path))).toEqual([]);
   });
 
+  test('can be a pattern, which also covers znodes that are created later', async () => {
+    await plant(client, { '/dubbo/user/consumers/c1': '', '/dubbo/order.A/providers/p1': '' });
+    await plant(client, { '/dubbo/user/providers': '' });
+    const read: string[] = [];
+    onRead((path) => read.push(path));
+    const ignored = ['/dubbo/*/consumers', '/dubbo/order.*'];
+    expect(await me.add({ path: '/dubbo', ignored })).toMatchObject({ ignored, znodes: 3 });
+    await create('/dubbo/pay', 's');
+    await me.untilLine('create /dubbo/pay s');
+    await settled();
+    await plant(client, { '/dubbo/pay/consumers/c1': '', '/dubbo/order.B/providers': '' });
+    await client.delete('/dubbo/user/consumers/c1', -1);
+    await create('/dubbo/user/providers/p1', 'p');
+    await me.untilLine('create /dubbo/user/providers/p1 p');
+    await clock.advance(minuteMs);
+    await settled();
+    expect(await me.lines()).toEqual(['create /dubbo/pay s', 'create /dubbo/user/providers/p1 p']);
+    expect(read.filter((path) => /consumers|order/.test(path))).toEqual([]);
+  });
+
   test('is still read for another watch', async () => {
     await me.add({ path: '/config', ignored: ['/config/b'] });
     await me.add({ path: '/config/b' });
