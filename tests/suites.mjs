@@ -54,7 +54,7 @@ export const suites = {
     files: {
       e2e: `
         add-cluster display everyday-pages first-start fleet frame guide hostile-pages living palette
-        palette-focus readme-pictures returning shortcuts terms tutorial`,
+        palette-focus readme-pictures returning shortcuts silent-stream terms tutorial`,
       interop: 'living local-ensembles other-members',
     },
   },

@@ -82,11 +82,23 @@ async function passMinute(page: Page): Promise<void> {
   }
 }
 
+/** The page's clock runs ahead of the console's, so the stream would seem silent without these. */
+function sendHeartbeats(): void {
+  window.EventSource = class extends EventSource {
+    constructor(url: string | URL) {
+      super(url);
+      const heartbeat = () => new MessageEvent('heartbeat', { data: '{}' });
+      setInterval(() => this.readyState !== this.CLOSED && this.dispatchEvent(heartbeat()), 15_000);
+    }
+  };
+}
+
 test.each(['overview', 'metrics', 'console'] as const)(
   'on %s, a hidden tab polls only health, Pause stops polling, and Refresh reloads at once',
   async (name) => {
     const { page, faults, close } = await scene.open();
     await page.clock.install();
+    await page.addInitScript(sendHeartbeats);
     await page.addInitScript(() => {
       const asked: string[] = [];
       const state = Object.assign(window, { fetched: asked, awaited: 0 });

@@ -37,3 +37,21 @@ test('the page shows progress, survives a failed start, and then opens the reque
   await page.getByRole('treeitem', { selected: true }).getByText('zookeeper').waitFor();
   expect(faults).toEqual([]);
 });
+
+test('the page reports a silent stream, and opens a new one', async () => {
+  const build = await startHeldBuild({});
+  const { page, close } = await openPage(await sharedBrowser());
+  onTestFinished(close);
+  let connect!: () => void;
+  const mayConnect = new Promise<void>((resolve) => (connect = resolve));
+  await page.route('**/start-progress', async (route) => {
+    await mayConnect;
+    await route.fallback();
+  });
+  await page.clock.install();
+  await page.goto(build.url);
+  await page.clock.runFor(30_000);
+  await page.getByRole('heading', { name: 'Zoodeck does not respond' }).waitFor();
+  connect();
+  await page.getByRole('heading', { name: 'Zoodeck is starting' }).waitFor();
+});
