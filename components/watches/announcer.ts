@@ -5,24 +5,27 @@ import type {
   WatchedChangesQuery,
   WatchedChangesResponse,
 } from '@/lib/api/saved-watches';
-import { watchCovers, watchLimits } from '@/lib/api/watch-modes';
+import { watchCovers } from '@/lib/api/watch-modes';
 import { NoticePace } from './notice-pace';
+import { hasNews } from './unread';
+
+/** Values and lifetimes have their own toasts and their own pace, so locks never push out a changed setting. */
+export type Topic = NonNullable<WatchedChangesQuery['only']>;
 
 type Read = (query: WatchedChangesQuery) => Promise<WatchedChangesResponse>;
-type Show = (change: WatchedChange) => void;
+type Show = (change: WatchedChange, topic: Topic) => void;
 
+const topics: readonly Topic[] = ['lifetimes', 'values'];
 const limit = 20;
 
-const isUnread = (watches: readonly SavedWatch[], change: WatchedChange): boolean =>
-  watches.some((watch) => change.id > watch.seen && watchCovers(watch, change));
+const isUnread = (watch: SavedWatch, change: WatchedChange): boolean =>
+  change.id > watch.seen && watchCovers(watch, change);
 
-/** Finds the change to announce from the unread counts of successive lists, with at most one request for each list. */
+/** Finds the changes to announce between successive lists, with one request for each list and topic. */
 export class Announcer {
   private readonly pace = new NoticePace();
   private waiting: { readonly list: SavedWatchesResponse; readonly show: Show | null } | null = null;
   private isBusy = false;
-  /** A request may return a change that only the next list counts. */
-  private shownId = 0;
 
   /** The changes that `handled` counts are not announced. */
   constructor(
@@ -41,39 +44,32 @@ export class Announcer {
     while (this.waiting !== null) {
       const [{ list, show }, before] = [this.waiting, this.handled];
       [this.waiting, this.handled] = [null, list];
-      // The history was deleted, and counts from the start again.
-      if (list.position < before.position) this.shownId = 0;
-      if (show === null || list.position <= before.position) continue;
+      if (show === null || list.position <= before.position || !list.watches.some(hasNews)) continue;
       // After a failure, the count in the top bar remains.
-      const change = await this.find(before, list).catch(() => undefined);
-      if (change === undefined) continue;
-      this.shownId = change.id;
-      show(change);
+      const found = await Promise.all(
+        topics.map((only) => this.find(only, before, list).catch(() => undefined)),
+      );
+      for (const [index, change] of found.entries()) if (change !== undefined) show(change, topics[index]!);
     }
     this.isBusy = false;
   }
 
   private async find(
+    only: Topic,
     before: SavedWatchesResponse,
     list: SavedWatchesResponse,
   ): Promise<WatchedChange | undefined> {
-    const watches = list.watches.filter(({ isMuted, unread }) => !isMuted && unread > 0);
-    const hasGrown = ({ path, seen, unread }: SavedWatch): boolean => {
-      const old = before.watches.find((watch) => watch.path === path);
-      return old === undefined || seen !== old.seen || unread > old.unread;
-    };
-    const isDue = ({ path }: SavedWatch): boolean => this.pace.admits(path, Date.now());
-    const newest = async (watch?: string): Promise<WatchedChange[]> => {
-      const { changes } = await this.read({ watch, after: before.position, limit });
-      return changes.filter(({ id, kind }) => id > this.shownId && kind !== 'gap');
-    };
-    const [grown] = watches.filter(hasGrown).filter(isDue);
-    if (grown !== undefined) return (await newest(grown.path)).find((change) => isUnread([grown], change));
-    // A count at its limit does not show further changes.
-    const full = watches.filter((watch) => watch.unread >= watchLimits.unread && !hasGrown(watch));
-    if (full.length === 0) return undefined;
-    const changes = await newest();
-    const due = full.filter((watch) => changes.some((change) => isUnread([watch], change))).filter(isDue);
-    return changes.find((change) => isUnread(due, change));
+    const watches = list.watches.filter(hasNews);
+    const range = { after: before.position, before: list.position + 1 };
+    const { changes } = await this.read({
+      ...range,
+      only,
+      limit,
+      ...(watches.length === 1 && { watch: watches[0]!.path }),
+    });
+    const due = watches
+      .filter((watch) => changes.some((change) => isUnread(watch, change)))
+      .filter(({ path }) => this.pace.admits(`${only} ${path}`, Date.now()));
+    return changes.find((change) => due.some((watch) => isUnread(watch, change)));
   }
 }

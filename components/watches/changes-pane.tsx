@@ -4,16 +4,14 @@ import { parseAsString, useQueryState } from 'nuqs';
 import { useEffect, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { useClock } from '@/components/change-row/use-clock';
-import { Button } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
-import { useToast } from '@/components/ui/toast';
 import { pathHas } from '@/lib/base/readable-names';
-import { useWatchRequests } from '@/lib/queries/saved-watches';
 import { Differences } from './differences';
+import { MarkAsRead } from './mark-as-read';
 import { StoredRows, useStoredEntries } from './stored-rows';
+import { readAt } from './unread';
 import { useWatchView } from './use-watch-view';
-import type { Visit } from './visit';
 import { WatchNotes, type WatchedScope } from './watch-notes';
 
 export interface EveryChangeProps {
@@ -26,7 +24,6 @@ export interface ChangesPaneProps {
   /** The list of Changes. */
   readonly everyChange: ComponentType<EveryChangeProps>;
   readonly scope: WatchedScope;
-  readonly visit: Visit;
   /** The newest change that the page knows of. */
   readonly position: number;
 }
@@ -44,7 +41,7 @@ function useSettled(text: string): string {
 }
 
 /** Shows what is different in the selected watch or in all, or else every change. */
-export function ChangesPane({ scope, visit, position, everyChange: EveryChange }: ChangesPaneProps) {
+export function ChangesPane({ scope, position, everyChange: EveryChange }: ChangesPaneProps) {
   const t = useTranslations('watches');
   const clock = useClock();
   const { cluster, watches, selected } = scope;
@@ -54,7 +51,7 @@ export function ChangesPane({ scope, visit, position, everyChange: EveryChange }
   const stored = useStoredEntries(scope).filter(({ path }) => pathHas(path, search.toLowerCase()));
   const since =
     watches.length === 1
-      ? t('differences.since', { time: clock(visit.startOf(watches[0]!).at) })
+      ? t('differences.since', { time: clock(readAt(watches[0]!)) })
       : t('differences.sinceRead');
   return (
     <>
@@ -79,40 +76,19 @@ export function ChangesPane({ scope, visit, position, everyChange: EveryChange }
                 onChange={({ target }) => void setTyped(target.value)}
               />
             </div>
-            <MarkAsRead {...{ scope, visit, position }} isSearching={typed !== ''} />
+            <MarkAsRead {...{ cluster, position }} watch={selected} isSearching={typed !== ''} />
           </div>
         )}
       </div>
       <WatchNotes {...scope} />
       {view === null ? (
         <div className="relative min-h-0 grow overflow-x-hidden overflow-y-auto">
-          <Differences {...{ cluster, watches, visit, search }} onView={setView} />
+          <Differences {...{ cluster, watches, search }} onView={setView} />
           <StoredRows cluster={cluster} entries={stored} />
         </div>
       ) : (
         <EveryChange cluster={cluster} watch={selected ?? 'all'} />
       )}
     </>
-  );
-}
-
-interface MarkAsReadProps extends Omit<ChangesPaneProps, 'everyChange'> {
-  /** It would also mark the rows that the search hides. */
-  readonly isSearching: boolean;
-}
-
-function MarkAsRead({ scope: { cluster, selected }, visit, position, isSearching }: MarkAsReadProps) {
-  const t = useTranslations('watches');
-  const toast = useToast();
-  const { markSeen } = useWatchRequests(cluster);
-  const mark = (): void =>
-    void markSeen({ upTo: position, watch: selected }).then(
-      (list) => visit.restart(list.watches.filter(({ path }) => (selected ?? path) === path)),
-      (error: Error) => toast({ tone: 'danger', title: t('notMarked'), error }),
-    );
-  return (
-    <Button disabled={isSearching} title={isSearching ? t('clearToMark') : undefined} onClick={mark}>
-      {t('markRead')}
-    </Button>
   );
 }

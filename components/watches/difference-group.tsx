@@ -9,7 +9,9 @@ import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import type { DifferenceGroup } from '@/lib/api/watch-differences';
+import { isDescendant } from '@/lib/protocol/path';
 import { useDifferences, type DifferencesFilter } from '@/lib/queries/watch-differences';
+import { ApplicationRow } from './application-row';
 import { ZnodeRow, type RowProps } from './difference-rows';
 import { useWatchList } from './use-watch-list';
 
@@ -17,19 +19,22 @@ export interface GroupLineProps extends RowProps {
   readonly watch: SavedWatch;
   readonly filter: DifferencesFilter;
   readonly group: DifferenceGroup;
-  readonly mayIgnore: boolean;
-  /** Its `data-line`. */
-  readonly line: string;
+}
+
+/** Returns what to ignore to be rid of a line, unless that is the whole watch. */
+function ignorableOf(watch: SavedWatch, { kind, path }: DifferenceGroup): string | null {
+  return (kind === 'passing' || kind === 'consumers') && isDescendant(path, watch.path) ? path : null;
 }
 
 /** One line for many znodes. It expands to their rows. */
 export function GroupLine(props: GroupLineProps) {
   const t = useTranslations('watches.differences');
   const readable = useReadablePath();
-  const { cluster, watch, group, line } = props;
+  const { cluster, watch, group } = props;
   const { ignore } = useWatchList(cluster);
   const [isOpen, setOpen] = useState(false);
   const { kind, path, count } = group;
+  const ignorable = ignorableOf(watch, group);
   const code = () => (
     <span className="font-mono text-xs">
       <ReadablePath path={path} />
@@ -37,7 +42,7 @@ export function GroupLine(props: GroupLineProps) {
   );
   return (
     <li>
-      <div data-line={line} className="flex items-center pr-1.5 hover:bg-hover">
+      <div className="flex items-center pr-1.5 hover:bg-hover">
         <button
           type="button"
           aria-expanded={isOpen}
@@ -47,11 +52,11 @@ export function GroupLine(props: GroupLineProps) {
           <ChevronRight aria-hidden size={14} className={isOpen ? 'shrink-0 rotate-90' : 'shrink-0'} />
           <span className="min-w-0 wrap-anywhere">{t.rich(`groups.${kind}`, { count, path: code })}</span>
         </button>
-        {props.mayIgnore && (
+        {ignorable !== null && (
           <Button
             tone="quiet"
-            title={t('ignoreHint', { path: readable(path) })}
-            onClick={() => void ignore(watch, path)}
+            title={t('ignoreHint', { path: readable(ignorable) })}
+            onClick={() => void ignore(watch, ignorable)}
           >
             {t('ignore')}
           </Button>
@@ -74,6 +79,11 @@ function GroupRows({ cluster, watch, filter, group: { kind, path }, onView }: Gr
   if (data?.isComplete !== true) return <Skeleton className="m-3 h-10" />;
   return (
     <ul className="bg-sunken *:border-t *:border-line">
+      {data.applications?.map((row) => (
+        <li key={row.name + row.folders[0]}>
+          <ApplicationRow {...{ row, onView }} watch={watch.path} />
+        </li>
+      ))}
       {data.znodes.map((row) => (
         <li key={row.first}>
           <ZnodeRow {...{ cluster, row, onView }} />
@@ -81,7 +91,12 @@ function GroupRows({ cluster, watch, filter, group: { kind, path }, onView }: Gr
       ))}
       {data.more > 0 && (
         <li className="px-1.5 py-1">
-          <Button tone="quiet" onClick={() => onView({ selected: watch.path, view: 'every', znode: path })}>
+          <Button
+            tone="quiet"
+            onClick={() =>
+              onView({ selected: watch.path, view: 'every', znode: kind === 'consumers' ? undefined : path })
+            }
+          >
             {t('moreInEvery', { count: data.more })}
           </Button>
         </li>

@@ -11,9 +11,9 @@ import { api } from '@/lib/queries/api';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { useWatchRequests } from '@/lib/queries/saved-watches';
-import { Announcer } from './announcer';
+import { Announcer, type Topic } from './announcer';
 import { useDesktop } from './desktop';
-import { unreadText } from './unread-count';
+import { differencesOf } from './unread';
 
 /** A change from this console is the user's own if the tab sent a change of that znode within this time. */
 const ownEditMs = 10_000;
@@ -32,7 +32,7 @@ function isOwnEdit(queries: QueryClient, { path, recorded }: WatchedChange): boo
 }
 
 /**
- * Announces new changes. There is only ever one toast, which the next change replaces. With `isListed`, the changes
+ * Announces new changes. Changed values share one toast, and creations and deletions another. With `isListed`, the changes
  * are on screen, so a toast would only repeat them.
  */
 export function useNotices(cluster: string, list: SavedWatchesResponse, isListed: boolean): void {
@@ -45,7 +45,7 @@ export function useNotices(cluster: string, list: SavedWatchesResponse, isListed
   const desktop = useDesktop(cluster);
   const name = useCluster(cluster)?.label ?? cluster;
   const mayToast = (): boolean => !document.hidden && !isListed;
-  const show = (change: WatchedChange): void => {
+  const show = (change: WatchedChange, topic: Topic): void => {
     if (isOwnEdit(queries, change)) {
       // A read position cannot skip a change, so the edit stays unread if there are others.
       if (list.unread === 1 && change.id <= list.position)
@@ -53,12 +53,13 @@ export function useNotices(cluster: string, list: SavedWatchesResponse, isListed
       return;
     }
     const { subject: title, text } = textOf(change);
-    const unread = list.unread > 1 && t('unreadChanges', { count: unreadText(list.unread) });
+    const count = differencesOf(list.watches) ?? 0;
+    const unread = count > 1 && t('differences.count', { count });
     const onClick = (): void => router.push(pagePaths.tree(cluster, change.path));
     if (desktop.isWanted())
       desktop.notify({ title, body: [text, unread, name].filter(Boolean).join('\n'), onClick });
     const detail = [text, unread].filter(Boolean).join(' · ');
-    if (mayToast()) toast({ id: 'watches', title, detail, action: { label: t('open'), onClick } });
+    if (mayToast()) toast({ id: `watches ${topic}`, title, detail, action: { label: t('open'), onClick } });
   };
   // A change is shown after a request, and the user may have opened the list meanwhile.
   const latest = useRef(show);
@@ -68,6 +69,6 @@ export function useNotices(cluster: string, list: SavedWatchesResponse, isListed
   );
   useEffect(() => {
     latest.current = show;
-    announcer.receive(list, mayToast() || desktop.isWanted() ? (change) => latest.current(change) : null);
+    announcer.receive(list, mayToast() || desktop.isWanted() ? (...found) => latest.current(...found) : null);
   });
 }

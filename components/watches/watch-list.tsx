@@ -6,21 +6,18 @@ import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { ChangePath } from '@/components/ui/change-path';
 import { cx } from '@/components/ui/cx';
-import type { SavedWatch, SavedWatchesResponse } from '@/lib/api/saved-watches';
-import { useDifferences } from '@/lib/queries/watch-differences';
+import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
 import { useWatchTexts } from './use-watch-texts';
-import type { Visit } from './visit';
 import { WatchMenu } from './watch-menu';
 
 export interface WatchListProps {
   readonly cluster: string;
   readonly list: SavedWatchesResponse;
-  readonly visit: Visit;
   readonly selected: string | undefined;
   readonly onSelect: (path: string | null) => void;
 }
 
-export function WatchList({ cluster, list, visit, selected, onSelect }: WatchListProps) {
+export function WatchList({ cluster, list, selected, onSelect }: WatchListProps) {
   const t = useTranslations('watches');
   const texts = useWatchTexts();
   return (
@@ -37,11 +34,7 @@ export function WatchList({ cluster, list, visit, selected, onSelect }: WatchLis
         return (
           <Entry
             key={watch.path}
-            count={
-              visit.hasNews(watch) && (
-                <Count cluster={cluster} watch={watch} after={visit.startOf(watch).after} />
-              )
-            }
+            count={<Count count={watch.differences ?? 0} />}
             isSelected={selected === watch.path}
             onSelect={() => onSelect(watch.path)}
             aside={<WatchMenu cluster={cluster} watch={watch} />}
@@ -60,32 +53,11 @@ export function WatchList({ cluster, list, visit, selected, onSelect }: WatchLis
   );
 }
 
-/** Counts the differences. Znodes that came and went, or are as before, are none. */
-function Count({
-  cluster,
-  watch,
-  after,
-}: {
-  readonly cluster: string;
-  readonly watch: SavedWatch;
-  readonly after: number;
-}) {
+function Count({ count }: { readonly count: number }) {
   const t = useTranslations('watches.differences');
-  const {
-    znodes = [],
-    registries = [],
-    groups = [],
-    more = 0,
-  } = useDifferences(cluster, watch, { after }).data ?? {};
-  const bulks = groups.filter(({ kind }) => kind === 'created' || kind === 'deleted');
-  const count = znodes.length + registries.length + bulks.length + more;
   return (
     count > 0 && (
-      <span
-        role="img"
-        aria-label={t('count', { count })}
-        className={cx('tnum', watch.unread > 0 ? 'font-semibold text-accent-text' : 'text-ink-2')}
-      >
+      <span role="img" aria-label={t('count', { count })} className="tnum font-semibold text-accent-text">
         {t('number', { count })}
       </span>
     )

@@ -17,7 +17,6 @@ import { StoredRows, useStoredEntries } from './stored-rows';
 import { useBrowserWatches } from './browser-watches';
 import { useLinkedWatches } from './use-linked-watches';
 import { useWatchView } from './use-watch-view';
-import { useVisit } from './visit';
 import { WatchList } from './watch-list';
 import { BrowserWatchNotes } from './watch-notes';
 
@@ -104,7 +103,7 @@ function NoWatches({ cluster }: { readonly cluster: string }) {
   return (
     <div className={`${box} overflow-y-auto`}>
       <EmptyState icon={Eye} title={t('empty')}>
-        {t('emptyNext')}
+        {t('emptyNext')} {t('emptyTerminal')}
       </EmptyState>
       <StoredRows cluster={cluster} entries={useStoredEntries({ cluster, watches: [] })} />
     </div>
@@ -122,18 +121,16 @@ function Panes({ cluster, list, selected: wanted, onSelect, everyChange }: Panes
   // The address may name a watch that was removed, or another user's.
   const selected = list.watches.find(({ path }) => path === wanted)?.path;
   const watches = list.watches.filter(({ path }) => (selected ?? path) === path);
-  const visit = useVisit(cluster, list.watches, true);
   return (
     <div className={panes}>
       <div className={`${box} ${listPane} flex flex-col justify-between overflow-y-auto`}>
-        <WatchList {...{ cluster, list, visit, selected, onSelect }} />
+        <WatchList {...{ cluster, list, selected, onSelect }} />
         {list.values === 'memory' && <p className="px-3 py-2 text-xs text-ink-3">{t('inMemory')}</p>}
       </div>
       <div className={`${box} flex min-h-0 grow basis-0 flex-col overflow-hidden`}>
         <ChangesPane
           key={selected}
           scope={{ cluster, watches, selected }}
-          visit={visit}
           everyChange={everyChange}
           position={list.position}
         />

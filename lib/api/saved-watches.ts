@@ -61,6 +61,8 @@ export const savedWatch = z.object({
   seenAt: epochMs.nullable(),
   /** Counted up to 100. */
   unread: z.int(),
+  /** The lines of its differences since `seen`, without the folded ones. Null while they are being counted. */
+  differences: z.int().nullable(),
 });
 export type SavedWatch = z.infer<typeof savedWatch>;
 
@@ -111,6 +113,10 @@ export const watchedChangesQuery = z.object({
   watch: znodePath.optional().describe('The path of one watch, instead of all'),
   before: z.coerce.number().int().positive().optional().describe('The `next` of the previous page'),
   after: z.coerce.number().int().min(0).optional().describe('The `position` of an earlier response'),
+  only: z
+    .enum(['values', 'lifetimes'])
+    .optional()
+    .describe('Only writes and ACL changes, or only creations and deletions'),
   limit: z.coerce.number().int().min(1).max(changesPageMax).default(50),
 });
 export type WatchedChangesQuery = z.output<typeof watchedChangesQuery>;

@@ -5,8 +5,11 @@ import { watchLimits } from './watch-modes';
 
 /** GET /saved-watches/differences: how the znodes of a watch differ from what they were when it was last read. */
 
-/** `same`: changed, and now as before. `passing`: created, and deleted again. */
-const groupKind = z.enum(['created', 'deleted', 'same', 'passing']);
+/**
+ * `same`: changed, and now as before. `passing`: created, and deleted again. Only with `by`: applications that are `back`
+ * with as many instances, Dubbo's `consumers` that came or went, and the znodes of its `metadata`.
+ */
+const groupKind = z.enum(['created', 'deleted', 'same', 'passing', 'back', 'consumers', 'metadata']);
 
 export const differencesQuery = z.object({
   watch: znodePath,
@@ -16,6 +19,10 @@ export const differencesQuery = z.object({
     .min(0)
     .optional()
     .describe('An earlier `seen` of the watch, instead of its present one'),
+  by: z
+    .literal('application')
+    .optional()
+    .describe('Sums registrations up in `applications` instead of `registries`'),
   q: z.string().max(1_000).optional().describe('A part of a path, or of a value then or now'),
   group: groupKind.optional().describe('Lists the znodes of the group with this kind and `path`'),
   path: znodePath.optional(),
@@ -48,6 +55,42 @@ export const registryDifference = z.object({
 });
 export type RegistryDifference = z.infer<typeof registryDifference>;
 
+/** The gravest first. `newRelease`: only parameters such as `revision` or `methods` differ. */
+export const applicationOutcomes = [
+  'fewer',
+  'lostServices',
+  'changed',
+  'more',
+  'newRelease',
+  'back',
+] as const;
+
+/** The registrations of one application. Each list has at most 50 entries. */
+export const applicationDifference = z.object({
+  /** The path of the folder, if the system names no application. */
+  name: z.string(),
+  unit: z.enum(['providers', 'consumers', 'instances', 'brokers']),
+  outcome: z.enum(applicationOutcomes),
+  at: epochMs,
+  /** Its instances in `folders`. Null if they were not counted: they are as many as before, or a folder cannot be listed. */
+  before: z.int().nullable(),
+  after: z.int().nullable(),
+  /** The addresses whose registrations changed. `addresses` counts all of them. */
+  left: z.array(z.string()),
+  joined: z.array(z.string()),
+  stayed: z.array(z.string()),
+  addresses: z.int(),
+  /** Dubbo's services that lost their last provider of any application, or more providers than this one lost instances. */
+  lostServices: z.array(z.object({ name: z.string(), before: z.int(), after: z.int(), isLast: z.boolean() })),
+  parameters: z.array(
+    changePreview.pick({ before: true, after: true, unchanged: true }).extend({ field: z.string() }),
+  ),
+  /** The parents of its changed znodes. */
+  folders: z.array(z.string()),
+  folderCount: z.int(),
+});
+export type ApplicationDifference = z.infer<typeof applicationDifference>;
+
 export const differenceGroup = z.object({ kind: groupKind, path: z.string(), count: z.int() });
 export type DifferenceGroup = z.infer<typeof differenceGroup>;
 
@@ -56,7 +99,9 @@ export const differencesResponse = z.object({
   znodes: z.array(znodeDifference),
   registries: z.array(registryDifference),
   groups: z.array(differenceGroup),
-  /** The znodes, registries and groups beyond the limit. */
+  /** Only with `by`. Losses come first. */
+  applications: z.array(applicationDifference).optional(),
+  /** The lines beyond the limit. */
   more: z.int(),
   /** The newest times whose changes are unknown, and whether there are earlier ones. */
   gaps: z.array(changeRow),

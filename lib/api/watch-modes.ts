@@ -53,3 +53,7 @@ export function watchCovers(
   if (kind === 'set' || kind === 'acl') return path === watch.path && mode !== 'children';
   return path === watch.path || (mode !== 'value' && path !== '/' && parentPath(path) === watch.path);
 }
+
+/** Whether an application's line comes before the changed values. */
+export const isLeading = ({ outcome }: { readonly outcome: string }): boolean =>
+  outcome === 'fewer' || outcome === 'lostServices' || outcome === 'changed';

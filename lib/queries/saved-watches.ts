@@ -19,7 +19,14 @@ export function useMayWatch(cluster: string): boolean | undefined {
 /** Returns the user's watches. The event stream keeps them up to date. */
 export function useSavedWatches(cluster: string): UseQueryResult<SavedWatchesResponse> {
   const enabled = useMayWatch(cluster) === true;
-  return useQuery({ ...apiQuery(route, { cluster }), enabled, staleTime: Infinity });
+  return useQuery({
+    ...apiQuery(route, { cluster }),
+    enabled,
+    staleTime: Infinity,
+    // Each request continues a count that took too long.
+    refetchInterval: ({ state }) =>
+      state.data?.watches.some(({ differences }) => differences === null) === true && 1_000,
+  });
 }
 
 export async function refetchSavedWatches(client: QueryClient, cluster: string): Promise<void> {

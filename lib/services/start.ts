@@ -19,6 +19,7 @@ import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { startElectionMonitors } from '@/lib/services/ensemble/elections/election-monitor';
 import { startRecorders } from '@/lib/services/history/recorder/control';
 import { startWatches } from '@/lib/services/history/watches/cluster-watches';
+import { startComparisons } from '@/lib/services/history/watches/net/keep-up';
 import { startWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { recoveryBuilds } from '@/lib/services/history/restore/builds';
 import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
@@ -68,6 +69,7 @@ const starts: readonly (() => unknown)[] = [
   uploads,
   startRecorders,
   startWatches,
+  startComparisons,
   startWatchMessages,
   recoveryBuilds,
   scanSnapshotsDirectly,

@@ -104,34 +104,47 @@ test('truncates a list in a URL to a length that proxies accept', () => {
 });
 
 describe('announcements', () => {
-  /** Returns the ids that are announced when the watches go from one state to the next, with these changes between. */
-  async function announced(before: SavedWatch[], after: SavedWatch[], changes: WatchedChange[]) {
-    const shown: number[] = [];
-    const announcer = new Announcer(watchList(before, 1), async ({ watch }) => ({
-      changes: changes.filter(({ path }) => path === (watch ?? path)),
-      next: null,
-      position: 9,
-      expiredBefore: null,
-    }));
-    announcer.receive(watchList(after, 9), ({ id }) => shown.push(id));
-    await new Promise(setImmediate);
+  const lock = (id: number): WatchedChange => ({ ...watchedChange(id, `/a/lock-${id}`), kind: 'create' });
+
+  /** Returns the ids that are announced if each list follows one of these groups of changes. */
+  async function announced(watches: SavedWatch[], ...groups: WatchedChange[][]) {
+    const shown: string[] = [];
+    const all = groups.flat().reverse();
+    const announcer = new Announcer(
+      watchList(watches, 1),
+      async ({ after = 0, before = Infinity, only, limit }) => ({
+        changes: all
+          .filter(({ id, kind }) => id > after && id < before && (kind === 'set') === (only === 'values'))
+          .slice(0, limit),
+        next: null,
+        position: all[0]!.id,
+        expiredBefore: null,
+      }),
+    );
+    for (const group of groups) {
+      announcer.receive(watchList(watches, group.at(-1)!.id), ({ id }, topic) =>
+        shown.push(`${topic} ${id}`),
+      );
+      await new Promise(setImmediate);
+    }
     return shown;
   }
-  const changes = [watchedChange(9, '/b'), watchedChange(8), watchedChange(7)];
 
   test('name the newest change of a watch that is not muted', async () => {
-    const watches = (unread: number) => [
-      savedWatch('/b', { unread, isMuted: true }),
-      savedWatch('/a', { unread }),
-    ];
-    expect(await announced(watches(0), watches(2), changes)).toEqual([8]);
-    expect(await announced(watches(2), watches(2), changes)).toEqual([]);
+    const watches = [savedWatch('/b', { unread: 1, isMuted: true }), savedWatch('/a', { unread: 2 })];
+    expect(await announced(watches, [watchedChange(7), watchedChange(8), watchedChange(9, '/b')])).toEqual([
+      'values 8',
+    ]);
   });
 
-  test('continue when the count is at its limit', async () => {
-    const full = [savedWatch('/a', { unread: 100 })];
-    expect(await announced(full, full, changes)).toEqual([8]);
-    expect(await announced(full, full, changes.slice(0, 1))).toEqual([]);
+  test('name a changed value among locks, also when their own pace is used up', async () => {
+    const locks = (from: number) => Array.from({ length: 50 }, (_, index) => lock(from + index));
+    const earlier = Array.from({ length: 8 }, (_, index) => locks(100 * index + 2));
+    const shown = await announced([savedWatch('/a', { unread: 100 })], ...earlier, [
+      watchedChange(900),
+      ...locks(901),
+    ]);
+    expect([shown.length, shown.at(-1)]).toEqual([promptMax + 1, 'values 900']);
   });
 });
 

@@ -62,26 +62,27 @@ test('a watch notifies on another page, and keeps old values while no tab is ope
   await valueText(page, '/pool').waitFor();
   await page.getByRole('button', { name: 'Watch', exact: true }).click();
   await page.getByRole('menuitemradio', { name: 'Value', exact: true }).click();
-  await indicator(page, 'no new changes').waitFor();
+  await indicator(page, 'no differences').waitFor();
   await expect.poll(() => savedWatches(page)).toEqual(['/pool value active']);
   await goTo(page, 'Backups');
 
   const toastText = page.getByRole('dialog', { name: '/pool' }).textContent();
   await writer.set('/pool', '{"host":"db","size":20}');
   expect(await toastText).toContain('size: 5 → 20');
-  await indicator(page, '1 new change').waitFor();
+  await indicator(page, '1 difference').waitFor();
 
   await page.reload();
-  await indicator(page, '1 new change').click();
+  await indicator(page, '1 difference').click();
   await expect.poll(() => changes(page).allTextContents()).toEqual([expect.stringMatching(/5→20/)]);
-  await indicator(page, 'no new changes').waitFor();
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await indicator(page, 'no differences').waitFor();
   expect(await axeFaults(page)).toEqual([]);
 
   await page.goto('about:blank');
   await writer.set('/pool', '{"host":"db","size":50}');
   await page.goto(pageUrl(running.url, 'local', 'watches'));
   await expect.poll(() => changes(page).allTextContents()).toEqual([expect.stringMatching(/20→50/)]);
-  await indicator(page, 'no new changes').waitFor();
+  await indicator(page, '1 difference').waitFor();
   expect(await axeFaults(page)).toEqual([]);
 
   await changes(page).first().getByRole('button', { name: 'Updated: /pool' }).press('Enter');
@@ -94,7 +95,7 @@ test('a watch notifies on another page, and keeps old values while no tab is ope
   await close();
 });
 
-test('differences are read only when each has been in view, and the Back button returns to them', async () => {
+test('differences stay until they are marked as read', async () => {
   const paths = Array.from({ length: 30 }, (_, index) => `/long/${index}`);
   for (const path of ['/long', ...paths]) await writer.create(path, 'old');
   const { page, faults, close } = await openPageAs(browser, running, 'max');
@@ -111,21 +112,13 @@ test('differences are read only when each has been in view, and the Back button 
   await page.goto(pageUrl(running.url, 'local', 'watches'));
   await expect.poll(() => changes(page).count()).toBe(30);
   expect(await axeFaults(page)).toEqual([]);
-  expect((await get(address)).unread).toBeGreaterThan(0);
-  for (const row of await changes(page).all()) {
-    await row.scrollIntoViewIfNeeded();
-    // The browser reports what is in view after a frame.
-    await page.evaluate(
-      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-    );
-  }
-  await indicator(page, 'no new changes').waitFor();
-
+  await changes(page).last().scrollIntoViewIfNeeded();
   await goTo(page, 'Backups');
-  await page.goBack();
-  await expect.poll(() => changes(page).count()).toBe(30);
-  await goTo(page, 'Backups');
+  await indicator(page, '30 differences').waitFor();
   await goTo(page, 'Watches');
+  await expect.poll(() => changes(page).count()).toBe(30);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await indicator(page, 'no differences').waitFor();
   await page.getByText('Nothing is different').waitFor();
   expect(faults).toEqual([]);
   await close();
@@ -143,7 +136,7 @@ test('an edit in this tab is listed, but neither announced nor left unread', asy
   await page.context().request.put(address, { data: { watches: [{ path: '/own' }] } });
   await expect.poll(() => savedWatches(page)).toEqual(['/own subtree active']);
   await page.goto(pageUrl(running.url, 'local', 'tree', '/own'));
-  await indicator(page, 'no new changes').waitFor();
+  await indicator(page, 'no differences').waitFor();
   const marked = page.waitForResponse(`${address}/seen`);
   await replaceValue(page, '/own', 'second');
   await page.getByRole('button', { name: 'Review and save' }).click();

@@ -6,6 +6,7 @@ export const savedWatch = (path: string, fields: Partial<SavedWatch> = {}): Save
   ...{ path, mode: 'subtree', isMuted: false, target: null, targetFault: null, since: 0, state: 'active' },
   ...{ reason: null, pause: null, znodes: null, unreadable: 0, leavesOut: null },
   ...{ seen: 0, seenAt: null, unread: 0, ignored: [], bytes: null, readsPerMinute: null, behindSince: null },
+  differences: 0,
   ...fields,
 });
 

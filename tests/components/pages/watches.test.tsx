@@ -6,6 +6,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { clusterApi } from '@/lib/queries/api';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageScene } from '../../support/dom/page-scene';
+import { plant } from '../../support/plant';
 import { until } from '../../support/wait';
 import { storedLogText } from '../../support/watch-samples';
 
@@ -88,13 +89,13 @@ async function recorded(path: string, ...values: string[]): Promise<void> {
   }
 }
 
-test('a watch opens on its net difference, which stays for the visit in which it is read', async () => {
+test('a watch opens on its net difference, which stays until it is marked as read', async () => {
   await watch('/read', 'first');
   await recorded('/read', 'second');
   await send('PUT clusters/[cluster]/saved-watches/seen', { body: { upTo: (await saved()).position } });
   await recorded('/read', 'third', 'fourth');
   const user = open(url, page);
-  await screen.findByRole('button', { name: 'My watches: no new changes' });
+  await screen.findByRole('button', { name: 'My watches: 1 difference' });
   const rows = (await changes()).getAllByRole('listitem');
   expect(rows.map((row) => row.textContent)).toEqual([expect.stringMatching(/second→fourth.*2 writes/)]);
   expect((await watches()).getByRole('img', { name: '1 difference' })).toBeDefined();
@@ -108,30 +109,46 @@ test('a watch opens on its net difference, which stays for the visit in which it
   await screen.findByText('Nothing is different');
 });
 
-test('a row that has not been in view stays unread', async () => {
+test('the top bar counts differences, not changes, and its list stays until it is marked as read', async () => {
   await watch('/many', 'first');
-  await recorded('/many', 'second');
+  await recorded('/many', 'second', 'third');
   await create('/many/below');
-  await unreadIs(2);
-  const scrolls: (() => void)[] = [];
-  const { observe } = IntersectionObserver.prototype;
-  const spy = vi.spyOn(IntersectionObserver.prototype, 'observe');
-  onTestFinished(() => spy.mockRestore());
-  spy.mockImplementation(function (this: IntersectionObserver, line) {
-    if (line.textContent.includes('below')) scrolls.push(() => observe.call(this, line));
-    else observe.call(this, line);
-  });
+  await unreadIs(3);
   const user = open(pagePaths.tree('watches'), <p />);
-  await user.click(await screen.findByRole('button', { name: 'My watches: 2 new changes' }));
-  await screen.findByText('second');
-  await set('/many', 'third');
+  await user.click(await screen.findByRole('button', { name: 'My watches: 2 differences' }));
   await screen.findByText('third');
-  await screen.findByRole('button', { name: 'My watches: 3 new changes' });
   expect((await saved()).unread).toBe(3);
-  spy.mockRestore();
-  for (const scroll of scrolls) scroll();
-  await unreadIs(0);
+  await user.click(screen.getByRole('button', { name: 'Mark as read' }));
+  await screen.findByRole('button', { name: 'My watches: no differences' });
+  await screen.findByText('Nothing is different');
 });
+
+test.each([
+  ['en', /^.*pay has fewer providers: 2 → 110\.0\.0\.2:20880 left/, /^1 application restarted or moved/],
+  ['zh-CN', /^.*pay 的提供者减少：2 → 110\.0\.0\.2:20880 下线/, /^1 个应用重启/],
+] as const)(
+  'a lost provider is the first line, and an application that is back is folded (%s)',
+  async (locale, first, folded) => {
+    const folder = `/${locale}/a.Api/providers`;
+    const provider = (name: string, host: number) =>
+      `${folder}/${encodeURIComponent(`dubbo://10.0.0.${host}:20880/a.Api?application=${name}&side=provider`)}`;
+    await plant(scene.client, {
+      [provider('pay', 1)]: '',
+      [provider('pay', 2)]: '',
+      [provider('item', 3)]: '',
+    });
+    await send('PUT clusters/[cluster]/saved-watches', { body: { watches: [{ path: `/${locale}` }] } });
+    await isActive();
+    for (const path of [provider('pay', 2), provider('item', 3)]) await scene.client.delete(path, -1);
+    await create(provider('item', 4));
+    await set(`/${locale}`, 'changed');
+    await unreadIs(4);
+    const user = open(url, page, locale);
+    await user.click(await screen.findByRole('button', { name: folded }));
+    await screen.findByText('10.0.0.4:20880');
+    expect(document.querySelector('[data-change]')!.textContent).toMatch(first);
+  },
+);
 
 test('znodes that came and went share a line, whose path can be ignored and restored', async () => {
   await create('/busy');
@@ -156,20 +173,6 @@ test('znodes that came and went share a line, whose path can be ignored and rest
   await expect.poll(async () => (await saved()).watches[0]!.ignored).toEqual([]);
 });
 
-test('a hidden tab marks changes as read only when it is shown', async () => {
-  await watch('/away', 'first');
-  const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
-  onTestFinished(() => hidden.mockRestore());
-  open(url, page);
-  await set('/away', 'second');
-  await screen.findByText('second');
-  await screen.findByRole('button', { name: 'My watches: 1 new change' });
-  expect((await saved()).unread).toBe(1);
-  hidden.mockReturnValue(false);
-  document.dispatchEvent(new Event('visibilitychange'));
-  await unreadIs(0);
-});
-
 test('the address selects a watch and filters its changes, and the others stay unread', async () => {
   await watch('/one', 'a');
   await watch('/two', 'a');
@@ -179,10 +182,10 @@ test('the address selects a watch and filters its changes, and the others stay u
   await unreadIs(3);
   const user = open(`${url}?selected=%2Fone&q=kept`, page);
   expect((await changes()).getAllByRole('listitem')).toHaveLength(1);
-  expect((await saved()).unread).toBe(3);
-  await user.clear(screen.getByLabelText('Search paths and values'));
+  await user.clear(screen.getByLabelText('Search paths, values, hosts'));
+  await waitFor(async () => expect((await changes()).getAllByRole('listitem')).toHaveLength(2));
+  await user.click(screen.getByRole('button', { name: 'Mark as read' }));
   await unreadIs(1);
-  expect((await changes()).getAllByRole('listitem')).toHaveLength(2);
   await user.click((await watches()).getByRole('button', { name: /^All watches/ }));
   await screen.findByRole('button', { name: 'Updated: /two' });
   await waitFor(() => expect(location.search).toBe(''));

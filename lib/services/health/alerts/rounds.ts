@@ -24,6 +24,8 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly shortName?: string | undefined;
   /** The page with the evidence. */
   readonly link?: string;
+  /** What a watch's message is about, for webhooks. */
+  readonly differences?: object;
   /** A check that found no failure, but could not read everything. */
   readonly cannotRun?: boolean | undefined;
   /** The znodes or subtrees that must be read to resolve it. They are stored, but never sent. */

@@ -1,6 +1,5 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
-import { MergedWrites } from '@/lib/api/merged-writes';
 import { watchPage } from '@/lib/api/problem-page';
 import { minuteMs } from '@/lib/base/duration';
 import { parseStored } from '@/lib/base/stored-json';
@@ -17,23 +16,24 @@ import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterWatches } from '@/lib/services/history/watches/cluster-watches';
-import { recordedWrites } from '@/lib/services/history/watches/matching';
+import { compared } from '@/lib/services/history/watches/net/comparison';
+import { summedLists } from '@/lib/services/history/watches/net/differences';
 import type { WatchTargets } from '@/lib/services/history/watches/saved-watches';
 import { noteSent, sentWriteOf, type SentWrite } from '@/lib/services/history/watches/sent-writes';
 import { scanWatched, type IdRange } from '@/lib/services/history/watches/watch-scan';
 import { watchKey as keyOf, type StoredWatch } from '@/lib/services/history/watches/watch-store';
-import { watchedRows } from '@/lib/services/history/watches/watched-changes';
 import { linkTo } from './links';
 import { activeTargets, type ActiveTarget } from './targets';
 import { watchText } from './watch-text';
 
-/** Sends the changes of watches to alert targets, as their users may see them at that time. A burst is one message. */
+/** Sends the differences of watches to alert targets, as their users may see them at that time. A burst is one message. */
 
 const roundMs = 5_000;
 /** Changes that do not stop are sent after this time, and a watch sends no sooner than this after its last message. */
 const burstMs = minuteMs;
 const retryMsMax = 10 * minuteMs;
-const linesMax = 10;
+/** Of each list that a webhook gets. */
+const linesMax = 100;
 /** Only the znodes that were written last can be counted again by the next message. */
 const lastWritesMax = 5_000;
 
@@ -87,37 +87,64 @@ async function hasChanges(cluster: ClusterSettings, watch: StoredWatch, range: I
   return false;
 }
 
-/** Returns whether the target has the changes. */
+/** Returns when the first change happened, or null if there are only gaps. It notes the writes that count as sent. */
+async function noteChanges(
+  cluster: ClusterSettings,
+  watch: StoredWatch,
+  upTo: number,
+): Promise<{ readonly since: number; readonly hasGap: boolean } | null> {
+  const lastWrites = new Map<string, SentWrite>();
+  let [since, hasGap, hasNews] = [clock.now(), false, false];
+  for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
+    for (const change of changes) {
+      hasNews ||= change.kind !== 'gap';
+      for (const write of sentWriteOf(change))
+        if (!lastWrites.has(write.path) && lastWrites.size < lastWritesMax) lastWrites.set(write.path, write);
+      // A short gap of one watch follows every fast recursive delete on old members.
+      hasGap ||=
+        change.kind === 'gap' && (change.before !== null || change.path === '/' || change.thinned > 0);
+      since = Math.min(since, change.atMs);
+    }
+  noteSent(cluster, [...lastWrites.values()]);
+  return hasNews ? { since, hasGap } : null;
+}
+
+/** Returns the differences since the last message, and the id up to which they are compared. */
+async function unsent(cluster: ClusterSettings, watch: StoredWatch) {
+  const query = { after: Math.max(watch.sent, watch.added), endMs: Infinity };
+  return compared(cluster, watch, query, async (comparison) => {
+    const { position, comparedFrom } = comparison;
+    const lists = await summedLists(cluster, comparison, { limit: linesMax });
+    return { lists: lists!, position, isCut: comparedFrom !== null };
+  });
+}
+
+/** Returns the id up to which the target has the changes, or null if it failed. */
 async function send(
   cluster: ClusterSettings,
   watch: StoredWatch,
   { delivery }: ActiveTarget,
-  upTo: number,
-): Promise<boolean> {
-  const merged = new MergedWrites(recordedWrites, 1);
-  const totals = { changes: 0, unlisted: 0, hasGap: false };
-  const lastWrites = new Map<string, SentWrite>();
-  let since = clock.now();
-  for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
-    for (const change of changes) {
-      const count = change.kind === 'gap' ? 0 : 1 + change.thinned;
-      totals.changes += count;
-      for (const write of sentWriteOf(change))
-        if (!lastWrites.has(write.path) && lastWrites.size < lastWritesMax) lastWrites.set(write.path, write);
-      // A short gap of one watch follows every fast recursive delete on old members.
-      totals.hasGap ||=
-        change.kind === 'gap' && (change.before !== null || change.path === '/' || change.thinned > 0);
-      since = Math.min(since, change.atMs);
-      if (change.kind === 'gap' || merged.merge(change)) continue;
-      if (merged.kept.length < linesMax) merged.keep(change);
-      else totals.unlisted += count;
-    }
+): Promise<number | null> {
+  const { lists, position, isCut } = await unsent(cluster, watch);
+  const noted = await noteChanges(cluster, watch, position);
   // A restart of the console is not news, unless something changed meanwhile.
-  if (totals.changes === 0) return true;
-  noteSent(cluster, [...lastWrites.values()]);
-  const text = watchText(watch.path, await watchedRows(cluster, merged.kept), totals);
-  const facts = { cluster: cluster.id, kind: 'watch', member: null, tone: 'warn', since, text } as const;
-  return delivery.notify({ ...facts, ...linkTo(watchPage(cluster.id, watch.path)) }, clock.now());
+  if (noted === null) return position;
+  const { count, applications, znodes, groups, more } = lists;
+  const text = watchText(watch.path, lists, noted.hasGap || isCut);
+  const facts = {
+    cluster: cluster.id,
+    kind: 'watch',
+    member: null,
+    tone: 'warn',
+    since: noted.since,
+    text,
+  } as const;
+  const differences = { watch: watch.path, count, applications, znodes, groups, more };
+  const isSent = await delivery.notify(
+    { ...facts, differences, ...linkTo(watchPage(cluster.id, watch.path)) },
+    clock.now(),
+  );
+  return isSent ? position : null;
 }
 
 async function follow(
@@ -134,10 +161,11 @@ async function follow(
   if (Math.abs(now - own.triedAt) < Math.min(retryMsMax, burstMs * 2 ** Math.max(0, own.failures - 1)))
     return;
   own.triedAt = now;
-  own.failures = (await send(cluster, watch, target, upTo)) ? 0 : own.failures + 1;
-  if (own.failures > 0 || hasEnded(cluster)) return;
+  const sent = await send(cluster, watch, target);
+  own.failures = sent === null ? own.failures + 1 : 0;
+  if (sent === null || hasEnded(cluster)) return;
   own.foundAt = null;
-  markSent(cluster, watch, upTo);
+  markSent(cluster, watch, sent);
 }
 
 async function sendDue(cluster: ClusterSettings): Promise<void> {

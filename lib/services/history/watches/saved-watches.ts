@@ -21,6 +21,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { clusterRecorder } from '../recorder/recorder';
 import { waitForRecorder } from '../recorder/time-range';
 import { clusterWatches } from './cluster-watches';
+import { countDifferences } from './net/differences';
 import { chosenWatches, ownWatches, visibleStatus } from './own-watches';
 import { unreadIds } from './unread';
 import { ignoredBelow, requireWatchPath } from './watch-path';
@@ -46,6 +47,23 @@ function noteOpened(cluster: ClusterSettings): void {
   watches.note(due.map((watch) => ({ ...watch, openedAt: now })));
 }
 
+/** Every page asks for the list after each change, so it waits only this long for the differences of all watches. */
+const countingMs = 300;
+
+/** A count that needs the members waits for them. */
+async function differencesOf(
+  cluster: ClusterSettings,
+  watch: StoredWatch,
+  endMs: number,
+): Promise<number | null> {
+  try {
+    return await countDifferences(cluster, watch, endMs);
+  } catch (error) {
+    if (isConnectionFault(error)) return null;
+    throw error;
+  }
+}
+
 export async function listWatches(
   cluster: ClusterSettings,
   targets: WatchTargets,
@@ -54,6 +72,7 @@ export async function listWatches(
   const own = ownWatches(cluster);
   const position = recordedHistoryOf(cluster).newestId;
   const unread = new Set<number>();
+  const endMs = performance.now() + countingMs;
   const watches: SavedWatch[] = [];
   for (const watch of own) {
     const { path, mode, muted, target, since, pausedAt, resumedAt, seen, seenAt } = watch;
@@ -63,7 +82,8 @@ export async function listWatches(
     const targetFault = targets.faultOf(cluster, watch);
     const facts = { path, mode, isMuted: muted === 1, target, targetFault, since, pause, seen, seenAt };
     const status = visibleStatus(cluster, watch);
-    watches.push({ ...facts, ignored: [...watch.ignored], ...status, unread: ids.length });
+    const differences = ids.length === 0 ? 0 : await differencesOf(cluster, watch, endMs);
+    watches.push({ ...facts, ignored: [...watch.ignored], ...status, unread: ids.length, differences });
   }
   return {
     watches,

@@ -5,8 +5,8 @@ import { appliesToCluster, noAccess, permissionsOfRoles, type ClusterPermissions
 import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { currentActor } from '@/lib/services/core/access/actor';
-import { needsLogin, permissionsFor } from '@/lib/services/core/access/person';
+import { backgroundActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
+import { needsLogin, permissionsFor, type Person } from '@/lib/services/core/access/person';
 import { isOfScript, userOf, type StoredWatch } from './watch-store';
 
 /** What the owner of a watch may read while they are away, and whether their account still exists. */
@@ -67,15 +67,27 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
   );
 }
 
-/** Returns null if the owner's account was removed. */
-export function ownerAccess(cluster: string, watch: StoredWatch): ClusterPermissions | null {
-  if (!needsLogin()) return userOf(watch) === '' ? permissionsFor('console', cluster) : noAccess;
-  if (watch.reader === null) return accessByName(cluster, watch);
-  const { claims, limits, userAdded, tokenId } = parseStored(readerSchema, watch.reader, 'owner of a watch');
+/** Returns null if the account was removed. */
+function ownerOf(reader: string): Person | null {
+  const { claims, limits, userAdded, tokenId } = parseStored(readerSchema, reader, 'owner of a watch');
   const { users, tokens } = accounts();
   const user = userAdded === null ? null : users.find(claims.user!);
   if (userAdded !== null && user?.added !== userAdded) return null;
   if (tokenId !== null && !tokens.list().some(({ id }) => id === tokenId)) return null;
-  const present = { ...claims, groups: user?.groups ?? claims.groups };
-  return permissionsFor({ claims: present, limits, way: 'token', facts: {} }, cluster);
+  return { claims: { ...claims, groups: user?.groups ?? claims.groups }, limits, way: 'token', facts: {} };
+}
+
+/** For work that prepares what the owner will ask for. Returns null if their permissions are not known exactly. */
+export function ownerActor(watch: StoredWatch): Actor | null {
+  if (!needsLogin()) return userOf(watch) === '' ? backgroundActor : null;
+  const person = watch.reader === null ? null : ownerOf(watch.reader);
+  return person && { ...backgroundActor, person };
+}
+
+/** Returns null if the owner's account was removed. */
+export function ownerAccess(cluster: string, watch: StoredWatch): ClusterPermissions | null {
+  if (!needsLogin()) return userOf(watch) === '' ? permissionsFor('console', cluster) : noAccess;
+  if (watch.reader === null) return accessByName(cluster, watch);
+  const owner = ownerOf(watch.reader);
+  return owner && permissionsFor(owner, cluster);
 }

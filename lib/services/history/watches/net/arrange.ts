@@ -79,14 +79,16 @@ function passingGroups(root: string, passing: ReadonlyMap<string, Passing>): Gro
   }));
 }
 
+/** The znodes that are `isInstance` are summed up by their folder. */
 export function arrange(
   root: string,
   { different, same }: Readonly<Record<'different' | 'same', readonly NetZnode[]>>,
   passing: ReadonlyMap<string, Passing>,
+  isInstance = (znode: NetZnode): boolean => instanceOf(znode) !== null,
 ): Arranged {
   const sorted = different.toSorted(newestFirst);
   const byKind = groupBy(sorted, (one) => {
-    if (instanceOf(one) !== null) return 'instance';
+    if (isInstance(one)) return 'instance';
     return one.existed === one.exists ? 'changed' : one.exists ? 'created' : 'deleted';
   });
   const groupOf = (kind: Group['kind'], path: string, znodes: readonly NetZnode[]): Group => ({

@@ -12,14 +12,19 @@ import { readerKey } from '@/lib/services/core/access/caller';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { valueHas } from '../../changes/decoded-values';
 import { filterKey } from '../matching';
+import type { StoredWatch } from '../watch-store';
 import { ownPathOf, scanWatched, type IdRange, type ScannedWatch } from '../watch-scan';
 import { NetChanges, type NetZnode } from './net-changes';
 import { hasSameAcl, hasSameValue, statesOf } from './states';
+import { Summarizer, type Summary } from './summary';
 
-/** Compares the znodes of a watch then and now. A page asks again after each change, so the work is kept and continued. */
+/** Compares the znodes of a watch then and now. The work is kept, and continued with each request and in the background. */
 
 /** The time budget of one request. */
 const workMs = 2_000;
+/** A watch that is far behind gets this much of each background round. */
+const backgroundMs = 10_000;
+const stepMs = 100;
 const judgedAtOnce = 200;
 
 type Verdict = 'different' | 'same' | 'unwanted';
@@ -29,6 +34,8 @@ export class Comparison {
   /** The changes above `from`, up to and including `position`, are in `net`. */
   private from: number;
   private readonly verdicts = new WeakMap<NetZnode, Verdict>();
+  private readonly summarizer: Summarizer;
+  private endMs = 0;
   private readonly enqueue = oneAtATime();
 
   /** `wanted` is in lower case, and empty without a search. */
@@ -36,11 +43,12 @@ export class Comparison {
     private readonly cluster: ClusterSettings,
     private readonly watch: ScannedWatch,
     private readonly after: number,
-    private readonly wanted: string,
+    readonly wanted: string,
     public position: number,
   ) {
     this.net = this.newStretch();
     this.from = position;
+    this.summarizer = new Summarizer(cluster, watch);
   }
 
   private newStretch(): NetChanges {
@@ -62,18 +70,37 @@ export class Comparison {
   }
 
   /** Brings it up to date, and calls `read` before anything else changes it. `read` gets false if time ran out. */
-  update<T>(read: (isComplete: boolean) => Promise<T>): Promise<T> {
+  update<T>(endMs: number, read: (isComplete: boolean) => Promise<T>): Promise<T> {
     return this.enqueue(async () => {
-      const endMs = performance.now() + workMs;
+      this.endMs = endMs;
       await this.addNewer();
       return read((await this.addOlder(endMs)) && (await this.judge(endMs)));
     });
   }
 
+  /** Adds changes, but reads no values. It lets requests pass after each step. */
+  async catchUp(): Promise<void> {
+    const endMs = performance.now() + backgroundMs;
+    await this.enqueue(() => this.addNewer());
+    while (
+      !(await this.enqueue(() => this.addOlder(performance.now() + stepMs))) &&
+      performance.now() < endMs
+    );
+  }
+
+  /** Call it within `read`, if that got true. Returns null if time ran out. */
+  summary(): Promise<Summary | null> {
+    return this.summarizer.summaryOf(this, this.endMs);
+  }
+
   /** Returns the id above which it has added all changes. */
   private async scan(into: NetChanges, range: IdRange, isDone: () => boolean): Promise<number> {
     for await (const { changes, from } of scanWatched(this.cluster, [this.watch], range)) {
-      for (const change of changes) into.addOlder(change, ownPathOf(this.cluster, change)!);
+      for (const change of changes) {
+        const path = ownPathOf(this.cluster, change)!;
+        into.addOlder(change, path);
+        this.summarizer.siblings.forget(change.kind, path);
+      }
       if (from > range.after + 1 && from <= range.upTo && isDone()) return from - 1;
     }
     return range.after;
@@ -118,28 +145,54 @@ export class Comparison {
   }
 }
 
+const cachedZnodesMax = 3 * watchLimits.comparedZnodes;
+
 const comparisons = perCluster(
   'watchComparisons',
   (_: ClusterSettings) =>
     new LRUCache<string, { readonly comparison: Comparison }>({
-      maxSize: 3 * watchLimits.comparedZnodes,
+      maxSize: cachedZnodesMax,
       sizeCalculation: ({ comparison }) =>
-        Math.min(comparison.net.znodes.size, watchLimits.comparedZnodes) + 500,
+        Math.min(comparison.net.znodes.size, watchLimits.comparedZnodes) + 100,
       ttl: 2 * minuteMs,
       ttlAutopurge: true,
     }),
   (cache) => cache.clear(),
 );
 
-/** Like `Comparison.update`, with the comparison that the caller's last such request has left. */
-export async function compared<T>(
+export interface Wanted {
+  readonly after: number;
+  /** In lower case. */
+  readonly wanted?: string;
+  /** On the clock of `performance.now()`. */
+  readonly endMs?: number;
+}
+
+function keyOf(cluster: ClusterSettings, watch: ScannedWatch, { after, wanted = '' }: Wanted): string {
+  const { masked } = consoleHost().settings.access;
+  const history = recordedHistoryOf(cluster);
+  // It would keep changes that have left the history.
+  const sinceMs = history.hasExpiredAfter(after) ? history.sinceMs : null;
+  return JSON.stringify([
+    filterKey(watch),
+    watch.started,
+    after,
+    wanted,
+    sinceMs,
+    readerKey(cluster.id),
+    masked,
+  ]);
+}
+
+/** Runs `work` with the comparison that the caller's last such request has left. */
+async function withComparison<T>(
   cluster: ClusterSettings,
   watch: ScannedWatch,
-  { after, wanted }: { readonly after: number; readonly wanted: string },
-  read: (comparison: Comparison, isComplete: boolean) => Promise<T>,
+  query: Wanted,
+  work: (comparison: Comparison) => Promise<T>,
 ): Promise<T> {
-  const { masked } = consoleHost().settings.access;
-  const key = JSON.stringify([filterKey(watch), watch.started, after, wanted, readerKey(cluster.id), masked]);
+  const { after, wanted = '' } = query;
+  const key = keyOf(cluster, watch, query);
   const { newestId } = recordedHistoryOf(cluster);
   const known = comparisons(cluster).get(key)?.comparison;
   const comparison =
@@ -150,7 +203,7 @@ export async function compared<T>(
       : new Comparison(cluster, watch, after, wanted, Math.max(after, newestId));
   comparisons(cluster).set(key, { comparison });
   try {
-    const result = await comparison.update((isComplete) => read(comparison, isComplete));
+    const result = await work(comparison);
     comparisons(cluster).set(key, { comparison });
     return result;
   } catch (error) {
@@ -158,4 +211,26 @@ export async function compared<T>(
     comparisons(cluster).delete(key);
     throw error;
   }
+}
+
+/** Like `Comparison.update`. */
+export function compared<T>(
+  cluster: ClusterSettings,
+  watch: ScannedWatch,
+  query: Wanted,
+  read: (comparison: Comparison, isComplete: boolean) => Promise<T>,
+): Promise<T> {
+  const { endMs = performance.now() + workMs } = query;
+  return withComparison(cluster, watch, query, (comparison) =>
+    comparison.update(endMs, (isComplete) => read(comparison, isComplete)),
+  );
+}
+
+export const unreadAfter = ({ seen, added }: StoredWatch): number => Math.max(seen, added);
+
+/** It starts no comparison in a cache that is half full, which would push out those of open pages. */
+export async function keepUp(cluster: ClusterSettings, watch: StoredWatch): Promise<void> {
+  const [cache, query] = [comparisons(cluster), { after: unreadAfter(watch) }];
+  if (cache.has(keyOf(cluster, watch, query)) || cache.calculatedSize < cachedZnodesMax / 2)
+    await withComparison(cluster, watch, query, (comparison) => comparison.catchUp());
 }

@@ -1,7 +1,10 @@
 import 'server-only';
 import type { ChangeRow } from '@/lib/api/changes';
+import { shortened } from '@/lib/api/errors';
 import type { DifferencesQuery, DifferencesResponse, ZnodeDifference } from '@/lib/api/watch-differences';
+import { byImportance, percentDecoded, urlOfName } from '@/lib/base/url-names';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { nodeName } from '@/lib/protocol/path';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -11,10 +14,12 @@ import { withUndoAndJob } from '../../changes/undone';
 import { rowOf } from '../../recorder/recorded-rows';
 import { chosenWatches } from '../own-watches';
 import { watchedRows } from '../watched-changes';
+import type { StoredWatch } from '../watch-store';
 import { arrange, type Group } from './arrange';
-import { compared, type Comparison } from './comparison';
+import { compared, unreadAfter, type Comparison } from './comparison';
 import { gapsMax, type NetZnode } from './net-changes';
 import { hasSameAcl, hasSameValue, statesOf, type States } from './states';
+import { isBulk } from './summary';
 
 /** Answers what is different in a watch since it was last read. */
 
@@ -70,7 +75,7 @@ async function rowsOfGroup(
   return (await watchedRows(cluster, deletions)).map((row) => ({ ...row, ...facts, first: row.id }));
 }
 
-type Lists = Pick<DifferencesResponse, 'znodes' | 'registries' | 'groups' | 'more'>;
+type Lists = Pick<DifferencesResponse, 'znodes' | 'registries' | 'groups' | 'applications' | 'more'>;
 
 const empty: Lists = { znodes: [], registries: [], groups: [], more: 0 };
 
@@ -95,6 +100,68 @@ async function listsOf(
   };
 }
 
+const ofEveryRule =
+  /^(category|dynamic|enabled|compatible_config|interface|group|version|name|runtime|router)$/;
+
+/** A rule of Dubbo is in its znode's name. Its value is only the address of its author. */
+function withRule(row: ZnodeDifference): ZnodeDifference {
+  const url = /\/(configurators|routers)\/[^/]+$/.test(row.path) ? urlOfName(nodeName(row.path)) : null;
+  const settings = byImportance(url?.parameters ?? []).filter(
+    ([key, value]) => !ofEveryRule.test(key) || (key === 'enabled' && value === 'false'),
+  );
+  if (settings.length === 0 || (row.kind !== 'create' && row.kind !== 'delete')) return row;
+  const text = shortened(
+    settings.map(([key, value]) => `${key}=${percentDecoded(value) ?? value}`).join(' '),
+    200,
+  );
+  return { ...row, preview: { id: row.id, [row.kind === 'create' ? 'after' : 'before']: text } };
+}
+
+/** `count` includes the lines beyond the limit. */
+export type SummedLists = Required<Lists> & { readonly count: number };
+
+/** Returns null if time ran out. */
+export async function summedLists(
+  cluster: ClusterSettings,
+  comparison: Comparison,
+  { group: kind, path, limit }: Pick<DifferencesQuery, 'group' | 'path' | 'limit'>,
+): Promise<SummedLists | null> {
+  const summary = await comparison.summary();
+  if (summary === null) return null;
+  const { count, groups } = summary;
+  const group = groups.find((one) => one.kind === kind && one.path === path);
+  const all = kind === undefined ? summary.applications : (group?.applications ?? []);
+  const applications = all.slice(0, limit).map(({ line }) => line);
+  if (kind !== undefined) {
+    const znodes = group === undefined ? [] : (await rowsOfGroup(cluster, group, limit)).map(withRule);
+    const more = (group?.applications?.length ?? group?.count ?? 0) - znodes.length - applications.length;
+    return { ...empty, znodes, applications, more, count };
+  }
+  const bulks = groups.filter(isBulk);
+  return {
+    znodes: (await rowsOf(cluster, summary.znodes.slice(0, limit))).map(withRule),
+    registries: [],
+    applications,
+    groups: [...bulks.slice(0, limit), ...groups.slice(bulks.length)].map((one) => ({
+      kind: one.kind,
+      path: one.path,
+      count: one.count,
+    })),
+    more: [all, summary.znodes, bulks].reduce((sum, { length }) => sum + Math.max(0, length - limit), 0),
+    count,
+  };
+}
+
+/** Returns null if time ran out. The next call continues. */
+export const countDifferences = (
+  cluster: ClusterSettings,
+  watch: StoredWatch,
+  endMs: number,
+): Promise<number | null> =>
+  compared(cluster, watch, { after: unreadAfter(watch), endMs }, async (comparison, isComplete) =>
+    isComplete ? ((await comparison.summary())?.count ?? null) : null,
+  );
+
 export function listDifferences(
   cluster: ClusterSettings,
   query: DifferencesQuery,
@@ -103,11 +170,20 @@ export function listDifferences(
   const after = Math.max(query.after ?? watch.seen, watch.added);
   const wanted = query.q?.trim().toLowerCase() ?? '';
   return withApiErrors(clusterSession(cluster), watch.path, () =>
-    compared(cluster, watch, { after, wanted }, async (comparison, isComplete) => {
+    compared(cluster, watch, { after, wanted }, async (comparison, isCompared) => {
       const { position, net } = comparison;
+      const lists = !isCompared
+        ? null
+        : await (query.by === undefined ? listsOf : summedLists)(cluster, comparison, query);
+      const { znodes, registries, groups, applications, more } = lists ?? empty;
+      const isComplete = lists !== null;
       const images = () => ({ before: undefined, after: null });
       return {
-        ...(isComplete ? await listsOf(cluster, comparison, query) : empty),
+        znodes,
+        registries,
+        groups,
+        ...(applications && { applications }),
+        more,
         gaps: net.gaps.slice(0, gapsMax).flatMap((gap) => rowOf(cluster, { ...gap, images }) ?? []),
         hasMoreGaps: net.gaps.length > gapsMax,
         position,

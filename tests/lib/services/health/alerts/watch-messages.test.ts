@@ -72,27 +72,36 @@ test('a burst becomes one message, without masked values', async () => {
   expect(hook.take()).toEqual([]);
   expect(await messages()).toEqual([
     [
-      '2 changes in the watch of /config',
-      '/config/app changed: pool: 20 → 50',
+      '2 differences in the watch of /config',
       '/config/password changed: value masked',
+      '/config/app changed: pool: 20 → 50',
     ].join('\n'),
   ]);
   await change('/config/n', '1');
   expect(await messages()).toEqual([]);
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 0 → 1']);
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n/config/n changed: 0 → 1']);
   await clock.advance(minuteMs);
   expect(await messages()).toEqual([]);
 });
 
-test('a long burst lists its newest changes, and counts the others', async () => {
-  await plant(scene.client, Object.fromEntries(Array.from({ length: 25 }, (_, n) => [`/config/k${n}`, 'v'])));
-  await me.untilLine('create /config/k24 v');
-  const [first, second, ...lines] = (await messages())[0]!.split('\n');
-  expect([first, second, lines.length]).toEqual([
-    '25 changes in the watch of /config',
-    '15 earlier changes not listed',
-    10,
+test('a message begins with ten differences, and folds the rest into one line', async () => {
+  const settings = (value: string) =>
+    Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`/config/k${n}`, value]));
+  await plant(scene.client, settings('old'));
+  await me.untilLine('create /config/k11 old');
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n12 znodes created in /config']);
+  for (const path of Object.keys(settings(''))) await change(path, 'new');
+  await change('/config/n', '0');
+  await plant(scene.client, { '/config/n/lock': 'held' });
+  await scene.client.delete('/config/n/lock', -1);
+  await me.untilLine('delete /config/n/lock held');
+  await clock.advance(minuteMs);
+  const [first, ...lines] = (await messages())[0]!.split('\n');
+  expect([first, lines.length, lines.at(-1)]).toEqual([
+    '12 differences in the watch of /config',
+    11,
+    'Also: 2 more differences; 1 znode changed and changed back; 1 znode came and went below /config/n',
   ]);
 });
 
@@ -104,7 +113,7 @@ test('a message that the target refuses is sent later, with the changes since th
   hook.status = 200;
   await change('/config/app', '{"pool":50}');
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual([expect.stringMatching(/^2 changes/)]);
+  expect(await messages()).toEqual([expect.stringMatching(/^2 differences/)]);
   expect(await faultNow()).toBeNull();
 });
 
@@ -149,7 +158,9 @@ test('it needs the permission settings, when it is set and when it sends', async
 test('a replaced console keeps sending, and says that it is replaced', async () => {
   replaceConsole();
   await change('/config/n', '1');
-  expect(await messages()).toEqual([expect.stringMatching(/^From the replaced console on .*: 1 change in/)]);
+  expect(await messages()).toEqual([
+    expect.stringMatching(/^From the replaced console on .*: 1 difference in/),
+  ]);
 });
 
 test('a znode that the console may no longer read is sent, without its earlier values', async () => {
@@ -158,8 +169,7 @@ test('a znode that the console may no longer read is sent, without its earlier v
   await clock.advance(minuteMs);
   await me.untilLine('acl /config/n');
   expect((await messages())[0]!.split('\n')).toEqual([
-    '2 changes in the watch of /config',
-    '/config/n changed: value hidden',
+    '1 difference in the watch of /config',
     '/config/n is no longer readable by the console, so its changes are not reported',
   ]);
 });
@@ -171,16 +181,16 @@ test('a message leaves out ignored subtrees, although another watch records them
   expect(await messages()).toEqual([]);
   await change('/config/app', '{"pool":50}');
   await me.untilLine('set /config/app 20 → 50');
-  expect(await messages()).toEqual([expect.stringMatching(/^1 change in/)]);
+  expect(await messages()).toEqual([expect.stringMatching(/^1 difference in/)]);
 });
 
 test('a message does not count the writes of the previous one, although the history has merged them', async () => {
   const flush = vi.spyOn(HistoryWriter.prototype, 'flush');
   onTestFinished(() => flush.mockRestore());
   for (let count = 1; count <= 21; count += 1) await change('/config/n', String(count));
-  expect(await messages()).toEqual([expect.stringMatching(/^21 changes/)]);
+  expect(await messages()).toEqual([expect.stringMatching(/\(21 writes\)$/)]);
   await change('/config/n', 'last');
   (flush.mock.contexts.at(-1) as HistoryWriter)['compact']();
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 21 → last']);
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n/config/n changed: 21 → last']);
 });

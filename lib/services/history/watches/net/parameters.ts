@@ -1,0 +1,91 @@
+import type { ApplicationDifference } from '@/lib/api/watch-differences';
+import { groupBy } from '@/lib/base/group-by';
+import { firstChange } from '@/lib/base/text-changes';
+import { byImportance } from '@/lib/base/url-names';
+import type { Registration } from './registration';
+
+/** Compares the parameters with which an application was and is registered. Pure. */
+
+type Parameter = ApplicationDifference['parameters'][number];
+
+/** These differ at each start, or with each address. */
+const ofProcess = /^(timestamp|pid|bind\.ip|bind\.port|register\.ip|ipv6|qos\.port|id)$/;
+const generated = /^(1\d{12}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})$/i;
+const secret = /password|secret|token|access\.?key/i;
+/** Nearly every new build of an application changes one of these. */
+const ofRelease =
+  /^(revision|release|dubbo|methods|interface|application\.version|dubbo\.metadata\.revision)$/;
+const valuesMax = 3;
+
+export const isOfRelease = ({ field }: Parameter): boolean => ofRelease.test(field);
+
+function valueOf({ address, parameters }: Registration, key: string): string | undefined {
+  const value = parameters!.get(key);
+  if (value === undefined) return value;
+  // The JVM lists them in any order.
+  if (key === 'methods') return value.split(',').sort().join();
+  const host = address.replace(/:\d+$/, '');
+  return generated.test(value)
+    ? '…'
+    : /^\d+(\.\d+){3}$/.test(host)
+      ? value
+          .split(/([\d.]+)/)
+          .map((part) => (part === host ? '…' : part))
+          .join('')
+      : value;
+}
+
+type Values = readonly (string | undefined)[];
+
+/** Such as the name of a pod. */
+const namesInstance = (was: Values, is: Values): boolean =>
+  Math.min(was.length, is.length) > 1 &&
+  new Set([...was, ...is]).size === was.length + is.length &&
+  [...was, ...is].every((value) => value !== undefined && Number.isNaN(Number(value)));
+
+function listed(values: Values): string | undefined {
+  const known = [...new Set(values)].filter((value) => value !== undefined).sort();
+  if (known.length === 0) return undefined;
+  return [...known.slice(0, valuesMax), ...(known.length > valuesMax ? ['…'] : [])].join(', ');
+}
+
+function changeOf(key: string, before: readonly Registration[], after: readonly Registration[]) {
+  const [was, is] = [before.map((one) => valueOf(one, key)), after.map((one) => valueOf(one, key))];
+  const [old, now] = [new Set(was), new Set(is)];
+  const [added, removed] = [is.filter((value) => !old.has(value)), was.filter((value) => !now.has(value))];
+  // A value that left with its instance is no change of the others.
+  if (added.length === 0 && (removed.length === 0 || is.length < was.length)) return null;
+  if (namesInstance(was, is)) return null;
+  const [from, to] = [listed(removed.length > 0 ? removed : was), listed(added.length > 0 ? added : is)];
+  const { moreInText: _more, ...change } = secret.test(key)
+    ? { before: from && '…', after: to && '…' }
+    : firstChange(from, to);
+  return { field: key, ...change };
+}
+
+/** Takes the registrations of the znodes that changed. The parameters that matter most come first. */
+export function changedParameters(
+  before: readonly Registration[],
+  after: readonly Registration[],
+): Parameter[] {
+  const byService = (all: readonly Registration[]) =>
+    groupBy(
+      all.filter(({ parameters }) => parameters !== null),
+      ({ service }) => service,
+    );
+  const old = byService(before);
+  const found = new Map<string, Parameter>();
+  for (const [service, now] of byService(after)) {
+    const was = old.get(service);
+    if (was === undefined) continue;
+    const keys = new Set([...was, ...now].flatMap(({ parameters }) => [...parameters!.keys()]));
+    for (const key of keys) {
+      const change = ofProcess.test(key) ? null : changeOf(key, was, now);
+      if (change !== null) found.set(JSON.stringify(change), change);
+    }
+  }
+  const sorted = byImportance([...found].map(([id, { field }]) => [field, id])).map(([, id]) =>
+    found.get(id)!,
+  );
+  return [...sorted.filter((one) => !isOfRelease(one)), ...sorted.filter(isOfRelease)];
+}
