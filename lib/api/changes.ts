@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
-import { previewIdsMax } from './change-limits';
+import { previewIdsMax, searchLengthMax } from './change-limits';
 import { moreInText, unchangedEnds } from './marked-change';
 import { jobKinds, type JobKind } from './job-kinds';
 import { changesPageMax } from './limits';
@@ -113,6 +113,8 @@ export const changeRow = z.object({
    * it restored, and is null for a very large job.
    */
   undoneDeletion: z.object({ znodes: z.int().nullable() }).optional(),
+  /** With `by` or `watch`: set if the znode's value describes an instance of a service, and the caller may see it. */
+  instance: z.object({ application: z.string(), address: z.string() }).optional(),
   /** Details from the recorder, in lists that include other clients' changes (docs/use/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),
@@ -182,13 +184,15 @@ export const changesQuery = z.object({
   ephemerals: z.enum(['0', '1']).optional(),
   /** Only the recorded changes that your watch of this path reports, or with `all` any of your watches. */
   watch: z.string().max(1_000_000).optional(),
-  /** With `watch`: a part of a path, an author, a reason, or the old or new value. */
-  q: z.string().max(1_000).optional(),
+  /** A part of a path, an instance's address, an author, a reason, or the old or new value. */
+  q: z.string().max(searchLengthMax).optional(),
   path: z.string().max(1_000_000).optional(),
   below: z.enum(['0', '1']).default('0'),
   job: z.string().max(100).optional(),
   /** Only entries older than this id: the next page. */
   before: z.coerce.number().int().positive().optional(),
+  /** Only entries newer than this id. */
+  after: z.coerce.number().int().nonnegative().optional(),
   limit: z.coerce.number().int().min(1).max(changesPageMax).default(50),
 });
 export type ChangesQuery = z.output<typeof changesQuery>;
@@ -197,6 +201,11 @@ export const changesResponse = z.object({
   more: z.boolean(),
   /** With `by`: the `before` of the next page. A page may be short or empty if a longer search would be slow. */
   next: z.int().nullable().optional(),
+  /**
+   * With `q`. `reached` is the time back to which this page has searched, or null at the end of the history. Pass
+   * `position` in `after` to search only newer changes. That can return some changes again.
+   */
+  search: z.object({ position: z.int(), reached: epochMs.nullable() }).optional(),
   /** Totals of the journal. `dropped` counts evicted entries. Null if the caller sees only part of the journal. */
   kept: z
     .object({

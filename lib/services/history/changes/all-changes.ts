@@ -20,6 +20,7 @@ import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { lacksSnapshotHistory } from '../recorder/snapshot-history';
 import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import type { ChangeSearch } from './change-search';
 import { completenessOf, type Completeness } from './completeness';
 import { merged, type Step } from './merge';
 import { OwnRows } from './own-rows';
@@ -51,9 +52,10 @@ async function* recorded(
   cluster: ClusterSettings,
   query: ChangesQuery,
   own: OwnRows,
+  search: ChangeSearch | null,
   damaged: () => void,
 ): Steps {
-  const { path, session, client, from, to, kinds, zxid } = query;
+  const { path, session, client, from, to, kinds, zxid, after } = query;
   const wanted = zxid === undefined ? null : (parseZxid(zxid) ?? 0n);
   const end = wanted === null ? Infinity : idAfter(recordedHistoryOf(cluster), wanted);
   const before = Math.min(query.before ?? Infinity, end);
@@ -61,7 +63,7 @@ async function* recorded(
   const filter = { path, session, client, from, to, kinds, below, ...(before < Infinity && { before }) };
   const { sees } = currentVisibility(cluster.id);
   const slice = new TimeSlice();
-  for (const batch of recordedHistoryOf(cluster).find(historyQuery(cluster, filter))) {
+  for (const batch of recordedHistoryOf(cluster).find({ ...historyQuery(cluster, filter), after })) {
     await slice.yieldIfDue();
     if (batch.isDamaged) damaged();
     for (const change of batch) {
@@ -70,7 +72,9 @@ async function* recorded(
         continue;
       }
       const row = isHiddenChange(cluster, query, change) ? null : own.rowOf(change);
-      if (row !== null && sees(row.path)) yield row;
+      // The id of a miss lets a slow search stop within a block.
+      if (row !== null && sees(row.path))
+        yield search === null || (await search.findsRecorded(row, change)) ? row : row.id;
       await slice.yieldIfDue();
     }
     yield batch.from;
@@ -80,10 +84,10 @@ async function* recorded(
 /** The authors of the changes in a gap are unknown, so a gap is also listed for any session that may have made some. */
 async function* gaps(
   cluster: ClusterSettings,
-  { from = 0, before, path = '/', below }: ChangesQuery,
+  { from = 0, before, after, path = '/', below }: ChangesQuery,
   { overlaps }: Completeness,
 ): Steps {
-  const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
+  const query = { fromMs: from, after, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
   const { seesBelow } = currentVisibility(cluster.id);
   const coverage = Coverage.of(recordedHistoryOf(cluster));
   const isShown = ({ atMs, before: known }: StoredChange, root: string): boolean => {
@@ -104,8 +108,13 @@ async function* gaps(
   }
 }
 
-async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: OwnRows): Steps {
-  const { from = 0, to } = query;
+async function* ownChanges(
+  cluster: ClusterSettings,
+  query: ChangesQuery,
+  own: OwnRows,
+  search: ChangeSearch | null,
+): Steps {
+  const { from = 0, to, after = 0 } = query;
   const slice = new TimeSlice();
   let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
   for (;;) {
@@ -116,13 +125,16 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
       limit: journalPageRows,
     });
     for (const row of page.changes) {
+      if (row.id <= after) return;
       const seen = visibleChange(cluster.id, row);
       const full = seen === null ? null : own.withTransaction(seen);
       const isWanted = full !== null && own.has(full) && !isHiddenPath(query, full.path);
-      if (isWanted && !(query.ephemerals === '0' && isOfEphemeral(full.id))) yield full;
+      if (isWanted && !(query.ephemerals === '0' && isOfEphemeral(full.id)))
+        yield search === null || (await search.findsOwn(full)) ? full : full.id;
       await slice.yieldIfDue();
     }
-    if (page.next === null || (page.changes.at(-1)?.at ?? from) < from - slackMs) return;
+    if (page.next === null || page.next <= after || (page.changes.at(-1)?.at ?? from) < from - slackMs)
+      return;
     before = page.next;
     yield before;
   }
@@ -131,14 +143,21 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
 export async function listAllChanges(
   cluster: ClusterSettings,
   request: ChangesQuery,
+  search: ChangeSearch | null = null,
 ): Promise<ChangesResponse> {
   // The console never changes a snapshot, so its own changes would always be an empty list.
   if (request.by === undefined && !isFrozen(cluster)) return listChanges(cluster, request);
-  const page = await (request.job === undefined ? mergedChanges : listChanges)(cluster, request);
+  const page = await (request.job === undefined
+    ? mergedChanges(cluster, request, search)
+    : listChanges(cluster, request));
   return { ...page, changes: page.changes.map((row) => withUndoAndJob(cluster.id, row)) };
 }
 
-async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): Promise<ChangesResponse> {
+async function mergedChanges(
+  cluster: ClusterSettings,
+  request: ChangesQuery,
+  search: ChangeSearch | null,
+): Promise<ChangesResponse> {
   const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   const durable = journalIsDurable();
   if (request.path !== undefined && !shows(request.path))
@@ -146,7 +165,7 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   const isBehind = await lacksSnapshotHistory(cluster);
   const zxid = request.zxid === undefined ? undefined : formatZxid(parseZxid(request.zxid) ?? 0n);
   const query = { ...request, zxid };
-  const own = new OwnRows(cluster, query);
+  const own = new OwnRows(cluster, query, search);
   const completeness = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
   // A list without a start time obviously begins where the history does, so that is not a doubt.
   const isUnbounded = [query.session, query.client, query.from].every((one) => one === undefined);
@@ -154,8 +173,8 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   if (isBehind) doubts.push('behind');
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
-    ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own)]),
-    recorded(cluster, query, own, () => doubts.push('damaged')),
+    ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own, search)]),
+    recorded(cluster, query, own, search, () => doubts.push('damaged')),
     ...(hasGaps ? [gaps(cluster, query, completeness)] : []),
   ];
   const began = performance.now();
@@ -163,6 +182,13 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   const { rows, next } = await merged(lists, query.limit, isLate);
   const kept = isWhole ? journalSize() : null;
   const isRecorded = query.by !== 'console' && recordedHistoryOf(cluster).exists;
-  const answer = { changes: inZxidOrder(rows), more: next !== null, next, kept, durable };
+  const answer = {
+    changes: inZxidOrder(rows),
+    more: next !== null,
+    next,
+    kept,
+    durable,
+    ...(search && { search: search.progress(next) }),
+  };
   return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;
 }

@@ -7,7 +7,7 @@ import { singleton } from '@/lib/config/singleton';
 import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
-import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
 
 /** Reads the values of changes as the editor does. All of them have passed the gate. */
 
@@ -59,15 +59,14 @@ export async function decodedPreview(
   return outcome.value;
 }
 
-/** Whether the text of one of the values contains `wanted`, which is in lower case. */
-export async function valueHas(
-  cluster: ClusterSettings,
+/** Returns the texts of the values that have one. */
+export async function valueTexts(
+  { set, messageAt }: Schemas,
   path: string,
   images: readonly (NodeImage | null)[],
-  wanted: string,
-): Promise<boolean> {
-  const { set, messageAt } = await schemasByPath(cluster);
+): Promise<string[]> {
   const message = messageAt(path);
+  const texts: string[] = [];
   for (const data of images.map(bytesOf)) {
     if (!data) continue;
     let text = message === null ? simpleTextOf(data) : undefined;
@@ -75,7 +74,18 @@ export async function valueHas(
       const outcome = await parseOne('decode', set, { path, data, message, bytesMax: unpackedBytesMax });
       text = 'value' in outcome ? outcome.value.text : null;
     }
-    if (text?.toLowerCase().includes(wanted) === true) return true;
+    if (text !== null) texts.push(text);
   }
-  return false;
+  return texts;
+}
+
+/** Whether the text of one of the values contains `wanted`, which is in lower case. */
+export async function valueHas(
+  cluster: ClusterSettings,
+  path: string,
+  images: readonly (NodeImage | null)[],
+  wanted: string,
+): Promise<boolean> {
+  const texts = await valueTexts(await schemasByPath(cluster), path, images);
+  return texts.some((text) => text.toLowerCase().includes(wanted));
 }

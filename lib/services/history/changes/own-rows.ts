@@ -7,6 +7,7 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
   ownChangesBetween,
@@ -105,6 +106,7 @@ export class OwnRows {
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly query: ChangesQuery,
+    private readonly search: { isInRow(row: ChangeRow): boolean } | null = null,
   ) {
     const { client, session, path, below, kinds, zxid } = query;
     const named = session === undefined ? null : formatSessionId(parseSessionId(session) ?? 0n);
@@ -114,7 +116,11 @@ export class OwnRows {
         ? ofClient && new Set(ofClient)
         : new Set(ofClient?.includes(named) === false ? [] : [named]);
     this.isSinglePath = path !== undefined && below === '0';
-    this.isNarrow = (path !== undefined && !this.isSinglePath) || kinds !== undefined || zxid !== undefined;
+    this.isNarrow =
+      (path !== undefined && !this.isSinglePath) ||
+      kinds !== undefined ||
+      zxid !== undefined ||
+      search !== null;
   }
 
   has(row: ChangeRow): boolean {
@@ -190,12 +196,19 @@ export class OwnRows {
     return seen !== null && this.has(seen);
   }
 
+  /** The row of a job with one change is also found by that change's values, so the change needs no row of its own. */
+  private isFound(job: ChangeRow): boolean {
+    if (this.search === null || soleChangeOf(job) !== null) return true;
+    return this.search.isInRow(this.withTransaction(visibleChange(this.cluster.id, job)!));
+  }
+
   private isJobListed({ job }: ChangeRow): boolean {
     const id = job ?? '';
     const known = this.jobs.get(id);
     if (known !== undefined) return known;
     const head = journal().head(id)?.row ?? null;
-    const isListed = head !== null && this.isListed({ ...head, ...journal().transactionOf(head.id) });
+    const row = head && { ...head, ...journal().transactionOf(head.id) };
+    const isListed = row !== null && this.isListed(row) && this.isFound(row);
     this.jobs.set(id, isListed);
     return isListed;
   }

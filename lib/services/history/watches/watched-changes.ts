@@ -3,7 +3,9 @@ import { MergedWrites, writeRowsMax } from '@/lib/api/merged-writes';
 import type { WatchedChange, WatchedChangesQuery, WatchedChangesResponse } from '@/lib/api/saved-watches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ReadChange } from '@/lib/data/history/reader';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { withInstances } from '../changes/instances';
 import { authoredRow } from '../changes/own-rows';
 import { readPreviews } from '../changes/previews';
 import { withUndoAndJob } from '../changes/undone';
@@ -26,9 +28,16 @@ export async function watchedPage(
 ): Promise<{ readonly changes: readonly ReadChange[]; readonly next: number | null }> {
   const merged = new MergedWrites(recordedWrites, writeRowsMax);
   const endMs = performance.now() + workMs;
+  const slice = new TimeSlice();
   for await (const { changes, from } of scanWatched(cluster, watches, range)) {
     for (const change of changes) {
-      if ((await isWanted?.(change)) === false || merged.merge(change)) continue;
+      if ((await isWanted?.(change)) === false) {
+        // Decoding the values of one block can take longer than a page may.
+        if (performance.now() > endMs) return { changes: merged.kept, next: change.id };
+        await slice.yieldIfDue();
+        continue;
+      }
+      if (merged.merge(change)) continue;
       if (merged.kept.length === limit) return { changes: merged.kept, next: change.id + 1 };
       merged.keep(change);
     }
@@ -55,7 +64,7 @@ export async function watchedRows(
 
 async function readPage(
   cluster: ClusterSettings,
-  { watch, before = Infinity, after = 0, limit }: WatchedChangesQuery,
+  { watch, before = Infinity, after = 0, limit, only }: WatchedChangesQuery,
 ): Promise<WatchedChangesResponse> {
   const watches = chosenWatches(cluster, watch);
   const history = recordedHistoryOf(cluster);
@@ -65,10 +74,14 @@ async function readPage(
     watches,
     { after, upTo: Math.min(position, before - 1) },
     limit,
+    only &&
+      (({ kind }) =>
+        Promise.resolve(kind !== 'gap' && (kind === 'set' || kind === 'acl') === (only === 'values'))),
   );
   const oldest = Math.max(after, Math.min(...watches.map(({ added }) => added)));
   const expiredBefore = next === null && history.hasExpiredAfter(oldest) ? history.sinceMs : null;
-  return { changes: await watchedRows(cluster, changes), next, position, expiredBefore };
+  const rows = await withInstances(cluster, await watchedRows(cluster, changes));
+  return { changes: rows, next, position, expiredBefore };
 }
 
 /** The history can merge the writes of a busy znode before their values are loaded. The page is then read again. */
