@@ -2,17 +2,19 @@ import { patternOf, pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import { minuteMs, secondMs } from '@/lib/base/duration';
 import { parentPath } from '@/lib/protocol/path';
 import { kindOfEvent, type ChangeItem } from './change-item';
+import { instanceGroupsOf, registrationOf, type InstanceMove } from './instance-groups';
 
-/** Groups repeated changes, and the deletions of a subtree, which clients make one znode at a time. Pure. */
+/** Groups repeated changes, and what clients do one znode at a time: deleting a subtree, joining and leaving. Pure. */
 
 export interface ChangeGroup {
   /** It stays the same while the group grows. */
   readonly key: string;
-  readonly kind: 'single' | 'repeats' | 'subtree';
+  readonly kind: 'single' | 'repeats' | 'subtree' | 'instance';
   /** Newest first. The first item of a subtree is its root. */
   readonly items: readonly [ChangeItem, ...ChangeItem[]];
-  /** The path, or a pattern such as `/queue/item-*` for sequential znodes. */
+  /** The path, a pattern such as `/queue/item-*` for sequential znodes, or the application of an instance. */
   readonly subject: string;
+  readonly instance?: InstanceMove;
   /** It runs at the same time as its neighbours, and is sorted among them only to the minute. */
   readonly isConcurrent?: boolean;
 }
@@ -94,7 +96,9 @@ function seriesOf(runs: readonly Run[]): Map<ChangeItem, Series> {
     const facts = below.length > 0 ? null : factsOf(item);
     if (facts === null) continue;
     // Only the names of new and deleted znodes follow a pattern: updates of different znodes are not repeats.
-    const path = facts.kind === 'create' || facts.kind === 'delete' ? patternOf(facts.path) : facts.path;
+    // A registration can end in digits too.
+    const isNumbered = (facts.kind === 'create' || facts.kind === 'delete') && registrationOf(item) === null;
+    const path = isNumbered ? patternOf(facts.path) : facts.path;
     // A row shows only its newest values, which would hide the change of another field.
     const field = item.kind === 'made' && facts.kind === 'set' ? item.change.preview?.field : undefined;
     const signature = JSON.stringify([facts.kind, path, facts.origin, field]);
@@ -150,9 +154,17 @@ export const shareHeading = (one: ChangeGroup, other: ChangeGroup): boolean =>
 /** Takes items newest first. Each is in exactly one group, which is at the position of its newest item. */
 export function groupChanges(items: readonly ChangeItem[]): ChangeGroup[] {
   const runs = withSubtrees(items);
-  const series = seriesOf(runs);
+  const instances = instanceGroupsOf(runs.flatMap((run) => (run.length === 1 ? run : [])));
+  const series = seriesOf(runs.filter(([item]) => !instances.has(item)));
   const groups = runs.flatMap((run): ChangeGroup[] => {
     const [item] = run;
+    const together = instances.get(item);
+    if (together !== undefined) {
+      const { application, address } = together.instance;
+      const key = `instance ${together.items.at(-1)!.key}`;
+      const subject = application || address;
+      return together.items[0] === item ? [{ key, kind: 'instance', subject, ...together }] : [];
+    }
     const path = pathOf(item);
     const repeats = series.get(item);
     if (repeats === undefined || repeats.items.length < repeatsMin)
@@ -208,7 +220,7 @@ export function countOf(group: ChangeGroup, loaded: LoadedChanges): { repeats: n
   // The writes that were merged into a creation are not further creations.
   const thinned = factsOf(items[0])?.kind === 'set' ? mergedOf(group) : 0;
   if (thinned > 0 && !isOnlyWriter(group, loaded)) return { repeats: items.length, hasMore: true };
-  // A subtree is deleted at once, so it is complete unless its oldest deletion is at the end of the list.
+  // A subtree or an instance changes at once, so it is complete unless its oldest change is at the end of the list.
   const reachMs = kind === 'repeats' ? pauseMaxMs.repeats : secondMs;
   const hasMore = loaded.hasOlder && items.at(-1)!.at - loaded.items.at(-1)!.at <= reachMs;
   return { repeats: items.length + thinned, hasMore };

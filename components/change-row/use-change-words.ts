@@ -16,7 +16,7 @@ const momentMs = 2_000;
 
 export interface ChangeWords extends EffectWords {
   readonly action: ChangeAction;
-  /** The path as it is stored, the parent of a registration, or the route of a copy. */
+  /** The path as it is stored, the parent of a registration, the name of an instance, or the route of a copy. */
   readonly subject: string;
 }
 
@@ -26,8 +26,9 @@ export const isApplied = ({ outcome, recorded }: ChangeRow): boolean =>
   outcome === 'done' || recorded?.uncertain === true;
 
 function registrationOf(change: ChangeRow): RegisteredName | null {
-  const { kind, path, recorded, undoneBy } = change;
+  const { kind, path, recorded, undoneBy, instance } = change;
   if ((kind !== 'create' && kind !== 'delete') || !isApplied(change) || undoneBy !== null) return null;
+  if (instance !== undefined) return { name: instance.address, variant: '' };
   return registeredName(path, recorded?.ephemeral === true || recorded?.sessionEnded === true);
 }
 
@@ -73,7 +74,8 @@ export function useChangeWords(
     return { instance: { name, hasJoined: kind === 'create' }, isActionImplied: true, notes };
   };
   return (change, preview, merged = change.recorded?.thinned ?? 0) => {
-    const { at, kind, itemKind, path, copy, recorded } = change;
+    const { at, kind, itemKind, path, copy, recorded, instance } = change;
+    const znode = instance === undefined ? path : `${instance.application} ${instance.address}`;
     const effect = effectOf(change, preview);
     const since = recorded?.since ?? at;
     const [from, to] = [at - since > momentMs ? since : null, at].map((time) =>
@@ -82,7 +84,7 @@ export function useChangeWords(
     return {
       ...effect,
       action: actionOf(actionKindOf(itemKind ?? kind, change, cluster)),
-      subject: copy !== null ? routeOf(copy, cluster) : effect.instance ? parentPath(path) : path,
+      subject: copy !== null ? routeOf(copy, cluster) : effect.instance ? parentPath(path) : znode,
       ...(merged > 0 && { merged: t('merged', { count: merged }) }),
       notes: [
         ...(effect.notes ?? []),

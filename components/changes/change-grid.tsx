@@ -210,7 +210,7 @@ function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonl
   const { onHide } = grid;
   return (
     <span className="hidden shrink-0 items-center gap-2 @min-[640px]:group-hover/row:flex">
-      {onHide !== undefined && /^\/./.test(path) && (
+      {onHide !== undefined && group.kind !== 'instance' && /^\/./.test(path) && (
         <button
           type="button"
           tabIndex={-1}
@@ -222,7 +222,7 @@ function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonl
           <EyeOff aria-hidden size={14} />
         </button>
       )}
-      {mayChange && items[0].kind === 'made' && mayUndo(items[0].change) && (
+      {mayChange && group.kind !== 'instance' && items[0].kind === 'made' && mayUndo(items[0].change) && (
         <span className="font-medium text-accent-text">{t('undoIt')}</span>
       )}
     </span>

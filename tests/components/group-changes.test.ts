@@ -48,6 +48,58 @@ test('a deleteall is one row that excludes other sessions’ deletes and sibling
   expect(summary(drafts)).toEqual(['subtree /a 4', 'single /ab 1', 'single /a/x 1']);
 });
 
+describe('the znodes of one instance', () => {
+  const url = (service: number, address: string, application = 'shop', side = 'providers'): string =>
+    `/dubbo/S${service}/${side}/${encodeURIComponent(`dubbo://${address}/S${service}?application=${application}&timestamp=1790000000000`)}`;
+  const eight = (kind: 'create' | 'delete', address: string, application?: string): Draft[] =>
+    Array.from({ length: 8 }, (_, service) => ({
+      kind,
+      path: url(service, address, application),
+      client: service % 2 === 0 ? null : '10.0.0.1',
+    }));
+  const instances = (drafts: readonly Draft[]): string[] =>
+    groupChanges(itemsOf(drafts)).map(
+      ({ instance, subject, items }) =>
+        `${subject} ${instance?.address} ${instance?.hasJoined ? 'joined' : 'left'} ${items.length}`,
+    );
+
+  test('are one row with its consumers and its Dubbo 3 instance, also from several sessions', () => {
+    const ended = { session: '0x2', recorded: { ...recorded, sessionEnded: true } };
+    const others = [
+      remove(url(9, '10.0.0.1', 'shop', 'consumers')),
+      remove('/services/shop/10.0.0.1:20880', ended),
+    ];
+    expect(instances([...eight('delete', '10.0.0.1:20880'), ...others])).toEqual([
+      'shop 10.0.0.1:20880 left 10',
+    ]);
+  });
+
+  test('are separate from those of other hosts, ports and applications that leave at the same time', () => {
+    const all = [['10.0.0.1:1'], ['10.0.0.1:2'], ['10.0.0.2:1'], ['10.0.0.1:3', 'pay']].map(
+      ([address, name]) => eight('delete', address!, name),
+    );
+    expect(instances(all[0]!.flatMap((_, service) => all.map((one) => one[service]!)))).toEqual([
+      'pay 10.0.0.1:3 left 8',
+      'shop 10.0.0.2:1 left 8',
+      'shop 10.0.0.1:2 left 8',
+      'shop 10.0.0.1:1 left 8',
+    ]);
+  });
+
+  test('are one row for each start and stop', () => {
+    const restart = [...eight('delete', '10.0.0.1:1'), ...eight('create', '10.0.0.1:1')];
+    const rows = ['shop 10.0.0.1:1 joined 8', 'shop 10.0.0.1:1 left 8'];
+    expect(instances([...restart, ...restart, ...restart])).toEqual([...rows, ...rows, ...rows]);
+  });
+
+  test('exclude a later deletion, and that of another client', () => {
+    const other = remove(url(8, '10.0.0.1:1'), { client: '10.9.9.9' });
+    const later = remove(url(9, '10.0.0.1:1'), { afterMs: pauseMaxMs.instance + 1 });
+    const groups = groupChanges(itemsOf([...eight('delete', '10.0.0.1:1'), other, later]));
+    expect(groups.map(({ kind }) => kind)).toEqual(['single', 'single', 'instance']);
+  });
+});
+
 test('sequential znodes are grouped by their name pattern', () => {
   const create = (path: string): Draft => ({ kind: 'create', path });
   const items = [1, 2, 3].map((one) => create(`/q/item-000000000${one}`));
