@@ -33,7 +33,10 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
     () => true,
   );
   const set = useSetRecorder(cluster);
-  const mayStart = usePermissions(cluster).hasAll('members');
+  const permissions = usePermissions(cluster);
+  const mayStart = permissions.hasAll('members');
+  // Only a leader reports authors. Without its address, it is not known that the ensemble has one.
+  const mayShowAuthors = view.source === 'leader' && view.addresses.length > 0 && permissions.has('clients');
   const { state, fault, reason, isConfigured } = view;
   // The recorder was started but is not recording. This warning cannot be dismissed.
   const isFailing = state !== 'off';
@@ -60,7 +63,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
         <TechnicalReason reason={reason} />
         {!isFailing && (
           <>
-            <p className="text-ink-2">{t(view.source === 'watch' ? 'offer.whatByWatch' : 'offer.what')}</p>
+            <p className="text-ink-2">{t(mayShowAuthors ? 'offer.what' : 'offer.whatByWatch')}</p>
             <Costs view={view} />
           </>
         )}

@@ -96,7 +96,7 @@ export const recorder = {
   stop: 'Stop recording',
   offer: {
     title: 'Changes by other clients are recorded only for watches',
-    what: 'Record them to see who changed what and when, with the old value, and to undo it.',
+    what: 'Record them to see the time and the old and new value of each change, and to undo it. If the console can reach the leader, you also see who made it.',
     whatByWatch: 'Record them to see the time and the old and new value of each change, and to undo it.',
     start: 'Start recording',
     noPermission: 'Requires the “members” permission for the whole cluster.',

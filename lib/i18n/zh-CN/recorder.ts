@@ -91,7 +91,7 @@ export const recorder: Translation<typeof source> = {
   stop: '停止记录',
   offer: {
     title: '对于其他客户端，目前只记录已监听路径的变更',
-    what: '开始记录后，可以查看谁在何时改了什么、旧值是什么，还可以撤销。',
+    what: '开始记录后，可查看每次变更的时间和新旧值，还可以撤销。控制台能连接 Leader 时，还能看到是谁改的。',
     whatByWatch: '开始记录后，可查看每次变更的时间和新旧值，还可以撤销。',
     start: '开始记录',
     noPermission: '需要整个集群的 members 权限。',
