@@ -82,7 +82,7 @@ export const suites = {
     share: 6,
     needs: ['ldap'],
     files: {
-      e2e: 'recorder timeline',
+      e2e: 'changes recorder timeline',
       interop: `
         compare-moments console-all-changes console-past console-rebuilt console-recorder*
         console-undo-others console-watch-recorder recorder*`,

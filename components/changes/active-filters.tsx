@@ -1,6 +1,6 @@
 'use client';
 
-import { Undo2, X } from 'lucide-react';
+import { Filter, Undo2, X } from 'lucide-react';
 import { useContext, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
@@ -9,6 +9,7 @@ import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { Switch } from '@/components/ui/switch';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useHomePath } from '@/lib/queries/permissions';
+import { exactFilterOf } from './exact-filter';
 import {
   hasJournalOnlyFilter,
   isHiding,
@@ -23,7 +24,7 @@ export interface ActiveFiltersProps extends FilterProps {
   readonly mayUndo: boolean;
 }
 
-/** Shows the active filters as removable chips, and a button that undoes all matching changes. */
+/** Shows the active filters as removable chips. Offers a filter for a searched path or id, and an undo of all matches. */
 export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFiltersProps) {
   const t = useTranslations('changes');
   const plan = useContext(PlanContext);
@@ -31,7 +32,8 @@ export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFilt
   const { path, below, session, client, zxid } = params;
   const request = mayUndo && plan !== null ? undoRequestOf(params, root) : null;
   const ids = { session, client, zxid };
-  if (path === null && !hasJournalOnlyFilter(params) && !isHiding(params)) return null;
+  const offered = exactFilterOf(params.q);
+  if (offered === null && path === null && !hasJournalOnlyFilter(params) && !isHiding(params)) return null;
   return (
     <div
       role="group"
@@ -66,6 +68,15 @@ export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFilt
           ),
       )}
       <HiddenChips params={params} onParams={onParams} />
+      {offered !== null && (
+        <Button
+          tone="quiet"
+          icon={Filter}
+          onClick={() => onParams({ [offered.key]: offered.value, q: null })}
+        >
+          {t(`only.${offered.key}`)}
+        </Button>
+      )}
       <span className="ml-auto flex gap-2">
         <Button tone="quiet" icon={X} onClick={() => onParams(unfiltered)}>
           {t('clearFilters')}

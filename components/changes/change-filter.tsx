@@ -6,25 +6,20 @@ import { useChangeAction } from '@/components/ui/change-kinds';
 import { SearchInput } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
+import { searchLengthMax } from '@/lib/api/change-limits';
 import { HideFilter } from './hide-filter';
 import { authorFilters } from './merge';
 import { TimeFilter } from './time-filter';
-import { parseTypedFilter } from './typed-filter';
 import { shownKinds, type FilterProps } from './use-change-items';
 
-interface ChangeFilterProps extends FilterProps {
-  /** Free text also searches values, and the changes that are not loaded. */
-  readonly searchesAll: boolean;
-}
-
-/** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
-export function ChangeFilter({ params, onParams, searchesAll }: ChangeFilterProps) {
+/** Searches for a text, and filters by author, kind and time. */
+export function ChangeFilter({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
   const actionOf = useChangeAction();
   const { by } = params;
   return (
     <>
-      <TypedFilter params={params} onParams={onParams} searchesAll={searchesAll} />
+      <SearchField params={params} onParams={onParams} />
       <Segmented
         label={t('by')}
         value={by}
@@ -46,7 +41,7 @@ export function ChangeFilter({ params, onParams, searchesAll }: ChangeFilterProp
   );
 }
 
-function TypedFilter({ params, onParams, searchesAll }: ChangeFilterProps) {
+function SearchField({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
   const [typed, setTyped] = useState(params.q);
   const [applied, setApplied] = useState(params.q);
@@ -57,17 +52,14 @@ function TypedFilter({ params, onParams, searchesAll }: ChangeFilterProps) {
   }
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const parsed = parseTypedFilter(typed);
-    // A path, id or address is added to the active filters and appears as a chip below.
-    const filters = Object.fromEntries(Object.entries(parsed).filter(([, value]) => value !== null));
-    onParams({ ...filters, q: parsed.q });
-    setTyped(parsed.q ?? '');
+    onParams({ q: typed.trim() === '' ? null : typed });
   };
   return (
     <form onSubmit={submit} className="w-68 max-phone:w-full">
       <SearchInput
         label={t('filter')}
-        title={t(searchesAll ? 'watchFilterHint' : 'filterHint')}
+        title={t('filterHint')}
+        maxLength={searchLengthMax}
         value={typed}
         enterKeyHint="search"
         onChange={({ target }) => {

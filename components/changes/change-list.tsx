@@ -48,14 +48,14 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
   if (scrolledList !== null && scrolledList !== listKey) setScrolledList(null);
   const isHeld = scrolledList === listKey;
   const source = { isRecorded: live === null, feed: live?.feed.rows ?? noEvents, isHeld, watch };
-  const { items, query } = useChangeItems(cluster, params, source);
+  const { items, query, isSearching } = useChangeItems(cluster, params, source);
   const since = recorder?.kept?.since ?? null;
   const hasUndoable = items.some((item) => item.kind === 'made' && item.change.undoneBy === null);
   return (
     <>
       <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
         {params.job === null ? (
-          <ChangeFilter params={params} onParams={onParams} searchesAll={watch !== undefined} />
+          <ChangeFilter params={params} onParams={onParams} />
         ) : (
           <>
             <span className="grow text-ink-2">{t('ofJob')}</span>
@@ -72,7 +72,7 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
         />
       )}
       {/* The unfiltered list already has a row for each gap. */}
-      {(hasJournalOnlyFilter(params) || params.kinds !== null || items.length === 0) && (
+      {(hasJournalOnlyFilter(params) || params.kinds !== null || params.q !== '' || items.length === 0) && (
         <CertaintyNote certainty={query.data?.pages[0]?.certainty} className="border-b border-line" />
       )}
       {query.error !== null && (
@@ -93,7 +93,7 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
             onChange={(id) => onParams({ change: id })}
             onHide={params.job === null ? (path) => onParams(hiding(params, path)) : undefined}
           />
-        ) : query.isPending ? (
+        ) : query.isPending || isSearching ? (
           <RowsSkeleton count={6} />
         ) : (
           query.isSuccess && (
@@ -106,7 +106,7 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
           )
         )}
       </div>
-      <ListFooter items={items} query={query} since={since} isHeld={isHeld} evicted={live?.feed.evicted}>
+      <ListFooter {...{ items, query, since, isHeld, isSearching }} evicted={live?.feed.evicted}>
         <IconButton
           icon={Download}
           label={t('csv')}

@@ -18,6 +18,8 @@ export interface ListFooterProps {
   readonly since: number | null;
   /** The list is not updated, because it is scrolled. */
   readonly isHeld: boolean;
+  /** The search continues by itself. */
+  readonly isSearching?: boolean;
   /** The number of watch events that newer ones evicted. */
   readonly evicted?: number;
   /** Further buttons. */
@@ -28,15 +30,22 @@ export const isPartlyWatched = (page: ChangesResponse | undefined): boolean =>
   page?.certainty?.reasons.includes('notWatched') === true;
 
 /** Says how many changes a list has and how far back they go, and loads older ones. */
-export function ListFooter({ items, query, since, isHeld, evicted = 0, children }: ListFooterProps) {
+export function ListFooter(props: ListFooterProps) {
+  const { items, query, since, isHeld, isSearching = false, evicted = 0, children } = props;
   const t = useTranslations('changes.footer');
   const { hasNextPage, isFetchingNextPage } = query;
   const clock = useClock();
   const page = query.data?.pages[0];
+  const reached = query.data?.pages.at(-1)?.search?.reached ?? null;
   const count = items.filter((item) => !isGap(item)).length;
   return (
     <footer className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5 text-xs text-ink-3">
       <span className="tnum text-ink-2">{page && t(hasNextPage ? 'newest' : 'count', { count })}</span>
+      {reached !== null && (
+        <span role="status" className="tnum text-ink-2">
+          {isSearching ? t('searching') : t('searchedTo', { time: clock(reached) })}
+        </span>
+      )}
       {since !== null && !isPartlyWatched(page) && (
         <Hint about={t('period')} text={t('since', { time: clock(since) })} className="-ml-2.5" />
       )}
@@ -51,7 +60,7 @@ export function ListFooter({ items, query, since, isHeld, evicted = 0, children 
         {children}
         {hasNextPage && (
           <Button busy={isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
-            {t('older')}
+            {t(reached === null ? 'older' : 'searchOlder')}
           </Button>
         )}
       </span>

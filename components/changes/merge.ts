@@ -3,6 +3,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import type { ZnodeEvent } from '@/lib/api/live';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
+import { pathShows } from '@/lib/base/shown-path';
 import { isDescendant } from '@/lib/protocol/path';
 import type { FeedRow } from '@/lib/queries/live-feed';
 
@@ -15,11 +16,12 @@ import type { FeedRow } from '@/lib/queries/live-feed';
 export const authorFilters = ['all', 'console', 'others'] as const;
 export type AuthorFilter = (typeof authorFilters)[number];
 
+/** Applies to watch events. */
 export interface ItemFilter {
   /** Only this znode, and with `below` its subtree. */
   readonly path: string | null;
   readonly below: boolean;
-  /** Part of a path, a name, an address or a reason. */
+  /** The searched text. */
   readonly text: string;
   readonly by: AuthorFilter;
   readonly kinds: 'create' | 'set' | 'acl' | 'delete' | null;
@@ -29,7 +31,7 @@ export interface ItemFilter {
 }
 
 export interface ChangeSources {
-  /** Newest first. All filters except `text` are already applied. */
+  /** Newest first. The server has applied all filters. */
   readonly changes: readonly ChangeRow[];
   /** Whether the journal has older changes. */
   readonly hasOlder: boolean;
@@ -39,7 +41,6 @@ export interface ChangeSources {
 
 /** Returns the items, newest first. If the journal has more pages, older watch events are omitted to avoid a gap. */
 export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter: ItemFilter): ChangeItem[] {
-  const made = changes.filter((change) => change.kind === 'gap' || matches(filter, textsOf(change)));
   const end = hasOlder ? (changes.at(-1)?.at ?? -Infinity) : -Infinity;
   const recorded = groupBy(
     changes.filter((change) => change.recorded),
@@ -55,10 +56,10 @@ export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter:
   const items: ChangeItem[] = [];
   let next = 0;
   for (const row of seen) {
-    while (next < made.length && made[next]!.at > timeOf(row)) items.push(madeItem(made[next++]!));
+    while (next < changes.length && changes[next]!.at > timeOf(row)) items.push(madeItem(changes[next++]!));
     items.push(seenItem(row));
   }
-  for (; next < made.length; next += 1) items.push(madeItem(made[next]!));
+  for (; next < changes.length; next += 1) items.push(madeItem(changes[next]!));
   return items;
 }
 
@@ -90,7 +91,7 @@ function isWanted(row: FeedRow, filter: ItemFilter): boolean {
   const owner = (row.event.stat ?? row.before)?.ephemeralOwner ?? '0x0';
   if (!filter.ephemerals && owner !== '0x0') return false;
   if (filter.hide.some((root) => matchesPath(path, { path: root, below: true }))) return false;
-  return !own && matchesPath(path, filter) && matches(filter, [path]);
+  return !own && matchesPath(path, filter) && hasText(path, filter);
 }
 
 function matchesPath(path: string, filter: Pick<ItemFilter, 'path' | 'below'>): boolean {
@@ -98,13 +99,8 @@ function matchesPath(path: string, filter: Pick<ItemFilter, 'path' | 'below'>): 
   return filter.below && isDescendant(path, filter.path);
 }
 
-function textsOf({ path, name, address, reason, client, session, recorded }: ChangeRow): string[] {
-  return [path, name, address, reason, client, session, recorded?.user].filter(
-    (text) => typeof text === 'string',
-  );
-}
-
-function matches({ text }: ItemFilter, texts: readonly string[]): boolean {
+/** Watch events are in no history, so the server cannot search them. They have a path, but no value. */
+function hasText(path: string, { text }: ItemFilter): boolean {
   const wanted = text.trim().toLowerCase();
-  return wanted === '' || texts.some((one) => one.toLowerCase().includes(wanted));
+  return wanted === '' || pathShows(path, wanted);
 }

@@ -11,7 +11,7 @@ import {
 } from 'nuqs';
 import { useEffect, useMemo, useState } from 'react';
 import type { ChangeItem } from '@/components/change-row/change-item';
-import type { ChangesQuery } from '@/lib/api/changes';
+import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import type { FeedRow } from '@/lib/queries/live-feed';
 import { usePaused } from '@/lib/queries/refresh';
@@ -88,9 +88,11 @@ export function isFiltered(params: ChangesParams): boolean {
 
 function filterOf(params: ChangesParams): ChangesFilter {
   const { path, below, by, kinds, session, client, zxid, from, to, job, hide, ephemerals } = params;
+  const q = params.q.trim();
   if (job !== null) return { by: 'console', job };
   return {
     by,
+    ...(q !== '' && { q }),
     ...(path !== null && { path, below }),
     ...(kinds !== null && { kinds: [kinds] }),
     ...(session !== null && { session }),
@@ -106,6 +108,8 @@ function filterOf(params: ChangesParams): ChangesFilter {
 export interface ChangeItems {
   readonly items: readonly ChangeItem[];
   readonly query: ReturnType<typeof useChanges>;
+  /** The search continues by itself. */
+  readonly isSearching: boolean;
 }
 
 export interface ChangeSource {
@@ -117,29 +121,28 @@ export interface ChangeSource {
   readonly watch?: string | undefined;
 }
 
+/** A page of a search takes up to three seconds, and can be empty. */
+const searchedPagesMax = 10;
+const screenRows = 20;
+
+const needsMore = (pages: readonly ChangesResponse[]): boolean =>
+  pages.length < searchedPagesMax &&
+  pages.flatMap(({ changes }) => changes).filter(({ kind }) => kind !== 'gap').length < screenRows;
+
 /** Returns the changes that match the URL's filters. */
 export function useChangeItems(cluster: string, params: ChangesParams, source: ChangeSource): ChangeItems {
   const { path, below, q, by, job, kinds, hide, ephemerals } = params;
-  // A recorder has every change at once. Hidden changes make a response expensive, because they are all scanned.
+  // A recorder has every change at once. A search and hidden changes make a response expensive.
   const { watch } = source;
-  const searched = watch !== undefined && q !== '' && { q };
-  const everyMs = source.isRecorded && !isHiding(params) ? 2_000 : 5_000;
-  const wanted = { ...filterOf(params), ...(watch !== undefined && { watch }), ...searched };
-  const query = useChanges(cluster, wanted, !source.isHeld && !searched && everyMs);
-  const text = job === null && !searched ? q : '';
-  const { hasNextPage, dataUpdatedAt } = query;
+  const everyMs = source.isRecorded && !isHiding(params) && q === '' ? 2_000 : 5_000;
+  const wanted = { ...filterOf(params), ...(watch !== undefined && { watch }) };
+  const query = useChanges(cluster, wanted, !source.isHeld && everyMs);
+  const { hasNextPage, dataUpdatedAt, isFetching, fetchNextPage } = query;
   const pages = query.data?.pages;
-  // A page of a slow search can be empty.
-  const isSearching =
-    searched &&
-    hasNextPage &&
-    !query.isFetching &&
-    !query.isError &&
-    pages!.every(({ changes }) => changes.length === 0);
-  const { fetchNextPage } = query;
+  const isSearching = wanted.q !== undefined && hasNextPage && !query.isError && needsMore(pages!);
   useEffect(() => {
-    if (isSearching) void fetchNextPage();
-  }, [isSearching, dataUpdatedAt, fetchNextPage]);
+    if (isSearching && !isFetching) void fetchNextPage();
+  }, [isSearching, isFetching, dataUpdatedAt, fetchNextPage]);
   const isFrozen = usePaused() || source.isHeld;
   const [shown, setShown] = useState({ feed: source.feed, at: dataUpdatedAt });
   // Frozen events are released together with the next response.
@@ -148,8 +151,8 @@ export function useChangeItems(cluster: string, params: ChangesParams, source: C
   const feed = source.isRecorded || hasJournalOnlyFilter(params) || job !== null ? null : shown.feed;
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
-    const filter = { path, below, text, by, kinds, hide, ephemerals };
+    const filter = { path, below, text: q, by, kinds, hide, ephemerals };
     return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, filter);
-  }, [pages, hasNextPage, feed, path, below, text, by, kinds, hide, ephemerals]);
-  return { items, query };
+  }, [pages, hasNextPage, feed, path, below, q, by, kinds, hide, ephemerals]);
+  return { items, query, isSearching };
 }

@@ -5,6 +5,9 @@ import {
   useQueries,
   useQuery,
   useQueryClient,
+  type InfiniteData,
+  type QueryClient,
+  type QueryKey,
 } from '@tanstack/react-query';
 import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { changesPageMax } from '@/lib/api/limits';
@@ -47,7 +50,7 @@ export interface ChangesFilter {
 function readChanges(
   cluster: string,
   { below, kinds, hide, ...filter }: ChangesFilter,
-  page: { readonly before?: number; readonly limit: number },
+  page: { readonly before?: number; readonly after?: number; readonly limit: number },
   signal: AbortSignal,
 ): Promise<ChangesResponse> {
   const lists = { kinds: kinds?.join(), hide: hide?.join('\n') };
@@ -55,17 +58,60 @@ function readChanges(
   return api('GET clusters/[cluster]/changes', { cluster, query, signal });
 }
 
+/** A search that has collected more new rows starts again. */
+const newRowsMax = 2_000;
+
+/** Adds a search's new matches to its pages, so that the history is searched only once. */
+async function addNewMatches(
+  client: QueryClient,
+  queryKey: QueryKey,
+  read: (after: number) => Promise<ChangesResponse>,
+): Promise<null> {
+  const pagesNow = () => client.getQueryData<InfiniteData<ChangesResponse>>(queryKey)?.pages ?? [];
+  const isBusy = (): boolean => client.isFetching({ queryKey, exact: true }) > 0;
+  const [first] = pagesNow();
+  if (first?.search === undefined || isBusy()) return null;
+  const { position, reached } = first.search;
+  const fresh = await read(position);
+  if (isBusy() || pagesNow()[0] !== first) return null;
+  if (fresh.more || first.changes.length > newRowsMax || (first.next ?? 0) > position) {
+    await client.refetchQueries({ queryKey, exact: true });
+    return null;
+  }
+  const changes = [...fresh.changes, ...first.changes.filter(({ id }) => id <= position)];
+  const search = { position: Math.max(position, fresh.search?.position ?? 0), reached };
+  client.setQueryData<InfiniteData<ChangesResponse>>(
+    queryKey,
+    (data) => data && { ...data, pages: [{ ...first, changes, search }, ...data.pages.slice(1)] },
+  );
+  return null;
+}
+
 /** `everyMs` is the default poll interval, or false to keep the list as it is. */
 export function useChanges(cluster: string, filter: ChangesFilter, everyMs: number | false) {
+  const client = useQueryClient();
+  const queryKey = [...apiKey('GET clusters/[cluster]/changes', { cluster }), filter];
+  const refetchInterval = useRefreshEvery(everyMs);
+  const isSearch = filter.q !== undefined;
+  useQuery({
+    queryKey: [...queryKey, 'newMatches'],
+    queryFn: ({ signal }) =>
+      addNewMatches(client, queryKey, (after) =>
+        readChanges(cluster, filter, { after, limit: pageRows }, signal),
+      ),
+    enabled: isSearch && refetchInterval !== false,
+    staleTime: 0,
+    refetchInterval,
+  });
   return useInfiniteQuery({
-    queryKey: [...apiKey('GET clusters/[cluster]/changes', { cluster }), filter],
+    queryKey,
     queryFn: ({ pageParam, signal }) =>
       readChanges(cluster, filter, { before: pageParam, limit: pageRows }, signal),
     initialPageParam: undefined as number | undefined,
     getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
     staleTime: 0,
-    refetchInterval: useRefreshEvery(everyMs),
-    refetchOnWindowFocus: everyMs !== false,
+    refetchInterval: !isSearch && refetchInterval,
+    refetchOnWindowFocus: !isSearch && everyMs !== false,
   });
 }
 

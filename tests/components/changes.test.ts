@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { changeRate, watchAllRateMax } from '@/components/changes/change-rate';
+import { exactFilterOf } from '@/components/changes/exact-filter';
 import { mergeChanges, type ItemFilter } from '@/components/changes/merge';
-import { parseTypedFilter } from '@/components/changes/typed-filter';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { FeedRow } from '@/lib/queries/live-feed';
@@ -68,9 +68,9 @@ describe('the list of changes', () => {
     expect(mergeChanges(sources, all).map(({ key }) => key)).toEqual(['seen 2', 'made 9']);
   });
 
-  test('filters by path, text, author and kind, and keeps the gap markers', () => {
+  test('filters watch events by path, text, author and kind, and keeps the gap markers', () => {
     const sources = {
-      changes: [change(1, 50, '/app', { name: 'Ana', reason: 'Ticket 41' })],
+      changes: [change(1, 50, '/app')],
       hasOlder: false,
       feed: [seen(4, 40, '/app/db'), seen(3, 30, '/apps'), gap(2, 20), seen(1, 10, '/')],
     };
@@ -79,7 +79,7 @@ describe('the list of changes', () => {
     expect(keys({ path: '/app' })).toEqual(['made 1', 'seen 4', 'seen 2']);
     expect(keys({ path: '/app/db', below: false })).toEqual(['made 1', 'seen 4', 'seen 2']);
     expect(keys({ path: '/' })).toHaveLength(5);
-    expect(keys({ text: 'ana' })).toEqual(['made 1', 'seen 2']);
+    expect(keys({ text: 'APPS' })).toEqual(['made 1', 'seen 3', 'seen 2']);
     expect(keys({ text: 'ticket' })).toEqual(['made 1', 'seen 2']);
     expect(keys({ by: 'console' })).toEqual(['made 1']);
     expect(keys({ kinds: 'set', path: '/app' })).toEqual(['made 1', 'seen 4', 'seen 2']);
@@ -102,20 +102,18 @@ describe('the list of changes', () => {
   });
 });
 
-describe('filter input', () => {
-  test.each([
-    ['/config/prod ', { path: '/config/prod ' }],
-    [' 0x10000A3B2C40001', { session: '0x10000a3b2c40001' }],
-    ['0x300000064', { zxid: '0x300000064' }],
-    ['10.0.0.7:51234', { client: '10.0.0.7:51234' }],
-    ['[fe80::1]:2181', { client: '[fe80::1]:2181' }],
-    ['ticket 41', { q: 'ticket 41' }],
-    ['12:30:05', { q: '12:30:05' }],
-    ['', {}],
-  ])('parses %j', (typed, meant) => {
-    const nothing = { path: null, session: null, client: null, zxid: null, q: null };
-    expect(parseTypedFilter(typed)).toEqual({ ...nothing, ...meant });
-  });
+test.each([
+  ['/config/prod ', { key: 'path', value: '/config/prod ' }],
+  [' 0x10000A3B2C40001', { key: 'session', value: '0x10000a3b2c40001' }],
+  ['0x300000064', { key: 'zxid', value: '0x300000064' }],
+  ['10.0.0.7:51234', { key: 'client', value: '10.0.0.7:51234' }],
+  ['[fe80::1]:2181', { key: 'client', value: '[fe80::1]:2181' }],
+  ['/config/', null],
+  ['ticket 41', null],
+  ['12:30:05', null],
+  ['', null],
+])('a search for %j offers the filter %j', (searched, offered) => {
+  expect(exactFilterOf(searched)).toEqual(offered);
 });
 
 describe('the change rate of a cluster', () => {
