@@ -121,6 +121,8 @@ export type LiveMessage =
   | { readonly kind: 'session'; readonly session: SessionView }
   /** Changes may have been missed, so everything on screen must be read again. */
   | { readonly kind: 'resync' }
+  /** A silent stream has been replaced. Other requests of that time may be stalled too. */
+  | { readonly kind: 'recovered' }
   /** Watches are about to be requested. */
   | { readonly kind: 'arming' }
   /** These watches just became active. Data that was read earlier may be stale. `stats` were read after that. */
@@ -148,6 +150,7 @@ export class LiveClient {
   private source: EventSource | null = null;
   private lastEventId: string | null = null;
   private hadHello = false;
+  private wasSilent = false;
   /** The console will end the response shortly, and the browser will reconnect by itself. */
   private isBrief = false;
   private retryMs = retryFirstMs;
@@ -256,6 +259,8 @@ export class LiveClient {
     if (this.hadHello && !hello.resumed) this.listeners.notify({ kind: 'resync' });
     // The console sends `watched` only to open streams.
     this.listeners.notify({ kind: 'watched' });
+    if (this.wasSilent) this.listeners.notify({ kind: 'recovered' });
+    this.wasSilent = false;
     this.hadHello = true;
     this.scheduleWatchUpdate();
   }
@@ -317,6 +322,7 @@ export class LiveClient {
 
   private replaceSilentStream(): void {
     this.close();
+    this.wasSilent = true;
     this.transport.onSilence?.();
     this.start();
   }

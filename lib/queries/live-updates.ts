@@ -12,6 +12,7 @@ import type { LiveMessage } from './live-client';
 import { isPaused } from './refresh';
 import type { RowsMark, RowStats } from './row-stats';
 import { refetchSavedWatches } from './saved-watches';
+import { repeatStalledQueries } from './stalled-connections';
 import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
 import { childrenKey, listsKey, nodeKey, nodesKey } from './tree-keys';
 
@@ -43,6 +44,8 @@ export class LiveUpdates {
         return this.armed(message.targets, message.stats);
       case 'resync':
         return this.resync();
+      case 'recovered':
+        return void repeatStalledQueries(this.client);
       case 'overview':
         // Refetches only in a visible tab that is not paused. Otherwise the overview is only marked as stale.
         return this.nodes.request('overview', () =>

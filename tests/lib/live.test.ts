@@ -1,5 +1,7 @@
+import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { SessionView } from '@/lib/api/clusters';
+import { ApiError } from '@/lib/api/errors';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { Coalescer } from '@/lib/queries/coalescer';
 import {
@@ -10,6 +12,7 @@ import {
   type LiveMessage,
 } from '@/lib/queries/live-client';
 import { coveredBy, emptyFeed, reduceFeed, type FeedState } from '@/lib/queries/live-feed';
+import { repeatStalledQueries } from '@/lib/queries/stalled-connections';
 import { heartbeatMs } from '@/lib/services/tree/live/stream';
 
 const session: SessionView = {
@@ -230,7 +233,7 @@ describe('a silent stream', () => {
     sources[1]!.send('hello', { ...hello, resumed: true });
     await vi.advanceTimersByTimeAsync(100);
     expect(client.getState().connection).toBe('open');
-    expect(messages.map(({ kind }) => kind)).toEqual(['session', 'watched', 'arming', 'armed']);
+    expect(messages.map(({ kind }) => kind)).toEqual(['session', 'watched', 'recovered', 'arming', 'armed']);
   });
 
   test('is replaced every 20 s while new connections are silent too, also the first one', async () => {
@@ -249,6 +252,25 @@ describe('a silent stream', () => {
     sources[0]!.onerror?.();
     await vi.advanceTimersByTimeAsync(40_000);
     expect([client.getState().connection, sources.length]).toEqual(['lost', 2]);
+  });
+
+  test('is followed by new requests for the queries that hang or timed out, and for no others', async () => {
+    const client = new QueryClient();
+    const firstAnswers = {
+      hangs: () => new Promise<string>(() => undefined),
+      timedOut: () => Promise.reject(new ApiError('TIMEOUT', 'No answer.')),
+      missing: () => Promise.reject(new ApiError('NO_NODE', 'No such znode.')),
+      answered: () => Promise.resolve('first'),
+    };
+    const observers = Object.entries(firstAnswers).map(([name, first]) => {
+      const queryFn = vi.fn(() => Promise.resolve('second')).mockImplementationOnce(first);
+      return new QueryObserver(client, { queryKey: [name], queryFn, retry: false });
+    });
+    for (const observer of observers) observer.subscribe(() => undefined);
+    await vi.advanceTimersByTimeAsync(0);
+    await repeatStalledQueries(client);
+    const answers = Object.keys(firstAnswers).map((name) => client.getQueryData([name]));
+    expect(answers).toEqual(['second', 'second', undefined, 'first']);
   });
 
   test('is not suspected on a quiet cluster', async () => {
