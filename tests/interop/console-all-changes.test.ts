@@ -87,6 +87,13 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     expect(reported(await list({ path: '/a/x/y', below: 1, kinds: 'delete' }))).toEqual([
       ...['delete /a/x/y', 'delete /a/x/y/z'],
     ]);
+    // The same holds for a search, which also lists each of the console's changes once.
+    expect(reported(await list({ q: 'x/y' }))).toEqual([
+      'delete /a/x/y',
+      'delete /a/x/y/z',
+      'createPath /a/x/y/z',
+    ]);
+    expect(reported(await list({ q: '/a/own' }))).toEqual(['set /a/own', 'set /a/own', 'create /a/own']);
     expect(reported(await list({ path: '/a', below: 1, by: 'others' }))).toHaveLength(4);
     const [, second] = rows;
     const next = await list({ path: '/a', below: 1, before: second!.id, limit: 2 });
