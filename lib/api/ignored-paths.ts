@@ -31,9 +31,11 @@ export const ignoredWithin = (ignored: readonly string[], path: string): string[
 export const isBelowWatch = (watched: string, text: string): boolean =>
   isDescendant(text, watched) && text !== joinPath(watched, '**');
 
-/** Returns why a path below the watched one is not a valid pattern, or null. The watched path itself is literal. */
+/** Returns why a path below the watched one is not a valid pattern, or null. The watched path is literal, and so is a `*` within an encoded URL. */
 export const ignoredPatternError = (watched: string, text: string): string | null =>
-  accessPatternError(watched === '/' ? text : text.slice(watched.length));
+  accessPatternError(
+    (watched === '/' ? text : text.slice(watched.length)).replaceAll(/[^/]*%3A[^/]*/gi, 'url'),
+  );
 
 /** Sorts them, and drops each one that another covers. */
 export function widestIgnored(ignored: readonly string[]): string[] {

@@ -23,6 +23,7 @@ import { benchQuiet } from './console-quiet';
 import { benchRest } from './console-rest';
 import { benchScripts } from './console-scripts';
 import { benchTyping } from './console-typing';
+import { benchWatchNight } from './console-watch-night';
 import { benchWatchTurns } from './console-watch-turns';
 import { benchWatches } from './console-watches';
 import { LoadConnection } from './load-connection';
@@ -244,6 +245,7 @@ export const consoleFigures = [
   'jobs',
   'watches',
   'turns',
+  'night',
   'harm',
   'restore',
   'rest',
@@ -263,6 +265,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   const own: readonly ConsoleFigure[] = [
     'watches',
     'turns',
+    'night',
     'harm',
     'restore',
     'rest',
@@ -275,6 +278,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('watches')) lines.push(...(await benchWatches(options.watched)));
+  if (wants('night')) lines.push(...(await benchWatchNight()));
   if (wants('turns')) lines.push(...(await benchWatchTurns(options.watched)));
   if (wants('harm')) {
     const { pairs, browsers } = options;

@@ -1,4 +1,5 @@
 import type { SavedWatchesResponse, WatchedChangesResponse } from '@/lib/api/saved-watches';
+import type { DifferencesResponse } from '@/lib/api/watch-differences';
 import { until } from '../support/wait';
 
 export const userHeader = 'x-forwarded-user';
@@ -49,6 +50,18 @@ export class WatchingUser {
       const { watches, position } = await this.json('PUT', 'saved-watches', { watches: [{ path }] });
       this.position = position;
       return watches.every(({ state }) => state === 'active') || undefined;
+    });
+  }
+
+  list(): Promise<SavedWatchesResponse> {
+    return this.json('GET', 'saved-watches');
+  }
+
+  differences(path: string, after: number): Promise<DifferencesResponse> {
+    const route = `saved-watches/differences?by=application&after=${after}&watch=${encodeURIComponent(path)}`;
+    return until('the comparison is complete', async () => {
+      const body = await this.json<DifferencesResponse>('GET', route);
+      return body.isComplete ? body : undefined;
     });
   }
 

@@ -122,8 +122,7 @@ test('the Overview links to Members, which has the advice', () =>
   inPage(pagePaths.overview('mall'), 'en-US', async (page) => {
     const main = page.getByRole('main');
     const link = main.getByRole('link', { name: 'Open Members' });
-    await main.getByRole('button', { name: /cannot read everything/ }).click();
-    await link.waitFor();
+    await main.getByText('The members do not expose some metrics.').waitFor();
     expect(await main.innerText()).not.toMatch(advice);
     await link.click();
     await main

@@ -73,19 +73,15 @@ test('a provider has the same short name on every page', async () => {
   await stage.dev.delete(path, -1);
   await create({ [restarted]: '10.20.4.1' });
   // A row shows only the address of a provider.
-  await main
-    .getByRole('listitem')
-    .filter({ hasText: /10\.20\.4\.1:20880.*left and joined again/ })
-    .waitFor();
+  const folded = main.getByRole('button', { name: /^1 application restarted or moved/ });
+  await folded.click();
+  await main.getByText(/10\.20\.4\.1:20880.*registered again/).waitFor();
   expect(await encodedLines(page)).toEqual([]);
-  await main
-    .getByPlaceholder('Search paths and values')
-    .fill(readablePath(nodeName(restarted)) + checksumOf(nodeName(restarted)));
-  await main.getByText(/left and joined again/).waitFor({ state: 'hidden' });
-  await main
-    .getByRole('listitem')
-    .filter({ hasText: /10\.20\.4\.1:20880.*joined/ })
-    .waitFor();
+  const search = main.getByPlaceholder('Search paths, values, hosts');
+  await search.fill('10.99.');
+  await main.getByText('No difference matches').waitFor();
+  await search.fill(readablePath(nodeName(restarted)) + checksumOf(nodeName(restarted)));
+  await folded.waitFor();
 
   await go(pagePaths.changes('dev'));
   await main

@@ -138,6 +138,9 @@ test.each<[string, boolean]>([
       { kind: 'notInEnsemble', tone: 'warn', words: { connect } },
     ]);
     expect(seen.quorum).toMatchObject({ voters: 3, votersUp: 3, unlisted: [] });
-    expect(verdictOf(seen).detail).toBe(isStock ? 'assumed' : 'safe');
+    // A figure that rests on an assumption is shown with the evidence.
+    expect([verdictOf(seen).detail, 'assumes' in seen.quorum]).toEqual(
+      isStock ? [null, true] : ['safe', false],
+    );
   }
 });
