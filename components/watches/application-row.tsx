@@ -94,10 +94,10 @@ function Details({ row, limit }: Pick<ApplicationRowProps, 'row'> & { readonly l
   const t = useTranslations('watches.applications');
   const { outcome, unit, left, joined, stayed, lostServices, parameters } = row;
   const isOfInstances =
-    ['fewer', 'more', 'back'].includes(outcome) || unit === 'consumers' || limit === Infinity;
+    ['fewer', 'lostBrokers', 'more', 'back'].includes(outcome) || unit === 'consumers' || limit === Infinity;
   const more = (count: number): ReactNode =>
     count > limit && <span className="text-ink-2">{t('more', { count: count - limit })}</span>;
-  const addresses = (part: 'left' | 'joined' | 'stayed', all: readonly string[]): ReactNode =>
+  const addresses = (part: 'left' | 'joined' | 'departed' | 'stayed', all: readonly string[]): ReactNode =>
     all.length > 0 && (
       <span className="flex flex-wrap items-center gap-x-1 gap-y-0.5">
         {all.slice(0, limit).map((address) => (
@@ -105,7 +105,7 @@ function Details({ row, limit }: Pick<ApplicationRowProps, 'row'> & { readonly l
             {part === 'stayed' ? (
               <VisibleText text={address} />
             ) : (
-              <MarkedWords change={part === 'left' ? { before: address } : { after: address }} />
+              <MarkedWords change={part === 'joined' ? { after: address } : { before: address }} />
             )}
           </span>
         ))}
@@ -119,6 +119,7 @@ function Details({ row, limit }: Pick<ApplicationRowProps, 'row'> & { readonly l
     <div className="flex flex-wrap items-center gap-x-4 gap-y-0.5 text-xs empty:hidden">
       {isOfInstances && addresses('left', left)}
       {isOfInstances && addresses('joined', joined)}
+      {addresses('departed', row.departed)}
       {(limit === Infinity || outcome === 'back' || unit === 'consumers') && addresses('stayed', stayed)}
       {limit === Infinity && unlisted > 0 && (
         <span className="text-ink-2">{t('more', { count: unlisted })}</span>
@@ -132,12 +133,17 @@ function Details({ row, limit }: Pick<ApplicationRowProps, 'row'> & { readonly l
         </span>
       ))}
       {more(services.length)}
-      {parameters.slice(0, limit).map(({ field, ...change }) => (
+      {parameters.slice(0, limit).map(({ field, instances, of, ...change }) => (
         <span key={JSON.stringify([field, change])} translate="no" className={mono}>
           <VisibleText text={field} />: <MarkedWords change={change} />
           {(change.before === undefined || change.after === undefined) && (
             <span className="font-sans"> {t(change.after === undefined ? 'removed' : 'added')}</span>
-          )}
+          )}{' '}
+          <span className="font-sans text-ink-2">
+            {unit === 'brokers'
+              ? of
+              : t('where', { instances, service: of ?? '', isOfOne: of === undefined ? 'no' : 'yes' })}
+          </span>
         </span>
       ))}
       {more(parameters.length)}

@@ -8,7 +8,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
-import { isBelowWatch } from '@/lib/api/ignored-paths';
+import { ignoredPatternError, isBelowWatch } from '@/lib/api/ignored-paths';
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { joinPath, pathError } from '@/lib/protocol/path';
@@ -27,7 +27,7 @@ export function IgnoredPathsDialog({ cluster, watch: { path: root, ignored }, on
   const readable = useReadablePath();
   const { save } = useWatchRequests(cluster);
   const [text, setText] = useState('');
-  const [invalid, setInvalid] = useState<'invalid' | 'full' | null>(null);
+  const [invalid, setInvalid] = useState<'invalid' | 'pattern' | 'full' | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [isBusy, setBusy] = useState(false);
   const put = async (paths: string[], onSaved?: () => void): Promise<void> => {
@@ -41,6 +41,7 @@ export function IgnoredPathsDialog({ cluster, watch: { path: root, ignored }, on
     const typed = text.trimStart().replace(/\/$/, '');
     const path = typed.startsWith('/') ? typed : joinPath(root, typed);
     if (typed === '' || pathError(path) !== null || !isBelowWatch(root, path)) return setInvalid('invalid');
+    if (ignoredPatternError(root, path) !== null) return setInvalid('pattern');
     if (ignored.length >= watchLimits.ignored) return setInvalid('full');
     if (!isBusy) void put([...ignored, path], () => setText(''));
   };
@@ -66,6 +67,7 @@ export function IgnoredPathsDialog({ cluster, watch: { path: root, ignored }, on
             onChange={({ target }) => {
               setText(target.value);
               setInvalid(null);
+              setError(null);
             }}
           />
         </Field>

@@ -55,10 +55,11 @@ export const registryDifference = z.object({
 });
 export type RegistryDifference = z.infer<typeof registryDifference>;
 
-/** The gravest first. `newRelease`: only parameters such as `revision` or `methods` differ. */
+/** The gravest first. `lostBrokers`: others have joined, but no broker replaces another. `newRelease`: only parameters such as `revision` or `methods` differ. */
 export const applicationOutcomes = [
   'fewer',
   'lostServices',
+  'lostBrokers',
   'changed',
   'more',
   'newRelease',
@@ -80,10 +81,18 @@ export const applicationDifference = z.object({
   joined: z.array(z.string()),
   stayed: z.array(z.string()),
   addresses: z.int(),
+  /** With a loss: the last addresses that joined and left again. */
+  departed: z.array(z.string()),
   /** Dubbo's services that lost their last provider of any application, or more providers than this one lost instances. */
   lostServices: z.array(z.object({ name: z.string(), before: z.int(), after: z.int(), isLast: z.boolean() })),
   parameters: z.array(
-    changePreview.pick({ before: true, after: true, unchanged: true }).extend({ field: z.string() }),
+    changePreview.pick({ before: true, after: true, unchanged: true }).extend({
+      field: z.string(),
+      /** The instances with the new value. */
+      instances: z.int(),
+      /** The service or broker, if only this one of several has the change. */
+      of: z.string().optional(),
+    }),
   ),
   /** The parents of its changed znodes. */
   folders: z.array(z.string()),

@@ -56,4 +56,4 @@ export function watchCovers(
 
 /** Whether an application's line comes before the changed values. */
 export const isLeading = ({ outcome }: { readonly outcome: string }): boolean =>
-  outcome === 'fewer' || outcome === 'lostServices' || outcome === 'changed';
+  ['fewer', 'lostServices', 'lostBrokers', 'changed'].includes(outcome);

@@ -143,7 +143,8 @@ export const watches = {
       passing: '{count, plural, one {# znode} other {# znodes}} came and went below <path></path>',
       back: '{count, plural, one {# application restarted or moved, and has} other {# applications restarted or moved, and have}} as many instances as before',
       consumers: '{count, plural, one {# consumer} other {# consumers}} came, went or restarted',
-      metadata: '{count, plural, one {# znode} other {# znodes}} of Dubbo’s metadata changed',
+      metadata:
+        '{count, plural, one {# znode} other {# znodes}} of the applications’ folders and metadata changed',
     },
     ignore: 'Ignore this path',
     ignoreHint: 'Stop reading and reporting {path} and its subtree',
@@ -167,10 +168,14 @@ export const watches = {
         '<name></name> has interfaces with fewer providers{counted, select, yes { (instances: <counts></counts>)} other {}}',
       changed:
         '<name></name> has other parameters{counted, select, yes { (instances: <counts></counts>)} other {}}',
+      lostBrokers: '<name></name> lost a broker, and has another',
       newRelease: '<name></name> came back with another release',
     },
     left: 'left',
     joined: 'joined',
+    departed: 'joined and left again',
+    where:
+      'on {instances, plural, one {# instance} other {# instances}}{isOfOne, select, yes { of {service}} other {}}',
     stayed: 'registered again',
     lostLast: 'lost its last provider',
     added: 'added',
@@ -188,6 +193,7 @@ export const watches = {
     add: 'Ignore path',
     remove: 'Stop ignoring {path}',
     invalid: 'Enter a valid path below {path}.',
+    pattern: 'A * must be a whole name, or its last character.',
     full: 'A watch can ignore up to {max, number} paths. Ignore a common parent instead.',
     done: 'Ignoring {path}',
     count: '{count, plural, one {# path} other {# paths}} ignored',

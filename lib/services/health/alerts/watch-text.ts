@@ -23,6 +23,7 @@ const verbs: Readonly<Record<string, string>> = {
 };
 const outcomes = {
   lostServices: 'has interfaces with fewer providers',
+  lostBrokers: 'lost a broker, and has another',
   changed: 'has other parameters',
   newRelease: 'came back with another release',
   back: 'restarted or moved',
@@ -61,28 +62,38 @@ function firstOf(texts: readonly string[]): string {
   return texts.slice(0, namesMax).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
+function parameterText(
+  one: ApplicationDifference['parameters'][number],
+  unit: ApplicationDifference['unit'],
+): string {
+  const { before, after, instances, of } = one;
+  const verb = after === undefined ? ' removed' : before === undefined ? ' added' : '';
+  const where =
+    unit === 'brokers' && of !== undefined
+      ? of
+      : `${counted(instances, 'instance')}${of === undefined ? '' : ` of ${of}`}`;
+  return `${changeText(one)}${verb} on ${where}`;
+}
+
 function applicationLine(line: ApplicationDifference): string {
-  const { name, unit, outcome, before, after, left, joined, lostServices, parameters } = line;
+  const { name, unit, outcome, before, after, left, joined, departed, lostServices, parameters } = line;
   const counts = before === null || before === after ? '' : `${before} → ${after}`;
-  const isOfInstances = outcome === 'fewer' || outcome === 'more';
-  const headline = isOfInstances
+  const isOfCount = outcome === 'fewer' || outcome === 'more';
+  const isOfInstances = isOfCount || outcome === 'lostBrokers';
+  const headline = isOfCount
     ? `has ${outcome} ${unit}${counts && `: ${counts}`}`
     : `${outcomes[outcome]}${counts && ` (instances: ${counts})`}`;
   const details = [
     isOfInstances && left.length > 0 && `${firstOf(left)} left`,
     isOfInstances && joined.length > 0 && `${firstOf(joined)} joined`,
+    departed.length > 0 && `${firstOf(departed)} joined and left again`,
     after !== 0 &&
       firstOf(
         lostServices.map(
           (one) => `${one.name} ${one.isLast ? 'lost its last provider' : `${one.before} → ${one.after}`}`,
         ),
       ),
-    firstOf(
-      parameters.map(
-        (one) =>
-          changeText(one) + (one.after === undefined ? ' removed' : one.before === undefined ? ' added' : ''),
-      ),
-    ),
+    firstOf(parameters.map((one) => parameterText(one, unit))),
   ];
   return [`${shortened(name, pathCharsMax)} ${headline}`, ...details].filter(Boolean).join('. ');
 }
@@ -96,7 +107,7 @@ function groupText({ kind, path, count }: DifferenceGroup): string {
     passing: `${znodes} came and went below ${place}`,
     back: `${counted(count, 'application')} restarted or moved, with as many instances as before`,
     consumers: `${counted(count, 'consumer')} came, went or restarted`,
-    metadata: `${znodes} of Dubbo’s metadata changed`,
+    metadata: `${znodes} of the applications’ folders and metadata changed`,
   };
   return texts[kind];
 }

@@ -32,13 +32,14 @@ const sideOf = (all: readonly Registered[], side: 'before' | 'after'): Registrat
 const addressesOf = (all: readonly Sibling[]): Set<string> => new Set(all.map(({ address }) => address));
 
 /** Outside Dubbo's URLs, a folder is one application. Only some of its values may be known. */
-export function byApplication(all: readonly Registered[]): Registered[][] {
-  const keyOf = (one: Registered): string => {
-    const { unit, registry, application, folder, service } = anyOf(one);
-    return service === '' ? folder : [unit, registry, application].join('\0');
-  };
-  return [...groupBy(all, keyOf).values()];
+function applicationKey(one: Registered): string {
+  const { unit, registry, application, folder, service } = anyOf(one);
+  return service === '' ? folder : [unit, registry, application].join('\0');
 }
+
+export const byApplication = (all: readonly Registered[]): Registered[][] => [
+  ...groupBy(all, applicationKey).values(),
+];
 
 /** Whether each of its services has as many instances as before, whatever the unchanged ones are. */
 function isBalanced(own: readonly Registered[]): boolean {
@@ -58,10 +59,17 @@ export const foldersToRead = (own: readonly Registered[]): string[] =>
 
 function outcomeOf(
   growth: number,
-  { lostServices, parameters }: Pick<ApplicationDifference, 'lostServices' | 'parameters'>,
+  {
+    unit,
+    left,
+    lostServices,
+    parameters,
+  }: Pick<ApplicationDifference, 'unit' | 'left' | 'lostServices' | 'parameters'>,
 ): ApplicationDifference['outcome'] {
   if (growth < 0) return 'fewer';
   if (lostServices.length > 0) return 'lostServices';
+  // Kafka assigns replicas by the id.
+  if (unit === 'brokers' && left.length > 0) return 'lostBrokers';
   if (!parameters.every(isOfRelease)) return 'changed';
   return growth > 0 ? 'more' : parameters.length > 0 ? 'newRelease' : 'back';
 }
@@ -75,11 +83,16 @@ const countsByService = (all: readonly Sibling[]): Counts =>
 
 interface Context {
   readonly unchanged: Unchanged;
+  /** The registrations that came and went, by `applicationKey`. */
+  readonly departed: ReadonlyMap<string, readonly Registered[]>;
   /** Whether any application provides the service in this folder now. */
   readonly isProvided: (folder: string, service: string) => boolean;
 }
 
-function applicationOf(own: readonly Registered[], { unchanged, isProvided }: Context): Application {
+function applicationOf(
+  own: readonly Registered[],
+  { unchanged, departed, isProvided }: Context,
+): Application {
   const [before, after] = [sideOf(own, 'before'), sideOf(own, 'after')];
   const { unit, application, service } =
     [...after, ...before].find(({ parameters }) => parameters !== null) ?? anyOf(own[0]!);
@@ -100,24 +113,30 @@ function applicationOf(own: readonly Registered[], { unchanged, isProvided }: Co
   const added = was.size === 0 || service === '' ? [] : [...has.keys()].filter((name) => !had.has(name));
   const parameters = [
     ...changedParameters(before, after),
-    ...added.map((name) => ({ field: 'interface', after: name })),
+    ...added.map((name) => ({ field: 'interface', after: name, instances: has.get(name)! })),
   ];
   const addresses = [...addressesOf([...before, ...after])].sort((one, other) =>
     one.localeCompare(other, 'en', { numeric: true }),
   );
   const listed = (isWanted: (address: string) => boolean) => addresses.filter(isWanted).slice(0, listedMax);
   const folders = foldersOf(own).sort();
+  const left = listed((address) => !is.has(address));
+  // The instances that a deployment brought may have failed much later.
+  const later = is.size < was.size ? (departed.get(applicationKey(own[0]!)) ?? []) : [];
   const line: ApplicationDifference = {
     name: application,
     unit,
-    outcome: outcomeOf(is.size - was.size, { lostServices, parameters }),
-    at: own.reduce((latest, { znode }) => Math.max(latest, znode.atMs), 0),
+    outcome: outcomeOf(is.size - was.size, { unit, left, lostServices, parameters }),
+    at: [...own, ...later].reduce((latest, { znode }) => Math.max(latest, znode.atMs), 0),
     before: isCounted ? was.size : null,
     after: isCounted ? is.size : null,
-    left: listed((address) => !is.has(address)),
+    left,
     joined: listed((address) => !was.has(address)),
     stayed: listed((address) => was.has(address) && is.has(address)),
     addresses: addresses.length,
+    departed: [...addressesOf(sideOf(later, 'before'))]
+      .filter((one) => !was.has(one) && !is.has(one))
+      .slice(0, listedMax),
     lostServices: lostServices
       .sort((one, other) => Number(other.isLast) - Number(one.isLast))
       .slice(0, listedMax),
@@ -146,14 +165,16 @@ function withoutTwins(sorted: readonly Application[]): Application[] {
 export function applicationsOf(
   groups: readonly (readonly Registered[])[],
   unchanged: Unchanged,
+  gone: readonly Registered[],
 ): Application[] {
+  const departed = groupBy(gone, applicationKey);
   const provided = new Set(
     groups.flatMap((own) => sideOf(own, 'after').map(({ folder, service }) => `${folder}\0${service}`)),
   );
   const isProvided = (folder: string, service: string): boolean =>
     provided.has(`${folder}\0${service}`) ||
     (unchanged(folder)?.some((one) => one.service === service) ?? true);
-  const all = groups.map((own) => applicationOf(own, { unchanged, isProvided }));
+  const all = groups.map((own) => applicationOf(own, { unchanged, departed, isProvided }));
   const isInstances = ({ line }: Application): number => Number(line.unit === 'instances');
   all.sort(
     (one, other) =>

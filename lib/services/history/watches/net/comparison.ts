@@ -10,12 +10,12 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { timeOfId } from '@/lib/data/history/change-ids';
 import { readerKey } from '@/lib/services/core/access/caller';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { valueHas } from '../../changes/decoded-values';
+import { bytesOf, decodedPreview, valueHas } from '../../changes/decoded-values';
 import { filterKey } from '../matching';
 import type { StoredWatch } from '../watch-store';
 import { ownPathOf, scanWatched, type IdRange, type ScannedWatch } from '../watch-scan';
 import { NetChanges, type NetZnode } from './net-changes';
-import { hasSameAcl, hasSameValue, statesOf } from './states';
+import { hasSameAcl, hasSameValue, statesOf, type States } from './states';
 import { Summarizer, type Summary } from './summary';
 
 /** Compares the znodes of a watch then and now. The work is kept, and continued with each request and in the background. */
@@ -132,12 +132,20 @@ export class Comparison {
         const { znode, before, after } = states;
         const isWanted =
           this.hasPath(znode.path) ||
-          (await valueHas(this.cluster, znode.path, [before, after], this.wanted));
+          (await valueHas(this.cluster, znode.path, [before, after], this.wanted)) ||
+          (await this.hasField(states));
         const isSame = hasSameValue(states) && hasSameAcl(states);
         this.verdicts.set(znode, !isWanted ? 'unwanted' : isSame ? 'same' : 'different');
       }
     }
     return true;
+  }
+
+  /** The name of a nested field, such as `configs[0].weight`, is not in the text of its value. */
+  private async hasField({ znode, before, after }: States): Promise<boolean> {
+    if (!/[.[]/.test(this.wanted) || !before?.data || !after?.data) return false;
+    const preview = await decodedPreview(this.cluster, znode.path, bytesOf(before), bytesOf(after));
+    return preview?.field?.toLowerCase().includes(this.wanted) === true;
   }
 
   judgedAs(verdict: Verdict): NetZnode[] {

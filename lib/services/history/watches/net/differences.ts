@@ -8,6 +8,7 @@ import { nodeName } from '@/lib/protocol/path';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { withInstances } from '../../changes/instances';
 import { authoredRow } from '../../changes/own-rows';
 import { previewOf } from '../../changes/previews';
 import { withUndoAndJob } from '../../changes/undone';
@@ -133,7 +134,10 @@ export async function summedLists(
   const all = kind === undefined ? summary.applications : (group?.applications ?? []);
   const applications = all.slice(0, limit).map(({ line }) => line);
   if (kind !== undefined) {
-    const znodes = group === undefined ? [] : (await rowsOfGroup(cluster, group, limit)).map(withRule);
+    const znodes =
+      group === undefined
+        ? []
+        : await withInstances(cluster, (await rowsOfGroup(cluster, group, limit)).map(withRule));
     const more = (group?.applications?.length ?? group?.count ?? 0) - znodes.length - applications.length;
     return { ...empty, znodes, applications, more, count };
   }

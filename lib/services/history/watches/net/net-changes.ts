@@ -1,3 +1,4 @@
+import { registeredName } from '@/lib/base/registered-name';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
@@ -31,6 +32,7 @@ export interface Passing {
 
 const passingIdsMax = 100;
 const passingParentsMax = 1_000;
+const departedMax = { each: 5, folders: 10_000 };
 export const gapsMax = 3;
 const adjacentMs = 5_000;
 
@@ -89,6 +91,8 @@ export class NetChanges {
   readonly znodes = new Map<string, NetZnode>();
   /** The znodes that came and went, by their parents or a higher ancestor. */
   passing = new Map<string, Passing>();
+  /** The last registrations that came and went in each folder, newest first. Each has the ids of its deletion. */
+  readonly departed = new Map<string, readonly NetZnode[]>();
   /** The newest gaps whose net changes are unknown, newest first. One more than `gapsMax` says that there are others. */
   gaps: StoredChange[] = [];
 
@@ -114,6 +118,7 @@ export class NetChanges {
       this.put(older === undefined ? znode : joined(older, znode));
     }
     for (const [path, passing] of newer.passing) this.pass(path, passing);
+    for (const znode of [...newer.departed.values()].flat()) this.depart(znode);
     const older = this.gaps;
     this.gaps = [...newer.gaps];
     for (const gap of older) this.addOlderGap(gap);
@@ -135,6 +140,16 @@ export class NetChanges {
     if (existed || exists) return void this.znodes.set(path, znode);
     this.znodes.delete(path);
     if (this.isCounted(path)) this.pass(parentPath(path), { count: 1, ids: [lastId] });
+    if (registeredName(path, znode.isEphemeral) !== null)
+      this.depart({ ...znode, firstId: lastId, existed: true });
+  }
+
+  private depart(znode: NetZnode): void {
+    const folder = parentPath(znode.path);
+    const known = this.departed.get(folder);
+    if (known === undefined && this.departed.size >= departedMax.folders) return;
+    const newest = [...(known ?? []), znode].sort((one, other) => other.lastId - one.lastId);
+    this.departed.set(folder, newest.slice(0, departedMax.each));
   }
 
   private pass(path: string, passing: Passing): void {

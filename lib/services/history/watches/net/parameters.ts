@@ -60,7 +60,8 @@ function changeOf(key: string, before: readonly Registration[], after: readonly 
   const { moreInText: _more, ...change } = secret.test(key)
     ? { before: from && '…', after: to && '…' }
     : firstChange(from, to);
-  return { field: key, ...change };
+  const changed = after.filter((_, index) => added.length === 0 || !old.has(is[index]));
+  return { change: { field: key, ...change }, addresses: changed.map(({ address }) => address) };
 }
 
 /** Takes the registrations of the znodes that changed. The parameters that matter most come first. */
@@ -71,18 +72,24 @@ export function changedParameters(
   const byService = (all: readonly Registration[]) =>
     groupBy(
       all.filter(({ parameters }) => parameters !== null),
-      ({ service }) => service,
+      ({ unit, address, service }) => (unit === 'brokers' ? address : service),
     );
   const old = byService(before);
-  const found = new Map<string, Parameter>();
-  for (const [service, now] of byService(after)) {
-    const was = old.get(service);
-    if (was === undefined) continue;
+  const compared = [...byService(after)].filter(([service]) => old.has(service));
+  const changes = compared.flatMap(([service, now]) => {
+    const was = old.get(service)!;
     const keys = new Set([...was, ...now].flatMap(({ parameters }) => [...parameters!.keys()]));
-    for (const key of keys) {
-      const change = ofProcess.test(key) ? null : changeOf(key, was, now);
-      if (change !== null) found.set(JSON.stringify(change), change);
-    }
+    return [...keys].flatMap((key) => {
+      const one = ofProcess.test(key) ? null : changeOf(key, was, now);
+      return one === null ? [] : { ...one, service };
+    });
+  });
+  const found = new Map<string, Parameter>();
+  for (const [id, same] of groupBy(changes, ({ change }) => JSON.stringify(change))) {
+    const { change, service } = same[0]!;
+    const isOfOne = same.length === 1 && (compared.length > 1 || after[0]!.unit === 'brokers');
+    const instances = new Set(same.flatMap(({ addresses }) => addresses)).size;
+    found.set(id, { ...change, instances, ...(isOfOne && { of: service }) });
   }
   const sorted = byImportance([...found].map(([id, { field }]) => [field, id])).map(([, id]) =>
     found.get(id)!,

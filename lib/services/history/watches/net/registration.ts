@@ -88,3 +88,11 @@ export function valueRegistration(
 /** Dubbo rewrites these at each start, with the parameters that its registrations have too. */
 export const isDubboMetadata = (path: string): boolean =>
   /\/metadata\/(?:[\w$]+\.[\w$.]+(?:\/|$)|[^/]+\/[\da-f]{32}$)/.test(path);
+
+/** Whether the znode comes and goes with the registrations in these folders: as their parent, or as a part of their interface. */
+export function isFolderOf(folders: ReadonlySet<string>, path: string): boolean {
+  const type = path
+    .replace(/\/(providers|consumers|configurators|routers)$/, '')
+    .replace(/\/mapping(\/[^/]+)$/, '$1');
+  return folders.has(path) || folders.has(`${type}/providers`) || folders.has(`${type}/consumers`);
+}

@@ -1,7 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { watchCovers, type WatchFilter } from '@/lib/api/watch-modes';
-import { registeredName } from '@/lib/base/registered-name';
 import { isConnectionFault } from '@/lib/client/faults';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -10,13 +9,16 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { Sibling } from './applications';
 import type { NetChanges } from './net-changes';
-import { urlRegistration } from './registration';
+import { urlRegistration, valueRegistration } from './registration';
 
 /** The history has only what changed. To count an application's instances, this lists the folders that it registers in. */
 
 const readAtOnce = 20;
+/** In a larger folder, each znode counts as an instance. */
+const valuesMax = 100;
 /** A folder that could not be listed is tried again after this time. */
 const retryMs = 10_000;
 
@@ -36,7 +38,9 @@ const listings = perCluster(
 /** Resolves with null if no member answers, or an ACL denies it. */
 async function childrenOf(cluster: ClusterSettings, folder: string): Promise<readonly string[] | null> {
   const session = clusterSession(cluster);
-  if (session.view().state !== 'connected') return null;
+  // The session closes while nobody uses the console, as at night.
+  const { state, fault } = session.view();
+  if (state !== 'connected' && fault !== null) return null;
   await pacesOf(cluster).reads.wait(2);
   try {
     const client = session.use();
@@ -58,13 +62,38 @@ function sharedListing(cluster: ClusterSettings, folder: string, position: numbe
   return names;
 }
 
-function siblingOf(path: string, isListOfUrls: boolean): Sibling[] {
-  if (!isListOfUrls)
-    return [{ application: '', address: registeredName(path, true)?.name ?? nodeName(path), service: '' }];
-  const found = urlRegistration(path);
-  return found === null
-    ? []
-    : [{ application: found.application, address: found.address, service: found.service }];
+/** Returns null if the value is hidden or gone. */
+async function textAt(cluster: ClusterSettings, gate: ValueGate, path: string): Promise<string | null> {
+  if (await gate.hides(path)) return null;
+  await pacesOf(cluster).reads.wait(1);
+  try {
+    return String((await clusterSession(cluster).use().getData(path)).value.data);
+  } catch (error) {
+    if (isKeeperError(error, 'NONODE') || isKeeperError(error, 'NOAUTH') || isConnectionFault(error))
+      return null;
+    throw error;
+  }
+}
+
+const hasUuid = (path: string): boolean => /\/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(path);
+
+/** After a crash, an instance has two UUIDs until its old session ends. Only their values show that. */
+async function siblingsAt(
+  cluster: ClusterSettings,
+  paths: readonly string[],
+  isListOfUrls: boolean,
+): Promise<Sibling[]> {
+  const gate = new ValueGate(cluster);
+  const found = await Promise.all(
+    paths.map(async (path): Promise<Sibling | null> => {
+      if (isListOfUrls) return urlRegistration(path);
+      const text = hasUuid(path) && paths.length <= valuesMax ? await textAt(cluster, gate, path) : null;
+      return valueRegistration(path, true, text) ?? { application: '', address: nodeName(path), service: '' };
+    }),
+  );
+  return found.flatMap((one) =>
+    one === null ? [] : { application: one.application, address: one.address, service: one.service },
+  );
 }
 
 /** The unchanged registrations of one comparison, as its caller may see them. */
@@ -104,10 +133,7 @@ export class Siblings {
         .filter((path) => !net.znodes.has(path) && isShown(path));
       const isListOfUrls =
         nodeName(folder) === 'providers' || names.some((name) => name.includes('%3A%2F%2F'));
-      this.known.set(
-        folder,
-        paths.flatMap((path) => siblingOf(path, isListOfUrls)),
-      );
+      this.known.set(folder, await siblingsAt(this.cluster, paths, isListOfUrls));
     };
     for (let at = 0; at < folders.length; at += readAtOnce) {
       if (at > 0 && performance.now() > endMs) return false;

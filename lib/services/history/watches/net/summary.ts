@@ -16,7 +16,7 @@ import {
 } from './applications';
 import { arrange, type Group } from './arrange';
 import type { NetChanges, NetZnode } from './net-changes';
-import { isDubboMetadata, urlRegistration, valueRegistration } from './registration';
+import { isDubboMetadata, isFolderOf, urlRegistration, valueRegistration } from './registration';
 import { Siblings } from './siblings';
 import { hasSameAcl, statesOf, type States } from './states';
 
@@ -70,12 +70,14 @@ function fromName(znode: NetZnode): Registered | null {
   return found && { znode, before: existed ? found : null, after: exists ? found : null };
 }
 
+const departedOf = ({ departed }: NetChanges): NetZnode[] => [...departed.values()].flat();
+
 function matches(
   { line, addresses, znodes }: Application,
   wanted: string,
   found: ReadonlySet<NetZnode>,
 ): boolean {
-  const texts = [line.name, ...addresses, ...line.lostServices.map(({ name }) => name)];
+  const texts = [line.name, ...addresses, ...line.departed, ...line.lostServices.map(({ name }) => name)];
   const parameters = line.parameters.map(
     ({ field, before = '', after = '' }) => `${field}: ${before} → ${after}`,
   );
@@ -122,8 +124,10 @@ export class Summarizer {
     const found = new Set(judged.wanted === '' ? [] : [...different, ...same]);
     const shown = all.filter((one) => matches(one, judged.wanted, found));
     const isOther = (znode: NetZnode): boolean => this.decoded.get(znode) === null;
-    const isMetadata = ({ path }: NetZnode): boolean =>
-      isDubboMetadata(path) && !watch.path.includes('/metadata');
+    const folders = new Set(all.flatMap(({ znodes }) => znodes.map(({ path }) => parentPath(path))));
+    const isMetadata = ({ path, existed, exists }: NetZnode): boolean =>
+      (isDubboMetadata(path) && !watch.path.includes('/metadata')) ||
+      (existed !== exists && isFolderOf(folders, path));
     const others = {
       different: different.filter((one) => isOther(one) && !isMetadata(one)),
       same: same.filter(isOther),
@@ -157,7 +161,7 @@ export class Summarizer {
 
   private async decode(net: NetChanges, endMs: number): Promise<boolean> {
     const [open, slice] = [[] as NetZnode[], new TimeSlice()];
-    for (const znode of net.znodes.values()) {
+    for (const znode of [...net.znodes.values(), ...departedOf(net)]) {
       if (this.decoded.has(znode)) continue;
       await slice.yieldIfDue();
       const named = fromName(znode);
@@ -184,14 +188,15 @@ export class Summarizer {
   ): Promise<readonly Application[] | null> {
     const { last, siblings } = this;
     const registered = [...net.znodes.values()].flatMap((znode) => this.decoded.get(znode) ?? []);
-    const isSame =
-      last?.of.length === registered.length && last.of.every((one, at) => one === registered[at]);
+    const gone = departedOf(net).flatMap((znode) => this.decoded.get(znode) ?? []);
+    const of = [...registered, ...gone];
+    const isSame = last?.of.length === of.length && last.of.every((one, at) => one === of[at]);
     if (isSame && siblings.missing(last.folders).length === 0) return last.all;
     this.last = null;
     const groups = byApplication(registered);
     const folders = groups.flatMap(foldersToRead);
     if (!(await siblings.read(siblings.missing(folders), net, position, endMs))) return null;
-    this.last = { of: registered, folders, all: applicationsOf(groups, siblings.of) };
+    this.last = { of, folders, all: applicationsOf(groups, siblings.of, gone) };
     return this.last.all;
   }
 }

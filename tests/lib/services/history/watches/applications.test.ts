@@ -4,7 +4,7 @@ import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { openAcl } from '@/lib/protocol/data';
 import { rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
-import { client, create, me, proxy, set, start, useScene } from './scene';
+import { client, clock, create, me, proxy, set, start, useScene } from './scene';
 
 useScene();
 
@@ -79,7 +79,7 @@ test('a new release follows the settings, and the order of methods, pods’ name
   await Promise.all([...next.map(remove), ...[5, 6].map((host) => register(of(host, 'password=hunter2')))]);
   await expect
     .poll(async () => (await lines()).applications![0]!.parameters)
-    .toContainEqual({ field: 'password', after: '…' });
+    .toContainEqual({ field: 'password', after: '…', instances: 2 });
 });
 
 test('a broker that left comes before the states of partitions, and a search keeps its counts', async () => {
@@ -166,4 +166,81 @@ test('without a member, a loss is listed without counts', async () => {
     { outcome: 'fewer', before: null, left: ['10.0.0.1:20880'], lostServices: [] },
   ]);
   proxy.refuse(false);
+});
+
+test('no broker replaces another, and a new address is that of its own broker', async () => {
+  const broker = (host: string) => JSON.stringify({ host, port: 9092 });
+  const { applications } = await after(
+    { '/brokers/ids/2': broker('two'), '/brokers/ids/3': broker('three') },
+    async () => {
+      await Promise.all([remove('/brokers/ids/2'), remove('/brokers/ids/3')]);
+      await Promise.all([
+        register('/brokers/ids/2', broker('moved')),
+        register('/brokers/ids/1001', broker('three')),
+      ]);
+    },
+  );
+  expect(applications).toMatchObject([
+    {
+      outcome: 'lostBrokers',
+      left: ['broker 3'],
+      joined: ['broker 1001'],
+      parameters: [{ field: 'address', after: 'moved:9092', of: 'broker 2' }],
+    },
+  ]);
+});
+
+test('instances that fail after a deployment give the loss its time and their addresses', async () => {
+  const [old, next] = [provider('10.0.0.1', 'a.Api'), provider('10.244.0.1', 'a.Api')];
+  await after(named(old), () => Promise.all([register(next), remove(old)]));
+  await clock.advance(240_000);
+  await remove(next);
+  await me.untilLine(`delete ${next}`);
+  const { at } = (await me.rows()).at(-1)!;
+  expect((await lines()).applications).toMatchObject([
+    { at, after: 0, left: ['10.0.0.1:20880'], departed: ['10.244.0.1:20880'] },
+  ]);
+});
+
+test('the stale znode of an instance that runs again is no loss, and a new folder is no difference', async () => {
+  const [again, short] = ['1', '2'].map((first) => first + uuid.slice(1)) as [string, string];
+  const registered = {
+    [`/services/cart/${uuid}`]: instance('UP'),
+    [`/services/cart/${again}`]: instance('UP').replace(uuid, again),
+  };
+  const { applications, znodes } = await after(registered, async () => {
+    await remove(`/services/cart/${uuid}`);
+    await create('/services/shop');
+    await register(`/services/shop/${short}`, instance('UP').replace(uuid, short).replace('cart', 'shop'));
+  });
+  expect([applications, znodes]).toMatchObject([[{ name: 'shop', outcome: 'more' }], [{ path: '/other' }]]);
+  await remove(`/services/shop/${short}`);
+  await expect
+    .poll(async () => (await lines({ group: 'passing', path: '/services/shop' })).znodes)
+    .toMatchObject([{ instance: { address: '10.0.0.9:8080' } }]);
+});
+
+test('a parameter names its one interface, and counts its instances', async () => {
+  const all = (start: number, timeout: (host: number, type: string) => number) =>
+    [1, 2].flatMap((host) =>
+      ['a.One', 'a.Two'].map((type) =>
+        provider(`10.0.0.${host}`, type, `application=pay&pid=${start}&timeout=${timeout(host, type)}`),
+      ),
+    );
+  const [old, next] = [
+    all(1, () => 3_000),
+    all(2, (host, type) => (host === 1 && type === 'a.Two' ? 300 : 3_000)),
+  ];
+  const { applications } = await after(named(...old), () =>
+    Promise.all([...old.map(remove), ...next.map((path) => register(path))]),
+  );
+  expect(applications![0]!.parameters).toMatchObject([
+    { before: '3000', after: '300', instances: 1, of: 'a.Two' },
+  ]);
+});
+
+test('the name of a nested field finds its row', async () => {
+  await set('/config/a', '{"configs":[{"weight":100}]}');
+  await after({}, () => set('/config/a', '{"configs":[{"weight":0}]}'));
+  expect((await lines({ q: 'configs[0].weight' })).znodes).toMatchObject([{ path: '/config/a' }]);
 });
