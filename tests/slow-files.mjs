@@ -43,7 +43,7 @@ export const slowFiles = {
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
     watches/beside-recorder watches/differences watches/ignored watches/net-model watches/turns
-    watches/watch-model`,
+    watches/watch-model watches/deployment-model`,
   rules: 'lint metrics-reference ports query-plans report surface',
   server: `
     net/client-tls net/fuzz net/limits recorder/protects-leader recorder/spans recover/build
