@@ -12,7 +12,7 @@ const rootFiles = ['instrumentation.ts', 'next.config.js', 'postcss.config.mjs',
 const sourceFile = /\/[^./][^/]*\.(ts|tsx|mjs|json)$/;
 /** Only pages use these. A test checks that no bundle or service imports them. */
 const pageCode =
-  /^lib\/(queries\/|i18n\/terms\/|i18n\/(en|zh-CN)\/(?!server\/|faults|overview|problems|refusal-page|routes|start-page))/;
+  /^lib\/(queries\/|i18n\/terms\/|i18n\/(en|zh-CN)\/(?!server\/|changes\.|faults|overview|problems|refusal-page|routes|start-page))/;
 
 /** `file` is relative to the checkout, with forward slashes. */
 export function needsRestart(file: string): boolean {
