@@ -29,8 +29,12 @@ export const planSkipReason = z.enum([
   'substitution',
   /** Applying the rules to its value exceeds a limit of the parser. */
   'parserLimit',
-  /** Its value is not plain UTF-8 text, or would no longer be. */
+  /** Its value is not plain text, or would no longer be. */
   'binary',
+  /** Its value contains the text of a rule, but cannot be decoded. */
+  'undecodable',
+  /** The encoding of its value lacks a character of the new text. */
+  'encoding',
   /** A match is a part of an escape, or it is unclear how to escape its replacement. */
   'escape',
   /** Its new value would exceed jute.maxbuffer. */

@@ -146,6 +146,8 @@ export const jobs = {
     parserLimit: 'applying the rules to its value takes too much time or memory',
     escape: 'its escapes prevent an exact replacement; edit it by hand',
     binary: 'its value is not plain text, or would no longer be',
+    undecodable: 'its value contains the text of a rule, but cannot be decoded; edit it by hand',
+    encoding: 'the encoding of its value lacks a character of the new text; edit it by hand',
     tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',
     kind: 'its type or TTL cannot be changed',

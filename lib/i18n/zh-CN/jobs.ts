@@ -142,6 +142,8 @@ export const jobs: Translation<typeof source> = {
     unparsed: '数据无法解析，不能保留忽略的字段',
     escape: '含转义序列，无法精确替换，请手动编辑',
     binary: '数据不是纯文本，或替换后不再是纯文本',
+    undecodable: '值中含有规则里的文本，但无法解码，请手动修改',
+    encoding: '新文本中有该值的编码无法表示的字符，请手动修改',
     tooLarge: '新值会超过 jute.maxbuffer',
     substitution: '替换规则无法精确应用',
     kind: '节点类型或 TTL 无法修改',
