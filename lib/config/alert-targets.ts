@@ -128,7 +128,7 @@ export const alertEntry = z.discriminatedUnion(
       from: address,
       smtp,
       username: z.string().max(255).optional(),
-      /** False allows sending the password to a server without TLS. */
+      /** False allows a server without TLS, or with a certificate that cannot be verified. */
       requireTls: z.boolean().optional(),
       ...secretReference,
       ...common,
@@ -165,7 +165,7 @@ export type AlertTarget = CommonSettings &
         readonly smtp: string;
         readonly username: string | null;
         readonly password: Secret | null;
-        /** Sends nothing to a server without TLS. */
+        /** Sends nothing to a server without TLS and a valid certificate. */
         readonly requireTls: boolean;
       }
   );
@@ -202,7 +202,8 @@ export function alertTargetOf(
     return { ...common, type: entry.type, urls, authorization };
   }
   if (entry.type !== 'email') return { ...common, type: entry.type, url: urls[0]! };
-  const { to, from, smtp, username = null, requireTls = username !== null } = entry;
+  const { to, from, smtp, username = null } = entry;
+  const requireTls = entry.requireTls ?? (username !== null || new URL(smtp).protocol === 'smtps:');
   return {
     ...common,
     type: 'email',

@@ -326,7 +326,8 @@ export const descriptions: Descriptions = {
     from: 'Sender; required for `email`.',
     smtp: 'Mail server as `smtp://host:port` or `smtps://host:port`; required for `email`.',
     username: 'User name at the mail server or at Alertmanager.',
-    requireTls: 'Sends nothing to a mail server without TLS; if omitted, this is on when `username` is set.',
+    requireTls:
+      'Sends only over TLS with a valid certificate; if omitted, this is on with `username` or `smtps://`.',
   }),
 
   heartbeat: 'A URL that the console requests while it works, so that another system notices when it stops.',

@@ -5,9 +5,12 @@ const how =
   '{how, select, refused {: its port refuses connections} unreachable {: connections time out} hangs {: it accepts connections, and sends no reply} noAddress {: its host name does not resolve} noRoute {: there is no route to its address} moved {: {host} now resolves to {to} instead of {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: another program answers on its port} closes {: it closes connections without an answer} other {}}';
 /** Marks the part of a description that a first line leaves out. */
 const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
+const trust = 'to trust it, set NODE_EXTRA_CA_CERTS to a file with';
+const unknownAuthority = `its TLS certificate is from an unknown authority; ${trust} the authority’s certificate`;
+/** By Node's error code. */
+const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {its TLS certificate is self-signed; ${trust} that certificate} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {its TLS certificate has expired} CERT_NOT_YET_VALID {its TLS certificate is not valid yet} ERR_TLS_CERT_ALTNAME_INVALID {its TLS certificate is for another host name} other {the TLS connection fails ({code})}}`;
 /** Why an alert target fails, as `deliveryFailure` names it. */
-export const targetFailure =
-  '{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {the TLS connection fails ({code})} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} proxyFailed {the proxy {proxy} cannot be used ({code})} proxyRefused {the proxy {proxy} refuses the request with HTTP status {code}} proxyOrTarget {it or the proxy {proxy} responds with HTTP status {code}} other {the connection fails ({code})}}';
+export const targetFailure = `{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {${tlsFailure}} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} proxyFailed {the proxy {proxy} cannot be used ({code})} proxyRefused {the proxy {proxy} refuses the request with HTTP status {code}} proxyOrTarget {it or the proxy {proxy} responds with HTTP status {code}} other {the connection fails ({code})}}`;
 
 /** What must happen before a failing member is started, as `StartAdvice` names it. */
 const beforeStart =

@@ -6,8 +6,10 @@ const how =
   '{how, select, refused {：端口拒绝连接} unreachable {：连接超时} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
 const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 
-export const targetFailure =
-  '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}';
+const unknownAuthority =
+  'TLS 证书的签发机构不受信任；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该机构的证书文件';
+const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {TLS 证书是自签名证书；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该证书文件} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {TLS 证书已过期} CERT_NOT_YET_VALID {TLS 证书尚未生效} ERR_TLS_CERT_ALTNAME_INVALID {TLS 证书与主机名不匹配} other {TLS 连接失败（{code}）}}`;
+export const targetFailure = `{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {${tlsFailure}} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}`;
 
 const beforeStart =
   '{start, select, compare {这台服务器上可能有写入尚未同步到正在提供服务的服务器。启动或修复前，请按恢复向导备份它的数据目录并做对比。} rebuild {不要启动或修复这台服务器：正在提供服务的服务器已丢失数据，它可能存有唯一的副本。} inspect {启动或修复前，请按恢复向导备份并检查所有服务器的数据目录。} other {}}';

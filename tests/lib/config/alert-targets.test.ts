@@ -16,11 +16,13 @@ test('accepts only a valid smtp:// or smtps:// URL for the mail server', () => {
     expect(faultOf(wrong)).toBe('must be smtp://host:port or smtps://host:port');
 });
 
-test('requires TLS when a login is set, unless requireTls is false', () => {
+test('requires TLS with a login or smtps, unless requireTls is false', () => {
   const target = (more = {}) => alertTargetOf(alertEntry.parse(entry('smtp://mail', more)), () => null);
   expect(target()).toMatchObject({ requireTls: false });
   expect(target({ username: 'zoodeck' })).toMatchObject({ requireTls: true });
   expect(target({ username: 'zoodeck', requireTls: false })).toMatchObject({ requireTls: false });
+  expect(target({ smtp: 'SMTPS://mail' })).toMatchObject({ requireTls: true });
+  expect(target({ smtp: 'smtps://mail', requireTls: false })).toMatchObject({ requireTls: false });
 });
 
 test('the secret of Alertmanager is its URL, a bearer token or a password', () => {

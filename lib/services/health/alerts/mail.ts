@@ -38,13 +38,16 @@ export async function sendMail(
       ? entry
       : { name: name.trim(), address };
   };
+  const secure = protocol === 'smtps:';
+  // An unverified connection is no worse than the plain text that the target allows. With smtps, a password never went that way.
+  const rejectUnauthorized = requireTls || (secure && username !== null);
   const transport = nodemailer.createTransport({
     // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' ? undefined : Number(port),
-    secure: protocol === 'smtps:',
+    secure,
     requireTLS: requireTls,
-    tls: trustOptions(),
+    tls: { ...trustOptions(), rejectUnauthorized },
     connectionTimeout: withinMs,
     socketTimeout: withinMs,
     ...(username === null ? {} : { auth: { user: username, pass: password?.reveal() ?? '' } }),

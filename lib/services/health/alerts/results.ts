@@ -7,6 +7,8 @@ import { proxyErrorIn } from '@/lib/connect/http/proxy-error';
 interface ErrorFields {
   readonly name?: unknown;
   readonly code?: unknown;
+  /** The mail library replaces the code of a socket's error with its own, and keeps it here. */
+  readonly originalCode?: unknown;
   readonly status?: unknown;
   /** The status of an SMTP reply. */
   readonly responseCode?: unknown;
@@ -14,6 +16,7 @@ interface ErrorFields {
 }
 
 const causesMax = 5;
+const tlsCodes = /CERT|SSL|TLS|SIGNATURE/;
 
 /** Keeps only codes, because the message of an error may quote a secret URL or the target's response. */
 export function failureOf(error: unknown): DeliveryFailure {
@@ -24,14 +27,15 @@ export function failureOf(error: unknown): DeliveryFailure {
     chain.push(one);
     one = (one as ErrorFields).cause;
   }
-  const { status, responseCode } = chain[0] ?? {};
+  const { status, responseCode, originalCode } = chain[0] ?? {};
   if (typeof status === 'number') return { why: 'status', code: String(status) };
+  if (typeof originalCode === 'string' && tlsCodes.test(originalCode))
+    return { why: 'tls', code: originalCode };
   const codes = chain.map(({ code }) => String(code)).filter((code) => /^[A-Z][A-Z0-9_]+$/.test(code));
   const code = codes.at(-1) ?? 'UNKNOWN';
   if (code === 'EAUTH') return { why: 'login', code };
-  if (code === 'ETLS' || /CERT|SSL|TLS|SIGNATURE/.test(code)) return { why: 'tls', code };
+  if (tlsCodes.test(code)) return { why: 'tls', code };
   if (typeof responseCode === 'number') return { why: 'rejected', code: String(responseCode) };
-  // The mail library replaces the code of a socket's error with its own.
   const text = `${code} ${String(chain[0]?.name)} ${reasonText(error)}`;
   if (text.includes('ECONNREFUSED')) return { why: 'refused', code: 'ECONNREFUSED' };
   if (/\b(ENOTFOUND|EAI_AGAIN|EDNS)\b/.test(text)) return { why: 'noAddress', code };
