@@ -23,9 +23,9 @@ beforeAll(async () => {
   client = otherClient(member.port, 30_000);
   await create('/jail', closed);
   running = await startWithLogin({
-    users: { ann: [], bob: [] },
+    users: { ann: [], bob: [], cy: [] },
     roles: [
-      "{ name: all, who: ['user:ann'], can: [all] }",
+      "{ name: all, who: ['user:ann', 'user:cy'], can: [all] }",
       "{ name: part, who: ['user:bob'], can: [read, edit], on: { paths: ['/jail/own/**'] } }",
     ],
     config: [
@@ -166,11 +166,24 @@ test('an approval request for a new znode includes the parent’s ACL', async ()
   await form().waitFor({ state: 'detached' });
 });
 
-test('a request for approval is not offered for a path with missing parents', async () => {
+test('a znode and its missing parents are one request, and the approver sees them all', async () => {
   await openCreate('/jail');
-  await field('Name').fill('live/below');
-  await form().getByText('Create the missing parent /jail/live first').waitFor();
-  expect(await button('Request approval').isDisabled()).toBe(true);
+  await field('Name').fill('live/pool/size');
+  await form().getByText('The missing parents /jail/live and /jail/live/pool will be created too').waitFor();
+  await button('Request approval').click();
+  await form().waitFor({ state: 'detached' });
+  const cy = await openPageAs(await sharedBrowser(), running, 'cy');
+  await cy.page.goto(pageUrl(running.url, 'zk', 'tree', '/jail'));
+  await cy.page.getByText('3 znodes').waitFor();
+  await cy.page.getByRole('link', { name: 'Review' }).first().click();
+  const review = cy.page.getByRole('dialog');
+  await review.getByText('2 missing parents are created too').waitFor();
+  for (const path of ['/jail/live', '/jail/live/pool', '/jail/live/pool/size'])
+    await review.getByText(path, { exact: true }).first().waitFor();
+  await review.getByRole('button', { name: /^Approve/ }).click();
+  await expect.poll(() => aclOf('/jail/live/pool/size').catch(() => null)).toEqual(closed);
+  expect(await aclOf('/jail/live')).toEqual(closed);
+  await cy.close();
 });
 
 test('roles hide the ACL of a parent that the user may not read', async () => {

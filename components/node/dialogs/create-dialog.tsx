@@ -5,7 +5,6 @@ import { useTranslations } from 'use-intl';
 import { Note } from '@/components/review/note';
 import { ReviewDialog } from '@/components/review/review-dialog';
 import { useAdvice, type LoadedAdvice } from '@/components/review/use-advice';
-import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { presets } from '@/lib/api/acl-rules';
 import { formatNumber } from '@/lib/base/format';
@@ -59,8 +58,6 @@ export function CreateDialog(props: CreateDialogProps) {
   const faults = validateCreateForm(parent, form);
   const { submission, create } = useCreate(props, state);
   const isModeRefused = submission.mode !== 'direct' && form.mode !== 'persistent';
-  // A request for approval covers one znode.
-  const areParentsRefused = submission.mode !== 'direct' && missing.length > 0;
   const path = lookupPath(parent, form);
   const advice = useCreateAdvice(cluster.id, path, form);
   const { shownAdvice, attempt, submit } = useConfirmation(state, advice, (named) => {
@@ -81,7 +78,7 @@ export function CreateDialog(props: CreateDialogProps) {
       details={<CommandLines cluster={cluster} list={commandsOf(parent, state)} />}
       error={create.error}
       isBusy={create.isPending}
-      confirm={{ label: t('submit'), disabled: isModeRefused || areParentsRefused, run: submit }}
+      confirm={{ label: t('submit'), disabled: isModeRefused, run: submit }}
       cancel={{ label: common('cancel'), run: cancel }}
       onAttempt={() => {
         attempt();
@@ -93,7 +90,7 @@ export function CreateDialog(props: CreateDialogProps) {
         {state.isRestored && <RestoredNote onDiscard={state.discard} />}
         <Field
           label={t('name')}
-          help={<NameHelp missing={missing} isRefused={areParentsRefused} />}
+          help={<NameHelp missing={missing} />}
           error={tried && faults.name !== null ? <NameError fault={faults.name} /> : undefined}
         >
           <Input
@@ -105,7 +102,7 @@ export function CreateDialog(props: CreateDialogProps) {
             onChange={(event) => set({ name: event.target.value })}
           />
         </Field>
-        {create.data === 'parentsUnnamed' && create.variables.path === path && !areParentsRefused && (
+        {create.data === 'parentsUnnamed' && create.variables.path === path && (
           <Note role="alert" tone="note" text={t('parentsUnnamed')} />
         )}
         <DataField {...state} faults={faults.data} />
@@ -164,13 +161,7 @@ function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormStat
 }
 
 /** Names the parents that will be created too. */
-function NameHelp({
-  missing,
-  isRefused,
-}: {
-  readonly missing: readonly string[];
-  readonly isRefused: boolean;
-}) {
+function NameHelp({ missing }: { readonly missing: readonly string[] }) {
   const t = useTranslations('node.create');
   const { locale } = useDisplay();
   const parts = new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).formatToParts(missing);
@@ -187,9 +178,8 @@ function NameHelp({
   return (
     <>
       {missing.length === 0 && t('nameHelp')}
-      <span aria-live="polite" className={cx('wrap-anywhere', isRefused ? 'text-warn-text' : 'text-ink')}>
-        {missing.length > 0 &&
-          t.rich(isRefused ? 'parentsFirst' : 'parents', { count: missing.length, paths })}
+      <span aria-live="polite" className="wrap-anywhere text-ink">
+        {missing.length > 0 && t.rich('parents', { count: missing.length, paths })}
       </span>
     </>
   );

@@ -4,8 +4,6 @@ export const create = {
   nameHelp: 'A name, or a relative path such as db/url.',
   parents:
     'The missing {count, plural, one {parent} other {parents}} <paths></paths> will be created too, with the same ACL and no value.',
-  parentsFirst:
-    'Create the missing {count, plural, one {parent} other {parents}} <paths></paths> first, because a request for approval covers only one znode.',
   parentsUnnamed:
     'Nothing was created yet, because the path needs new parents. Check them, and submit again.',
   mode: 'Mode',

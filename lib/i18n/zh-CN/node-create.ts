@@ -6,7 +6,6 @@ export const create: Translation<typeof source> = {
   name: '名称',
   nameHelp: '节点名或相对路径，如 db/url。',
   parents: '将同时创建缺少的 {count, number} 个父节点 <paths></paths>，ACL 相同，不含数据。',
-  parentsFirst: '一次审批只能新建一个节点，请先新建缺少的 {count, number} 个父节点 <paths></paths>。',
   parentsUnnamed: '该路径缺少父节点，尚未创建任何节点。请确认要新建的父节点后重新提交。',
   mode: '节点类型',
   modes: {

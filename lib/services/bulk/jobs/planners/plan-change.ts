@@ -8,6 +8,7 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/undo';
 import { isOwnCopyOfMove } from '@/lib/services/history/changes/undone';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
@@ -20,6 +21,7 @@ import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { ConditionalItems } from '../planning/conditional-items';
 import { inverseOf } from '../items/inverse';
+import type { NewItem } from '../items/item';
 import { findJob, jobs } from '../lifecycle/registry';
 import { undoesEntry } from '../store/job-origin';
 import { zxidsOf, type PlanBuilder } from '../planning/plan';
@@ -27,7 +29,7 @@ import type { Planner } from '../planning/planner';
 import { requireAbsent, requireExpected } from '../planning/request-checks';
 import { permissionFor } from '../store/touched';
 
-/** Plans a single change of one znode, so that a second person can review it. */
+/** Plans a single change of one znode, with the parents that a create needs, so that a second person can review it. */
 
 async function currentStat(cluster: ClusterSettings, path: string): Promise<Stat> {
   const stat = await shownStat(clusterSession(cluster).use(), path);
@@ -37,19 +39,24 @@ async function currentStat(cluster: ClusterSettings, path: string): Promise<Stat
   return stat;
 }
 
-async function planCreate(
+/** The job also touches the new parents, so only users with permissions for those too can see or approve it. */
+async function addWithParents(cluster: ClusterSettings, item: NewItem, plan: PlanBuilder): Promise<void> {
+  await plan.add(item);
+  const { newParents, touched } = plan.facts;
+  if (newParents === undefined || touched === undefined) return;
+  // A job is hidden from a requester who cannot read all that it touches, and so would be its error.
+  requirePermission(cluster, 'edit', { at: newParents });
+  plan.facts.touched = [{ cluster: cluster.id, paths: [...newParents, item.path] }];
+}
+
+function planCreate(
   cluster: ClusterSettings,
   { path, data, acl }: PlannedChange & { op: 'create' },
   plan: PlanBuilder,
 ): Promise<void> {
   const value = data === null ? null : Buffer.from(data, 'base64');
-  await plan.add({
-    cluster: cluster.id,
-    op: 'create',
-    path,
-    args: { acl: acl ?? aclView(openAcl) },
-    data: value,
-  });
+  const args = { acl: acl ?? aclView(openAcl) };
+  return addWithParents(cluster, { cluster: cluster.id, op: 'create', path, args, data: value }, plan);
 }
 
 function proposedIn(cluster: ClusterSettings, { path, job: id }: PlannedChange & { op: 'proposed' }) {
@@ -100,7 +107,7 @@ async function planChange(
   plan.facts.read = 1;
   if (change.op === 'create') return planCreate(cluster, change, plan);
   if (change.op === 'undo') return planUndo(cluster, change, plan);
-  if (change.op === 'proposed') return void (await plan.add(proposedIn(cluster, change).item));
+  if (change.op === 'proposed') return addWithParents(cluster, proposedIn(cluster, change).item, plan);
   const { path } = change;
   const stat = await currentStat(cluster, path);
   const { czxid } = zxidsOf(stat);

@@ -216,6 +216,7 @@ export class JobRun {
         ),
       keepsImages: writer.journal.keepsImages,
       wasUnreadable: (path) => mayBeUnreadable(job, path),
+      isMereParent: (path) => job.kind === 'change' && path !== job.path,
       mayHaveRunFurther,
       restorer: hasTemporaryAcl ? await restorerIn(cluster, client) : undefined,
       guard,
