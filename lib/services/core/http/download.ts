@@ -6,6 +6,8 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 /** The delay before the connection is aborted, so that the last bytes, which explain the failure, get sent. */
 const lastBytesMs = 500;
 
+type MakeFile = (emit: (part: string | Uint8Array) => Promise<void>, gone: () => boolean) => Promise<void>;
+
 export interface DownloadOptions {
   /** The name of the saved file, in ASCII. */
   readonly name: string;
@@ -16,10 +18,7 @@ export interface DownloadOptions {
  * Streams a file while it is generated, with backpressure. `gone` returns true once the browser has stopped reading. A
  * failure aborts the connection, so that no client mistakes the file for a complete one.
  */
-export function downloadOf(
-  make: (emit: (part: string | Uint8Array) => Promise<void>, gone: () => boolean) => Promise<void>,
-  { name, type }: DownloadOptions,
-): Response {
+export function downloadOf(make: MakeFile, { name, type }: DownloadOptions): Response {
   const encoder = new TextEncoder();
   const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>();
   const writer = writable.getWriter();
@@ -47,6 +46,27 @@ export function downloadOf(
       'cache-control': 'no-store',
     },
   });
+}
+
+/** Like `downloadOf`, but waits for the first part. A failure before it is thrown, so that the client gets the reason. */
+export async function startedDownloadOf(make: MakeFile, options: DownloadOptions): Promise<Response> {
+  let response!: Response;
+  await new Promise<void>((resolve, reject) => {
+    let hasStarted = false;
+    response = downloadOf(
+      (emit, gone) =>
+        make((part) => {
+          hasStarted = true;
+          resolve();
+          return emit(part);
+        }, gone).then(resolve, (error: unknown) => {
+          if (hasStarted) throw error;
+          reject(error);
+        }),
+      options,
+    );
+  });
+  return response;
 }
 
 /** See `downloadQuery`. */

@@ -3,7 +3,7 @@ import { backupExtension } from '@/lib/data/backup/format';
 import { exportQuery } from '@/lib/api/transfer';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { callerValidator } from '@/lib/services/core/access/caller';
-import { downloadOf } from '@/lib/services/core/http/download';
+import { startedDownloadOf } from '@/lib/services/core/http/download';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { writeExport } from '@/lib/services/bulk/transfer/export';
@@ -52,9 +52,11 @@ export const GET = rawClusterRoute(options, async (cluster, request) => {
   const { type, extension } = files[format];
   // A download can take many minutes. Like all running work, it stops when the login ends.
   const mayRead = callerValidator(request);
-  return downloadOf(
+  // Until the first part, only the request reports that the client has left.
+  const isUnwanted = (): boolean => request.signal.aborted || !mayRead();
+  return startedDownloadOf(
     (emit, isClosed) =>
-      asPurpose(cluster.id, 'job', () => writeExport(run, format, emit, () => isClosed() || !mayRead())),
+      asPurpose(cluster.id, 'job', () => writeExport(run, format, emit, () => isClosed() || isUnwanted())),
     { name: `${cluster.id}-${name.slice(-80)}${extension}`, type },
   );
 });

@@ -98,12 +98,21 @@ test('stopping an export aborts its download and writes the reason in the last l
   ).rejects.toThrow('it was cut off after');
 });
 
+test('an export above the limit of its format returns the reason instead of a file', async () => {
+  const response = await fetchFile('/big', '&format=yaml');
+  expect(response.headers.get('content-disposition')).toBeNull();
+  expect((await response.json()).error).toMatchObject({
+    code: 'TOO_MANY',
+    message: expect.stringContaining('An export as YAML holds at most 1048576 characters'),
+  });
+});
+
 test('an export that is stopped before its file is fetched does not begin', async () => {
   const id = await announce('/app');
   await look(id, 'DELETE');
-  await expect((await fetchFile('/app', `&format=backup&id=${id}`)).arrayBuffer()).rejects.toThrow(
-    'It was stopped in the console.',
-  );
+  const response = await fetchFile('/app', `&format=backup&id=${id}`);
+  expect(response.status).toBe(400);
+  expect((await response.json()).error.message).toBe('It was stopped in the console.');
   expect(await look(id)).toMatchObject({ state: 'stopped', nodes: 0, error: { code: 'STOPPED' } });
 });
 
