@@ -136,6 +136,16 @@ test.runIf(process.getuid?.() === 0)(
   },
 );
 
+test.runIf(process.getuid?.() === 0)('root adds a user in a folder that systemd hides from its owner', () => {
+  const data = path.join(home, 'private/zoodeck');
+  mkdirSync(data, { recursive: true });
+  openAccounts(data).close();
+  spawnSync('chown', ['-R', '1234:1234', data]);
+  chmodSync(path.dirname(data), 0o700);
+  expect(zoodeck('user add ann', 'correct horse', data)).toMatchObject({ status: 0 });
+  expect(spawnSync('find', [data, '!', '-uid', '1234'], { encoding: 'utf8' }).stdout).toBe('');
+});
+
 test('a running console accepts new users and tokens at once, and rejects removed ones', async () => {
   const running: RunningConsole = await startConsole({ config: config.replace(/ {4}auth:.*\n/, '') });
   const { dataDir, url } = running;

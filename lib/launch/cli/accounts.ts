@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { Command } from 'commander';
 import type { Role } from '@/lib/access/roles';
@@ -88,6 +88,21 @@ export function becomeOwner(dataDir: string): void {
   process.seteuid?.(owner.uid);
 }
 
+/**
+ * With systemd's `DynamicUser`, the owner can reach the folder only inside the service. Root may then use an existing
+ * database, because SQLite gives its other files the same owner.
+ */
+function becomeOwnerOfAccounts(dataDir: string): void {
+  const isRootSafe = process.getuid?.() === 0 && existsSync(accountsFile(dataDir));
+  becomeOwner(dataDir);
+  if (!isRootSafe) return;
+  try {
+    statSync(dataDir);
+  } catch {
+    process.seteuid?.(0);
+  }
+}
+
 export function systemUser(): string | null {
   try {
     return userInfo().username;
@@ -126,7 +141,7 @@ export async function withAccounts<T>(
   options: { readonly mayCreate?: boolean } = {},
 ): Promise<T> {
   const by = systemUser();
-  becomeOwner(dataDir);
+  becomeOwnerOfAccounts(dataDir);
   warnIfReplaced(dataDir);
   const db = (() => {
     try {
