@@ -32,7 +32,8 @@ interface RequestOptions {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-export function proxyClient(port: number): ProxyClient {
+/** `login` is for the proxy's own login. */
+export function proxyClient(port: number, login: string | null = proxyLogin): ProxyClient {
   const agent = new Agent({
     keepAlive: true,
     ca: caPem,
@@ -58,7 +59,7 @@ export function proxyClient(port: number): ProxyClient {
           path,
           port,
           host: '127.0.0.1',
-          auth: proxyLogin,
+          auth: login,
           headers: { host, ...own, ...headers },
         },
         resolve,

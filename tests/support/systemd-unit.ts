@@ -13,7 +13,7 @@ function ownFolder(home: string, inside: string): string {
   return folder;
 }
 
-function valuesOf(name: string, key: string): string[] {
+export function valuesOf(name: string, key: string): string[] {
   const unit = readFileSync(path.join(root, 'server/deploy/systemd', `${name}.service`), 'utf8');
   return [...unit.matchAll(new RegExp(`^${key}=("?)(.*)\\1$`, 'gm'))].map(([, , value = '']) =>
     value.replaceAll('%S', '/var/lib').replaceAll('%L', '/var/log'),

@@ -57,6 +57,19 @@ async function configurationOf(kind: WebProxyKind, subPath: boolean): Promise<st
   return replaced(text, line, other);
 }
 
+/** Removes the lines that the page lists for a console with its own login. */
+export async function withoutProxyLogin(text: string, from: 'nginx' | '`zoodeck.yaml`'): Promise<string> {
+  const page = await readFile(path.join(root, 'docs/deploy/proxies.md'), 'utf8');
+  const section = /\n## With the console's own login\n([^]*?)\n## /.exec(page)?.[1] ?? '';
+  const cell = new RegExp(`^\\| ${from} +\\|(.+)\\|$`, 'm').exec(section)?.[1] ?? '';
+  const marks = [...cell.matchAll(/`(.+?)`/g)].map(([, mark = '']) => mark);
+  if (marks.length === 0) throw new Error(`docs/deploy/proxies.md lists no lines to remove from ${from}`);
+  return text
+    .split('\n')
+    .filter((line) => !marks.some((mark) => line.includes(mark)))
+    .join('\n');
+}
+
 function replaced(text: string, from: string, to: string): string {
   if (!text.includes(from)) throw new Error(`the configuration has no "${from}"`);
   return text.replaceAll(from, () => to);
@@ -144,6 +157,8 @@ export interface WebProxyOptions {
   /** The console's port. */
   readonly target: number;
   readonly subPath?: boolean;
+  /** Only for nginx: the console has its own login. */
+  readonly withoutLogin?: boolean;
 }
 
 export async function startWebProxy(kind: WebProxyKind, options: WebProxyOptions): Promise<WebProxy> {
@@ -168,6 +183,7 @@ export async function startWebProxy(kind: WebProxyKind, options: WebProxyOptions
     text = replaced(text, '/etc/ssl/zk.example.com.key', certificate);
     text = replaced(text, '/etc/zoodeck.users', users);
   }
+  if (options.withoutLogin) text = await withoutProxyLogin(text, 'nginx');
   const file = path.join(dir, 'configuration.yaml');
   const second = path.join(dir, 'second.yaml');
   if (kind === 'traefik') text = replaced(text, '/etc/traefik/zoodeck.yaml', second);
@@ -183,7 +199,7 @@ export async function startWebProxy(kind: WebProxyKind, options: WebProxyOptions
     // Traefik listens before it knows its routes.
     await until(`${kind} asks for a login`, () => {
       if (!child.running()) return true;
-      const path = options.subPath ? '/zk/' : '/';
+      const path = `${options.subPath ? '/zk' : ''}/${options.withoutLogin ? 'api/clusters' : ''}`;
       const request = { port, host: '127.0.0.1', path, headers: { host: 'zk.example.com' } };
       return new Promise<true | undefined>((resolve, reject) => {
         get({ ...request, agent: false, rejectUnauthorized: false }, (response) => {
