@@ -17,6 +17,7 @@ import { currentAcl, entriesToSave, isAclEdit, isComplete } from './acl-draft';
 import { AclTable } from './acl-table';
 import { AddMenu } from './add-menu';
 import type { AclChangeForm } from './change-form';
+import type { TypedPasswords } from './keep-access';
 import { SaveAclDialog, type SaveAclDialogProps } from './save-acl-dialog';
 import { AclScope } from './subtree/acl-scope';
 
@@ -63,6 +64,7 @@ function AclEditor(props: AclEditorProps) {
   const denied = useAclRefusal(cluster.id, node, 'ADMIN');
   const dirty = kept.value !== null;
   const [reviewed, setReviewed] = useState<SaveTarget | null>(null);
+  const [passwords, setPasswords] = useState<TypedPasswords>(new Map());
   const isReviewing = reviewed !== null;
   if (isReviewing && !dirty) setReviewed(null);
   // No watch reports a change of an ACL. If the read fails, the write still checks the version.
@@ -95,7 +97,12 @@ function AclEditor(props: AclEditorProps) {
           <button type="submit" hidden />
         </form>
         {locked === null ? (
-          <AddMenu cluster={cluster.id} entries={edit.draft} onChange={change} />
+          <AddMenu
+            cluster={cluster.id}
+            entries={edit.draft}
+            onChange={change}
+            onPassword={(id, password) => setPasswords(new Map(passwords).set(id, password))}
+          />
         ) : (
           <p className="text-sm text-ink-2">{locked}</p>
         )}
@@ -114,6 +121,7 @@ function AclEditor(props: AclEditorProps) {
           kept={kept}
           edit={{ base, draft: entries }}
           target={reviewed}
+          passwords={passwords}
           onPlan={subtreeRefusal === null ? props.onPlan : null}
           onClose={() => setReviewed(null)}
         />

@@ -14,9 +14,10 @@ interface AddMenuProps {
   readonly cluster: string;
   readonly entries: Acl;
   readonly onChange: (entries: Acl) => void;
+  readonly onPassword: (id: string, password: string) => void;
 }
 
-export function AddMenu({ cluster, entries, onChange }: AddMenuProps) {
+export function AddMenu({ cluster, entries, onChange, onPassword }: AddMenuProps) {
   const t = useTranslations('acl');
   const [asksPassword, setAsksPassword] = useState(false);
   const add = (scheme: string, id = '', permissions: readonly PermissionName[] = ['READ']): void =>
@@ -47,7 +48,10 @@ export function AddMenu({ cluster, entries, onChange }: AddMenuProps) {
           addsEntry
           cluster={cluster}
           onClose={() => setAsksPassword(false)}
-          onUse={(id) => add('digest', id, allPermissions)}
+          onUse={(id, password) => {
+            onPassword(id, password);
+            add('digest', id, allPermissions);
+          }}
         />
       )}
     </>

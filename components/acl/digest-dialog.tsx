@@ -14,7 +14,7 @@ export interface DigestDialogProps {
   /** Whether the digest becomes a new entry of the ACL. Otherwise it fills a field. */
   readonly addsEntry?: boolean;
   readonly onClose: () => void;
-  readonly onUse: (id: string) => void;
+  readonly onUse: (id: string, password: string) => void;
 }
 
 export function DigestDialog({
@@ -35,7 +35,7 @@ export function DigestDialog({
     event.stopPropagation();
     const onSuccess = ({ id }: { readonly id: string }): void => {
       onClose();
-      onUse(id);
+      onUse(id, password);
     };
     digest.mutate({ user, password }, { onSuccess });
   };
@@ -45,7 +45,7 @@ export function DigestDialog({
       onOpenChange={(open) => !open && onClose()}
       size="small"
       title={t(addsEntry ? 'addTitle' : 'title')}
-      description={t('description')}
+      description={t(addsEntry ? 'addDescription' : 'description')}
       initialFocus={first}
       footer={
         <>

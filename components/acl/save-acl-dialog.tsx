@@ -25,6 +25,7 @@ import { aclCommands } from '@/lib/shell/changes';
 import { currentAcl, isComplete } from './acl-draft';
 import { AclSummary } from './acl-summary';
 import { changeBetween } from './change-form';
+import { KeepAccess, type TypedPasswords } from './keep-access';
 import { SaveScopeField, type SaveScope } from './save-scope';
 
 interface SubtreePlan {
@@ -38,6 +39,7 @@ export interface SaveAclDialogProps {
   readonly kept: KeptDraft<Edit<Acl>>;
   readonly edit: Edit<Acl>;
   readonly target: SaveTarget;
+  readonly passwords: TypedPasswords;
   /** Opens the plan of a job. Null if the user cannot change the subtree. */
   readonly onPlan: ((plan: SubtreePlan) => void) | null;
   readonly onClose: () => void;
@@ -75,7 +77,8 @@ function useAclWrite(
 }
 
 /** Shows the changes before saving, warns of a lockout, and offers to apply the edit to the subtree. */
-export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: SaveAclDialogProps) {
+export function SaveAclDialog(props: SaveAclDialogProps) {
+  const { cluster, kept, edit, target, onPlan, onClose } = props;
   const t = useTranslations('acl');
   const editing = useTranslations('editing.acl');
   const jobs = useTranslations('jobs');
@@ -127,6 +130,7 @@ export function SaveAclDialog({ cluster, kept, edit, target, onPlan, onClose }: 
       instead={isRisky && isSingle ? { label: t('lockout.back'), run: onClose } : undefined}
       options={
         <>
+          {locksOut && <KeepAccess {...props} />}
           {state === 'ready' && !isReady && <Note role="alert" text={editing('invalid')} />}
           {opened.length > 0 && (
             <Note role="alert" tone="danger" text={t('save.opens', { what: named(opened) })} />

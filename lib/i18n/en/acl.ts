@@ -74,6 +74,7 @@ export const acl = {
     description: 'The console does not log or store the password.',
     use: 'Use digest',
     addTitle: 'Add digest user',
+    addDescription: 'The ACL gets only a hash. The console stores the password only if you ask it to.',
     add: 'Add user',
   },
   system: 'ZooKeeper manages the ACL of this znode.',
@@ -96,6 +97,21 @@ export const acl = {
     body: 'The console would lose READ or ADMIN here. Only another user with ADMIN or a superuser could undo this.',
     confirm: 'Save anyway',
     back: 'Keep editing',
+  },
+  keep: {
+    entry: 'The console keeps its access if the ACL has an entry for its own credentials.',
+    addEntry: 'Add this console',
+    password: 'The console keeps its access if it logs in as {user}.',
+    stored:
+      'The password is stored encrypted in this cluster’s settings. All users of the console then work with it.',
+    storedAsCopy:
+      'This cluster cannot be edited, so the password is stored encrypted in a second connection, for all users of the console. You save the ACL there.',
+    storePassword: 'Store password',
+    elsewhere:
+      'To keep its access, the console needs credentials for this cluster. Your draft is kept while you add them.',
+    addCredentials: 'Add credentials',
+    askAdministrator:
+      'To keep its access, the console needs credentials for this cluster. Ask an administrator to add them before you save.',
   },
   change: {
     open: 'Grant or revoke…',

@@ -71,6 +71,7 @@ export const acl: Translation<typeof source> = {
     description: '控制台不会记录或保存密码。',
     use: '确定',
     addTitle: '添加 digest 用户',
+    addDescription: 'ACL 中只有密码的哈希。控制台不会自动保存密码。',
     add: '添加',
   },
   system: '该节点的 ACL 由 ZooKeeper 自行管理。',
@@ -93,6 +94,18 @@ export const acl: Translation<typeof source> = {
     body: '控制台将失去此处的 READ 或 ADMIN 权限，之后只有其他拥有 ADMIN 权限的用户或超级用户才能改回。',
     confirm: '仍然保存',
     back: '继续编辑',
+  },
+  keep: {
+    entry: '把控制台自己的身份加入 ACL，即可保留访问权限。',
+    addEntry: '添加本控制台',
+    password: '让控制台以 {user} 的身份登录，即可保留访问权限。',
+    stored: '密码将加密保存在此集群的设置中，控制台的所有用户都会使用这个身份。',
+    storedAsCopy:
+      '此集群不能编辑，密码将加密保存到一个新连接中，供控制台的所有用户使用。请在新连接中保存 ACL。',
+    storePassword: '保存密码',
+    elsewhere: '要保留访问权限，请先为此集群添加认证信息。草稿不会丢失。',
+    addCredentials: '添加认证信息',
+    askAdministrator: '要保留访问权限，请在保存前联系管理员为此集群添加认证信息。',
   },
   change: {
     open: '授予或收回权限…',
