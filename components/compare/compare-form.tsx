@@ -5,11 +5,12 @@ import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
+import type { Included } from './included';
 import { ruleCountOf, RulesFields, type RuleFault, type TypedRules } from './rules-fields';
 import { SideFields } from './side-fields';
 import { isComplete } from './side-text';
 
-export interface CompareChoice extends TypedRules {
+export interface CompareChoice extends TypedRules, Included {
   readonly left: ComparedSide;
   readonly right: ComparedSide;
 }

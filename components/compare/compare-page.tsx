@@ -17,6 +17,7 @@ import { useComparison } from '@/lib/queries/comparisons';
 import type { CompareChoice } from './compare-form';
 import { CompareSetup } from './compare-setup';
 import type { NewRule } from './difference-view';
+import { includedBy, type Included } from './included';
 import { Result } from './result';
 import { ruleFaultOf, type TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
@@ -49,7 +50,7 @@ function useComparing(cluster: string) {
     [mutate, reset, setAddress],
   );
   useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
-  const apply = (rules: TypedRules): void => {
+  const apply = (rules: Partial<TypedRules & Included>): void => {
     const next = { ...choice, ...rules };
     void setAddress(paramsOf(next));
     const { left: _left, right: _right, ...body } = requestOf(next);
@@ -59,7 +60,6 @@ function useComparing(cluster: string) {
     apply({
       ignore: joined(choice.ignore, ignore),
       substitute: joined(choice.substitute, substitute),
-      all: choice.all,
     });
   return {
     address,
@@ -85,7 +85,12 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const { start, stop, setRules, error } = comparing;
   const [isSaving, setSaving] = useState(false);
   const open = (saved: SavedView): void =>
-    compare({ ...saved, ignore: saved.ignore.join('\n'), substitute: saved.substitute.join('\n') });
+    compare({
+      ...saved,
+      ...includedBy(saved),
+      ignore: saved.ignore.join('\n'),
+      substitute: saved.substitute.join('\n'),
+    });
   const hasFile = [choice.left, choice.right].some(({ kind }) => kind === 'upload');
   const isStarting = view === undefined && isAsked && start.error === null && error === null;
   const busy = start.isPending || view?.state === 'running';
@@ -139,6 +144,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           onList={(list) => void setAddress({ list, node: null })}
           onNode={(node) => void setAddress({ node })}
           onRule={add}
+          onInclude={apply}
           onStop={() => stop.mutate(view.id)}
           onSync={(target, request) => onSync(target, request, () => compare(choice))}
           onSwap={() => compare({ ...choice, left: choice.right, right: choice.left })}

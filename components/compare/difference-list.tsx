@@ -165,7 +165,9 @@ function Preview({ view, row: { is, in: parts, preview } }: Pick<LineProps, 'vie
   const notes = [
     is !== 'different' && t(`lists.${is}`),
     preview !== undefined && preview.more > 0 && t('list.more', { count: preview.more }),
-    ...parts.map((part) => (part !== 'value' || preview === undefined) && t(`list.parts.${part}`)),
+    ...parts.map(
+      (part) => (part !== 'value' || !(preview ?? parts.includes('layout'))) && t(`list.parts.${part}`),
+    ),
   ].filter(Boolean);
   const shown = (text: string | null): string | undefined => (text === '' ? '""' : (text ?? undefined));
   return (

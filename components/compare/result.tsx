@@ -20,6 +20,7 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { formatNumber } from '@/lib/base/format';
 import { DifferenceList } from './difference-list';
 import type { NewRule } from './difference-view';
+import { IncludedSwitches, type Included } from './included';
 import { ListMark } from './list-mark';
 import { lists } from './lists';
 import { SyncActions, useSyncTarget } from './sync-actions';
@@ -33,6 +34,7 @@ export interface ResultProps {
   readonly onList: (list: ComparisonList | null) => void;
   readonly onNode: (node: string | null) => void;
   readonly onRule: (rule: NewRule) => void;
+  readonly onInclude: (change: Partial<Included>) => void;
   readonly onStop: () => void;
   readonly onSync: (cluster: string, request: JobRequest) => void;
   readonly onSwap: () => void;
@@ -150,7 +152,7 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
   };
   return (
     <Panel flush>
-      <Summary view={view} counts={counts} />
+      <Summary view={view} counts={counts} onInclude={props.onInclude} />
       {total > 0 && (
         <DifferenceList
           cluster={cluster}
@@ -227,7 +229,11 @@ function certaintyOfBoth({ left, right }: ComparisonView): Certainty {
   return { level: reasons.length === 0 ? 'exact' : 'approximate', reasons };
 }
 
-function Summary({ view, counts }: { readonly view: ComparisonView; readonly counts: Counts }) {
+function Summary({
+  view,
+  counts,
+  onInclude,
+}: Pick<ResultProps, 'view' | 'onInclude'> & { readonly counts: Counts }) {
   const t = useTranslations('compare');
   const { left, right } = view;
   const count = counts.left + counts.right + counts.different;
@@ -243,6 +249,7 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
         </p>
         {count > 0 && <Legend view={view} />}
       </div>
+      <IncludedSwitches view={view} counts={counts} onInclude={onInclude} />
       <CertaintyNote certainty={certaintyOfBoth(view)} className="rounded-base" />
       <ul className="text-xs text-ink-3">
         {counts.unread > 0 && (

@@ -11,6 +11,7 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { usePermissions } from '@/lib/queries/permissions';
 import { isLive } from './direction';
+import { includedBy } from './included';
 
 export interface SyncTarget {
   readonly cluster: string;
@@ -36,6 +37,16 @@ export interface SyncActionsProps {
   readonly marked: ReadonlySet<string>;
   readonly onSync: (cluster: string, request: JobRequest) => void;
   readonly onSwap: () => void;
+}
+
+/** Whether the left side is an earlier state of the same cluster, so that its users are the right ones. */
+function isRestore({ left: { side: from }, right: { side: to } }: ComparisonView): boolean {
+  return (
+    isLive(to) &&
+    from.kind !== 'upload' &&
+    from.cluster === to.cluster &&
+    (from.kind === 'backup' || from.at !== undefined)
+  );
 }
 
 const barClass = 'flex flex-wrap items-center gap-2 border-t border-line bg-surface px-3 py-2';
@@ -66,7 +77,10 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
       comparison: view.id,
       lists: [],
       paths: [],
-      keepAcls: true,
+      counters: isRestore(view) ? 'all' : 'numbered',
+      ...(includedBy(view.rules).includeAcls
+        ? { parentAcl: !isRestore(view) }
+        : { inheritAcl: !isRestore(view) }),
       ...change,
     });
   return (

@@ -17,6 +17,8 @@ export function useCompareParams(cluster: string) {
     escapes: parseAsStringLiteral(escapeChoices),
     keyValueFormat: parseAsStringLiteral(keyValueFormats),
     all: parseAsBoolean.withDefault(false),
+    acls: parseAsBoolean.withDefault(false),
+    layout: parseAsBoolean.withDefault(false),
     /** Fills in the form, and does not start the comparison. */
     form: parseAsBoolean.withDefault(false),
     run: parseAsString,
@@ -37,6 +39,8 @@ export function useCompareParams(cluster: string) {
     escapes: address.escapes ?? undefined,
     keyValueFormat: address.keyValueFormat ?? undefined,
     all,
+    includeAcls: address.acls,
+    includeLayout: address.layout,
   };
   const isAsked =
     !address.form &&
@@ -46,39 +50,27 @@ export function useCompareParams(cluster: string) {
   return { address, setAddress, choice, isAsked };
 }
 
-export const requestOf = ({
-  left,
-  right,
-  ignore,
-  substitute,
-  escapes,
-  keyValueFormat,
-  all,
-}: CompareChoice): ComparisonRequest => ({
-  left,
-  right,
-  ignore: nonBlankLines(ignore),
-  substitute: nonBlankLines(substitute),
-  escapes,
-  keyValueFormat,
-  all,
+export const requestOf = (choice: CompareChoice): ComparisonRequest => ({
+  left: choice.left,
+  right: choice.right,
+  ignore: nonBlankLines(choice.ignore),
+  substitute: nonBlankLines(choice.substitute),
+  escapes: choice.escapes,
+  keyValueFormat: choice.keyValueFormat,
+  all: choice.all,
+  includeAcls: choice.includeAcls,
+  includeLayout: choice.includeLayout,
 });
 
-export const paramsOf = ({
-  left,
-  right,
-  ignore,
-  substitute,
-  escapes,
-  keyValueFormat,
-  all,
-}: CompareChoice) => ({
-  left: formatComparedSide(left),
-  right: formatComparedSide(right),
-  ignore: ignore.trim() === '' ? null : ignore,
-  substitute: substitute.trim() === '' ? null : substitute,
-  escapes: escapes ?? null,
-  keyValueFormat: keyValueFormat ?? null,
-  all: all || null,
+export const paramsOf = (choice: CompareChoice) => ({
+  left: formatComparedSide(choice.left),
+  right: formatComparedSide(choice.right),
+  ignore: choice.ignore.trim() === '' ? null : choice.ignore,
+  substitute: choice.substitute.trim() === '' ? null : choice.substitute,
+  escapes: choice.escapes ?? null,
+  keyValueFormat: choice.keyValueFormat ?? null,
+  all: choice.all || null,
+  acls: choice.includeAcls || null,
+  layout: choice.includeLayout || null,
   form: null,
 });

@@ -7,7 +7,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
-import { choicesOf, type Choice } from './plan-choices';
+import { choicesOf, withOptions, type Choice } from './plan-choices';
 import { subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
@@ -40,7 +40,7 @@ export function JobDialog(props: JobDialogProps) {
   const revision = form?.revision ?? '';
   const [isShown, setShown] = useState(!isQuiet);
   const [choice, setChoice] = useState<Choice>({});
-  const request = { ...props.request, ...choice.options } as JobRequest;
+  const request = withOptions(props.request, choice.options);
   const job = usePlannedJob(cluster.id, form?.isValid === false ? null : request, revision);
   const { view, step, error, drop } = job;
   const scope = { checksWatchers: isQuiet };
@@ -81,12 +81,15 @@ export function JobDialog(props: JobDialogProps) {
   };
   const choose = (options: NonNullable<Choice['options']>): void => {
     const exposed = view?.exposed ?? choice.exposed;
+    const inheritance = view?.inheritance ?? choice.inheritance;
+    const isUsed = options.inheritAcl ?? options.parentAcl;
     setChoice({
       options: { ...choice.options, ...options },
       revision,
-      exposed: exposed && { ...exposed, isProtected: options.parentAcl ?? exposed.isProtected },
+      exposed: exposed && { ...exposed, isProtected: isUsed ?? exposed.isProtected },
+      inheritance: inheritance && { ...inheritance, isUsed: isUsed ?? inheritance.isUsed },
     });
-    plan({ ...request, ...options } as JobRequest);
+    plan(withOptions(request, options));
   };
   // The user reviews the new plan, so it may cover a znode that was recreated.
   const planAgain = () => plan(request.kind === 'deleteTree' ? { ...request, czxid: undefined } : request);
@@ -117,8 +120,14 @@ export function JobDialog(props: JobDialogProps) {
           : null
       }
       valueChange={props.valueChange}
-      exposed={choice.revision === revision && !hasFailed ? choice.exposed : undefined}
-      onParentAcl={(parentAcl) => choose({ parentAcl })}
+      parentFacts={
+        choice.revision === revision && !hasFailed
+          ? { exposed: choice.exposed, inheritance: choice.inheritance }
+          : undefined
+      }
+      onParentAcl={(isUsed) =>
+        choose('inheritAcl' in props.request ? { inheritAcl: isUsed } : { parentAcl: isUsed })
+      }
       {...choicesOf({ request, view, choice, onChoose: choose })}
     />
   );

@@ -20,6 +20,9 @@ import { isAhead, mayRun } from './job-subject';
 type Entry = (NoteProps & { readonly isDetail?: boolean }) | false | undefined;
 type Texts = ReturnType<typeof useTranslations<'jobs'>>;
 
+/** Skipping more sequence numbers takes noticeable time, so the review says it without Details. */
+const quietNumbersMax = 5_000;
+
 const counter =
   (t: Texts) =>
   (key: Parameters<Texts>[0], count = 0, paths?: NoteProps['paths'], more?: Partial<Entry & object>): Entry =>
@@ -85,6 +88,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
       isDetail: isAhead(view) && deletesOneEphemeral(view),
     }),
     substitutions && {
+      tone: 'note',
       text: t('substitutions', { count: substitutions.count, znodes: substitutions.znodes }),
       paths: substitutions.listed.map(({ path, count }) => ({
         path,
@@ -93,9 +97,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
     },
     counted('ignoredCopied', ignoredCopied?.count, ignoredCopied?.listed),
     counted('madePersistent', view.madePersistent),
-    counted(view.move ? 'keptAcls.move' : 'keptAcls.sync', keptAcls?.count, keptAcls?.listed, {
-      tone: view.move ? 'warn' : 'note',
-    }),
+    view.move && counted('keptAcls', keptAcls?.count, keptAcls?.listed),
     counted('live.changed', liveSources?.changed, [], { tone: 'note' }),
     counted('live.gone', liveSources?.gone, [], { tone: 'note' }),
   ];
@@ -140,7 +142,8 @@ function counterNotes({ counterCount, counters, counterGaps }: JobView, t: Texts
 function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof formatBytes>[1]): Entry[] {
   const counted = counter(t);
   const { kind, ops, newParents, quotas, quotasLeft, oversized, counterSteps: steps, temporaryAcls } = view;
-  const [coverage, recent] = [undoCoverage(view), view.recentlyWritten];
+  const { unnumbered, recentlyWritten: recent } = view;
+  const coverage = undoCoverage(view);
   const excesses = quotas.map(({ path, what, used, added, limit }) => {
     const format = (value: number) => (what === 'count' ? formatNumber : formatBytes)(value, locale);
     return {
@@ -164,7 +167,9 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
       tone: 'note',
       next: t(kind === 'restore' ? 'parentsRestored' : 'copy.parentsHow'),
     }),
-    view.lacksAcls && !view.exposed && counted('lacksAcls', ops.create, [], { tone: 'note' }),
+    view.lacksAcls &&
+      !(view.exposed ?? view.inheritance) &&
+      counted('lacksAcls', ops.create, [], { tone: 'note' }),
     recent && {
       text: t('recent.written', { count: recent.count, minutes: recent.minutes }),
       paths: recent.listed,
@@ -188,8 +193,18 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
         'finish.counters',
         ops.counter,
         steps.listed.map(({ path, next }) => ({ path, note: t('finish.next', { next }) })),
-        { ...detail, next: t('finish.countersHow', { count: steps.numbers }) },
+        {
+          ...detail,
+          isDetail: steps.numbers <= quietNumbersMax,
+          next: t('finish.countersHow', { count: steps.numbers }),
+        },
       ),
+    unnumbered &&
+      counted('finish.unnumbered', unnumbered.count, unnumbered.listed, {
+        ...detail,
+        isDetail: unnumbered.empty === 0,
+        next: t('finish.unnumberedNext', { writes: 2 * unnumbered.numbers }),
+      }),
     temporaryAcls &&
       counted('finish.acls', ops.finalAcl, temporaryAcls.listed, {
         ...(!temporaryAcls.opensToAnyone && detail),

@@ -3,6 +3,7 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { ChangeGroups } from '@/components/review/change-groups';
+import type { ParentFacts } from '@/components/review/parent-notes';
 import { ReviewDialog } from '@/components/review/review-dialog';
 import { useAdvice } from '@/components/review/use-advice';
 import { Detail } from '@/components/ui/detail';
@@ -46,10 +47,10 @@ export interface JobWindowProps extends JobActions {
   readonly reason?: string | undefined;
   readonly onParentAcl?: (isUsed: boolean) => void;
   /** Keeps that choice on the screen while the job is planned again. */
-  readonly exposed?: JobView['exposed'];
+  readonly parentFacts?: ParentFacts | undefined;
   readonly requestForm?: RequestForm | undefined;
   /** Options with which the job is planned again. */
-  readonly aclChoice?: ReactNode;
+  readonly counterChoice?: ReactNode;
   readonly textChoices?: ReactNode;
   /** One of them must be chosen first. */
   readonly isUndecided?: boolean;
@@ -94,7 +95,14 @@ export function JobWindow(props: JobWindowProps) {
     !view?.mayDecide && (early !== undefined || (view?.kind === 'restore' && view.proposal === undefined));
   const advice =
     plan === undefined
-      ? { ...loaded, isPending: false, exposed: props.exposed, access: undefined }
+      ? {
+          ...loaded,
+          isPending: false,
+          exposed: undefined,
+          inheritance: undefined,
+          access: undefined,
+          ...props.parentFacts,
+        }
       : withPlanFacts(loaded, plan);
   return (
     <ReviewDialog
@@ -113,7 +121,7 @@ export function JobWindow(props: JobWindowProps) {
       options={
         <>
           {plan && <JobOptions {...props} view={plan} form={form} />}
-          {!hasBegun && props.aclChoice}
+          {!hasBegun && props.counterChoice}
         </>
       }
       submission={form.canRun ? form.submission : undefined}

@@ -1,7 +1,9 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import type { ParentFacts } from '@/components/review/parent-notes';
 import { EscapesChoice, RadioChoice } from '@/components/review/readings';
+import { Detail } from '@/components/ui/detail';
 import { Switch } from '@/components/ui/switch';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { keyValueFormats } from '@/lib/api/text-choices';
@@ -9,10 +11,11 @@ import type { TextWriting } from '@/lib/api/text-writing';
 import type { JobWindowProps } from './job-window';
 
 /** What the user chose in the review. */
-export interface Choice extends Pick<JobView, 'exposed'> {
+export interface Choice extends ParentFacts {
   readonly options?: TextWriting & {
     readonly parentAcl?: boolean;
-    readonly keepAcls?: boolean;
+    readonly inheritAcl?: boolean;
+    readonly counters?: 'all' | 'numbered';
     readonly asItIs?: true;
   };
   readonly revision?: string;
@@ -25,21 +28,33 @@ interface PlanChoicesProps {
   readonly onChoose: (options: NonNullable<Choice['options']>) => void;
 }
 
+/** The form may have changed the request since. A choice about ACLs applies only to the option that it has now. */
+export function withOptions(request: JobRequest, options: Choice['options'] = {}): JobRequest {
+  const { inheritAcl, parentAcl, ...rest } = options;
+  const acls =
+    'inheritAcl' in request
+      ? inheritAcl !== undefined && { inheritAcl }
+      : parentAcl !== undefined && { parentAcl };
+  return { ...request, ...rest, ...acls } as JobRequest;
+}
+
 /** An answer without a format keeps the plan as it is. */
 const hasAnswer = ({ options = {} }: Choice): boolean => 'keyValueFormat' in options;
 
 /** Each choice appears once the plan shows that it makes a difference, and stays while the job is planned again. */
 export function choicesOf(
   props: PlanChoicesProps,
-): Pick<JobWindowProps, 'aclChoice' | 'textChoices' | 'isUndecided'> {
+): Pick<JobWindowProps, 'counterChoice' | 'textChoices' | 'isUndecided'> {
   const { request, view, choice, onChoose } = props;
-  const { keepAcls, escapes } = choice.options ?? {};
+  const { counters, escapes } = choice.options ?? {};
   const asksFormat = view?.unknownFormats !== undefined || hasAnswer(choice);
   const asksEscapes =
     request.kind === 'replaceText' && (view?.escapedCount ?? view?.misread ?? escapes) !== undefined;
   return {
-    aclChoice: request.kind === 'bringOver' && (view?.keptAcls ?? keepAcls) !== undefined && (
-      <SyncAcls keepsAcls={request.keepAcls === true} onChoose={onChoose} />
+    counterChoice: (view?.unnumbered ?? counters) !== undefined && (
+      <Detail unless={view?.unnumbered?.empty !== 0}>
+        <KeepCounters isOn={counters === 'all'} onChoose={onChoose} />
+      </Detail>
     ),
     textChoices: (asksFormat || asksEscapes) && (
       <>
@@ -63,14 +78,11 @@ function Format({ choice, onChoose }: Pick<PlanChoicesProps, 'choice' | 'onChoos
   );
 }
 
-function SyncAcls({
-  keepsAcls,
-  onChoose,
-}: Pick<PlanChoicesProps, 'onChoose'> & { readonly keepsAcls: boolean }) {
-  const t = useTranslations('jobs');
+function KeepCounters({ isOn, onChoose }: Pick<PlanChoicesProps, 'onChoose'> & { readonly isOn: boolean }) {
+  const t = useTranslations('jobs.finish');
   return (
-    <Switch checked={!keepsAcls} onChange={(isOn) => onChoose({ keepAcls: !isOn })}>
-      {t('syncAcls')}
+    <Switch checked={isOn} onChange={(isAll) => onChoose({ counters: isAll ? 'all' : 'numbered' })}>
+      {t('keepCounters')}
     </Switch>
   );
 }

@@ -22,9 +22,7 @@ export interface AccessNotesProps {
 export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
   const t = useTranslations('review.access');
   const named = usePermissionList();
-  const [isExpanded, setExpanded] = useState(false);
   const { count, rows, unlisted, unknown, opened } = access;
-  const isCut = rows.length > rowsMax && !isExpanded;
   return (
     <>
       {opened && (
@@ -41,16 +39,7 @@ export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
           text={t('title', { count })}
           next={unlisted > 0 && t('unlisted', { count: unlisted })}
         >
-          <ul aria-label={t('list')} className="flex flex-col gap-1">
-            {(isCut ? rows.slice(0, rowsMax - 1) : rows).map((row, index) => (
-              <Row key={index} row={row} isPartial={row.count < count} />
-            ))}
-          </ul>
-          {isCut && (
-            <button type="button" className="link h-6 self-start text-xs" onClick={() => setExpanded(true)}>
-              {t('more', { count: rows.length - rowsMax + 1 })}
-            </button>
-          )}
+          <Rows label={t('list')} access={access} />
         </Note>
       )}
       {unknown > 0 && <Note tone="note" text={t('unknown', { count: unknown })} />}
@@ -58,17 +47,76 @@ export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
   );
 }
 
+/** Names who can use the parent but not the new znodes, and who is new there. */
+export function ParentAccessNote({ access }: { readonly access: AccessStatement }) {
+  const t = useTranslations('review');
+  const { count, rows, unlisted, unknown } = access;
+  // A protected tree below an open parent is usual.
+  const isUsual = rows.every(
+    ({ scheme, verb }) => verb === 'keeps' || (scheme === 'world' && verb === 'loses'),
+  );
+  return (
+    <>
+      {rows.length > 0 && (
+        <Note
+          tone={isUsual ? 'note' : 'warn'}
+          text={t('parent.title', { count })}
+          next={unlisted > 0 && t('access.unlisted', { count: unlisted })}
+        >
+          <Rows label={t('parent.list')} access={access} isOfParent />
+        </Note>
+      )}
+      {unknown > 0 && <Note text={t('parent.unknown', { count: unknown })} />}
+    </>
+  );
+}
+
+interface RowsProps {
+  readonly label: string;
+  readonly access: AccessStatement;
+  /** The rows compare new znodes with their parent. */
+  readonly isOfParent?: boolean;
+}
+
+function Rows({ label, access: { rows, count }, isOfParent = false }: RowsProps) {
+  const t = useTranslations('review.access');
+  const [isExpanded, setExpanded] = useState(false);
+  const isCut = rows.length > rowsMax && !isExpanded;
+  return (
+    <>
+      <ul aria-label={label} className="flex flex-col gap-1">
+        {(isCut ? rows.slice(0, rowsMax - 1) : rows).map((row, index) => (
+          <Row key={index} row={row} isPartial={row.count < count} isOfParent={isOfParent} />
+        ))}
+      </ul>
+      {isCut && (
+        <button type="button" className="link h-6 self-start text-xs" onClick={() => setExpanded(true)}>
+          {t('more', { count: rows.length - rowsMax + 1 })}
+        </button>
+      )}
+    </>
+  );
+}
+
+interface RowProps {
+  readonly row: AccessRow;
+  readonly isPartial: boolean;
+  readonly isOfParent: boolean;
+}
+
 /** A row that applies to only some of the znodes names them. */
-function Row({ row, isPartial }: { readonly row: AccessRow; readonly isPartial: boolean }) {
+function Row({ row, isPartial, isOfParent }: RowProps) {
   const t = useTranslations();
   const [nameOf, named, readable] = [useIdentityName(), usePermissionList(), useReadablePath()];
   const { verb, permissions, password, count, paths } = row;
   const which =
     password === undefined ? '' : ` ${t('jobs.aclChange.password', { number: String(password) })}`;
+  const sentence = verb === 'loses' && permissions.includes('READ') ? 'cannotRead' : verb;
+  const key = isOfParent ? (`review.parent.${sentence}` as const) : (`acl.diff.${verb}` as const);
   return (
     <li>
       <span className="font-medium">
-        <VisibleText text={t(`acl.diff.${verb}`, { who: nameOf(row) + which, what: named(permissions) })} />
+        <VisibleText text={t(key, { who: nameOf(row) + which, what: named(permissions) })} />
       </span>
       {isPartial && (
         <span className="block text-xs text-ink-2">

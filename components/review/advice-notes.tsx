@@ -1,16 +1,16 @@
 'use client';
 
-import { useId, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { CommandLine } from '@/components/lenses/command-line';
-import { useReadablePath } from '@/components/ui/readable-path';
 import type { Advice } from '@/lib/api/advice';
 import type { JobView } from '@/lib/api/jobs';
 import type { LocatedProblem } from '@/lib/data/editing/syntax/check';
-import { AccessNotes } from './access-notes';
+import { AccessNotes, ParentAccessNote } from './access-notes';
 import { showsAllAcls } from './change-groups';
 import { MisreadNotes } from './misread-note';
 import { Note } from './note';
+import { ParentChoice } from './parent-notes';
 import { useSyntaxMessage } from './use-syntax-error';
 
 export interface AdviceNotesProps {
@@ -28,7 +28,7 @@ export interface AdviceNotesProps {
 export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoices }: AdviceNotesProps) {
   const t = useTranslations();
   const messageOf = useSyntaxMessage();
-  const { applications, exposed, access, lost, lostCount = lost.length, lockout } = advice;
+  const { applications, exposed, inheritance, access, lost, lostCount = lost.length, lockout } = advice;
   const syntax = advice.syntax.map(({ path, problem }) => ({
     path,
     note: problem && messageOf(problem as LocatedProblem),
@@ -48,7 +48,8 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoice
           ))}
         </ul>
       )}
-      {exposed && <Exposed exposed={exposed} onParentAcl={onParentAcl} />}
+      <ParentChoice exposed={exposed} inheritance={inheritance} onParentAcl={onParentAcl} />
+      {plan?.parentAccess && <ParentAccessNote access={plan.parentAccess} />}
       {access && <AccessNotes access={access} isShown={showsAllAcls(advice.groups, plan)} path={named} />}
       {lockout.length > 0 && (
         <Note role="alert" tone="danger" text={t('acl.lockout.title')} next={t('acl.lockout.body')} />
@@ -78,37 +79,5 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoice
         choices={textChoices}
       />
     </div>
-  );
-}
-
-function Exposed({
-  exposed,
-  onParentAcl,
-}: Required<Pick<Advice, 'exposed'>> & Pick<AdviceNotesProps, 'onParentAcl'>) {
-  const t = useTranslations('review');
-  const name = useId();
-  const { count, permission, protectable, isProtected } = exposed;
-  const values = { permission, parent: useReadablePath()(exposed.parent) };
-  return (
-    <Note
-      text={t('exposed', values)}
-      next={protectable < count && t('unprotectable', { count: count - protectable })}
-    >
-      <div className="flex flex-wrap gap-x-4 empty:hidden">
-        {(protectable === 0 || !(onParentAcl ?? isProtected) ? [] : [true, false]).map((isUsed) => (
-          <label key={String(isUsed)} className="flex min-h-6 items-center gap-1.5">
-            <input
-              type="radio"
-              name={name}
-              className="accent-accent"
-              checked={isUsed === isProtected}
-              disabled={!onParentAcl}
-              onChange={() => onParentAcl?.(isUsed)}
-            />
-            {t(isUsed ? 'parentAcl' : 'ownAcl', values)}
-          </label>
-        ))}
-      </div>
-    </Note>
   );
 }

@@ -29,11 +29,12 @@ const countOf = (groups: readonly ChangeGroup[]): number =>
 export function showsAllAcls(groups: readonly ChangeGroup[], plan: JobView | undefined): boolean {
   const shown = countOf(groups.slice(0, groupsMax).filter(({ acl }) => acl !== undefined));
   if (plan === undefined) return shown > 0;
-  const { aclChange, ops, move, exposed } = plan;
+  const { aclChange, ops, move, exposed, inheritance } = plan;
   if (aclChange !== undefined)
     return aclChange.ungrouped === 0 && aclChange.groups.every(({ moreEntries }) => moreEntries === 0);
   const mayReplaceAcl =
-    ops.create > 0 && (move !== undefined || exposed?.isProtected === true || ops.delete > 0);
+    ops.create > 0 &&
+    (move !== undefined || (inheritance?.isUsed ?? exposed?.isProtected) === true || ops.delete > 0);
   return shown > 0 && shown >= ops.acl && !mayReplaceAcl;
 }
 

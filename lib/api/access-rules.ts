@@ -63,6 +63,18 @@ export function openedPermissions(before: readonly AclEntry[], after: readonly A
   return wasOpen && exposedPermission(before, after) === undefined ? [] : without(publicOf(after), had);
 }
 
+const openEntries: readonly AclEntry[] = [
+  { scheme: 'world', id: 'anyone', permissions: [...allPermissions] },
+];
+
+/** Whether not everyone can read and write the value. */
+export const isProtectedAcl = (acl: readonly AclEntry[]): boolean =>
+  exposedPermission(acl, openEntries) !== undefined;
+
+/** Whether a new znode can take its parent's ACL instead of its own. A secret below a public parent stays secret. */
+export const canInherit = (own: readonly AclEntry[], parent: readonly AclEntry[]): boolean =>
+  isProtectedAcl(parent) && exposedPermission(own, parent) === undefined;
+
 /** Replaces the entries for everyone with the parent's ACL. Those of applications stay. */
 export function withParentAcl(own: readonly AclEntry[], parent: readonly AclEntry[]): AclEntry[] {
   return diffAcl(parent, namedIn(own)).map(({ scheme, id, before, after }) => ({

@@ -22,9 +22,17 @@ export const warns = (advice: Advice): boolean =>
 /** Adds what the plan itself knows, which is shown even if its advice could not be loaded. */
 export function withPlanFacts<Given extends Advice>(advice: Given, plan: JobView | undefined): Given {
   if (plan === undefined) return advice;
-  const { exposed, access, lost, lostCount, move, lockout } = plan;
+  const { exposed, inheritance, access, lost, lostCount, move, lockout } = plan;
   // The lockout of a move has another cause, and its own note.
-  return { ...advice, exposed, access, lost, lostCount, lockout: move === undefined ? lockout : [] };
+  return {
+    ...advice,
+    exposed,
+    inheritance,
+    access,
+    lost,
+    lostCount,
+    lockout: move === undefined ? lockout : [],
+  };
 }
 
 const { compare } = new Intl.Collator('en', { numeric: true });

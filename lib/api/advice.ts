@@ -66,6 +66,7 @@ export const advice = z.object({
   /** The cluster's applications are not known yet. */
   isIncomplete: z.boolean(),
   exposed: jobView.shape.exposed,
+  inheritance: jobView.shape.inheritance,
   access: jobView.shape.access,
   /** For one direct create: the ACL that would protect it. */
   parentAcl: z.array(aclEntry).optional(),

@@ -48,6 +48,16 @@ export const comparisonRules = z.strictObject({
   ...textWriting.shape,
   /** Also compares ephemerals, sequential names and /zookeeper. */
   all: z.boolean().default(false),
+  includeAcls: z
+    .boolean()
+    .optional()
+    .describe(
+      'With `false`, ACLs are neither compared nor synced, and a sync defaults to `inheritAcl: true`',
+    ),
+  includeLayout: z
+    .boolean()
+    .optional()
+    .describe('Also lists and syncs values that differ only in comments, layout or the order of keys'),
 });
 export type ComparisonRules = z.output<typeof comparisonRules>;
 
@@ -67,6 +77,9 @@ export const comparisonCounts = z.object({
   equal: z.int(),
   /** Znodes that were left out because a name in their path looks sequential. Results of earlier releases have no count. */
   sequential: z.int().optional(),
+  /** Znodes whose ACLs differ, and values that differ only in layout, whether or not the rules include them. */
+  acls: z.int().optional(),
+  layout: z.int().optional(),
 });
 export type ComparisonCounts = z.infer<typeof comparisonCounts>;
 
@@ -111,7 +124,8 @@ export const comparisonView = z.object({
 });
 export type ComparisonView = z.infer<typeof comparisonView>;
 
-export const differencePart = z.enum(['value', 'acl', 'kind']);
+/** `layout` comes with `value`, and only with `includeLayout`. */
+export const differencePart = z.enum(['value', 'acl', 'kind', 'layout']);
 /** The first field that differs, or an excerpt of the whole values. A side that lacks the field or the znode is null. */
 const differencePreview = z.object({
   field: z.string().nullable(),

@@ -18,6 +18,18 @@ const parentAcl = z
   .describe(
     'Replaces the entries for everyone with the ACL of the protected parent, in new znodes that would be more open',
   );
+const inheritAcl = z
+  .boolean()
+  .optional()
+  .describe(
+    'New znodes below a protected parent get exactly its ACL, unless that opens them to everyone. An import also keeps the ACLs of existing znodes there',
+  );
+const counters = z
+  .enum(['numbered', 'all'])
+  .optional()
+  .describe(
+    'Which sequence counters advance as in the source: only those of parents with numbered children, or all',
+  );
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
@@ -94,7 +106,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
       .optional()
       .describe('On each znode, grants only the permissions that this identity has there'),
   }),
-  z.object({ kind: z.literal('copyTree'), ...copyFields }),
+  z.object({ kind: z.literal('copyTree'), ...copyFields, inheritAcl, counters }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */
   z.object({
@@ -135,6 +147,8 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The root of the right side. */
     path: znodePath,
     parentAcl,
+    inheritAcl,
+    counters,
     keyValueFormat: textWriting.shape.keyValueFormat,
     keepAcls: z.boolean().optional().describe('Existing znodes keep their ACLs'),
     comparison: z.string().max(100),
@@ -162,6 +176,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** Whether znodes below the path that are not in the file are deleted. */
     prune: z.boolean(),
     parentAcl,
+    inheritAcl,
   }),
 ]);
 export type JobRequest = z.output<typeof jobRequest>;

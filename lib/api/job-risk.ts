@@ -59,6 +59,8 @@ function hasWarnings(plan: JobView): boolean {
     plan.unmaskedCount ?? 0,
     plan.madePersistent,
     plan.counterCount,
+    plan.unnumbered?.empty ?? 0,
+    plan.parentAccess?.count ?? 0,
     plan.busyCount,
     plan.recentlyWritten?.count ?? 0,
     plan.quotas.length,

@@ -125,6 +125,10 @@ export const jobView = z.object({
     .optional(),
   /** Absent if nobody's access changes, and in plans of earlier releases. */
   access: accessStatement.optional(),
+  /** The znodes whose ACL depends on `inheritAcl`, and the first protected znode that decides for one. */
+  inheritance: z.object({ count: z.int(), parent: z.string(), isUsed: z.boolean() }).optional(),
+  /** For znodes from another tree: who gains and loses access, compared with the existing znode above each. */
+  parentAccess: accessStatement.omit({ opened: true }).optional(),
   /** The znodes that keep their ACL, although the left side of a sync has another one, or they had another before a move. */
   keptAcls: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
   /** Set for a copy that takes each value as it is when it is read: the sources that had changed, or were gone, by then. */
@@ -207,6 +211,10 @@ export const jobView = z.object({
   /** The `counter` steps: how many numbers they skip in total, and the first parents with their next numbers. */
   counterSteps: z
     .object({ numbers: z.int(), listed: z.array(z.object({ path: z.string(), next: z.int() })) })
+    .optional(),
+  /** Parents without numbered children, whose counters advance only with `counters: 'all'`. Empty ones are listed first. */
+  unnumbered: z
+    .object({ count: z.int(), empty: z.int(), numbers: z.int(), listed: z.array(z.string()) })
     .optional(),
   /** The first parents with a `finalAcl` step. `opensToAnyone`: the console has no identity that an ACL can name. */
   temporaryAcls: z.object({ listed: z.array(z.string()), opensToAnyone: z.boolean() }).optional(),

@@ -159,6 +159,8 @@ interface CompareGiven extends TextWriting {
   readonly plan?: string;
   readonly new?: boolean;
   readonly keepAcls?: boolean;
+  readonly acls: boolean;
+  readonly layout?: boolean;
 }
 
 const collect = (text: string, before: readonly string[]): string[] => [...before, text];
@@ -197,6 +199,8 @@ function addCompare(zkData: Command): void {
       ),
     )
     .option('--all', 'ephemerals, sequential names and /zookeeper too')
+    .option('--no-acls', 'neither compare nor sync ACLs; new znodes get the ACL of a protected parent')
+    .option('--layout', 'values that differ only in comments, layout or the order of keys too')
     .option('--at <zxid>', 'data folders as they were after this transaction', zxidOf)
     .option('--auth <scheme:auth>', 'for running servers; may be repeated', authOf, [])
     .option('--json', 'one JSON object per line')
@@ -213,16 +217,22 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
   const { all = false, ignore, substitute, auth, json = false, at = zxidMax } = given;
   const common = { isJson: json, upTo: at, credentials: auth, complain };
   const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
-  if (![a, b].some(isPart) && !all && file === undefined && ignore.length + substitute.length === 0) {
+  const { acls: hasAcls, layout: hasLayout = false } = given;
+  const hasOptions = all || !hasAcls || hasLayout || ignore.length + substitute.length > 0;
+  if (![a, b].some(isPart) && !hasOptions && file === undefined) {
     if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitFailed;
     return;
   }
   const rules = compareRules(ignore, substitute, given);
   const plan =
-    file === undefined ? null : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls }, complain);
+    file === undefined
+      ? null
+      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, complain);
   const options = {
     ...common,
     hasAll: all,
+    hasAcls,
+    hasLayout,
     rules,
     ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
   };

@@ -41,6 +41,9 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await right.getByText('production').first().waitFor();
   expect(await right.getByLabel('Path').inputValue()).toBe('/config');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByText('18 znodes differ.').waitFor();
+  await page.getByText('2 ACLs differ.').waitFor();
+  await page.getByRole('switch', { name: 'Include ACLs' }).click();
   await page.getByText('20 znodes differ.').waitFor();
 
   // Create ignore rules from the listed differences.
@@ -65,8 +68,6 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
 
   await page.getByRole('button', { name: 'Sync all to production /config' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByText('2 znodes keep their ACLs, although the left side differs:').waitFor();
-  await dialog.getByRole('switch', { name: 'Also sync the ACLs of existing znodes' }).click();
   await dialog
     .getByText('4 znodes to create · 6 values to set · 2 ACLs to set · 3 znodes to delete')
     .waitFor();
@@ -109,6 +110,50 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
       .getByRole('insertion')
       .textContent(),
   ).toBe('prod-db');
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('promotes a release between environments with their own users, with the defaults', async () => {
+  const [staging, production] = clients as [ZooKeeperClient, ZooKeeperClient];
+  const operators = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
+  const aclOf = (user: string) => [
+    { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
+    operators,
+  ];
+  const released = {
+    '/shop': '',
+    '/shop/pool': '50',
+    '/shop/routes': 'b: 2\na: 1\n',
+    '/shop/checkout': 'on',
+  };
+  for (const [path, value] of Object.entries(released))
+    await staging.create(path, Buffer.from(value), aclOf('shop-test'), 'persistent');
+  for (const [path, value] of Object.entries({
+    '/shop': '',
+    '/shop/pool': '20',
+    '/shop/routes': 'a: 1\nb: 2\n',
+  }))
+    await production.create(path, Buffer.from(value), aclOf('shop-live'), 'persistent');
+  const { page, faults, close } = await stage.open();
+  await page.goto(
+    `${stage.console.url}/c/staging/compare?left=tree:staging:/shop&right=tree:production:/shop`,
+  );
+  await page.getByText('2 znodes differ.').waitFor();
+  await page.getByText('3 ACLs differ.').waitFor();
+  await page.getByText('1 value differs only in comments, layout or the order of keys.').waitFor();
+  await page.getByRole('switch', { name: 'Include comments and order' }).click();
+  await page.getByRole('button', { name: /^\/routes .*Only comments, layout or order/ }).waitFor();
+  await page.getByRole('button', { name: /^Sync all/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('radio', { name: 'Use the ACL of /shop', checked: true }).waitFor();
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Sync', exact: true }).click();
+  await page.getByText('Both sides are equal').waitFor();
+  for (const [path, value] of Object.entries(released)) {
+    expect(String((await production.getData(path)).value.data ?? '')).toBe(value);
+    expect((await production.getACL(path)).value.acl).toEqual(aclOf('shop-live'));
+  }
   expect(faults).toEqual([]);
   await close();
 });

@@ -145,6 +145,27 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
   expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
 });
 
+test('--no-acls gives new znodes the ACL of their parent, and --layout syncs comments', async () => {
+  const aclOf = (user: string) => [
+    { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
+    { scheme: 'ip', id: '127.0.0.1', perms: 31 },
+  ];
+  for (const at of ['/users', '/users/new', '/users/new/key'])
+    await clients[0]!.create(at, Buffer.from('# new\na=1\n'), aclOf('test'), 'persistent');
+  await clients[1]!.create('/users', Buffer.from('# old\na=1\n'), aclOf('live'), 'persistent');
+  const [left, right] = members.map(({ port }) => `127.0.0.1:${port}`);
+  const compare = ['compare', `${left}/users`, `${right}/users`, '--no-acls'];
+  const { out, errors } = await zkData(...compare);
+  expect(out).toContain('only left 2, only right 0, different 0, equal 1');
+  expect(errors).toMatch(/ACLs that differ, and are not listed: 1\.[^]*order of keys: 1\./);
+  const file = path.join(dir, 'users.jsonl');
+  expect((await zkData(...compare, '--layout', '--plan', file)).out).toContain('/: layout');
+  await zkData('apply', file, '--server', right!);
+  for (const at of ['/users', '/users/new/key'])
+    expect((await clients[1]!.getACL(at)).value.acl).toEqual(aclOf('live'));
+  expect((await zkData(...compare, '--layout')).code).toBe(0);
+});
+
 test('a plan says what an application will read, and its options decide that', async () => {
   await clients[0]!.create('/typed', Buffer.from('image: latest\n'), openAcl, 'persistent');
   await clients[0]!.create('/typed/db', Buffer.from('USER=nobody\n'), openAcl, 'persistent');

@@ -27,7 +27,8 @@ export interface Content {
   readonly isImplied?: true;
 }
 
-export const differencePart = ['value', 'acl', 'kind'] as const;
+/** `layout` comes with `value`, if only comments, layout or the order of keys differ. */
+export const differencePart = ['value', 'acl', 'kind', 'layout'] as const;
 export type DifferencePart = (typeof differencePart)[number];
 
 export interface ContentDifference {

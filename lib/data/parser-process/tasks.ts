@@ -45,10 +45,10 @@ async function schemasIn(set: Uint8Array | null): Promise<(message: string | nul
 }
 
 export const tasks = {
-  async isSameValue({ ignore, substitute, ...writing }: ComparisonRules) {
-    const { isSameValue } = await import('@/lib/data/compare/contents');
+  async valueRelation({ ignore, substitute, ...writing }: ComparisonRules) {
+    const { relationOf } = await import('@/lib/data/compare/value-relation');
     const rules = compareRules(ignore, substitute, writing);
-    return ({ path, left, right }: ValuePair) => isSameValue(left, right, rules.forValue(path));
+    return ({ path, left, right }: ValuePair) => relationOf(left, right, rules.forValue(path));
   },
 
   async fieldDifferences({ ignore, substitute, ...writing }: ComparisonRules) {
@@ -162,7 +162,8 @@ export const tasks = {
       const head = await headOf(file);
       const plan = await planHeadOf([head]);
       const known = plan ?? (await backupHeadOf([head]));
-      return { plan, root: known?.root ?? csvRootOf(head) ?? migratorRootOf(head) };
+      const root = known?.root ?? csvRootOf(head) ?? migratorRootOf(head);
+      return { plan, root, cluster: known?.cluster || null };
     };
   },
 };

@@ -31,6 +31,10 @@ export interface ParentCounter {
   created: number;
   /** The children without a number that the source has, and the plan leaves out. */
   omitted: number;
+  /** The children that the source has, as far as they are known. */
+  sourceChildren: 'none' | 'ephemeral' | 'other';
+  /** The lowest number in the name of a child of the source, whether or not it is restored. */
+  lowestNumber: number;
   hasChildren: boolean;
   /** One more than the highest number in a child's name, below `timestampMin` and from there on. */
   afterNumbers: number;
@@ -47,6 +51,17 @@ function wantedOf(parent: ParentCounter): number {
   const source = parent.source ?? 0;
   // If known children explain the whole counter, it gave no number to a child that is gone.
   return Math.max(neededOf(parent), source > parent.created + parent.omitted ? source : 0);
+}
+
+/** Which parents get their source's counter. A registry is a parent with only ephemeral children without numbers. */
+export type KeptCounters = 'all' | 'notRegistries' | 'numbered';
+
+/** Returns the parent without its source's counter, if no child shows that it is used. Numbers that the counter has not reached are ids or times. */
+export function withKeptCounter(parent: ParentCounter, kept: KeptCounters): ParentCounter {
+  const { source, sourceChildren, lowestNumber } = parent;
+  if (kept === 'all' || source === null || lowestNumber < source) return parent;
+  // Unnumbered children then explain the whole counter.
+  return kept === 'numbered' || sourceChildren === 'ephemeral' ? { ...parent, omitted: source } : parent;
 }
 
 /** Members delete an empty container as soon as its counter is above 0. */
@@ -68,7 +83,7 @@ export class ParentCounters {
   noteChild(path: string, isCreated: boolean): void {
     // The names below /zookeeper/quota only mirror those of other znodes.
     if (path === '/' || path.startsWith('/zookeeper/quota/')) return;
-    const parent = this.at(parentPath(path));
+    const parent = this.noteSourceChild(path);
     parent.hasChildren = true;
     if (isCreated) parent.created += 1;
     const next = (sequenceNumberOf(path) ?? -1) + 1;
@@ -77,8 +92,18 @@ export class ParentCounters {
   }
 
   /** Records a znode of the source that is not restored. */
-  noteOmitted(path: string): void {
-    if (path !== '/' && sequenceNumberOf(path) === null) this.at(parentPath(path)).omitted += 1;
+  noteOmitted(path: string, isEphemeral = false): void {
+    if (path === '/') return;
+    const parent = this.noteSourceChild(path, isEphemeral);
+    if (sequenceNumberOf(path) === null) parent.omitted += 1;
+  }
+
+  /** Records a child that the source has, and returns its parent. Repeating this changes nothing. */
+  noteSourceChild(path: string, isEphemeral = false): ParentCounter {
+    const parent = this.at(parentPath(path));
+    parent.sourceChildren = isEphemeral && parent.sourceChildren !== 'other' ? 'ephemeral' : 'other';
+    parent.lowestNumber = Math.min(parent.lowestNumber, sequenceNumberOf(path) ?? Infinity);
+    return parent;
   }
 
   get(path: string): Readonly<ParentCounter> | undefined {
@@ -103,8 +128,15 @@ export class ParentCounters {
   private at(path: string): ParentCounter {
     let parent = this.parents.get(path);
     if (parent === undefined) {
-      const numbers = { created: 0, omitted: 0, afterNumbers: 0, afterTimestamps: 0 };
-      parent = { path, source: null, isContainer: false, hasChildren: false, ...numbers };
+      const numbers = { created: 0, omitted: 0, afterNumbers: 0, afterTimestamps: 0, lowestNumber: Infinity };
+      parent = {
+        path,
+        source: null,
+        isContainer: false,
+        sourceChildren: 'none',
+        hasChildren: false,
+        ...numbers,
+      };
       this.parents.set(path, parent);
     }
     return parent;

@@ -56,6 +56,13 @@ export const compare = {
       '{count, plural, one {# znode was} other {# znodes were}} not compared because of sequential names. You can include them in the rules.',
     kinds: 'Container and TTL types are not compared, because members report them as persistent.',
   },
+  included: {
+    acls: 'Include ACLs',
+    aclCount: '{count, plural, =0 {No ACL differs.} one {# ACL differs.} other {# ACLs differ.}}',
+    layout: 'Include comments and order',
+    layoutCount:
+      '{count, plural, =0 {No value differs} one {# value differs} other {# values differ}} only in comments, layout or the order of keys.',
+  },
   values: {
     now: '{name} now',
     synced: 'after a sync from {name}',
@@ -83,7 +90,12 @@ export const compare = {
     range: '{from}–{to} of {total}',
     previous: 'Previous',
     next: 'Next',
-    parts: { value: 'Value differs', acl: 'ACL differs', kind: 'Type differs' },
+    parts: {
+      value: 'Value differs',
+      acl: 'ACL differs',
+      kind: 'Type differs',
+      layout: 'Only comments, layout or order',
+    },
   },
   detail: {
     noZnode: 'No znode',

@@ -228,6 +228,11 @@ export const jobs = {
     countersHow:
       'The job skips {count, plural, one {# number} other {# numbers}} with transactions that leave nothing behind. Clients that watch these znodes are notified.',
     next: 'to {next, number}',
+    unnumbered:
+      '{count, plural, one {# znode has no numbered children, so its sequence counter is} other {# znodes have no numbered children, so their sequence counters are}} not copied:',
+    unnumberedNext:
+      'Keep the counters if an empty queue or an id generator must continue its numbers. That takes {writes, number} more writes.',
+    keepCounters: 'Keep all sequence counters',
     acls: '{count, plural, one {# znode gets its ACL} other {# znodes get their ACLs}} after the children exist:',
     aclsHow: 'Until then, one more entry lets the console create the children and set the ACL.',
     aclsOpen:
@@ -378,11 +383,8 @@ export const jobs = {
   progress: 'Progress',
   failedUnsure: 'These changes failed, but some of them may have been made:',
   resumableCopy: 'The copy is incomplete. Resume it to copy the rest, and to retry the changes that failed.',
-  syncAcls: 'Also sync the ACLs of existing znodes',
-  keptAcls: {
-    sync: '{count, plural, one {# znode keeps its ACL} other {# znodes keep their ACLs}}, although the left side differs:',
-    move: '{count, plural, one {# znode has} other {# znodes have}} changed since the move, and will not get {count, plural, one {its earlier ACL} other {their earlier ACLs}} back:',
-  },
+  keptAcls:
+    '{count, plural, one {# znode has} other {# znodes have}} changed since the move, and will not get {count, plural, one {its earlier ACL} other {their earlier ACLs}} back:',
   live: {
     notAtOnce:
       'A tree in use is not copied at one instant. Each value is copied as it is when it is read, and znodes created after this plan are left out.',

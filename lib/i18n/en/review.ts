@@ -23,6 +23,20 @@ export const review = {
     unknown:
       'The console may not read the whole ACL of {count, plural, one {# znode} other {# znodes}}, so other identities may gain or lose access there.',
   },
+  otherAcls:
+    '{parent} is protected, and the source has another ACL for {count, plural, one {# znode} other {# znodes}} there.',
+  parent: {
+    title:
+      '{count, plural, one {# new znode has another ACL than its} other {# new znodes have other ACLs than their}} parent:',
+    list: 'Access compared with the parent',
+    cannotRead: '{who} can read the parent, but not the new znodes',
+    loses: '{who} has {what} only on the parent',
+    gains: '{who} is new there, with {what}',
+    keeps: '{who} has {what}',
+    unknown:
+      'The console may not read the whole ACL above {count, plural, one {# new znode} other {# new znodes}}. Check that your applications can read there.',
+  },
   parentAcl: 'Use the ACL of {parent}',
   ownAcl: 'Leave open',
+  sourceAcl: 'Use the ACLs of the source',
 } as const;

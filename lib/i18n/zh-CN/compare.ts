@@ -57,6 +57,12 @@ export const compare: Translation<typeof source> = {
     sequential: '{count, number} 个节点的名称带序号，未参与对比。如需对比，可在规则中勾选。',
     kinds: '服务器把容器节点和 TTL 节点都返回为持久节点，因此不对比这两种类型。',
   },
+  included: {
+    acls: '包含 ACL',
+    aclCount: '{count, plural, =0 {未发现 ACL 差异。} other {# 个节点的 ACL 不同。}}',
+    layout: '包含注释和顺序',
+    layoutCount: '{count, number} 个节点的数据只有注释、格式或键的顺序不同。',
+  },
   values: {
     now: '{name}（当前）',
     synced: '同步后（来自 {name}）',
@@ -84,7 +90,7 @@ export const compare: Translation<typeof source> = {
     range: '第 {from}–{to} 条，共 {total} 条',
     previous: '上一页',
     next: '下一页',
-    parts: { value: '数据不同', acl: 'ACL 不同', kind: '类型不同' },
+    parts: { value: '数据不同', acl: 'ACL 不同', kind: '类型不同', layout: '仅注释、格式或顺序不同' },
   },
   detail: {
     noZnode: '节点不存在',

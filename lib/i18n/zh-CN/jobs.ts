@@ -218,6 +218,10 @@ export const jobs: Translation<typeof source> = {
     countersHow:
       '任务通过事务跳过 {count, number} 个序号，不会留下任何内容。监听这些节点的客户端会收到通知。',
     next: '推进到 {next, number}',
+    unnumbered: '{count, number} 个节点下没有带序号的子节点，不复制其序号计数器：',
+    unnumberedNext:
+      '如果空队列或 ID 生成器需要接着原来的序号，请保留计数器，这需要额外写入 {writes, number} 次。',
+    keepCounters: '保留所有序号计数器',
     acls: '{count, number} 个节点会在子节点建好后再设置 ACL：',
     aclsHow: '在此之前会临时多加一个条目，供控制台新建子节点和设置 ACL。',
     aclsOpen: '在此之前，任何人都能在这些节点下新建子节点、修改 ACL。为集群添加认证信息即可避免。',
@@ -360,11 +364,7 @@ export const jobs: Translation<typeof source> = {
   progress: '进度',
   failedUnsure: '以下变更失败，但其中部分可能已生效：',
   resumableCopy: '克隆未完成。继续执行会克隆其余节点，并重试失败的变更。',
-  syncAcls: '一并同步已有节点的 ACL',
-  keptAcls: {
-    sync: '{count, number} 个节点的 ACL 与左侧不同，保持不变：',
-    move: '{count, number} 个节点在移动后有过修改，不会恢复原来的 ACL：',
-  },
+  keptAcls: '{count, number} 个节点在移动后有过修改，不会恢复原来的 ACL：',
   live: {
     notAtOnce:
       '克隆使用中的子树，得到的不是同一时刻的快照：各节点的数据以读取时为准，计划生成后新建的节点不会克隆。',

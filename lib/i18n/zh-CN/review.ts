@@ -23,6 +23,17 @@ export const review: Translation<typeof source> = {
     unlisted: '{count, number} 个节点上还有其他身份的权限变化，各节点的 ACL 见“详情”。',
     unknown: '控制台无权读取 {count, number} 个节点的完整 ACL，可能还有其他身份获得或失去权限。',
   },
+  otherAcls: '{parent} 受保护，而来源中有 {count, number} 个节点的 ACL 与此处不同。',
+  parent: {
+    title: '{count, number} 个新节点的 ACL 与父节点不同：',
+    list: '与父节点的权限差异',
+    cannotRead: '{who}：能读取父节点，但无法读取新节点',
+    loses: '{who}：只在父节点上有{what}权限',
+    gains: '{who}：新增{what}权限',
+    keeps: '{who}：拥有{what}权限',
+    unknown: '控制台无权读取 {count, number} 个新节点上级的完整 ACL，请确认应用能读取这些新节点。',
+  },
   parentAcl: '沿用 {parent} 的 ACL',
   ownAcl: '保持开放',
+  sourceAcl: '使用来源的 ACL',
 };

@@ -9,6 +9,7 @@ import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import {
   differenceOf,
+  hasValues,
   isRuntimeState,
   isSameKind,
   looksSequential,
@@ -20,6 +21,7 @@ import type { CompareRules } from '@/lib/data/compare/rules';
 import type { Versions } from '@/lib/data/compare/plan';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import { pairsOf, SortedSide, type Pair } from '@/lib/data/compare/store/sorted-side';
+import { differsInLayout } from '@/lib/data/compare/value-relation';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { relativePathIfWithin } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -41,6 +43,9 @@ export interface ContentsOptions {
   readonly isJson: boolean;
   /** Whether to include ephemeral znodes, sequential names and /zookeeper. */
   readonly hasAll: boolean;
+  readonly hasAcls: boolean;
+  /** Whether to include values that differ only in comments, layout or the order of keys. */
+  readonly hasLayout: boolean;
   readonly rules: CompareRules;
   readonly credentials: readonly Credential[];
   /** The last transaction to apply from a data folder. */
@@ -185,7 +190,8 @@ const missingText = (name: string): string => `The znode ${withoutPassword(name)
 const heads = { left: 'only left ', right: 'only right', different: 'different ' } as const;
 
 function lineOf({ path, is, in: parts }: ContentDifference): string {
-  return `${heads[is]}  ${path}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}`;
+  const named = parts.filter((part) => part !== 'value' || !parts.includes('layout'));
+  return `${heads[is]}  ${path}${parts.length === 0 ? '' : `: ${named.join(', ')}`}`;
 }
 
 export interface ContentsResult {
@@ -255,6 +261,25 @@ function differenceIn({ path, left, right }: Pair, rules: CompareRules): Content
   return differenceOf(partsOf(left), partsOf(right), rules);
 }
 
+/** Counts the differences in ACLs and layout, and keeps those that the options include. */
+function includedDifference(
+  pair: Pair,
+  { rules, hasAcls, hasLayout }: ContentsOptions,
+  counts: { acls: number; layout: number },
+): ContentDifference | null {
+  const found = differenceIn(pair, rules);
+  const { path, left, right } = pair;
+  if (left === null || right === null) return found;
+  const parts = found?.in.filter((part) => part !== 'acl' || hasAcls) ?? [];
+  if (found?.in.includes('acl')) counts.acls += 1;
+  const mayDiffer = !parts.includes('value') && hasValues(left, right) && !left.hasSameData(right);
+  if (mayDiffer && differsInLayout(left.data, right.data, rules.forValue(path))) {
+    counts.layout += 1;
+    if (hasLayout) return { path, is: 'different', in: ['value', ...parts, 'layout'] };
+  }
+  return parts.length === 0 ? null : { path, is: 'different', in: parts };
+}
+
 export async function compareContents(
   names: readonly [string, string],
   options: ContentsOptions,
@@ -263,6 +288,7 @@ export async function compareContents(
   const { rules, hasAll, isJson, complain, onDifference } = options;
   const unread = new Set<string>();
   const counts = { left: 0, right: 0, different: 0, equal: 0 };
+  const optional = { acls: 0, layout: 0 };
   let sequential = 0;
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
@@ -274,7 +300,7 @@ export async function compareContents(
       sequential += 1;
       return;
     }
-    const difference = differenceIn(pair, rules);
+    const difference = includedDifference(pair, options, optional);
     if (difference === null) counts.equal += 1;
     // A file may list only the znodes below its root, so only a server's missing root is a difference.
     if (difference === null || (difference.is !== 'different' && path === '/' && !isRightMissing)) return;
@@ -288,7 +314,14 @@ export async function compareContents(
   for (const path of unread) complain(`${path} and its descendants could not be read on one side.`);
   if (sequential > 0)
     complain(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
-  if (isJson) out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential }));
+  if (!options.hasAcls && optional.acls > 0)
+    complain(`ACLs that differ, and are not listed: ${optional.acls}.`);
+  if (!options.hasLayout && optional.layout > 0)
+    complain(
+      `Values that differ only in comments, layout or the order of keys: ${optional.layout}. Add --layout to include them.`,
+    );
+  if (isJson)
+    out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential, ...optional }));
   else
     out.line(
       `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,

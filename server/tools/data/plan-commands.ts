@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { exposedPermission } from '@/lib/api/access-rules';
+import { canInherit, isProtectedAcl } from '@/lib/api/access-rules';
 import type { AclEntry } from '@/lib/api/common';
 import type { MisreadField } from '@/lib/api/text-writing';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -18,7 +18,7 @@ import {
 } from '@/lib/data/compare/plan-file';
 import type { CompareRules } from '@/lib/data/compare/rules';
 import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-write';
-import { aclOf, aclView } from '@/lib/protocol/acl';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { absolutePath, parentPath, pathDepth } from '@/lib/protocol/path';
@@ -55,12 +55,13 @@ export class ComparePlan {
   private readonly protectedAcls = new Map<string, readonly AclEntry[]>();
   private readonly access = new AccessReview((path) => this.protectedAcls.get(path) ?? openEntries);
   private keptAcls = 0;
+  private inheritedAcls = 0;
 
   constructor(
     private readonly file: string,
     private readonly right: string,
     private readonly rules: CompareRules,
-    private readonly scope: { readonly isNewOnly: boolean; readonly keepsAcls: boolean },
+    private readonly scope: Readonly<Record<'isNewOnly' | 'keepsAcls' | 'inheritsAcls', boolean>>,
     private readonly warn: (sentence: string) => void,
   ) {
     if (fs.existsSync(right) || typeof parseConnectionString(right) === 'string')
@@ -97,8 +98,25 @@ export class ComparePlan {
 
   count(path: string, acl: readonly Acl[] | null): void {
     const entries = aclView(acl ?? []);
-    if (exposedPermission(entries, openEntries) !== undefined) this.protectedAcls.set(path, entries);
+    if (isProtectedAcl(entries)) this.protectedAcls.set(path, entries);
     if (path !== '/') this.children.set(parentPath(path), (this.children.get(parentPath(path)) ?? 0) + 1);
+  }
+
+  /** `creates` must list parents first. */
+  private withParentAcls(creates: readonly PlannedLine[]): readonly PlannedLine[] {
+    if (!this.scope.inheritsAcls) return creates;
+    const nearest = new Map(this.protectedAcls);
+    return creates.map((line) => {
+      const acl = line.path === '/' ? undefined : nearest.get(parentPath(line.path));
+      if (acl === undefined) return line;
+      nearest.set(line.path, acl);
+      if (hiddenDigest(acl) === null && canInherit(line.acl!, acl)) {
+        this.inheritedAcls += 1;
+        return { ...line, acl: [...acl] };
+      }
+      this.warn(`${line.path} gets the ACL of the first side, because its parent's is hidden or more open.`);
+      return line;
+    });
   }
 
   /** `deletes` must list children first. Drops the deletes of znodes that keep a child. */
@@ -118,7 +136,7 @@ export class ComparePlan {
     const of = (ops: readonly PlannedLine['op'][]) => this.lines.filter(({ op }) => ops.includes(op));
     // Parents are created before their children, and deleted after them.
     const ordered = [
-      ...of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
+      ...this.withParentAcls(of(['create']).sort((one, other) => depthOf(one) - depthOf(other))),
       ...of(['set', 'acl']),
       ...this.deletable(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
     ];
@@ -131,6 +149,8 @@ export class ComparePlan {
     for (const note of this.notes) out.line(note);
     for (const { op, path, acl } of ordered) if (op === 'create') await this.access.create(path, acl!);
     this.access.print(out);
+    if (this.inheritedAcls > 0)
+      out.line(`The plan gives ${counted(this.inheritedAcls, 'new znode')} the ACL of a protected parent.`);
     if (this.keptAcls > 0) out.line(`The ACLs of ${counted(this.keptAcls, 'znode')} differ, and are kept.`);
     out.line(`${this.file}: ${counted(ordered.length, 'change')} of ${root}`);
   }

@@ -105,22 +105,51 @@ test('a folder with an ephemeral needs its name, and promises no undo', async ()
 const operators = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
 const aclAt = async (path: string) => (await scene.client.getACL(path)).value.acl;
 
-test('a sync keeps the ACLs until the user asks for them, and then warns', async () => {
-  await plant(scene.client, { '/staging/db': 'pool=50', '/prod/db': 'pool=20' });
-  await scene.client.setACL('/prod/db', [operators], -1);
+test('a sync preselects the ACL of the parent, and otherwise names who cannot read the new znode', async () => {
+  const aclOf = (user: string) => [
+    { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
+    operators,
+  ];
+  await scene.client.create('/staging', null, aclOf('shop-test'), 'persistent');
+  await scene.client.create('/staging/db', null, aclOf('shop-test'), 'persistent');
+  await scene.client.create('/prod', null, aclOf('shop-live'), 'persistent');
   const sides = { left: tree('job-reviews', '/staging'), right: tree('job-reviews', '/prod') };
-  const { id: comparison } = await compare(sides, {}, 'job-reviews');
+  const { id: comparison } = await compare({ ...sides, includeAcls: false }, {}, 'job-reviews');
   const { user, dialog } = await review({
     kind: 'bringOver',
     path: '/prod',
     comparison,
-    lists: ['different'],
+    lists: ['left'],
     paths: [],
-    keepAcls: true,
+    inheritAcl: true,
   });
-  await within(dialog).findByText('1 znode keeps its ACL, although the left side differs:');
-  await user.click(within(dialog).getByRole('switch', { name: 'Also sync the ACLs of existing znodes' }));
-  await within(dialog).findByText(/^A protected znode is opened/);
+  await within(dialog).findByRole('radio', { name: 'Use the ACL of /prod', checked: true });
+  await user.click(within(dialog).getByRole('radio', { name: 'Use the ACLs of the source' }));
+  const list = await within(dialog).findByRole('list', { name: 'Access compared with the parent' });
+  expect(list.textContent).toMatch(/shop-test is new there.*shop-live can read the parent, but not the new/);
+  await user.click(within(dialog).getByRole('radio', { name: 'Use the ACL of /prod' }));
+  await user.click(await within(dialog).findByRole('button', { name: 'Sync' }));
+  await screen.findByText('Synced 1 change');
+  expect(await aclAt('/prod/db')).toEqual(aclOf('shop-live'));
+});
+
+test('a copy names an empty queue, and keeps its counter on request', async () => {
+  await plant(scene.client, { '/drained/item': '' });
+  await scene.client.delete('/drained/item', -1);
+  const from = { cluster: 'job-reviews', paths: ['/drained'] };
+  const { user, dialog } = await review({
+    kind: 'copyTree',
+    from,
+    to: '/kept',
+    into: false,
+    counters: 'numbered',
+  });
+  await within(dialog).findByText(/^1 znode has no numbered children/);
+  await user.click(within(dialog).getByRole('switch', { name: 'Keep all sequence counters' }));
+  await waitFor(() => expect(dialog.textContent).not.toContain('no numbered children'));
+  await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
+  await screen.findByText(/^Copied/);
+  expect((await scene.client.exists('/kept')).value!.cversion).toBe(2);
 });
 
 test('a copy below a protected parent says who loses access, and keeps the entry of its application', async () => {

@@ -41,7 +41,15 @@ afterAll(async () => {
 });
 
 const rules = compareRules(['/host'], ['dev-db=prod-db']);
-const options = { isJson: false, hasAll: false, rules, credentials: [], upTo: (1n << 63n) - 1n };
+const options = {
+  isJson: false,
+  hasAll: false,
+  hasAcls: true,
+  hasLayout: false,
+  rules,
+  credentials: [],
+  upTo: (1n << 63n) - 1n,
+};
 
 async function compared(left: string, right: string): Promise<string[]> {
   const out = new Lines(1);
@@ -95,7 +103,13 @@ async function firstSync(root: string) {
   const [left, right] = [`127.0.0.1:${server.port}/dev`, `127.0.0.1:${server.port}${root}`];
   const file = path.join(folder, `${path.basename(root)}.jsonl`);
   const complain = () => undefined;
-  const plan = new ComparePlan(file, right, rules, { isNewOnly: false, keepsAcls: false }, complain);
+  const plan = new ComparePlan(
+    file,
+    right,
+    rules,
+    { isNewOnly: false, keepsAcls: false, inheritsAcls: false },
+    complain,
+  );
   const onDifference = plan.add.bind(plan);
   await compareContents([left, right], { ...options, complain, onDifference }, new Lines(1));
   await plan.write(new Lines(1));

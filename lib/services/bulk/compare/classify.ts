@@ -12,6 +12,7 @@ import { isPlainlyDifferent } from '@/lib/data/compare/plainly-different';
 import { compareRules, hasRules, type CompareRules } from '@/lib/data/compare/rules';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
+import type { ValueRelation } from '@/lib/data/compare/value-relation';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isDescendant } from '@/lib/protocol/path';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
@@ -58,10 +59,8 @@ const unread: Verdict = { is: 'unread', in: noParts };
 
 const withOtherValue = (verdict: Verdict): Verdict => ({ is: 'different', in: ['value', ...verdict.in] });
 
-/** Compares everything but the values. */
-function verdictOfRest(left: StoredNode, right: StoredNode): Verdict {
-  const parts: DifferencePart[] = [];
-  if (!left.hasIdenticalAcl(right) && !isSameAcl(left.acl, right.acl)) parts.push('acl');
+/** Adds the kinds to the `parts` that are known to differ. */
+function verdictOfRest(left: StoredNode, right: StoredNode, parts: DifferencePart[]): Verdict {
   // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
   const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
   if (!isSameKind(left, right) || (isOneEphemeral && left.versions && right.versions)) parts.push('kind');
@@ -69,8 +68,14 @@ function verdictOfRest(left: StoredNode, right: StoredNode): Verdict {
   return left.isUnknown || right.isUnknown || left.isClosed || right.isClosed ? unread : equal;
 }
 
-function verdictOfBoth(path: string, left: StoredNode, right: StoredNode, rules: CompareRules): Verdict {
-  const rest = verdictOfRest(left, right);
+/** Adds the values to the verdict on the `rest`. */
+function verdictOfBoth(
+  path: string,
+  left: StoredNode,
+  right: StoredNode,
+  rest: Verdict,
+  rules: CompareRules,
+): Verdict {
   if (!hasValues(left, right) || left.hasSameData(right)) return rest;
   const one = left.data;
   const other = right.data;
@@ -89,6 +94,8 @@ export class Tally {
     unread: 0,
     equal: 0,
     sequential: 0,
+    acls: 0,
+    layout: 0,
   };
   /** The znodes of both sides that were looked at. */
   compared = 0;
@@ -101,7 +108,7 @@ class Verdicts {
 
   constructor(
     private readonly found: FoundList,
-    private readonly counts: ComparisonCounts,
+    private readonly counts: Required<ComparisonCounts>,
     private readonly rules: ComparisonRules,
   ) {}
 
@@ -123,21 +130,28 @@ class Verdicts {
     const { waiting } = this;
     this.waiting = [];
     this.bytes = 0;
-    const same = new Set<Verdict>();
+    const relations = new Map<Verdict, ValueRelation>();
     const undecided = waiting.filter(({ verdict }) => verdict.values !== undefined);
-    const parsed = parseEach('isSameValue', this.rules, undecided, ({ verdict }) => verdict.values!);
+    const parsed = parseEach('valueRelation', this.rules, undecided, ({ verdict }) => verdict.values!);
     for await (const [{ verdict }, outcome] of parsed) {
       if (cancelled()) return;
       // Values that exceed a limit of the parser differ, because their bytes do.
-      if (outcome !== null && 'value' in outcome && outcome.value) same.add(verdict);
+      relations.set(verdict, outcome !== null && 'value' in outcome ? outcome.value : 'different');
     }
     for (const { path, verdict, positions } of waiting) {
-      const { is, in: parts } =
-        verdict.values === undefined || same.has(verdict) ? verdict : withOtherValue(verdict);
+      const { is, in: parts } = this.withValues(verdict, relations.get(verdict) ?? 'same');
       this.counts[is] += 1;
       if (is !== 'equal') this.found.add(is, path, parts, positions);
     }
     await this.found.flush();
+  }
+
+  private withValues(verdict: Verdict, relation: ValueRelation): Verdict {
+    if (relation !== 'layout') return relation === 'same' ? verdict : withOtherValue(verdict);
+    this.counts.layout += 1;
+    return this.rules.includeLayout === true
+      ? { is: 'different', in: ['value', ...verdict.in, 'layout'] }
+      : verdict;
   }
 }
 
@@ -164,7 +178,12 @@ export async function classifyPairs(
       tally.counts.sequential += 1;
       return null;
     }
-    if (left !== null && right !== null) return verdictOfBoth(path, left, right, compiled);
+    if (left !== null && right !== null) {
+      const hasOtherAcl = !left.hasIdenticalAcl(right) && !isSameAcl(left.acl, right.acl);
+      if (hasOtherAcl) tally.counts.acls += 1;
+      const rest = verdictOfRest(left, right, hasOtherAcl && rules.includeAcls !== false ? ['acl'] : []);
+      return verdictOfBoth(path, left, right, rest, compiled);
+    }
     const has = left !== null ? 'left' : 'right';
     const otherSide = left !== null ? 'right' : 'left';
     // A file may list only the znodes below its root.

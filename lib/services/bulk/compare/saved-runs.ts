@@ -31,21 +31,13 @@ interface QueuedComparison {
 
 async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<SavedRun> {
   const at = clock.now();
-  const { left, right, ignore, substitute, all, escapes, keyValueFormat } = saved.settings;
+  const { name: _name, when: _when, timeZone: _timeZone, ...request } = saved.settings;
   const actor = actorOf(saved);
   try {
     if (!isAccountValid(actor))
       throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
     const run = await asActor(actor, async () => {
-      const comparison = await openComparison(cluster, {
-        left,
-        right,
-        ignore,
-        substitute,
-        all,
-        escapes,
-        keyValueFormat,
-      });
+      const comparison = await openComparison(cluster, request);
       const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();
       await comparison
         .execute(() => comparison.compare())

@@ -86,7 +86,7 @@ export async function adviseOnPlan(
   signal: AbortSignal,
 ): Promise<Advice> {
   const job = findJob(cluster, id);
-  const { exposed, access, lost, lockout } = job.facts;
+  const { exposed, inheritance, access, lost, lockout } = job.facts;
   const { items } = jobs().store;
   const summary = await withApiErrors(clusterSession(cluster), job.path, () => summarizePlan(job, signal));
   const found = await Promise.all(
@@ -99,6 +99,7 @@ export async function adviseOnPlan(
     ...summary,
     ...(await withApiErrors(clusterSession(cluster), job.path, () => readingsOf(job))),
     exposed,
+    inheritance,
     access,
     lost,
     lockout,

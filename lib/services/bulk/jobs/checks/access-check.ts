@@ -1,7 +1,8 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import { exposedPermission, withParentAcl } from '@/lib/api/access-rules';
+import { canInherit, exposedPermission, isProtectedAcl, withParentAcl } from '@/lib/api/access-rules';
 import { AccessTally } from '@/lib/api/access-tally';
+import { sameAcl } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import type { JobView } from '@/lib/api/jobs';
 import { admitsEveryone } from '@/lib/base/everyone';
@@ -20,8 +21,8 @@ import type { SeenZnode } from './parent-states';
 
 interface Ancestor {
   readonly path: string;
-  /** Empty if the console may not read it. */
-  readonly acl: readonly AclEntry[];
+  /** Null if the console may not read it. */
+  readonly acl: readonly AclEntry[] | null;
   readonly isUsable: boolean;
 }
 
@@ -34,17 +35,58 @@ export interface AccessOptions {
 
 const deletedMax = 100_000;
 
+const isSameEntry = (one: AclEntry, other: AclEntry | undefined): boolean =>
+  one.id === other?.id && one.scheme === other.scheme && one.permissions.join() === other.permissions.join();
+
+/** Most ACLs of a large plan are equal, and in the same order. */
+const isSameAcl = (one: readonly AclEntry[], other: readonly AclEntry[]): boolean =>
+  (one.length === other.length && one.every((entry, index) => isSameEntry(entry, other[index]))) ||
+  sameAcl(one, other);
+
 export class AccessCheck {
   private readonly tally = new AccessTally();
   private exposed: JobView['exposed'];
+  /** Null unless the znodes come from another tree. */
+  private foreign: { readonly inherits: boolean; readonly tally: AccessTally } | null = null;
+  private inheritance: JobView['inheritance'];
   /** Most items have the same parent as the one before. */
   private last: { readonly parent: string; readonly ancestor: Ancestor | null } | null = null;
   private readonly deleted = new LRUCache<string, readonly Acl[]>({ max: deletedMax });
 
   constructor(private readonly options: AccessOptions = {}) {}
 
-  facts(): Pick<JobView, 'access' | 'exposed'> {
-    return { access: this.tally.statement(), exposed: this.exposed };
+  facts(): Pick<JobView, 'access' | 'exposed' | 'inheritance' | 'parentAccess'> {
+    const { exposed, inheritance } = this;
+    const statement = this.foreign?.tally.statement();
+    // `exposed` reports what is opened to everyone.
+    delete statement?.opened;
+    return { access: this.tally.statement(), exposed, inheritance, parentAccess: statement };
+  }
+
+  /** Call this first if the znodes come from another tree, which may have other users. */
+  expectForeignAcls(inheritAcl = false): void {
+    this.foreign = { inherits: inheritAcl, tally: new AccessTally() };
+  }
+
+  /** Whether an existing znode keeps its ACL, although the other tree has another one. It or its parent must be protected. */
+  async keepsAcl(path: string, now: readonly Acl[] | null, checks: ItemChecks): Promise<boolean> {
+    if (this.foreign === null) return false;
+    if (isProtectedAcl(aclView(now ?? []))) return this.offerAclOf(path);
+    const ancestor = path === '/' ? null : await ancestorOf(parentPath(path), checks);
+    return ancestor !== null && isProtectedAcl(ancestor.acl ?? []) && this.offerAclOf(ancestor.path);
+  }
+
+  /** Whether a new znode gets its parent's ACL, so that its own need not be known in full. */
+  async inherits({ op, path, args: { acl = [] } }: NewItem, checks: ItemChecks): Promise<boolean> {
+    if (op !== 'create' || this.foreign?.inherits !== true) return false;
+    const ancestor = await ancestorOf(parentPath(path), checks);
+    return ancestor !== null && ancestor.isUsable && canInherit(acl, ancestor.acl!);
+  }
+
+  private offerAclOf(parent: string): boolean {
+    const isUsed = this.foreign!.inherits;
+    (this.inheritance ??= { count: 0, parent, isUsed }).count += 1;
+    return isUsed;
   }
 
   /** Returns the ACL with which the znode is created. A rename is no more open than before, whatever its parent is. */
@@ -103,9 +145,20 @@ export class AccessCheck {
     const parent = parentPath(path);
     if (this.last?.parent !== parent) this.last = { parent, ancestor: await ancestorOf(parent, checks) };
     const { ancestor } = this.last;
-    const permission = ancestor && exposedPermission(ancestor.acl, acl);
+    if (ancestor === null) return acl;
+    const protectedAcl = this.withoutExposure(acl, ancestor);
+    if (this.foreign === null || (ancestor.acl !== null && isSameAcl(acl, ancestor.acl))) return protectedAcl;
+    if (ancestor.isUsable && canInherit(acl, ancestor.acl!) && this.offerAclOf(ancestor.path))
+      return ancestor.acl!;
+    this.foreign.tally.add(path, ancestor.acl, ancestor.acl === null ? [] : protectedAcl);
+    return protectedAcl;
+  }
+
+  private withoutExposure(acl: readonly AclEntry[], ancestor: Ancestor): readonly AclEntry[] {
+    const above = ancestor.acl ?? [];
+    const permission = exposedPermission(above, acl);
     if (!permission) return acl;
-    const isProtected = this.options.parentAcl === true;
+    const isProtected = this.options.parentAcl === true || this.foreign?.inherits === true;
     const found = (this.exposed ??= {
       count: 0,
       protectable: 0,
@@ -115,9 +168,9 @@ export class AccessCheck {
     });
     found.count += 1;
     if (permission === 'WRITE') found.permission = permission;
-    if (!ancestor.isUsable || exposedPermission(acl, ancestor.acl) !== undefined) return acl;
+    if (!ancestor.isUsable || exposedPermission(acl, above) !== undefined) return acl;
     found.protectable += 1;
-    return isProtected ? withParentAcl(acl, ancestor.acl) : acl;
+    return isProtected ? withParentAcl(acl, above) : acl;
   }
 }
 
@@ -131,7 +184,7 @@ async function ancestorOf(path: string, checks: ItemChecks): Promise<Ancestor | 
   const keepsAccess = checks.acls.grants(acl, 'READ') && checks.acls.grants(acl, 'ADMIN');
   return {
     path,
-    acl: aclView(acl ?? []),
+    acl: acl && aclView(acl),
     isUsable: acl !== null && hiddenDigest(acl) === null && keepsAccess,
   };
 }

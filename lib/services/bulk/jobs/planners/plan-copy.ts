@@ -5,6 +5,7 @@ import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { WalkPosition } from '@/lib/data/subtree/walk';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -67,6 +68,10 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
 async function planCopy(target: ClusterSettings, request: CopyRequest, plan: PlanBuilder): Promise<void> {
   const source = findCluster(request.from.cluster);
   const roots = new Map(copiesOf(request).map(({ from, to }) => [from, to]));
+  const { inheritAcl, counters = 'notRegistries' } =
+    request.kind === 'copyTree' ? request : ({ inheritAcl: undefined, counters: 'all' } as const);
+  if (source.id !== target.id || inheritAcl === true) plan.access.expectForeignAcls(inheritAcl);
+  plan.keptCounters = counters;
   plan.facts.expected = await expectedReads(source, [...roots.keys()], plan);
   const copies = await TreeCopies.of(source, target, plan);
   const deletes = isMove(request) ? new TreeDeletes(source, plan) : null;
@@ -80,7 +85,7 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
       copyPaths.set(place, at!);
       return deletes?.add(node);
     }
-    if (parent) plan.parents.counters.noteOmitted(at!);
+    if (parent) plan.parents.counters.noteOmitted(at!, isEphemeral(node.stat?.ephemeralOwner ?? 0n));
     deletes?.keep(place);
   });
 }

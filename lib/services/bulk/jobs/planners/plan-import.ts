@@ -173,7 +173,10 @@ class ImportComparison {
     const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
     const same =
       !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
-    const sameAcl = acl === null || (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl));
+    const sameAcl =
+      acl === null ||
+      (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl)) ||
+      (this.options.overwrite && (await plan.access.keepsAcl(path, now.acl, await plan.checksOf(cluster))));
     if (same && sameAcl) {
       plan.facts.unchanged += 1;
       return;
@@ -229,6 +232,8 @@ export const importPlanner: Planner<JobRequestOf<'import'>> = {
   },
   roots: ({ path }) => [path],
   async plan(cluster, request, plan) {
+    if (plan.facts.restoredTo === undefined || request.inheritAcl === true)
+      plan.access.expectForeignAcls(request.inheritAcl);
     const file = fileOf(cluster, request);
     if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
     return planImport(cluster, { ...request, file }, plan);

@@ -129,6 +129,8 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
     ...run.view.rules,
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
   };
+  plan.access.expectForeignAcls(request.inheritAcl ?? rules.includeAcls === false);
+  plan.keptCounters = request.counters ?? 'all';
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
@@ -147,7 +149,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
       for await (const { syncPlan } of planRows(found, rules, withAcls))
         for (const line of syncPlan?.lines ?? []) parents.expectAcl(itemOf(cluster, request.path, line));
   }
-  for (const is of ['left', 'different', 'right'] as const)
+  for (const is of ['left', 'different', 'right'] as const) {
     for await (const rows of rowsOf(found, is)) {
       await slice.yieldIfDue();
       if (plan.cancelled()) return;
@@ -177,6 +179,8 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
       }
       await add(page.items);
     }
+    if (is === 'left') await counters.noteNumbered(run.pairs);
+  }
 }
 
 export const syncPlanner: Planner<SyncRequest> = {

@@ -2,7 +2,9 @@ import 'server-only';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { isConnectionFault } from '@/lib/client/faults';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
-import { absolutePath, relativePath } from '@/lib/protocol/path';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { absolutePath, parentPath, relativePath } from '@/lib/protocol/path';
+import type { ComparisonStore } from '../../compare/pairs';
 import type { Side } from '../../compare/side';
 import type { NewItem } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
@@ -37,6 +39,23 @@ export class SyncCounters {
       if (!isConnectionFault(error)) throw error;
       this.isUnreachable = true;
       return items;
+    }
+  }
+
+  /** A comparison usually leaves out the children of a queue or a lock. Their parents need their counters all the same. */
+  async noteNumbered(store: ComparisonStore): Promise<void> {
+    const { plan } = this;
+    const { counters } = plan.parents;
+    if (plan.keptCounters === 'all' || counters.behind().length === 0) return;
+    const slice = new TimeSlice();
+    for (const batch of store.pairs()) {
+      for (const { path, left } of batch) {
+        if (left === null) continue;
+        const at = absolutePath(this.target, path);
+        if (counters.isBehind(parentPath(at))) counters.noteSourceChild(at);
+      }
+      await slice.yieldIfDue();
+      if (plan.cancelled()) return;
     }
   }
 }

@@ -2,7 +2,13 @@ import 'server-only';
 import { jobListedMax, type CounterGapReason } from '@/lib/api/jobs';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { CounterBudget, wantedStep, type CounterStep } from '@/lib/data/subtree/counter-plan';
+import {
+  CounterBudget,
+  wantedStep,
+  withKeptCounter,
+  type CounterStep,
+  type ParentCounter,
+} from '@/lib/data/subtree/counter-plan';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -48,12 +54,14 @@ class FinishPlanner {
       const batch = behind.slice(at, at + batchParents);
       const paths = batch.map(({ path }) => path);
       const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true });
-      for (const [index, parent] of batch.entries()) {
+      for (const [index, source] of batch.entries()) {
         await this.slice.yieldIfDue();
         const now = found[index] ?? null;
         if (now?.stat && isEphemeral(now.stat.ephemeralOwner)) continue;
         const existing = now?.stat ? nextSequence(now.stat) : 0;
+        const parent = withKeptCounter(source, plan.keptCounters);
         const wanted = wantedStep(parent, existing);
+        if (wanted === null && parent !== source) this.noteUnnumbered(source, existing);
         if (wanted === null) continue;
         const obstacle = await this.obstacleAt(parent.path, now);
         const isTried = obstacle === null || obstacle === 'maybeQuota';
@@ -103,6 +111,17 @@ class FinishPlanner {
     const facts = (plan.facts.counterSteps ??= { numbers: 0, listed: [] });
     facts.numbers += distance;
     if (facts.listed.length < jobListedMax) facts.listed.push({ path, next });
+  }
+
+  private noteUnnumbered(parent: ParentCounter, existing: number): void {
+    const step = wantedStep(parent, existing);
+    if (step === null) return;
+    const facts = (this.plan.facts.unnumbered ??= { count: 0, empty: 0, numbers: 0, listed: [] });
+    facts.count += 1;
+    facts.numbers += step.distance;
+    // An empty parent may be a queue.
+    facts.listed.splice(parent.sourceChildren === 'none' ? facts.empty++ : Infinity, 0, parent.path);
+    facts.listed.length = Math.min(facts.listed.length, jobListedMax);
   }
 
   private noteGap({ path, next, isNeeded }: CounterStep, why: CounterGapReason): void {

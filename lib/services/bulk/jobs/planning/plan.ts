@@ -3,6 +3,7 @@ import { LRUCache } from 'lru-cache';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { jobListedMax } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { KeptCounters } from '@/lib/data/subtree/counter-plan';
 import type { SourceWalkOptions, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -67,6 +68,7 @@ export class PlanBuilder extends PlanFacts {
   readonly quotas = new QuotaForecast();
   parents = new PlannedParents();
   access = new AccessCheck();
+  keptCounters: KeptCounters = 'all';
   /** For an undo: returns a missing parent as the undone job found it. */
   savedParent: (path: string) => SavedParent | null = () => null;
   /** The API shows the numbers of items. With this, they count from 0 whatever their stages are. */
@@ -169,7 +171,8 @@ export class PlanBuilder extends PlanFacts {
   private async put(given: NewItem, seen: SeenZnode | undefined, order: Order): Promise<Planned | null> {
     const { cluster, op, path } = given;
     const checks = this.checks.get(cluster) ?? (await this.checksOf(cluster));
-    if (hiddenDigest(given.args.acl ?? []) !== null) return this.leaveOut(path, 'aclHidden');
+    if (hiddenDigest(given.args.acl ?? []) !== null && !(await this.access.inherits(given, checks)))
+      return this.leaveOut(path, 'aclHidden');
     let stage = order === 'given' ? 0 : order === 'last' ? lastStage : stages[op];
     const above = parentPath(path);
     const parent =

@@ -181,7 +181,15 @@ test('the console and zkData find the model’s differences between two differen
   const names = [path.join(dir, 'left.jsonl.gz'), path.join(dir, 'right.jsonl.gz')] as const;
   await Promise.all(names.map((name, index) => writeFile(name, files[index]!)));
   const out = new Lines(1);
-  const options = { isJson: true, hasAll: false, rules: compareRules([], []), credentials: [], upTo: 0n };
+  const options = {
+    isJson: true,
+    hasAll: false,
+    hasAcls: true,
+    hasLayout: false,
+    rules: compareRules([], []),
+    credentials: [],
+    upTo: 0n,
+  };
   await compareContents(names, { ...options, complain: () => undefined }, out);
   expect(out.all.slice(0, -1).map((line) => JSON.parse(line) as unknown)).toEqual(modelOf(trees));
 });
