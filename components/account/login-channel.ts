@@ -1,16 +1,19 @@
 import { basePath } from '@/lib/queries/paths';
 
-/** The tabs of a browser share their login, so a login in one tab lets all of them continue. */
-const channelName = () => `zoodeck-login${basePath}`;
+/** The tabs of a browser share their login. Each reports the user that it has found logged in, and a logout. */
+export type LoginNews = { readonly kind: 'login'; readonly name: string } | { readonly kind: 'logout' };
 
-export function broadcastLogin(): void {
+/** Also reaches the listeners of this tab, because they have channels of their own. */
+export function broadcastLoginNews(news: LoginNews): void {
   const channel = new BroadcastChannel(channelName());
-  channel.postMessage('in');
+  channel.postMessage(news);
   channel.close();
 }
 
-export function onLogin(listener: () => void): () => void {
+export function onLoginNews(listener: (news: LoginNews) => void): () => void {
   const channel = new BroadcastChannel(channelName());
-  channel.onmessage = listener;
+  channel.onmessage = ({ data }: MessageEvent<LoginNews>) => listener(data);
   return () => channel.close();
 }
+
+const channelName = (): string => `zoodeck-user${basePath}`;

@@ -8,16 +8,14 @@ import type { Me } from '@/lib/api/login';
 import { apiUrl } from '@/lib/queries/api';
 import { loginGate } from '@/lib/queries/login-gate';
 import { readMe } from '@/lib/queries/login';
-import { onLogin, broadcastLogin } from './login-channel';
+import { broadcastLoginNews } from './login-channel';
 import { LoginForm } from './login-form';
 import { useTopmost } from './use-topmost';
 import { useVisitor } from './visitor';
 
-/** Resumes after a login. Reloads if a different user logged in, because the page holds the previous user's data. */
-function resume(before: string | undefined, { person }: Me): void {
-  if (person === null) return;
-  if (before !== undefined && person.name !== before) return void window.location.reload();
-  loginGate.resume();
+/** The `LoginBoundary` of each tab then resumes or reloads its page, also in this one. */
+function reportLogin({ person }: Me): void {
+  if (person !== null) broadcastLoginNews({ kind: 'login', name: person.name });
 }
 
 export function LoginDialog({ open }: { readonly open: boolean }) {
@@ -28,23 +26,11 @@ export function LoginDialog({ open }: { readonly open: boolean }) {
   const remountKey = useTopmost(open, '[data-login]');
   useEffect(() => {
     if (!open) return;
-    // The user may have logged in through another tab, the provider's popup or the proxy.
-    const checkLogin = () =>
-      void readMe().then(
-        (me) => resume(name, me),
-        () => undefined,
-      );
-    const unsubscribe = onLogin(checkLogin);
+    // The user may have logged in at the proxy.
+    const checkLogin = (): void => void readMe().then(reportLogin, () => undefined);
     window.addEventListener('focus', checkLogin);
-    return () => {
-      unsubscribe();
-      window.removeEventListener('focus', checkLogin);
-    };
-  }, [open, name]);
-  const onDone = (me: Me) => {
-    broadcastLogin();
-    resume(name, me);
-  };
+    return () => window.removeEventListener('focus', checkLogin);
+  }, [open]);
   return (
     <Dialog
       key={remountKey}
@@ -56,7 +42,7 @@ export function LoginDialog({ open }: { readonly open: boolean }) {
       footer={<Button onClick={loginGate.dismiss}>{t('later')}</Button>}
     >
       <div data-login="" className="flex flex-col gap-3">
-        {ways.password && <LoginForm name={name} onDone={onDone} />}
+        {ways.password && <LoginForm name={name} onDone={reportLogin} />}
         {ways.providers.map(({ id, label }) => (
           <Button
             key={id}

@@ -6,14 +6,9 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { useDraftKeys } from '@/lib/queries/drafts';
-import { logOut } from '@/lib/queries/login';
-import { basePath, pagePaths } from '@/lib/queries/paths';
+import { pagePaths } from '@/lib/queries/paths';
+import { signOut } from './login-boundary';
 import { useVisitor } from './visitor';
-
-export async function signOut(): Promise<void> {
-  const { next } = await logOut();
-  window.location.assign(next ?? `${basePath}${pagePaths.loggedOut()}`);
-}
 
 /** The menu of the logged-in user. Renders nothing if no user is logged in. */
 export function UserMenu() {

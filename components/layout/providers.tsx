@@ -5,6 +5,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { IntlProvider } from 'use-intl';
 import { LoginAgain } from '@/components/account/login-again';
+import { LoginBoundary } from '@/components/account/login-boundary';
 import { VisitorProvider } from '@/components/account/visitor';
 import { DisplayProvider } from '@/components/ui/display';
 import type { Visitor } from '@/lib/api/login';
@@ -46,13 +47,15 @@ export function Providers(props: ProvidersProps) {
           <AddressAdapter>
             <DisplayProvider value={display}>
               <PreferencesProvider theme={theme} zone={zone} onZone={setZone}>
-                <VisitorProvider value={visitor}>
-                  {children}
-                  <LoginAgain />
-                </VisitorProvider>
-                <BundledLabels />
-                <Toaster />
-                <TooltipLayer />
+                <LoginBoundary person={visitor.person}>
+                  <VisitorProvider value={visitor}>
+                    {children}
+                    <LoginAgain />
+                  </VisitorProvider>
+                  <BundledLabels />
+                  <Toaster />
+                  <TooltipLayer />
+                </LoginBoundary>
               </PreferencesProvider>
             </DisplayProvider>
           </AddressAdapter>

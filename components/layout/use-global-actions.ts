@@ -14,7 +14,7 @@ import {
   Sun,
 } from 'lucide-react';
 import { useLocale, useTranslations } from 'use-intl';
-import { signOut } from '@/components/account/user-menu';
+import { signOut } from '@/components/account/login-boundary';
 import { useDraftKeys } from '@/lib/queries/drafts';
 import { useVisitor } from '@/components/account/visitor';
 import { openGlossary } from '@/components/terms/glossary-host';

@@ -33,7 +33,6 @@ export class LoginGate {
   };
 
   readonly resume = (): void => {
-    this.isLeaving = false;
     this.state.set('open');
     this.settle(true);
     this.loginListeners.notify();

@@ -1,7 +1,6 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
 import { api } from './api';
 import { drafts } from './drafts';
-import { loginGate } from './login-gate';
 
 /** The password was correct, but the browser did not send the session cookie back. */
 export class CookieLostError extends Error {
@@ -21,11 +20,19 @@ export async function logIn(name: string, password: string): Promise<Me> {
 export const watchLogName = 'watch-log';
 
 export async function logOut(): Promise<LogoutResponse> {
-  const answer = await api('POST logout');
-  loginGate.isLeaving = true;
+  try {
+    return await api('POST logout');
+  } catch (error) {
+    // The login also ends if the disk is full, or if only the response was lost.
+    if ((await readMe()).person !== null) throw error;
+    return { next: null };
+  }
+}
+
+/** Removes the values of znodes from browser storage. */
+export function forgetStoredValues(): void {
   forgetWatchLogs();
   drafts.clear();
-  return answer;
 }
 
 export function forgetWatchLogs(): void {
