@@ -5,16 +5,23 @@ import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { clusterStateOf } from '@/components/ui/cluster-state';
 import { logoUrl } from '@/components/ui/logo';
+import { isApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
 import { clusterQuery } from '@/lib/queries/clusters';
 
-const backgrounds = { danger: '#c3262c', warn: '#a86400', other: '#a86400', offline: '#6b7484' } as const;
+const backgrounds = {
+  danger: '#c3262c',
+  warn: '#a86400',
+  other: '#a86400',
+  offline: '#6b7484',
+  loginExpired: '#6b7484',
+} as const;
 
-/** Shows in the favicon and the tab title that the cluster has a problem, or that the console does not answer. */
+/** Shows in the favicon and the tab title that the cluster has a problem, or why the console does not answer. */
 export function useTabStatus(clusterId: string): void {
   const t = useTranslations('frame');
   // Other queries pause in a hidden tab, where this status is all that is visible.
-  const { data, isError } = useQuery({
+  const { data, error } = useQuery({
     ...clusterQuery(clusterId),
     refetchInterval: minuteMs,
     refetchIntervalInBackground: true,
@@ -23,7 +30,7 @@ export function useTabStatus(clusterId: string): void {
   const state = cluster && clusterStateOf(cluster);
   const count = cluster?.health?.otherProblemCount ?? 0;
   const found = state === 'danger' || state === 'warn' ? state : count > 0 ? 'other' : null;
-  const status = isError ? 'offline' : found;
+  const status = error === null ? found : isApiError(error, 'LOGIN_REQUIRED') ? 'loginExpired' : 'offline';
   const prefix =
     status === null
       ? null

@@ -7,7 +7,7 @@ import { refetchPolled, staleSince } from '@/lib/queries/polled';
 
 const now = 1_000_000;
 const live: LiveFacts = {
-  ...{ isOffline: false, isStreamLost: false, isPaused: false, isSnapshot: false },
+  ...{ isOffline: false, isLoginWanted: false, isStreamLost: false, isPaused: false, isSnapshot: false },
   ...{ session: 'connected', staleAt: null, readings: [] },
 };
 
@@ -21,6 +21,8 @@ test.each<[Partial<LiveFacts>, string]>([
   [{ readings: [{ at: now }, { at: now - 301_000 }] }, 'asOf warn'],
   [{ staleAt: now, isPaused: true }, 'stale danger'],
   [{ staleAt: now, session: 'disconnected' }, 'disconnected danger'],
+  [{ isOffline: true, isLoginWanted: true }, 'loginExpired warn'],
+  [{ isLoginWanted: true }, 'live good'],
   [{ isOffline: true, session: 'disconnected' }, 'offline danger'],
 ])('%j is shown as %s', (facts, expected) => {
   const { kind, tone } = liveStatusOf({ ...live, ...facts }, now);

@@ -2,6 +2,7 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { Clock, Pause, RotateCw, TriangleAlert } from 'lucide-react';
+import { useSyncExternalStore } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -13,6 +14,7 @@ import { Popover } from '@/components/ui/popover';
 import type { ClusterView } from '@/lib/api/clusters';
 import { consoleTime } from '@/lib/base/console-clock';
 import { formatTime } from '@/lib/base/format';
+import { loginGate } from '@/lib/queries/login-gate';
 import { pausedSince, refetchPolled, staleSince } from '@/lib/queries/polled';
 import { usePaused } from '@/lib/queries/refresh';
 import { liveStatusOf, type LiveStatus } from './live-state';
@@ -39,11 +41,13 @@ export function LiveIndicator({ cluster, isOffline = false, isStreamLost = false
   const readings = usePageReadings();
   const now = useNow();
   const { zone } = useDisplay();
+  const login = useSyncExternalStore(loginGate.subscribe, loginGate.get, () => 'open' as const);
   const arrivedAt = staleSince(client, now);
   const probedAt = cluster?.health?.isStale === true ? cluster.health.at : null;
   const status = liveStatusOf(
     {
       isOffline,
+      isLoginWanted: login !== 'open',
       isStreamLost,
       readings,
       session: cluster?.session.state,

@@ -7,6 +7,7 @@ import { Button } from '@/components/ui/button';
 import type { PageReading } from '@/components/ui/page-reading';
 import { Time } from '@/components/ui/time';
 import type { ClusterView } from '@/lib/api/clusters';
+import { loginGate } from '@/lib/queries/login-gate';
 import { setPaused, usePaused } from '@/lib/queries/refresh';
 import type { LiveStatus } from './live-state';
 import { SessionFacts } from './session-facts';
@@ -27,6 +28,11 @@ export function LivePanel({ cluster, status: { kind, at }, readings, onRefresh }
         {t(`notes.${kind}`)} {at !== null && t.rich('dataFrom', { time: () => <Time at={at} hasAge /> })}
       </p>
       <div className="flex gap-2">
+        {kind === 'loginExpired' && (
+          <Button tone="primary" onClick={loginGate.ask}>
+            {t('logIn')}
+          </Button>
+        )}
         <Button icon={isPaused ? Play : Pause} onClick={() => setPaused(!isPaused)}>
           {t(isPaused ? 'resume' : 'pause')}
         </Button>
@@ -44,7 +50,9 @@ export function LivePanel({ cluster, status: { kind, at }, readings, onRefresh }
           {details}
         </Fragment>
       ))}
-      {cluster !== undefined && kind !== 'offline' && <SessionFacts cluster={cluster} />}
+      {cluster !== undefined && kind !== 'offline' && kind !== 'loginExpired' && (
+        <SessionFacts cluster={cluster} />
+      )}
     </div>
   );
 }

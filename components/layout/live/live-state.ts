@@ -4,6 +4,8 @@ import type { SessionState } from '@/lib/api/clusters';
 export interface LiveFacts {
   /** The console itself does not respond. */
   readonly isOffline: boolean;
+  /** The console has asked for a new login, and has not got one in this tab. */
+  readonly isLoginWanted: boolean;
   /** Undefined on a page without a cluster. */
   readonly session: SessionState | undefined;
   /** The time of data that should have been replaced by now. */
@@ -17,6 +19,7 @@ export interface LiveFacts {
 export interface LiveStatus {
   readonly kind:
     | Exclude<SessionState, 'connected' | 'idle'>
+    | 'loginExpired'
     | 'offline'
     | 'stale'
     | 'streamLost'
@@ -38,6 +41,9 @@ export function liveStatusOf(facts: LiveFacts, now: number): LiveStatus {
   const times = readings.flatMap(({ at }) => at ?? []);
   const readAt = times.length === 0 ? null : Math.min(...times);
   const at = staleAt === null ? readAt : Math.min(staleAt, ...times);
+  // A login that a proxy has renewed shows only in requests that succeed again.
+  if (facts.isLoginWanted && (facts.isOffline || facts.isStreamLost || staleAt !== null))
+    return { kind: 'loginExpired', tone: 'warn', at };
   if (facts.isOffline) return { kind: 'offline', tone: 'danger', at };
   if (session === 'disconnected' || session === 'authFailed') return { kind: session, tone: 'danger', at };
   if (staleAt !== null) return { kind: 'stale', tone: 'danger', at };

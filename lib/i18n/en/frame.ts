@@ -53,6 +53,7 @@ export const frame = {
     warn: '{cluster} needs attention',
     other: '{cluster} has {count, plural, one {# problem} other {# problems}}',
     offline: 'Console unreachable',
+    loginExpired: 'Login expired',
   },
   /** The command palette also finds a page by these lower-case words. */
   keywords: {
@@ -121,6 +122,7 @@ export const frame = {
     resume: 'Resume',
     refresh: 'Refresh',
     dataFrom: 'The data is from <time></time>.',
+    logIn: 'Log in',
     states: {
       live: 'Live',
       connected: 'Connected',
@@ -135,6 +137,7 @@ export const frame = {
       disconnected: 'Reconnecting',
       authFailed: 'Authentication failed',
       offline: 'Console unreachable',
+      loginExpired: 'Login expired',
     },
     notes: {
       live: 'This page updates by itself.',
@@ -145,6 +148,7 @@ export const frame = {
       streamLost: 'The event stream is interrupted, so changes appear late. The browser is reconnecting.',
       connecting: 'The console is opening its session.',
       disconnected: 'The console has lost its session. Znodes on this page may be out of date.',
+      loginExpired: 'This page is not updated until you log in again.',
       offline: 'The console does not respond. Check your network and the console’s process.',
       readOnly: 'The member has lost the quorum and serves only reads. Its data may be old.',
       authFailed:

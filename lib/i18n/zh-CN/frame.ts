@@ -56,6 +56,7 @@ export const frame: Translation<typeof source> = {
     warn: '{cluster} 需要关注',
     other: '{cluster} 有 {count, number} 个问题',
     offline: '无法连接控制台',
+    loginExpired: '登录已过期',
   },
   keywords: {
     fleet: '集群列表, 所有集群, fleet',
@@ -131,6 +132,7 @@ export const frame: Translation<typeof source> = {
     resume: '继续',
     refresh: '刷新',
     dataFrom: '数据时间：<time></time>。',
+    logIn: '登录',
     states: {
       live: '实时',
       connected: '已连接',
@@ -145,6 +147,7 @@ export const frame: Translation<typeof source> = {
       disconnected: '重连中',
       authFailed: '认证失败',
       offline: '无法连接控制台',
+      loginExpired: '登录已过期',
     },
     notes: {
       live: '本页自动刷新。',
@@ -155,6 +158,7 @@ export const frame: Translation<typeof source> = {
       streamLost: '事件流已中断，变更会延迟显示。浏览器正在重连。',
       connecting: '控制台正在建立会话。',
       disconnected: '控制台的会话已断开，本页的节点可能不是最新的。',
+      loginExpired: '重新登录后，本页才会继续更新。',
       offline: '控制台无响应，请检查网络和控制台进程。',
       readOnly: '该服务器已与多数派失联，只提供读服务，数据可能不是最新的。',
       authFailed:
