@@ -2,6 +2,7 @@
 
 import { createContext, useContext } from 'react';
 import type { Visitor } from '@/lib/api/login';
+import { storageOwner } from '@/lib/queries/user-storage';
 
 const VisitorContext = createContext<Visitor | null>(null);
 export const VisitorProvider = VisitorContext.Provider;
@@ -11,11 +12,6 @@ export function useVisitor(): Visitor {
   const visitor = useContext(VisitorContext);
   if (visitor === null) throw new Error('useVisitor must be used inside Providers.');
   return visitor;
-}
-
-/** Returns the key in browser storage for this cluster and user, because several people may share a browser. */
-export function storageOwner(cluster: string, person: Visitor['person']): string {
-  return JSON.stringify(person === null ? [cluster] : [cluster, person.way, person.name]);
 }
 
 export const useStorageOwner = (cluster: string): string => storageOwner(cluster, useVisitor().person);

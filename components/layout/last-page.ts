@@ -1,6 +1,6 @@
-import { storageOwner } from '@/components/account/visitor';
 import type { Visitor } from '@/lib/api/login';
 import { browserStore } from '@/lib/queries/browser-store';
+import { storageOwner } from '@/lib/queries/user-storage';
 import { stateOf } from './page-states';
 import { pages, type PageName } from './pages';
 

@@ -2,11 +2,12 @@
 
 import { usePathname } from 'next/navigation';
 import { useCallback, useLayoutEffect, useSyncExternalStore } from 'react';
-import { storageOwner, useStorageOwner, useVisitor } from '@/components/account/visitor';
+import { useStorageOwner, useVisitor } from '@/components/account/visitor';
 import { useAddressQuery } from '@/components/ui/address';
 import { pendingPage } from '@/components/ui/address-changes';
 import { useStore } from '@/components/ui/use-store';
 import { browserStore } from '@/lib/queries/browser-store';
+import { storageOwner } from '@/lib/queries/user-storage';
 import { noteLastPage } from './last-page';
 import {
   parseStates,

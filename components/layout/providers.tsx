@@ -15,6 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
+import { setStorageUser } from '@/lib/queries/user-storage';
 import { AddressAdapter } from './address-adapter';
 import { BundledLabels } from './bundled-labels';
 import { routerReadyEvent } from './navigation-guard';
@@ -33,6 +34,8 @@ export interface ProvidersProps {
 
 export function Providers(props: ProvidersProps) {
   const { locale, messages, theme, visitor, zone: firstZone, nonce, children } = props;
+  // Not an effect, because the first render of a page already reads the storage.
+  useState(() => typeof window !== 'undefined' && setStorageUser(visitor.person));
   const [client] = useState(newQueryClient);
   const [chosen, setZone] = useState<ZoneChoice | null>(null);
   const linkZone = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');

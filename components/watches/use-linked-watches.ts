@@ -5,13 +5,13 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { useToast } from '@/components/ui/toast';
-import { browserStore } from '@/lib/queries/browser-store';
 import { pagePaths } from '@/lib/queries/paths';
 import { useMayWatch, useWatchRequests } from '@/lib/queries/saved-watches';
+import { userStore } from '@/lib/queries/user-storage';
 import { uploadWatches } from './upload-watches';
 import { fullList, parseLinkedWatches, parseStoredList } from './watch-address';
 
-const longLists = browserStore('watches', parseStoredList);
+const longLists = userStore('watches', parseStoredList);
 const parsers = { watch: parseAsArrayOf(parseAsString, ','), path: parseAsString };
 
 /**

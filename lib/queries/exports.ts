@@ -4,6 +4,7 @@ import type { ExportFormat } from '@/lib/api/transfer';
 import { Listeners } from '@/lib/base/store';
 import { api, apiUrl } from './api';
 import { useRun } from './run';
+import { ownKey } from './user-storage';
 
 /** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */
 
@@ -25,7 +26,7 @@ let followed: readonly FollowedExport[] | null = null;
 
 function readStored(): readonly FollowedExport[] {
   try {
-    return JSON.parse(sessionStorage.getItem(storageKey) ?? '[]') as readonly FollowedExport[];
+    return JSON.parse(sessionStorage.getItem(ownKey(storageKey)) ?? '[]') as readonly FollowedExport[];
   } catch {
     // Storage is disabled or holds invalid data.
     return none;
@@ -37,7 +38,7 @@ const current = (): readonly FollowedExport[] => (followed ??= readStored());
 function set(next: readonly FollowedExport[]): void {
   followed = next;
   try {
-    sessionStorage.setItem(storageKey, JSON.stringify(next));
+    sessionStorage.setItem(ownKey(storageKey), JSON.stringify(next));
   } catch {
     // Storage is disabled or full. The list then lasts only as long as the page.
   }

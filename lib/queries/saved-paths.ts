@@ -9,10 +9,10 @@ import {
   withRecentPath,
   type SavedPaths,
 } from '@/lib/base/saved-paths';
-import { browserStore } from './browser-store';
+import { userStore } from './user-storage';
 
-/** A cluster's recent paths and bookmarks, stored in the browser. */
-const { read, write: writeText, subscribe } = browserStore('places', parseSavedPaths);
+/** The user's recent paths and bookmarks in a cluster, stored in the browser. */
+const { read, write: writeText, subscribe } = userStore('places', parseSavedPaths);
 
 function write(cluster: string, places: SavedPaths): void {
   writeText(cluster, JSON.stringify(places));

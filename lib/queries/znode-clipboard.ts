@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react';
 import { isWithin } from '@/lib/protocol/path';
-import { browserStore } from './browser-store';
+import { userStore } from './user-storage';
 
-/** The znodes that were last copied or cut. All tabs and clusters share it. It has paths, and never values. */
+/** The znodes that the user last copied or cut. All tabs and clusters share it. It has paths, and never values. */
 export interface ZnodeClipboard {
   readonly cluster: string;
   readonly paths: readonly string[];
@@ -25,7 +25,7 @@ function parse(text: string | null): ZnodeClipboard | null {
   }
 }
 
-const store = browserStore('clipboard', parse);
+const store = userStore('clipboard', parse);
 
 export function setZnodeClipboard(content: ZnodeClipboard | null): void {
   store.write(allClusters, content === null ? '' : JSON.stringify({ ...content, at: Date.now() }));

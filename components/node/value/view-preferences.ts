@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import { browserStore } from '@/lib/queries/browser-store';
+import { userStore } from '@/lib/queries/user-storage';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
 import type { Shape } from './open-value';
 
@@ -22,7 +23,7 @@ export interface ValueViewPreference extends SharedPreference {
 const sharedKeys: readonly string[] = ['asStored', 'fields', 'noWrap'] satisfies (keyof SharedPreference)[];
 const choicesMax = 500;
 const none: ValueViewPreference = {};
-const { read, write, subscribe } = browserStore('values', parse);
+const { read, write, subscribe } = userStore('values', parse);
 const shared = browserStore('valueView', parseShared);
 
 const sharedPartOf = (choices: object): SharedPreference =>
