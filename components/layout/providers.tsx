@@ -15,6 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
+import { followMasks } from '@/lib/queries/masks';
 import { setStorageUser } from '@/lib/queries/user-storage';
 import { AddressAdapter } from './address-adapter';
 import { BundledLabels } from './bundled-labels';
@@ -41,6 +42,7 @@ export function Providers(props: ProvidersProps) {
   const linkZone = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
   const zone = chosen ?? (linkZone || firstZone);
   const display = useMemo(() => ({ zone }), [zone]);
+  useEffect(() => followMasks(client), [client]);
   // The router's effects run after this one.
   useEffect(() => queueMicrotask(() => window.dispatchEvent(new Event(routerReadyEvent))), []);
   return (

@@ -8,10 +8,12 @@ import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { placeholderBytesMax } from '@/lib/queries/folder-placeholder';
 import { childrenQuery } from '@/lib/queries/children';
+import { useCluster } from '@/lib/queries/clusters';
 import { drafts } from '@/lib/queries/drafts';
 import { knownNode } from '@/lib/queries/known-node';
 import { useLive, useLiveNode, useRowStore } from '@/lib/queries/live';
 import { watchKey } from '@/lib/queries/live-client';
+import { withNewMask } from '@/lib/queries/masks';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { nodeKey } from '@/lib/queries/tree-keys';
 import { useNode } from '@/lib/queries/znodes';
@@ -71,7 +73,7 @@ function useEarlyChildren(cluster: string, path: string): void {
   }, [client, rows, cluster, path, at]);
 }
 
-/** No watch reports a change of an ACL or a mask. So a znode that is opened again is shown at once, and read again. */
+/** No watch reports a change of an ACL. So a znode that is opened again is shown at once, and read again. */
 function useExpiry(cluster: string, path: string): void {
   const client = useQueryClient();
   useEffect(
@@ -119,7 +121,12 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   }, [gone, draft]);
   const read = current ?? (last?.path === path ? last : undefined);
   // The value of a deleted znode can no longer be revealed or loaded.
-  const node = read?.dataOmitted === null ? read : (drafted ?? read);
+  const latest = read?.dataOmitted === null ? read : (drafted ?? read);
+  const info = useCluster(cluster);
+  const node = useMemo(
+    () => (latest === undefined || how.reveal ? latest : withNewMask(info, latest)),
+    [info, latest, how.reveal],
+  );
   const reread = async (): Promise<NodeResponse | null> => {
     const { data, error } = await query.refetch();
     if (error !== null && !isApiError(error, 'NO_NODE')) throw error;

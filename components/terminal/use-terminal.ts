@@ -9,6 +9,7 @@ import { clusterQuery } from '@/lib/queries/clusters';
 import { useInvalidateTree } from '@/lib/queries/jobs';
 import { useLive } from '@/lib/queries/live';
 import type { LiveClient } from '@/lib/queries/live-client';
+import { onMaskChange } from '@/lib/queries/masks';
 import { parseHistory, storedHistory } from './commands/history';
 import { Terminal, type TerminalState } from './commands/terminal';
 
@@ -16,6 +17,11 @@ const histories = browserStore('terminal', parseHistory);
 
 /** A terminal lives as long as its cluster's event stream, so its output survives navigation. */
 const terminals = new WeakMap<LiveClient, Terminal>();
+
+/** The output may have values that are now masked, also while another page is shown. */
+function clearOnMaskChange(terminal: WeakRef<Terminal>): void {
+  onMaskChange(() => terminal.deref()?.clear());
+}
 
 export function useTerminal(cluster: string): readonly [Terminal, TerminalState] {
   const { client: live } = useLive();
@@ -32,6 +38,7 @@ export function useTerminal(cluster: string): readonly [Terminal, TerminalState]
     };
     const created = new Terminal({ cluster, version, send, live, history: histories.read(key), onIdle });
     terminals.set(live, created);
+    clearOnMaskChange(new WeakRef(created));
     return created;
   });
   return [terminal, useSyncExternalStore(terminal.subscribe, terminal.getState, terminal.getState)];

@@ -10,6 +10,8 @@ import { useDisplay } from '@/components/ui/display';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { formatDuration } from '@/lib/base/format';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { useCluster } from '@/lib/queries/clusters';
+import { hasMask } from '@/lib/queries/masks';
 import { pagePaths } from '@/lib/queries/paths';
 import { useVisibility } from '@/lib/queries/permissions';
 import { noEntries, storedLog, visibleEntries, type StoredEntry } from './stored-log';
@@ -25,7 +27,12 @@ export function useStoredEntries({ cluster, watches, selected }: WatchedScope): 
     () => noEntries,
   );
   const all = selected === undefined ? [...watches, ...notUploaded] : watches;
-  return visibleEntries(entries, all, useVisibility(cluster));
+  const info = useCluster(cluster);
+  return visibleEntries(entries, all, useVisibility(cluster)).map((entry) =>
+    entry.preview !== undefined && hasMask(info, entry.path)
+      ? { ...entry, preview: undefined, omitted: 'masked' }
+      : entry,
+  );
 }
 
 export interface StoredRowsProps {

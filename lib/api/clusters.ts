@@ -157,6 +157,8 @@ export const clusterView = z.object({
   probes: probeMode.optional(),
   /** Patterns of the paths whose changes need approval, limited to those that the caller may read. */
   approvalPaths: z.array(z.string()).default([]),
+  /** The same for the masks of the configuration. */
+  maskedPaths: z.array(z.string()).optional(),
   /** True for the server that `npm start` launched. */
   bundled: z.boolean(),
   members: z.array(z.string()),

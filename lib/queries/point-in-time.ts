@@ -1,6 +1,7 @@
 'use client';
 
-import { createContext, createElement, useContext, useMemo, type ReactNode } from 'react';
+import { createContext, createElement, useContext, useEffect, useMemo, type ReactNode } from 'react';
+import { onMaskChange } from './masks';
 import { RowStats } from './row-stats';
 
 /** The point in time at which the tree is shown. Past data never changes, so nothing is watched. */
@@ -26,5 +27,6 @@ export function PointInTimeProvider({ cluster, at, children }: PointInTimeProvid
     () => (at === null ? null : { at, rows: new RowStats(cluster, () => undefined, at) }),
     [cluster, at],
   );
+  useEffect(() => (value === null ? undefined : onMaskChange(value.rows.forgetValues)), [value]);
   return createElement(PointInTimeContext.Provider, { value }, children);
 }

@@ -66,6 +66,12 @@ export class RowDetails {
     if (node !== null) this.putValue({ path, node, fault: null }, node.stat, refreshes);
   }
 
+  clear(): void {
+    this.details.clear();
+    this.values.clear();
+    this.labelsByPath = null;
+  }
+
   /** Makes the store read the UUIDs again that have no label. */
   forgetUnlabelledIds(): void {
     for (const [path, { label }] of this.details)

@@ -171,6 +171,12 @@ export class RowStats {
     this.notify();
   }
 
+  /** Removes the values, and what is derived from them, until they are read again. */
+  readonly forgetValues = (): void => {
+    this.details.clear();
+    this.expire();
+  };
+
   /** Marks rows as stale, by default all of them. */
   expire(paths?: Iterable<string>): void {
     if (paths === undefined) this.refreshes += 1;

@@ -186,7 +186,7 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
         record !== null && 'bg-accent-soft',
       )}
     >
-      {onExit !== null && node !== null ? (
+      {onExit !== null && node?.masked === false ? (
         <ValueInput
           label={t('valueOf', { name: readable(nodeName(path)) })}
           node={node}

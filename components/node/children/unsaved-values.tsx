@@ -30,7 +30,12 @@ export function UnsavedValues(props: Omit<SaveValuesProps, 'onClose'>) {
         }}
       />
       {isReviewing && dialog !== null && (
-        <dialog.SaveValuesDialog {...props} onClose={() => setReviewing(false)} />
+        // The review reads its values once, so a new mask starts it again.
+        <dialog.SaveValuesDialog
+          key={props.cluster.maskedPaths?.join()}
+          {...props}
+          onClose={() => setReviewing(false)}
+        />
       )}
     </>
   );

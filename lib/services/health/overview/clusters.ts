@@ -18,6 +18,7 @@ import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { standbyState } from '@/lib/config/standby';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
+import { currentRulePaths } from '@/lib/services/core/access/rule-paths';
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
@@ -29,7 +30,6 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { knownCluster, knownClusters } from '@/lib/services/core/clusters/find';
-import { currentApprovalPaths } from '@/lib/services/tree/edit/approval-paths';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { applicationCount } from '../lenses/views';
 import { visibleConsoleProblems } from '../alerts/console-problems';
@@ -143,7 +143,8 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     grants: currentGrants(settings.id),
     requireReason: settings.requireReason,
     probes: probeModeOf(settings),
-    approvalPaths: currentApprovalPaths(settings.id),
+    approvalPaths: currentRulePaths('approval', settings.id),
+    maskedPaths: currentRulePaths('masked', settings.id),
     bundled: settings.bundled,
     members: settings.members.map(memberName),
     shortNames: shortNamesOf(settings),

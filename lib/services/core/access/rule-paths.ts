@@ -2,13 +2,13 @@ import 'server-only';
 import { intersectPatterns, accessPattern } from '@/lib/access/path-pattern';
 import { appliesToCluster } from '@/lib/access/roles';
 import { consoleHost } from '@/lib/config/host';
-import { currentGrants } from '@/lib/services/core/access/grants';
+import { currentGrants } from './grants';
 
 const everything = '/**';
 
-/** Returns the patterns that need approval. A rule can name hidden znodes, so only its readable part is returned. */
-export function currentApprovalPaths(cluster: string): string[] {
-  const rules = consoleHost().settings.access.approval.filter((rule) => appliesToCluster(rule, cluster));
+/** Returns the patterns that need approval, or that are masked. A rule can name hidden znodes, so only its readable part is returned. */
+export function currentRulePaths(kind: 'approval' | 'masked', cluster: string): string[] {
+  const rules = consoleHost().settings.access[kind].filter((rule) => appliesToCluster(rule, cluster));
   if (rules.length === 0) return [];
   const readable = currentGrants(cluster)
     ?.filter(({ can }) => can.includes('read'))

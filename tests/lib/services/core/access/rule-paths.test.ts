@@ -9,14 +9,17 @@ let dir: string;
 let server: InProcessServer;
 let host: ServicesHost;
 beforeAll(async () => {
-  dir = await tempDir('approval-paths');
+  dir = await tempDir('rule-paths');
   server = await startInProcess(dir);
   const access = rulesWith(
     [
       { name: 'all', who: ['user:sam'], can: ['all'] },
       { name: 'orders', who: ['user:ann'], can: ['edit'], on: { paths: ['/app/orders/**'] } },
     ],
-    { approval: [{ paths: ['/app/*/live/**', '/payroll/**'] }, { clusters: ['other'] }] },
+    {
+      approval: [{ paths: ['/app/*/live/**', '/payroll/**'] }, { clusters: ['other'] }],
+      masked: [{ paths: ['/app/*/password', '/payroll/**'] }],
+    },
   );
   host = startServices([cluster('a', [server.port])], undefined, access);
 });
@@ -31,4 +34,9 @@ test('a user sees only the approval paths within the subtree that they can read'
     (await callRoute(clusters.GET, 'GET', 'a', { headers: asUser(name) })).body.clusters[0]!.approvalPaths;
   expect(await pathsOf('sam')).toEqual(['/app/*/live/**', '/payroll/**']);
   expect(await pathsOf('ann')).toEqual(['/app/orders/live/**']);
+});
+
+test('a user sees only the masks within the subtree that they can read', async () => {
+  const { body } = await callRoute(clusters.GET, 'GET', 'a', { headers: asUser('ann') });
+  expect(body.clusters[0]!.maskedPaths).toEqual(['/app/orders/password']);
 });
