@@ -117,6 +117,7 @@ export function NodePane(props: NodePaneProps) {
           readOnly={refusal('edit', 'at', path)}
           canCreate={refusal('edit', 'child', path) === null}
           editing={editingAt === path}
+          onEdit={() => setEditingAt(path)}
           onEditing={() => setEditingAt(null)}
           target={shown.target}
           onLoadFull={shown.loadFull}

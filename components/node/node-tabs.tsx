@@ -58,6 +58,7 @@ interface NodeTabsProps extends TabsState {
   /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
   readonly editing: boolean;
   readonly onEditing: () => void;
+  readonly onEdit: () => void;
   readonly onLoadFull: () => void;
   readonly onReveal: (() => void) | null;
   readonly loadingFull: boolean;

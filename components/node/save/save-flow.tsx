@@ -22,6 +22,8 @@ export interface SaveFlowProps extends Pick<
   readonly hasBar: boolean;
   readonly isReviewing: boolean;
   readonly onReview: () => void;
+  /** Null if the user cannot reveal a masked value. */
+  readonly onReveal: (() => void) | null;
 }
 
 /** The bar and the review of a value. It is mounted while the value has a draft. */
@@ -37,7 +39,11 @@ export function SaveFlow(props: SaveFlowProps) {
       {props.hasBar && (
         <UnsavedBar
           kept={kept}
-          label={t(value.draft === null && node.dataOmitted === 'masked' ? 'reveal' : 'unsaved')}
+          label={t(
+            value.draft === null && node.dataOmitted === 'masked' && props.onReveal !== null
+              ? 'reveal'
+              : 'unsaved',
+          )}
           drift={isOpen ? 'none' : driftOf(kept.value!.base, target.current?.stat ?? null)}
           onReview={draft === null ? null : props.onReview}
         />

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { DraftReview } from '@/components/editing/draft-review';
 import { useMerge } from '@/components/editing/use-merge';
 import { useSave, type Save, type SaveTarget } from '@/components/editing/use-save';
+import { Note } from '@/components/review/note';
 import { useAdvice, type LoadedAdvice } from '@/components/review/use-advice';
 import { CommandLines } from '@/components/ui/equivalent-commands';
 import { useReadablePath } from '@/components/ui/readable-path';
@@ -111,7 +112,9 @@ function Review(props: ReviewProps) {
       advice={{ ...advice, exposed: advice.exposed && { ...advice.exposed, isProtected } }}
       onParentAcl={setProtected}
       texts={{
-        title: t(draft.toNull ? 'setNullTitle' : 'title', { name }),
+        title: t(draft.replaces === true ? 'replaceTitle' : draft.toNull ? 'setNullTitle' : 'title', {
+          name,
+        }),
         deleted: editing(isAclKnown ? 'value.recreate' : 'value.unknownAcl'),
         confirm:
           current === null ? t('recreate') : syntax === null ? t('confirm') : editing('value.saveAnyway'),
@@ -130,6 +133,10 @@ function Review(props: ReviewProps) {
           how={how}
         />
       )}
+      options={
+        draft.replaces === true &&
+        current !== null && <Note text={t(content?.length === 0 ? 'replacesWithEmpty' : 'replaces')} />
+      }
       details={current && <CommandLines cluster={cluster} list={commands} />}
       onWrite={write}
       onContinue={() => void props.onRebase(save.node!, content).then(props.onClose)}

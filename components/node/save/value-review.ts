@@ -24,7 +24,9 @@ export async function reviewOf(draft: Draft, node: NodeResponse | null): Promise
   const mine = await storedOf(draft);
   if (isDraftError(mine)) return null;
   const edit = { base: { czxid: draft.czxid, version: draft.version, content: draft.stored }, draft: mine };
-  const current = node && { czxid: node.stat.czxid, version: node.stat.version, content: contentOf(node) };
+  // A replacement has no base value, so it cannot be merged, even with a value that has become readable.
+  const content = node === null || draft.replaces === true ? undefined : contentOf(node);
+  const current = node && { czxid: node.stat.czxid, version: node.stat.version, content };
   if (current?.content === undefined || driftOf(draft, current) === 'none')
     return { edit, current, merger: withoutOtherSide };
   // Most saves need no merge, and so none of its parsers.

@@ -40,6 +40,8 @@ export interface Draft {
   readonly toNull: boolean;
   /** The user gave a null value content, even if empty. Null and empty are different values. */
   readonly started: boolean;
+  /** The stored value is masked, so the draft began empty and replaces all of it. `stored` is then null. */
+  readonly replaces?: boolean;
 }
 
 const byteOrderMark = '\uFEFF';

@@ -30,12 +30,13 @@ export interface ValueDraft {
   readonly setBytes: (bytes: Uint8Array) => Promise<void>;
   readonly setToNull: () => void;
   readonly startFromNull: () => void;
+  readonly beginReplacement: () => Promise<void>;
   readonly rebase: ValueSession['rebase'];
 }
 
 export type ShownValue = ValueDraft & { readonly draft: Draft };
 
-/** Holds the value of the current znode. The draft of a masked value appears once a user who can reveal it has done so. */
+/** Holds the value of the current znode. A draft that began with a value which is now masked stays hidden with it. */
 export function useValueDraft(
   node: NodeResponse,
   kept: KeptDraft<ValueRecord>,
@@ -50,7 +51,10 @@ export function useValueDraft(
     // oxlint-disable-next-line react/exhaustive-deps -- `follow` takes the later states of the znode
   }, [key]);
   const draft = useSyncExternalStore(session.subscribe, session.get, () => null);
-  const isHidden = draft === null && node.dataOmitted === 'masked' && canReveal;
+  const isHidden =
+    node.dataOmitted === 'masked' &&
+    record?.draft.replaces !== true &&
+    (Boolean(record?.base.content) || (draft === null && canReveal));
   useEffect(
     () => void session.follow(node, choice, isHidden ? null : record),
     [session, node, choice, record, isHidden],
@@ -61,8 +65,13 @@ export function useValueDraft(
   }, [node.masked, key, record, memoryOnly]);
   const dirty = record !== null;
   return useMemo(
-    () => ({ cluster: key.cluster, dirty, ...controlsOf(session, draft, choice, choose) }),
-    [key.cluster, dirty, session, draft, choice, choose],
+    () => ({
+      cluster: key.cluster,
+      dirty,
+      beginReplacement: () => session.beginReplacement(dirty ? (drafts.read(key) as ValueRecord) : null),
+      ...controlsOf(session, draft, choice, choose),
+    }),
+    [key, dirty, session, draft, choice, choose],
   );
 }
 
@@ -71,7 +80,7 @@ function controlsOf(
   draft: Draft | null,
   choice: ValueViewPreference,
   choose: ValueDraft['choose'],
-): Omit<ValueDraft, 'cluster' | 'dirty'> {
+): Omit<ValueDraft, 'cluster' | 'dirty' | 'beginReplacement'> {
   const { update } = session;
   const isLaidOut = choice.asStored !== true;
   const reopen = (change: ValueViewPreference): void =>

@@ -27,6 +27,8 @@ export interface ValueTabProps {
   /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
   readonly editing: boolean | CaretPosition;
   readonly onEditing: () => void;
+  /** Asks to edit, which sets `editing`. */
+  readonly onEdit: () => void;
   readonly onLoadFull: () => void;
   /** Requests a masked value. Null if the user lacks the permission. */
   readonly onReveal: (() => void) | null;
@@ -49,8 +51,8 @@ interface DraftEditorProps extends Pick<ValueTabProps, 'readOnly' | 'editing' | 
 }
 
 /** Texts with the same revision share an undo history. */
-const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout }: Draft): string =>
-  [cluster, path, czxid, version, raw, open.form, layout === null].join();
+const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout, replaces }: Draft): string =>
+  [cluster, path, czxid, version, raw, open.form, layout === null, replaces].join();
 
 /** Editing ends with the znode. The toolbar stays for the next one, because it costs more to build than the text. */
 function useEditingAt(path: string) {

@@ -41,7 +41,7 @@ export function ValueMenu({ value, mayEdit }: { readonly value: ShownValue; read
       <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
         <ViewItems value={value} onProtobuf={() => setChoosesMessage(true)} />
         <MenuSeparator />
-        <DownloadItems draft={draft} />
+        {draft.replaces !== true && <DownloadItems draft={draft} />}
         {mayEdit && (
           <>
             <MenuItem icon={Upload} onSelect={() => file.current?.click()}>

@@ -19,6 +19,9 @@ export function ValueNotes({ draft, mayEdit }: { readonly draft: Draft; readonly
       )}
       {stuck !== null && <UnpackFailedNote packing={stuck} />}
       {mayEdit && <PackingNote draft={draft} lockedBy={readOnlyCauseOf(draft)} />}
+      {draft.replaces === true && (
+        <p className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">{t('replaces')}</p>
+      )}
       {draft.toNull && (
         <p role="status" className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">
           {t('toNull')}

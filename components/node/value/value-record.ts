@@ -11,7 +11,7 @@ export interface ValueRecord extends Edit<string | null, TypedValue> {
 
 interface TypedValue extends Pick<
   Draft,
-  'raw' | 'chosenForm' | 'shape' | 'marked' | 'text' | 'toNull' | 'started'
+  'raw' | 'chosenForm' | 'shape' | 'marked' | 'text' | 'toNull' | 'started' | 'replaces'
 > {
   /** The form that `text` is written in. */
   readonly form: ValueForm | null;

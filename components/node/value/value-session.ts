@@ -1,9 +1,18 @@
 import type { NodeResponse } from '@/lib/api/znodes';
 import { Listeners } from '@/lib/base/store';
 import { driftOf, type Revision } from '@/lib/data/editing/edit';
-import { fromBase64, noBytes } from '@/lib/data/values/bytes';
+import { encodeText, fromBase64, noBytes } from '@/lib/data/values/bytes';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
-import { isDirty, newDraft, withBytes, withContent, withLayout, type Draft } from './draft';
+import {
+  isDirty,
+  isDraftError,
+  newDraft,
+  storedOf,
+  withBytes,
+  withContent,
+  withLayout,
+  type Draft,
+} from './draft';
 import { openPlainValue, openValue, type OpenValue } from './open-value';
 import type { ValueRecord } from './value-record';
 import type { ValueViewPreference } from './view-preferences';
@@ -82,6 +91,16 @@ export class ValueSession {
     );
   }
 
+  /** Begins a draft that replaces a masked value. It takes over the content of an earlier draft, but not its base value. */
+  async beginReplacement(earlier: ValueRecord | null): Promise<void> {
+    const base = { ...(earlier?.base ?? baseOf(this.node!)), content: null };
+    const empty = { ...(await this.open(base, {})), started: true, replaces: true };
+    if (earlier === null) return this.keep(base, empty);
+    const typed = await storedOf(await this.restore(earlier));
+    const bytes = isDraftError(typed) ? encodeText(earlier.draft.text) : typed;
+    this.keep(base, await withContent(empty, bytes ?? noBytes));
+  }
+
   /** Continues with merged content, on the znode that it was merged with. */
   async rebase(node: NodeResponse, content: Uint8Array | null): Promise<void> {
     const theirs = await this.open(baseOf(node), this.choice);
@@ -128,10 +147,23 @@ export class ValueSession {
   }
 
   private keep(base: Base, draft: Draft): void {
-    const { data: _data, ...znode } = this.node!;
-    const { raw, chosenForm, shape, marked, text, toNull, started, layout } = draft;
+    const { data: _data, ...seen } = this.node!;
+    // A replacement stays a secret, even if its mask is removed.
+    const znode = draft.replaces === true ? { ...seen, masked: true } : seen;
+    const { raw, chosenForm, shape, marked, text, toNull, started, replaces, layout } = draft;
     const style = layout !== null && (layout.stored === draft.baseText || layout.stored);
-    const typed = { raw, chosenForm, shape, marked, text, toNull, started, form: draft.open.form, style };
+    const typed = {
+      raw,
+      chosenForm,
+      shape,
+      marked,
+      text,
+      toNull,
+      started,
+      replaces,
+      form: draft.open.form,
+      style,
+    };
     const record = isDirty(draft) ? { base, draft: typed, znode } : null;
     const hadRecord = this.shown !== null && this.shown.record !== null;
     if (record !== null) this.requests += 1;

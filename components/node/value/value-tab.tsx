@@ -24,6 +24,7 @@ export function ValueTab(props: ValueTabProps) {
   const { draft } = value;
   const file = useRef<HTMLInputElement>(null);
   useStart(props);
+  if (draft === null && node.dataOmitted === 'masked') return <Masked {...props} />;
   if (draft === null && node.dataOmitted !== null) return <Omitted {...props} />;
   if (draft === null) return <ValueSkeleton />;
   const empty = draft.stored?.length === 0;
@@ -56,37 +57,53 @@ export function ValueTab(props: ValueTabProps) {
   );
 }
 
-/** Starts a draft if the user asks to edit a null or empty value. */
-function useStart({ value, editing }: ValueTabProps): void {
-  const { draft, startFromNull } = value;
+/** Starts a draft if the user asks to edit a null or empty value, or one that they can only replace. */
+function useStart({ node, value, editing, readOnly, onReveal }: ValueTabProps): void {
+  const { draft, dirty, startFromNull, beginReplacement } = value;
+  const onlyReplaces = node.dataOmitted === 'masked' && onReveal === null && readOnly === null;
+  useEffect(() => {
+    if (editing && onlyReplaces && draft === null && !dirty) void beginReplacement();
+  }, [editing, onlyReplaces, draft, dirty, beginReplacement]);
   useEffect(() => {
     if (!editing || draft === null || draft.started) return;
     if (draft.stored === null || draft.stored.length === 0) startFromNull();
   }, [editing, draft, startFromNull]);
 }
 
-function Omitted({ cluster, node, onLoadFull, onReveal, loadingFull }: ValueTabProps) {
+/** A user who cannot reveal the value can still replace it, or go on with a draft that is older than the mask. */
+function Masked({ node, value, readOnly, onReveal, onEdit, loadingFull }: ValueTabProps) {
+  const t = useTranslations('node.value');
+  const { locale } = useDisplay();
+  const canReplace = readOnly === null && (onReveal === null || !value.dirty);
+  return (
+    <EmptyState
+      icon={EyeOff}
+      title={t('maskedTitle', { size: formatBytes(node.stat.dataLength, locale) })}
+      actions={
+        <>
+          {onReveal !== null && (
+            <Button busy={loadingFull} onClick={onReveal}>
+              {t('reveal')}
+            </Button>
+          )}
+          {canReplace && (
+            <Button icon={FilePen} onClick={() => void value.beginReplacement().then(onEdit)}>
+              {t(value.dirty ? 'continueDraft' : 'replace')}
+            </Button>
+          )}
+        </>
+      }
+    >
+      {t(onReveal === null ? 'maskedNoPermission' : 'maskedNext')}
+    </EmptyState>
+  );
+}
+
+function Omitted({ cluster, node, onLoadFull, loadingFull }: ValueTabProps) {
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
   if (node.dataOmitted === 'noAuth') return <NoAccess cluster={cluster} />;
   const size = formatBytes(node.stat.dataLength, locale);
-  if (node.dataOmitted === 'masked') {
-    return (
-      <EmptyState
-        icon={EyeOff}
-        title={t('maskedTitle', { size })}
-        actions={
-          onReveal !== null && (
-            <Button busy={loadingFull} onClick={onReveal}>
-              {t('reveal')}
-            </Button>
-          )
-        }
-      >
-        {t(onReveal === null ? 'maskedNoPermission' : 'maskedNext')}
-      </EmptyState>
-    );
-  }
   return (
     <EmptyState
       icon={Download}

@@ -36,7 +36,7 @@ export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: Val
   return (
     <div className="@container flex flex-wrap items-center gap-1 border-b border-line px-3 py-1.5">
       <ViewSwitch value={value} view={view} />
-      <ValueFacts draft={draft} />
+      {draft.replaces !== true && <ValueFacts draft={draft} />}
       {/* The indented view is already formatted until it is edited. */}
       {isEditableText && canFormat(shape) && text !== layout?.shown && (
         <Button
