@@ -1,5 +1,13 @@
-import { keepPreviousData, queryOptions, skipToken, useQuery, type QueryClient } from '@tanstack/react-query';
+import {
+  focusManager,
+  keepPreviousData,
+  queryOptions,
+  skipToken,
+  useQuery,
+  type QueryClient,
+} from '@tanstack/react-query';
 import type { ClusterInfo, ClustersResponse, ClusterView, SessionView } from '@/lib/api/clusters';
+import { minuteMs } from '@/lib/base/duration';
 import { api, apiKey, apiQuery } from './api';
 
 export const clustersPollMs = 5_000;
@@ -90,10 +98,16 @@ export function writeZxid(client: QueryClient, cluster: string, zxid: string): v
   writeSession(client, cluster, { ...cached.session, zxid });
 }
 
+/** Each write restarts the timer of the poll, so frequent events would postpone it forever. An overdue poll is sent here. */
 export function writeSession(client: QueryClient, cluster: string, session: SessionView): void {
+  const { queryKey } = clusterQuery(cluster);
+  const updatedAt = client.getQueryState(queryKey)?.dataUpdatedAt ?? 0;
   client.setQueryData(
-    clusterQuery(cluster).queryKey,
+    queryKey,
     (previous) =>
       previous && { ...previous, clusters: previous.clusters.map((view) => ({ ...view, session })) },
+    { updatedAt },
   );
+  if (Date.now() - updatedAt >= (focusManager.isFocused() ? clustersPollMs : minuteMs))
+    void client.refetchQueries({ queryKey, type: 'active' }, { cancelRefetch: false });
 }
