@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import { useStore } from '@/components/ui/use-store';
 import type { Visitor } from '@/lib/api/login';
 import { Store } from '@/lib/base/store';
+import { drafts } from '@/lib/queries/drafts';
 import { forgetStoredValues, logOut } from '@/lib/queries/login';
 import { loginGate } from '@/lib/queries/login-gate';
 import { basePath, pagePaths } from '@/lib/queries/paths';
@@ -15,8 +16,6 @@ const isCleared = new Store(false);
 /** Empties the page at once, because the next one may be slow to load. It stays empty until it is replaced. */
 function clearPage(): void {
   loginGate.isLeaving = true;
-  // A question about unsaved input would let anyone stay on this page.
-  window.addEventListener('beforeunload', (event) => event.stopImmediatePropagation(), { capture: true });
   flushSync(() => isCleared.set(true));
   document.title = 'Zoodeck';
 }
@@ -36,8 +35,10 @@ function receive(name: string | undefined, news: LoginNews): void {
   if (isCleared.get() || (name === undefined && loginGate.get() === 'open')) return;
   if (news.kind === 'login' && news.name === name) return loginGate.resume();
   clearPage();
-  if (news.kind === 'logout') window.location.replace(loggedOutUrl());
-  else window.location.reload();
+  if (news.kind === 'login') return window.location.reload();
+  // Leaving the page would store its latest input.
+  drafts.forgetUnstored();
+  window.location.replace(loggedOutUrl());
 }
 
 /** A page in the back-forward cache would miss a logout. So it waits there empty, and is loaded again on return. */

@@ -99,18 +99,20 @@ export class DraftStore {
     return [...this.entries].every(([name, { state }]) => state === 'stored' || isCopy(name));
   }
 
-  /** Removes all drafts, also from the memory of other tabs. */
+  /** Removes all drafts from storage and from this tab. Other tabs must call `forgetUnstored`. */
   clear(): void {
     for (const name of this.storedNames()) this.remove(name);
-    attempt(() => this.storage().setItem(this.prefix, 'cleared'));
-    this.remove(this.prefix);
-    this.noteChange(this.prefix);
+    this.forgetUnstored();
+  }
+
+  forgetUnstored(): void {
+    this.entries.clear();
+    this.noteChange(null);
   }
 
   /** Handles another tab's change of an entry in storage. Null means that any entry may have changed. */
   noteChange(changed: string | null): void {
     if (changed !== null && !changed.startsWith(this.prefix)) return;
-    if (changed === this.prefix) this.entries.clear();
     for (const [name, { state }] of this.entries)
       if (state === 'stored' && (changed ?? name) === name) this.entries.delete(name);
     this.keys = null;

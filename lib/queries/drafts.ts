@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { DraftStore, type DraftKey } from './draft-store';
+import { loginGate } from './login-gate';
 import { basePath } from './paths';
 
 const typingPauseMs = 300;
@@ -20,7 +21,7 @@ if (typeof window !== 'undefined') {
   // A page in the back-forward cache gets no storage events.
   window.addEventListener('pageshow', ({ persisted }) => persisted && drafts.noteChange(null));
   window.addEventListener('beforeunload', (event) => {
-    if (!drafts.flush()) event.preventDefault();
+    if (!drafts.flush() && !loginGate.isLeaving) event.preventDefault();
   });
   for (const type of ['blur', 'pagehide', 'visibilitychange'])
     window.addEventListener(type, () => drafts.flush());

@@ -8,7 +8,7 @@ export type GateState = 'open' | 'asking' | 'dismissed';
 
 export class LoginGate {
   private readonly state = new Store<GateState>('open');
-  /** The user has logged out, and the page is about to be replaced. Its remaining reads must not open the dialog. */
+  /** The login has ended, and the page is about to be replaced. It must not ask for a login, or about unsaved input. */
   isLeaving = false;
   private waiting: ((loggedIn: boolean) => void)[] = [];
   private readonly loginListeners = new Listeners();

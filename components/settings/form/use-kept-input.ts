@@ -2,13 +2,14 @@
 
 import { useEffect, useState } from 'react';
 import { useVisitor } from '@/components/account/visitor';
+import { loginGate } from '@/lib/queries/login-gate';
 import type { Draft } from './draft';
 
 /** The changed fields of each form. They include secrets, so they stay in this tab's memory, and a reload asks first. */
 const kept = new Map<string, Partial<Draft>>();
 
 function askBeforeUnload(event: BeforeUnloadEvent): void {
-  if (kept.size > 0) event.preventDefault();
+  if (kept.size > 0 && !loginGate.isLeaving) event.preventDefault();
 }
 
 /**

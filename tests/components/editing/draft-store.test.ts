@@ -66,6 +66,7 @@ test('logging out clears storage and the memory of other tabs', () => {
   other.keep({ ...key, path: '/secret' }, { text: 'password' }, true);
   other.keep({ ...key, path: '/pending' }, { text: 'typing' }, false);
   tab.clear();
+  other.forgetUnstored();
   other.flush();
   expect([tab.list(), other.list(), items.size]).toEqual([[], [], 0]);
 });
