@@ -164,7 +164,7 @@ export const suites = {
     share: 3,
     needs: ['ldap', 'proxies'],
     files: {
-      e2e: 'assistants audit login* partly',
+      e2e: 'assistants audit login* masks partly shared-browser',
       interop: 'ldap',
       process: 'accounts api-fuzz audit-verify',
     },

@@ -83,8 +83,9 @@ export function NodeTabs(props: NodeTabsProps) {
   const kept = useDraft(cluster.id, path, 'value', isValueRecord);
   const value = useValueDraft(node, kept, props.onReveal !== null);
   const flow = useOnDemand(saveFlow, value.dirty);
+  const isMasked = value.draft === null && node.dataOmitted === 'masked';
   const [reviewAt, setReviewAt] = useState<string | null>(null);
-  if (reviewAt !== null && (reviewAt !== path || !value.dirty)) setReviewAt(null);
+  if (reviewAt !== null && (reviewAt !== path || !value.dirty || isMasked)) setReviewAt(null);
   const [caret, setCaret] = useState<CaretPosition | null>(null);
   const review = (): void => {
     const showHold = saveHold.get();
