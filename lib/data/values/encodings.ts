@@ -79,6 +79,17 @@ export function isMisreadGbk(text: string): boolean {
   return words.length > 0 && words.every(isMisread);
 }
 
+/** For bytes that are known to be text. Returns null if no encoding fits. */
+export function textEncodingOf(bytes: Uint8Array): Encoding | null {
+  const text = decodeText(bytes);
+  if (text === null) return mayHaveEncoding(bytes) ? guessEncoding(bytes) : null;
+  return isMisreadGbk(text) ? 'gb18030' : 'utf-8';
+}
+
+const names: Partial<Record<Encoding, string>> = { gb18030: 'GBK', 'windows-1252': 'Latin-1' };
+
+export const encodingName = (encoding: Encoding): string => names[encoding] ?? encoding.toUpperCase();
+
 /** Returns null if no encoding fits. If several fit a short text, the most common one wins. */
 export function guessEncoding(bytes: Uint8Array): Encoding | null {
   return guessUtf16(bytes) ?? guessLegacy(bytes);
@@ -142,8 +153,10 @@ function pairsOf(bytes: Uint8Array): Pairs {
 /** Guesses from the byte ranges in which each encoding has its language's common characters. */
 function guessLegacy(bytes: Uint8Array): Encoding | null {
   const others = bytes.filter((byte) => byte > 0x7f);
+  if (others.length === 0) return null;
+  const hasRun = (length: number): boolean => new RegExp(`[^\\0-\\x7f]{${length}}`).test(decodeLatin(bytes));
   // A long run of few distinct bytes is padding, not text.
-  if (others.length === 0 || (others.length > 16 && new Set(others).size < 6)) return null;
+  if (new Set(others).size < 6 && hasRun(17)) return null;
   const { count, share } = pairsOf(bytes);
   const kana = (text: string | null) => (text?.match(/[\u3041-\u30fe]/g)?.length ?? 0) / count;
   if (readable(bytes, 'shift_jis') && kana(decodeAs(bytes, 'shift_jis')) > 0.2) return 'shift_jis';
@@ -151,10 +164,24 @@ function guessLegacy(bytes: Uint8Array): Encoding | null {
   const lowerCase = others.filter((byte) => byte >= 0xe0).length / others.length;
   if (lowerCase > 0.6 && isLetters(bytes, 'windows-1251')) return 'windows-1251';
   const symbols = share(0xa1, 0xa3);
-  if (count >= 6 && share(0xb0, 0xc8) + symbols > 0.99 && readable(bytes, 'euc-kr')) return 'euc-kr';
+  if (count >= 6 && share(0xb0, 0xc8) + symbols > 0.99 && isKorean(bytes)) return 'euc-kr';
   if (share(0xb0, 0xd7) + symbols > 0.8 && readable(bytes, 'gb18030')) return 'gb18030';
+  const isLatin = isLetters(bytes, 'windows-1252');
+  // Big5 would read `Än` as one character.
+  if (isLatin && share(0x81, 0xfe) === 0) return 'windows-1252';
   if (count >= 2 && readable(bytes, 'big5') && isBig5(bytes)) return 'big5';
-  return isLetters(bytes, 'windows-1252') ? 'windows-1252' : null;
+  // Names such as 深圳 have rare characters. Latin words do not have four accents in a row.
+  if (share(0xb0, 0xd7) + symbols >= 0.4 && hasRun(4) && readable(bytes, 'gb18030')) return 'gb18030';
+  return isLatin ? 'windows-1252' : null;
+}
+
+const commonSyllables =
+  /[이다는의에을를하가고지한로서기사은도리시자대니어스정수인일으있적해나아부보전상제구주라성장용그들과만여요터트비드버데설연결동입습합중원화소계개경신문세우없것관명값포호크프]/g;
+
+/** Most common Chinese characters in GBK are also Korean syllables, but rare ones. */
+function isKorean(bytes: Uint8Array): boolean {
+  const text = readable(bytes, 'euc-kr') ? decodeAs(bytes, 'euc-kr')! : '';
+  return (text.match(commonSyllables)?.length ?? 0) > 0.25 * (text.match(/[가-힣]/g)?.length ?? 0);
 }
 
 /** Common Chinese characters have a first byte of at most 0xc6. */
@@ -170,6 +197,10 @@ function isBig5(bytes: Uint8Array): boolean {
   return common / Math.max(1, wide) > 0.9;
 }
 
+/** Within a word, these bytes are letters of other encodings. */
+const latinSymbols =
+  /(?<=^|[^\p{L}\x80-\uffff])[©®£±²·×½¿¡\xa0](?!\P{ASCII})|(?<=[A-Za-z])[©®²\xa0](?![\p{L}\x80-\uffff])/gu;
+
 /** Whether the text looks like words: non-ASCII characters are letters or punctuation, and appear among other letters. */
 function isLetters(bytes: Uint8Array, encoding: 'windows-1251' | 'windows-1252'): boolean {
   if (!readable(bytes, encoding)) return false;
@@ -177,7 +208,7 @@ function isLetters(bytes: Uint8Array, encoding: 'windows-1251' | 'windows-1252')
   const others = text.match(/\P{ASCII}/gu) ?? [];
   const letters = others.filter((character) => /[\p{L}’‘“”–—…€°§«»№]/u.test(character)).length;
   const share = others.length / text.length;
-  if (letters < others.length * 0.95) return false;
+  if (letters + (text.match(latinSymbols)?.length ?? 0) < others.length * 0.95) return false;
   const isMixed = /[a-z][\u0400-\u04ff]|[\u0400-\u04ff][a-z]/i.test(text);
   return encoding === 'windows-1251'
     ? others.length >= 3 && !isMixed

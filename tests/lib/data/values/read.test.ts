@@ -93,6 +93,11 @@ describe('text', () => {
   const texts: readonly (readonly [Encoding, string])[] = [
     ['gb18030', '系统维护'],
     ['gb18030', 'jdbc.url=本地数据库，请勿修改\n'],
+    ['gb18030', '# 登录密码错乱'],
+    ['gb18030', 'spring.city=深圳'],
+    ['windows-1252', '# Änderung der Äpfel'],
+    ['windows-1252', '# © ACME®, 20 m²'],
+    ['windows-1252', 'Größe der Bücher\n'.repeat(9)],
     ['big5', '系統維護中，請稍後再試'],
     ['shift_jis', 'メンテナンス中です'],
     ['euc-jp', 'メンテナンス中です'],
