@@ -5,7 +5,7 @@ import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
 import { isPlainlyDifferent, isPlainlyDifferentText } from './plainly-different';
 import { hasRules, type CompareRules, type ValueRules } from './rules';
 import { substituted } from './substitute';
-import { valueText } from './value-text';
+import { differInEncoding, valueText } from './value-text';
 
 /** Compares two trees by content, regardless of versions and timestamps. Pure. */
 
@@ -51,7 +51,7 @@ export function isSameValue(left: Buffer | null, right: Buffer | null, rules: Va
   if (left.equals(right)) return true;
   if (!hasRules(rules) && isPlainlyDifferent(left, right)) return false;
   const [one, other] = [valueText(left), valueText(right)];
-  if (one === null || other === null || one.mark !== other.mark) return false;
+  if (one === null || other === null || one.mark !== other.mark || differInEncoding(one, other)) return false;
   const result = substituted(one.text, rules);
   if (result === null || isSameText(result.text, other.text, rules)) return result !== null;
   // The other side also follows the rules without the added quotes, and after a sync whose review named the format.

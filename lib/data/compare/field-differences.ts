@@ -1,11 +1,12 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
 import { canonical, isAttribute, type Field } from '@/lib/data/formats/field';
+import { encodingName } from '@/lib/data/values/encodings';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
 import type { ValueRules } from './rules';
 import { replaceWords, substituted } from './substitute';
 import { suggestedWords } from './suggest';
-import { valueText } from './value-text';
+import { differInEncoding, valueText, type ValueText } from './value-text';
 
 /** The fields in which two values differ, each with the rules that would make it equal. Pure. */
 
@@ -129,7 +130,10 @@ export function fieldDifferences(
   if (first === null || second === null) return null;
   const hasDocuments = [first, second].some(({ root }) => root.children.length > 1);
   const rows = differingFields(first, second).map((difference) => rowOf(path, difference, hasDocuments));
-  const [ours, theirs] = [first.dialect + (one.mark && ' (BOM)'), second.dialect + (other.mark && ' (BOM)')];
+  const formatOf = ({ dialect }: SelectedText, { mark, encoding }: ValueText): string =>
+    dialect + (differInEncoding(one, other) ? ` (${encodingName(encoding!)})` : '') + (mark && ' (BOM)');
+  const ours = formatOf(first, one);
+  const theirs = formatOf(second, other);
   if (ours === theirs) return rows;
   const noRules = { ignore: null, substitute: null, substituteAll: null, words: null };
   return [{ place: '$', left: ours, right: theirs, ...noRules }, ...rows];

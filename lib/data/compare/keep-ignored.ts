@@ -130,9 +130,17 @@ class Merger {
   }
 
   private append(parent: Field, fields: readonly Field[], from: Field, hasSiblings: boolean): void {
-    const entries = fields.map((field) => this.textOf(field, from, parent));
+    // In a block of YAML, each comment stays on the line of its field.
+    const isBlock = this.left.dialect.startsWith('YAML') && indentOf(parent) !== undefined;
+    const commentAt = ({ text }: SelectedText, at: number | undefined): string =>
+      isBlock && at !== undefined ? (/^[ \t]+#.*/.exec(text.slice(at))?.[0] ?? '') : '';
+    const entries = fields.map(
+      (field) => this.textOf(field, from, parent) + commentAt(this.right, field.entry?.[1]),
+    );
     const edit = appendEdit(parent, entries, hasSiblings);
-    if (edit !== null) this.edits.push(edit);
+    if (edit === null) return;
+    const at = edit.span[0] + (hasSiblings ? commentAt(this.left, edit.span[0]).length : 0);
+    this.edits.push({ span: [at, at], text: edit.text });
   }
 }
 

@@ -1,21 +1,28 @@
 import type { DifferencePreview, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { firstChange } from '@/lib/base/text-changes';
-import { valueText } from './value-text';
+import { encodingName } from '@/lib/data/values/encodings';
+import { differInEncoding, valueText } from './value-text';
 
 /** Shortens a difference to one line, for a list. Pure. */
-
-function textOf(data: Uint8Array | null): string | null {
-  const value = valueText(data ?? new Uint8Array());
-  return value && value.mark + value.text;
-}
 
 /** Shows the first difference of two values. A side without the znode is undefined. Null for binary values. */
 export function previewOfValues(
   left: Uint8Array | null | undefined,
   right: Uint8Array | null | undefined,
 ): DifferencePreview | null {
-  const [one, other] = [left, right].map((data) => (data === undefined ? undefined : textOf(data)));
-  if (one === null || other === null || !(one?.length || other?.length)) return null;
+  const [ours, theirs] = [left, right].map((data) =>
+    data === undefined ? undefined : valueText(data ?? new Uint8Array()),
+  );
+  if (ours === null || theirs === null) return null;
+  const [one, other] = [ours, theirs].map((value) => value && value.mark + value.text);
+  if (!(one?.length || other?.length)) return null;
+  if (ours && theirs && one === other && differInEncoding(ours, theirs))
+    return {
+      field: null,
+      left: encodingName(ours.encoding!),
+      right: encodingName(theirs.encoding!),
+      more: 0,
+    };
   const { before, after, ...marks } = firstChange(one, other);
   return {
     field: null,

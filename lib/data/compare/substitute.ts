@@ -27,7 +27,7 @@ function expressionOf(from: string): string {
 }
 
 /** Finds all words at once, the longest first, so that no replacement is replaced again. */
-function patternFor(rules: readonly Replacement[]): RegExp {
+export function patternFor(rules: readonly Replacement[]): RegExp {
   const words = rules.map(({ from }) => from).sort((one, other) => other.length - one.length);
   return new RegExp(words.map(expressionOf).join('|') || '(?!)', 'g');
 }

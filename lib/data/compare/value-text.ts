@@ -1,4 +1,6 @@
-import { isUtf8 } from 'node:buffer';
+import { isAscii, isUtf8 } from 'node:buffer';
+import type { Encoding } from '@/lib/data/values/decoded-value';
+import { legacyTextOf } from '@/lib/data/values/legacy-text';
 
 /** Null if the bytes are not UTF-8. */
 export function textOf(data: Uint8Array): string | null {
@@ -9,6 +11,8 @@ export interface ValueText {
   /** The byte order mark, or nothing. It counts as a difference, because many parsers fail on it. */
   readonly mark: string;
   readonly text: string;
+  /** Null for ASCII, which fits every encoding. */
+  readonly encoding: Encoding | null;
 }
 
 export function hasControlCharacter(text: string): boolean {
@@ -18,8 +22,16 @@ export function hasControlCharacter(text: string): boolean {
 
 /** Null for null data and for binary data, in which a replacement would break lengths and checksums. */
 export function valueText(data: Uint8Array | null): ValueText | null {
-  const whole = data === null ? null : textOf(data);
+  if (data === null) return null;
+  const encoding = isAscii(data) ? null : 'utf-8';
+  const legacy = encoding && legacyTextOf(data);
+  if (legacy !== null) return { mark: '', ...legacy };
+  const whole = textOf(data);
   if (whole === null || hasControlCharacter(whole)) return null;
   const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
-  return { mark, text: whole.slice(mark.length) };
+  return { mark, text: whole.slice(mark.length), encoding };
 }
+
+/** Programs read bytes, so the same text in two encodings is a difference. */
+export const differInEncoding = (one: ValueText, other: ValueText): boolean =>
+  one.encoding !== null && other.encoding !== null && one.encoding !== other.encoding;

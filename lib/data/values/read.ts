@@ -65,7 +65,7 @@ export async function readValue(stored: Uint8Array, options: ReadOptions = {}): 
 const products = ['nifi', 'storm', 'bookkeeper', 'pulsar', 'hadoop', 'solr'] as const;
 
 /** Tries the formats in order of precedence. Returns null if none fits. */
-function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
+export function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
   const plain = decodeText(bytes);
   if (plain !== null && isReadable(plain)) return isMisreadGbk(plain) ? 'gb18030' : 'utf-8';
   const fits = (form: ValueForm): boolean => textAs(bytes, form, path) !== null;

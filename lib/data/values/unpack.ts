@@ -20,18 +20,41 @@ export interface Unpacked {
   readonly stuck: Packing | null;
 }
 
+interface Step extends Layer {
+  readonly bytesMax: number;
+}
+
 export async function unpack(
   stored: Uint8Array,
   bytesMax = unpackedBytesMax,
   zstd: UnpackZstd = unpackZstd,
 ): Promise<Unpacked> {
+  const steps = unpacking(stored, bytesMax);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next(await unpackOne(step.value, zstd));
+  return step.value;
+}
+
+/** Returns null if a layer may need the decoder of Zstandard, which loads asynchronously. */
+export function unpackSync(stored: Uint8Array, bytesMax: number): Unpacked | null {
+  const steps = unpacking(stored, bytesMax);
+  let step = steps.next();
+  while (step.done !== true) {
+    if (step.value.packing === 'zstd' || step.value.packing === 'pulsar') return null;
+    step = steps.next(unpackOneSync(step.value));
+  }
+  return step.value;
+}
+
+/** Yields each layer, and receives its content. */
+function* unpacking(stored: Uint8Array, bytesMax: number): Generator<Step, Unpacked, Uint8Array | null> {
   const layers: Layer[] = [];
   let inner = stored;
   let left = bytesMax;
   let stuck: Packing | null = null;
   while (layers.length < layersMax) {
     const packing = packingOf(inner);
-    const content = packing === null ? null : await unpackOne(packing, inner, left, zstd);
+    const content = packing === null || left <= 0 ? null : yield { packing, packed: inner, bytesMax: left };
     if (packing === null || content === null) {
       if (!isUncertain(packing)) stuck = packing;
       break;
@@ -99,15 +122,14 @@ function isBareSnappy(bytes: Uint8Array): boolean {
   return content !== null && content.length > 0 && isText(content);
 }
 
-async function unpackOne(
-  packing: Packing,
-  bytes: Uint8Array,
-  bytesMax: number,
-  zstd: UnpackZstd,
-): Promise<Uint8Array | null> {
-  if (bytesMax <= 0) return null;
-  if (packing === 'zstd') return zstd(bytes, bytesMax).catch(() => null);
-  if (packing === 'pulsar') return unpackPulsar(bytes, bytesMax, zstd).catch(() => null);
+async function unpackOne(step: Step, zstd: UnpackZstd): Promise<Uint8Array | null> {
+  const { packing, packed, bytesMax } = step;
+  if (packing === 'zstd') return zstd(packed, bytesMax).catch(() => null);
+  if (packing === 'pulsar') return unpackPulsar(packed, bytesMax, zstd).catch(() => null);
+  return unpackOneSync(step);
+}
+
+function unpackOneSync({ packing, packed: bytes, bytesMax }: Step): Uint8Array | null {
   return attempt(() => {
     switch (packing) {
       case 'gzip':
@@ -125,6 +147,9 @@ async function unpackOne(
         return unpackJavaText(bytes);
       case 'base64':
         return fromBase64(decodeText(bytes) ?? '');
+      case 'zstd':
+      case 'pulsar':
+        return null;
     }
   });
 }

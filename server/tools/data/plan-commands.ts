@@ -163,6 +163,8 @@ const reasons = {
   onPurpose: 'its ignored fields cannot be kept exactly',
   unparsed: 'its value may have an ignored field, and cannot be parsed',
   substitution: 'a substitution cannot be applied to its value exactly',
+  undecodable: 'its value may contain the text of a rule, but cannot be decoded',
+  encoding: 'the encoding of its value lacks a character of the new text',
 } as const;
 
 export interface ApplyOptions extends ClusterClientOptions {

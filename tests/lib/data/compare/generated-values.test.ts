@@ -2,6 +2,13 @@ import { expect, test } from 'vitest';
 import { isSameValue } from '@/lib/data/compare/contents';
 import { compareRules, type ValueRules } from '@/lib/data/compare/rules';
 import { syncedValue } from '@/lib/data/compare/synced-value';
+import {
+  fromLegacy,
+  legacyEncodings,
+  legacyWords,
+  toLegacy,
+  type LegacyEncoding,
+} from '../../../support/legacy-encodings';
 import { checkExample, exampleOf, type Input, type Outcome, type Subject } from './generated/check-sync';
 import { formats } from './generated/writers';
 
@@ -44,6 +51,46 @@ test(
       expect(count('equal'), format).toBeGreaterThan((last - first) / 100);
       expect(count('synced'), format).toBeGreaterThan(count('refused'));
     }
+  },
+);
+
+/** The product gets the values in that encoding, and an independent decoder reads what it writes. */
+function productIn(encoding: LegacyEncoding): Subject {
+  const encoded = (input: Input): [Buffer, Buffer, ValueRules] => [
+    toLegacy(input.left, encoding),
+    toLegacy(input.right, encoding),
+    argumentsOf(input)[2],
+  ];
+  return {
+    isSame: (input) => isSameValue(...encoded(input)),
+    sync: (input) => {
+      const value = syncedValue(...encoded(input));
+      return typeof value === 'string'
+        ? value
+        : { ...value, data: Buffer.from(fromLegacy(value.data!, encoding)) };
+    },
+  };
+}
+
+test.each(legacyEncodings)(
+  'values in %s are compared and synced as in UTF-8',
+  { timeout: 3_600_000 },
+  (encoding) => {
+    const subject = productIn(encoding);
+    const words = legacyWords[encoding];
+    const translated = (text: string): string =>
+      text.replace(/数据库|runbook|orders team|words|queue/g, words);
+    let count = 0;
+    for (let seed = first; seed <= first + (last - first) / 4; seed += 1) {
+      const original = exampleOf(seed);
+      const example = { ...original, left: translated(original.left), right: translated(original.right) };
+      if (`${example.left}${example.right}`.includes('\ufeff')) continue;
+      const context = `SYNC_SEEDS=${seed}`;
+      expect(subject.isSame(example), context).toBe(product.isSame(example));
+      expect(subject.sync(example), context).toEqual(product.sync(example));
+      if (checkExample(example, subject) === 'synced' && example.left.includes(words)) count += 1;
+    }
+    expect(count).toBeGreaterThanOrEqual(Math.floor((last - first) / 100));
   },
 );
 

@@ -65,6 +65,12 @@ test.each([
     '{"db":{"n":2, "host":"h"}}',
   ],
   ['the same in YAML', 'db:\n  n: 2\nz: 1\n', 'db:\n    host: h\n', 'db:\n  n: 2\n  host: h\nz: 1\n'],
+  [
+    'the same with comments',
+    'db:\r\n  n: 2 # ours\r\nz: 1\r\n',
+    'db:\r\n  host: h  # theirs\r\n',
+    'db:\r\n  n: 2 # ours\r\n  host: h  # theirs\r\nz: 1\r\n',
+  ],
   ['the same in .properties', 'n=2\n', 'db.host=h\nn=1', 'n=2\ndb.host=h\n'],
   ['a field that only the left side has', 'db:\n  host: a\n  n: 2\n', 'db:\n  n: 1\n', 'db:\n  n: 2\n'],
   ['plain text', 'dev and localhost', 'x', 'prod and localhost'],

@@ -1,0 +1,52 @@
+import { StoredText } from '@/lib/data/formats/stored-text';
+import { encodings, unpackedBytesMax } from '@/lib/data/values/decoded-value';
+import { encodeAs } from '@/lib/data/values/encodings';
+import { guessForm, textAs } from '@/lib/data/values/read';
+import { unpackSync } from '@/lib/data/values/unpack';
+import { isMentioned } from './field-pattern';
+import type { Replacement, ValueRules } from './rules';
+import { patternFor } from './substitute';
+import type { ValueText } from './value-text';
+
+/** Finds the text of a substitution rule where the rule cannot replace it. A sync must not copy such a value. Pure. */
+
+function isInAnyEncoding(data: Uint8Array, word: string): boolean {
+  const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  return encodings.some((encoding) => {
+    const encoded = encodeAs(word, encoding);
+    return encoded !== null && bytes.includes(Buffer.from(encoded));
+  });
+}
+
+/** A rule for a field counts only if the value may have that field. */
+function rulesFor(text: string, { everywhere, inFields }: ValueRules): Replacement[] {
+  return [...everywhere, ...inFields.filter((rule) => rule.isForOneZnode || isMentioned(rule, text))];
+}
+
+/** Searches the bytes, and the text that the editor shows. */
+function isInBinary(bytes: Uint8Array, rules: ValueRules): boolean {
+  const { path = '' } = rules;
+  const shown = textAs(bytes, guessForm(bytes, path) ?? 'utf-8', path) ?? '';
+  const wanted = rulesFor(shown, rules);
+  return (
+    wanted.some(({ from }) => isInAnyEncoding(bytes, from)) ||
+    new StoredText(shown.replace(/^\ufeff/, ''), { path }).has(patternFor(wanted))
+  );
+}
+
+/** The encoding of a short text can be guessed wrongly, and a value can mix encodings. Shorter words match by chance. */
+function isInOtherEncoding(data: Uint8Array, { text }: ValueText, rules: ValueRules): boolean {
+  return rulesFor(text, rules).some(
+    ({ from }) => /\P{ASCII}.*\P{ASCII}/su.test(from) && !text.includes(from) && isInAnyEncoding(data, from),
+  );
+}
+
+/** `source` is null if the value is not plain text. Also true if the value cannot be unpacked to search it. */
+export function hidesWords(data: Uint8Array, source: ValueText | null, rules: ValueRules): boolean {
+  if (rules.everywhere.length + rules.inFields.length === 0) return false;
+  if (source !== null && source.encoding !== null) return isInOtherEncoding(data, source, rules);
+  const unpacked = unpackSync(data, unpackedBytesMax);
+  // A Java object can start like a Java string.
+  if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java')) return true;
+  return (source === null || unpacked.layers.length > 0) && isInBinary(unpacked.inner, rules);
+}
