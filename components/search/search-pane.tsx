@@ -176,15 +176,16 @@ function useReplace(cluster: ClusterInfo, { view, isRunning }: LiveSearch, repla
   const refusalAt = (path: string): string | null =>
     may.at('edit', path) && may.below('jobs', path) && may.below('read', path) ? null : t('kept.role');
   const results: SearchView['results'] = isRunning ? [] : (view?.results ?? []);
-  const znodes = results.flatMap(({ path, preview }) =>
-    preview?.kept === null && !excluded.has(path) && refusalAt(path) === null
-      ? [{ path, version: preview.version, czxid: preview.czxid }]
-      : [],
+  // Values that cannot be replaced are sent too, so that the review names them.
+  const chosen = results.flatMap(({ path, preview }) =>
+    preview !== undefined && !excluded.has(path) && refusalAt(path) === null ? [{ path, ...preview }] : [],
   );
+  const count = chosen.filter(({ kept }) => kept === null).length;
   const run = (): void => {
-    if (view?.pattern !== undefined && znodes.length > 0)
+    const znodes = chosen.map(({ path, version, czxid }) => ({ path, version, czxid }));
+    if (view?.pattern !== undefined && count > 0)
       plan?.({ kind: 'replaceText', ...view.pattern, replacement, znodes });
   };
   const canReplace = cluster.refusesChanges === null && !isPast && may.has('jobs') && may.has('edit');
-  return { excluded, onToggle, refusalAt, replace: canReplace ? { count: znodes.length, run } : null };
+  return { excluded, onToggle, refusalAt, replace: canReplace ? { count, run } : null };
 }

@@ -60,7 +60,7 @@ const valuePreview = z.object({
   matches: z.array(valueMatch),
   version: z.int(),
   czxid: hexId,
-  /** Why a replacement leaves this value alone. `binary` is anything but plain UTF-8 text. With `escape`, only a part of an escape matches. */
+  /** Why a replacement leaves this value alone. `binary` is anything but plain text. With `escape`, only a part of an escape matches. */
   kept: z.enum(['binary', 'ephemeral', 'system', 'escape']).nullable(),
 });
 export type ValuePreview = z.infer<typeof valuePreview>;

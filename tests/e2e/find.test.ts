@@ -97,11 +97,12 @@ test('a host name is replaced in 40 values by one plan, which is undone', async 
     .waitFor();
 
   await page.getByLabel('Replace with', { exact: true }).fill('db-2.shop.example');
-  await page.getByText('1 binary or encoded value is not replaced.').waitFor();
+  await page.getByText('1 value is not plain text, and is not replaced.').waitFor();
   await page.getByRole('checkbox', { name: `Replace in ${left}` }).uncheck();
   await expect.poll(() => results(page).locator('del + ins').count()).toBe(40);
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await button(page, 'Replace in 40 values…').click();
+  await page.getByRole('dialog').getByText('its value is not plain text').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace in 40 values' }).click();
   await status(page, /^2 found in 203 znodes$/);
   const replaced = Object.entries(znodes).map(([path, text]) => [path, text.replace('db-1.', 'db-2.')]);

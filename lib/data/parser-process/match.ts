@@ -4,6 +4,7 @@ import { readableName, shortPath } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { nodeName } from '@/lib/protocol/path';
+import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { simpleTextOf } from './simple-text';
@@ -41,6 +42,12 @@ const before = 30;
 const after = 90;
 /** Only this much of a compressed value is searched, so that one znode does not delay the others. */
 export const unpackedBytesMax = 4 * 1_048_576;
+
+/**
+ * Whether text in an encoding such as GBK is also searched as UTF-8, which a part of it may be. ASCII would only find
+ * more where it is the second byte of a character.
+ */
+export const mayFindMixedText = (wanted: string): boolean => /\P{ASCII}/u.test(wanted);
 
 /** A path without these reads as it is stored. */
 const encodedName = /%|\d{13}/;
@@ -84,7 +91,8 @@ export class Matcher {
   async decoding(path: string, data: Uint8Array, schema: Schema | null): Promise<Match | null> {
     if (!this.inValue) return this.withExcerpt(path, null);
     const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
-    const asStored = this.excerptIn(stored);
+    const isLegacy = !mayFindMixedText(this.needle) && legacyTextOf(data) !== null;
+    const asStored = isLegacy ? null : this.excerptIn(stored);
     if (asStored !== null && schema === null) return this.withExcerpt(path, asStored);
     const { text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
     if (text === null && stuck !== null) return asUnparsed(this.withExcerpt(path, asStored));

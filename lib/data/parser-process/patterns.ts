@@ -4,13 +4,15 @@ import { ApiError } from '@/lib/api/errors';
 import { searchFields, type ValueMatch } from '@/lib/api/searches';
 import { compilePattern, groupsMax, needsIndentedJson } from '@/lib/base/search-pattern';
 import { matchesIn, StoredText, type ReadOptions, type TextMatch } from '@/lib/data/formats/stored-text';
-import type { Schema } from '@/lib/data/values/decoded-value';
+import type { Encoding, Schema } from '@/lib/data/values/decoded-value';
+import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { readValue } from '@/lib/data/values/read';
 import { nodeName } from '@/lib/protocol/path';
 import {
   asUnparsed,
   excerptOf,
   decodedPath,
+  mayFindMixedText,
   unpackedBytesMax,
   type Match,
   type SearchCriteria,
@@ -52,8 +54,8 @@ export interface SearchedZnode {
 interface ValueTexts {
   /** The decoded text comes first, because the Tree page shows it. A byte order mark is left out. */
   readonly texts: readonly StoredText[];
-  /** The value is stored as the UTF-8 text that it shows. */
-  readonly isPlain: boolean;
+  /** Null unless the value is stored as the first text, so that a replacement can write it. */
+  readonly encoding: Encoding | null;
   readonly isUnparsed?: boolean;
 }
 
@@ -62,19 +64,24 @@ const bufferOf = (data: Uint8Array): Buffer => Buffer.from(data.buffer, data.byt
 
 export async function textsOf(
   { path, data, schema }: SearchedZnode,
-  { isIndented, keyValueFormat }: ReadOptions,
+  { text: wanted, keyValueFormat }: Pick<ReadOptions, 'keyValueFormat'> & { readonly text: string },
 ): Promise<ValueTexts> {
-  const options = { path, isIndented, keyValueFormat, decodesUrls: true };
-  if (data === null) return { texts: [], isPlain: true };
+  const options = { path, isIndented: needsIndentedJson(wanted), keyValueFormat, decodesUrls: true };
+  if (data === null) return { texts: [], encoding: null };
   const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), options);
   let text = schema === null ? simpleTextOf(bufferOf(data)) : undefined;
+  const legacy = text === undefined && (schema?.read(data) ?? null) === null ? legacyTextOf(data) : null;
+  if (legacy !== null) {
+    const texts = [new StoredText(legacy.text, options), ...(mayFindMixedText(wanted) ? [stored] : [])];
+    return { texts, encoding: legacy.encoding };
+  }
   let stuck = null;
   if (text === undefined)
     ({ text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
-  if (text === null) return { texts: [stored], isPlain: false, isUnparsed: stuck !== null };
+  if (text === null) return { texts: [stored], encoding: null, isUnparsed: stuck !== null };
   const decoded = withoutBom(text);
-  if (decoded !== stored.source) return { texts: [new StoredText(decoded, options), stored], isPlain: false };
-  return { texts: [stored], isPlain: isUtf8(data) };
+  if (decoded !== stored.source) return { texts: [new StoredText(decoded, options), stored], encoding: null };
+  return { texts: [stored], encoding: isUtf8(data) ? 'utf-8' : null };
 }
 
 export const hasAny = (matches: Iterator<TextMatch>): boolean => matches.next().done !== true;
@@ -119,8 +126,7 @@ export class PatternMatcher {
   /** Takes many znodes, because each start of the time limit costs a thread. */
   async matches(znodes: readonly SearchedZnode[]): Promise<(Match | null)[]> {
     const values: ValueTexts[] = [];
-    const isIndented = needsIndentedJson(this.wanted.text);
-    for (const znode of znodes) values.push(await textsOf(znode, { isIndented }));
+    for (const znode of znodes) values.push(await textsOf(znode, this.wanted));
     let current = '';
     return withinLimit(
       () =>
@@ -132,7 +138,7 @@ export class PatternMatcher {
     );
   }
 
-  private matchOf(path: string, { texts, isPlain }: ValueTexts): Match | null {
+  private matchOf(path: string, { texts, encoding }: ValueTexts): Match | null {
     const { places, previews = false } = this.wanted;
     const isIn = (text: string): boolean =>
       [text, decodedPath(text)].some((one) => this.names.exec(one)?.[0]);
@@ -153,7 +159,7 @@ export class PatternMatcher {
     const excerpt = excerptOf(view.text, first.index, Math.min(first[0].length, shownChars.match));
     if (!previews) return { places: where, excerpt };
     const matches = listed.map((match) => previewOf(text, match));
-    const kept = !isPlain ? 'binary' : shown === undefined ? 'escape' : null;
+    const kept = encoding === null || text !== texts[0] ? 'binary' : shown === undefined ? 'escape' : null;
     return { places: where, excerpt, preview: { count, matches, kept } };
   }
 }

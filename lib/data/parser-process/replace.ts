@@ -1,14 +1,10 @@
-import {
-  compilePattern,
-  expandReplacement,
-  needsIndentedJson,
-  type SearchPattern,
-} from '@/lib/base/search-pattern';
+import { compilePattern, expandReplacement, type SearchPattern } from '@/lib/base/search-pattern';
 import { applyEdits } from '@/lib/data/formats/edits';
 import { matchesIn, type StoredText, type TextMatch } from '@/lib/data/formats/stored-text';
 import type { Misread, WriteOptions } from '@/lib/data/formats/write/misread';
 import type { Insertion } from '@/lib/data/formats/write/parts';
 import { writeMatches } from '@/lib/data/formats/write/write-matches';
+import { encodeAs } from '@/lib/data/values/encodings';
 import { hasAny, textsOf, withinLimit, type SearchedZnode } from './patterns';
 
 /** Replaces the matches of a user's pattern in a value. */
@@ -18,14 +14,19 @@ export interface Replacement extends SearchPattern, WriteOptions {
 }
 
 interface Skipped {
-  readonly skipped: 'binary' | 'escape' | 'tooLarge';
+  readonly skipped: 'binary' | 'encoding' | 'escape' | 'tooLarge';
 }
 
 export type ReplacedValue =
   | Skipped
   | { readonly data: Buffer; readonly misread: Misread | null; readonly isEscaped: boolean };
 
-function insertionsIn(text: StoredText, wanted: Replacement, lengthMax: number): Insertion[] | Skipped {
+function insertionsIn(
+  texts: readonly StoredText[],
+  wanted: Replacement,
+  lengthMax: number,
+): Insertion[] | Skipped {
+  const text = texts[0]!;
   const pattern = compilePattern(wanted, 'value');
   const storedMatch = ({ start, end }: TextMatch): TextMatch | undefined =>
     [...matchesIn(text.stored, pattern, { start, end })].find(
@@ -43,9 +44,10 @@ function insertionsIn(text: StoredText, wanted: Replacement, lengthMax: number):
     length += inserted.length;
     if (length > lengthMax) return { skipped: 'tooLarge' };
   }
-  return insertions.length === 0 && hasAny(matchesIn(text.stored, pattern))
-    ? { skipped: 'escape' }
-    : insertions;
+  if (insertions.length > 0) return insertions;
+  // The search found it in a part that has another encoding.
+  if (texts[1]?.has(pattern) === true) return { skipped: 'binary' };
+  return hasAny(matchesIn(text.stored, pattern)) ? { skipped: 'escape' } : insertions;
 }
 
 /** Changes only the bytes of the matches, unless their key or value needs other quotes. */
@@ -54,15 +56,12 @@ export async function replaceInValue(
   znode: SearchedZnode & { readonly data: Uint8Array },
   bytesMax: number,
 ): Promise<ReplacedValue> {
-  const { escapes, keyValueFormat } = wanted;
-  const { texts, isPlain } = await textsOf(znode, {
-    isIndented: needsIndentedJson(wanted.text),
-    keyValueFormat,
-  });
-  if (!isPlain) return { skipped: 'binary' };
+  const { escapes } = wanted;
+  const { texts, encoding } = await textsOf(znode, wanted);
+  if (encoding === null) return { skipped: 'binary' };
   const text = texts[0]!;
   const insertions = withinLimit(
-    () => insertionsIn(text, wanted, bytesMax),
+    () => insertionsIn(texts, wanted, bytesMax),
     () => znode.path,
   );
   if ('skipped' in insertions) return insertions;
@@ -71,8 +70,10 @@ export async function replaceInValue(
   const replaced = applyEdits(text.source, written.edits);
   // Half of a surrogate pair has no UTF-8 form.
   if (/\p{Cs}/u.test(replaced)) return { skipped: 'binary' };
-  const bom = znode.data.subarray(0, znode.data.length - Buffer.byteLength(text.source));
-  const data = Buffer.concat([bom, Buffer.from(replaced)]);
+  const bytes = encodeAs(replaced, encoding);
+  if (bytes === null) return { skipped: 'encoding' };
+  const bomBytes = encoding === 'utf-8' ? znode.data.length - Buffer.byteLength(text.source) : 0;
+  const data = Buffer.concat([znode.data.subarray(0, bomBytes), bytes]);
   const isEscaped = written.edits.some((edit, index) => edit.text !== insertions[index]!.text);
   return data.length > bytesMax ? { skipped: 'tooLarge' } : { data, misread: written.misread, isEscaped };
 }

@@ -32,7 +32,7 @@ export const search = {
     cutShort: 'The search is incomplete. Only the listed values are replaced.',
     masked: '{count, plural, one {# masked value is} other {# masked values are}} not searched or replaced.',
     binary:
-      '{count, plural, one {# binary or encoded value is} other {# binary or encoded values are}} not replaced.',
+      '{count, plural, one {# value is not plain text, and is} other {# values are not plain text, and are}} not replaced.',
     owned:
       '{count, plural, one {# ephemeral or system znode is} other {# ephemeral or system znodes are}} not changed.',
     unreadable: '{count, plural, one {# znode} other {# znodes}} could not be read.',
@@ -40,7 +40,7 @@ export const search = {
   },
   kept: {
     name: 'name only',
-    binary: 'binary',
+    binary: 'not plain text',
     escape: 'part of an escape',
     ephemeral: 'ephemeral',
     system: 'system',

@@ -34,14 +34,14 @@ export const search: Translation<typeof source> = {
   notes: {
     cutShort: '搜索不完整，只替换已列出的节点。',
     masked: '{count, number} 个节点的数据已脱敏，不参与搜索和替换。',
-    binary: '{count, number} 个节点的数据是二进制或经过编码，不参与替换。',
+    binary: '{count, number} 个节点的数据不是纯文本，不参与替换。',
     owned: '{count, number} 个临时节点或系统节点不会修改。',
     unreadable: '{count, plural, other {#}} 个节点无法读取。',
     more: '另有 {count, number} 个',
   },
   kept: {
     name: '仅节点名匹配',
-    binary: '二进制',
+    binary: '非纯文本',
     escape: '位于转义序列中',
     ephemeral: '临时',
     system: '系统',

@@ -1,5 +1,6 @@
 import { excerpts } from '@/lib/base/text-changes';
 import { valuePreview } from '@/lib/data/formats/change-preview';
+import { isEncoding } from '@/lib/data/values/decoded-value';
 import { readValue } from '@/lib/data/values/read';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
@@ -21,7 +22,7 @@ const readBoth = ({ path, before, after }: StoredChange) =>
 
 /** The text of a binary format is only a rendering. */
 const textOf = (value: Awaited<ReturnType<typeof readBoth>>[number]): string | null =>
-  value?.form?.startsWith('utf-') === true ? value.text : null;
+  value?.form && isEncoding(value.form) ? value.text : null;
 
 /** New JSON must be strict, but a new `.env` file need not follow Java's rules. */
 function syntaxOf(path: string, from: string | null, to: string): string {

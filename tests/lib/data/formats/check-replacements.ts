@@ -5,6 +5,13 @@ import { PatternMatcher } from '@/lib/data/parser-process/patterns';
 import { replaceInValue } from '@/lib/data/parser-process/replace';
 import { ZnodeFilter } from '@/server/tree/text-filter';
 import { Random } from '../../../sim/random';
+import {
+  canEncode,
+  fromLegacy,
+  legacyEncodings,
+  legacyWords,
+  toLegacy,
+} from '../../../support/legacy-encodings';
 import type { Reader } from '../compare/generated/readers';
 import { seeds } from '../editing/generated/texts';
 
@@ -32,6 +39,40 @@ export async function isFound(text: string, data: Buffer): Promise<boolean> {
     (await matcher.decoding('/a', data, null)) !== null &&
     (await new PatternMatcher(wanted).matches([{ path: '/a', data, schema: null }]))[0] !== null
   );
+}
+
+/** A value in GBK or Latin-1 changes as it does in UTF-8, unless its encoding lacks a new character. */
+export async function checkEncodings(write: (value: string) => string): Promise<void> {
+  for (const seed of seeds) {
+    const random = new Random(seed);
+    const encoding = random.pick(legacyEncodings);
+    const fitting = (texts: readonly string[]): string[] => texts.filter((one) => canEncode(one, encoding));
+    const text = random.pick(fitting([...needles, 'Bücher', '\\']));
+    const more = Array.from({ length: random.int(0, 8) }, () => random.pick(fitting(others)));
+    const stored = write(random.shuffled([text, legacyWords[encoding], ...more]).join(''));
+    if (!/\P{ASCII}/u.test(stored)) continue;
+    const replacement = random.pick([...replacements, ...fitting(['für'])]);
+    const context = `FIELD_SEEDS=${seed}: ${JSON.stringify(text)} in ${encoding}\n${stored}`;
+    const changed = async (data: Buffer) =>
+      [
+        await replaceInValue(
+          { text, replacement, syntax: 'text', matchCase: true },
+          { path: '/a', data, schema: null },
+          1e6,
+        ),
+        syncedValue(data, null, { ignored: [], inFields: [], everywhere: [{ from: text, to: replacement }] }),
+      ].map((result) =>
+        typeof result === 'string' ? result : 'skipped' in result ? result.skipped : result.data!,
+      );
+    const results = await changed(toLegacy(stored, encoding));
+    for (const [index, inUtf8] of (await changed(Buffer.from(stored))).entries()) {
+      const result = results[index]!;
+      const isWritable = typeof inUtf8 === 'string' || canEncode(String(inUtf8), encoding);
+      expect(typeof result === 'string' ? result : fromLegacy(result, encoding), context).toBe(
+        isWritable ? String(inUtf8) : 'encoding',
+      );
+    }
+  }
 }
 
 export async function checkReplacements(

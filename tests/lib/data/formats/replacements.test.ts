@@ -8,7 +8,7 @@ import { PatternMatcher } from '@/lib/data/parser-process/patterns';
 import { replaceInValue } from '@/lib/data/parser-process/replace';
 import { shapeOf } from '@/lib/data/formats/shape';
 import { readers } from '../compare/generated/readers';
-import { checkReplacements, isFound } from './check-replacements';
+import { checkEncodings, checkReplacements, isFound } from './check-replacements';
 
 const znode = (text: string) => ({ path: '/a', data: Buffer.from(text), schema: null });
 const patternOf = (wanted: string | RegExp) =>
@@ -75,3 +75,9 @@ test.each([
 ] as const)('generated %s is found and replaced as it is read', { timeout: 3_600_000 }, (format, write) =>
   checkReplacements(write, readers[format]),
 );
+
+test.each([
+  ['json', (k: string) => JSON.stringify({ k })],
+  ['yaml', (k: string) => dump({ k }, { lineWidth: 30 })],
+  ['properties', (k: string) => stringify({ k }, { lineWidth: 10_000, latin1: false })],
+])('generated %s keeps its encoding', { timeout: 3_600_000 }, (_, write) => checkEncodings(write));

@@ -10,6 +10,7 @@ import type { SearchView } from '@/lib/api/searches';
 import { expandReplacement, type SearchPattern } from '@/lib/base/search-pattern';
 import { openAcl } from '@/lib/protocol/data';
 import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
+import { toLegacy } from '../../../../support/legacy-encodings';
 import { asUser, rulesWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -90,7 +91,7 @@ test.each(cases)('replacing %o changes what a model changes, and undo restores i
   const kept = {
     secret: host,
     gzip: gzipSync(host),
-    latin1: Buffer.from(`${host} café`, 'latin1'),
+    utf16: Buffer.from(host, 'utf16le'),
     control: `${host}\0`,
     base64: Buffer.from(host).toString('base64'),
     excluded: host,
@@ -108,7 +109,7 @@ test.each(cases)('replacing %o changes what a model changes, and undo restores i
   const keptAs = (why: string) =>
     found.results.flatMap(({ path, preview }) => (preview!.kept === why ? [path.split('/')[2]] : [])).sort();
   expect([keptAs('binary'), keptAs('ephemeral')]).toEqual([
-    ['base64', 'control', 'gzip', 'latin1'],
+    ['base64', 'control', 'gzip', 'utf16'],
     ['ephemeral'],
   ]);
   for (const [name, text] of Object.entries(plain)) {
@@ -175,4 +176,23 @@ test('a plan warns of broken JSON and YAML, and leaves out a value that would be
   expect([escaped.escapedCount, escaped.brokenFormats, escaped.misread]).toEqual([2, undefined, undefined]);
   const valid = await plan({ kind: 'replaceText', ...pattern, replacement: 'db', znodes });
   expect([valid.items, valid.brokenFormats]).toEqual([4, undefined]);
+});
+
+test('a replacement writes the encoding of each value, and names a value that lacks a character', async () => {
+  const gbk = (host: string): Buffer => toLegacy(`{"数据源配置誨b": "${host}"}`, 'gbk');
+  const latin = toLegacy('Größe der db', 'latin1');
+  await create('/encodings', { gbk: gbk('db'), secondByte: gbk('x'), latin });
+  const pattern = { text: 'db', syntax: 'text', matchCase: true } as const;
+  const found = await search('/encodings', pattern);
+  expect(found.results.map(({ preview }) => preview!.kept)).toEqual([null, null]);
+  const request = { kind: 'replaceText', ...pattern, znodes: previewed(found) } as const;
+  const broken = await plan({ ...request, replacement: '"', escapes: 'never' });
+  expect(broken.brokenFormats!.listed).toEqual([{ path: '/encodings/gbk', format: 'JSON' }]);
+  const planned = await plan({ ...request, replacement: '生产库' });
+  expect(reasons(planned)).toEqual({ '/encodings/latin': 'encoding' });
+  await run(planned);
+  expect(await valuesIn('/encodings', ['gbk', 'latin'])).toEqual({
+    gbk: gbk('生产库').toString('hex'),
+    latin: latin.toString('hex'),
+  });
 });
