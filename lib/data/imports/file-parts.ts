@@ -18,7 +18,7 @@ const nodesPerPart = 500;
 /** The bytes of a file, or its path on this machine. */
 export type ImportFile = Uint8Array | string;
 
-export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left'>> {
+export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left' | 'guessedEncoding'>> {
   readonly nodes: readonly { readonly node: ImportNode; readonly line?: number }[];
   readonly unread?: readonly string[];
   /** Only in the last part. */
@@ -82,8 +82,14 @@ async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
 
 export async function* importParts(file: ImportFile, options: ParseOptions): AsyncGenerator<ImportPart> {
   if (options.asItIs !== true && (await isBackup([await headOf(file)]))) return yield* backupParts(file);
-  const { nodes, unread, deletes, left = [] } = await parseImport(await wholeOf(file), options);
+  const {
+    nodes,
+    unread,
+    deletes,
+    left = [],
+    guessedEncoding,
+  } = await parseImport(await wholeOf(file), options);
   yield* inParts(nodes.map((node) => ({ node })));
   const end = { isBackup: false, isUnreadKnown: unread !== null };
-  yield { nodes: [], unread: unread ?? [], deletes, left, end };
+  yield { nodes: [], unread: unread ?? [], deletes, left, guessedEncoding, end };
 }

@@ -45,6 +45,12 @@ export interface ParsedImport {
   readonly unread: readonly string[] | null;
   /** Entries of the file that are skipped, such as .DS_Store. */
   readonly left?: readonly { readonly path: string; readonly why: PlanSkipReason }[];
+  /** The name of the file's encoding, if that is a guess. The values are UTF-8 regardless. */
+  readonly guessedEncoding?: string;
+}
+
+export interface FileText extends Pick<ParsedImport, 'guessedEncoding'> {
+  readonly text: string;
 }
 
 interface ErrorContext {

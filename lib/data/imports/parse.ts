@@ -38,9 +38,9 @@ export async function parseImport(
     return { format: 'files', nodes: [node], deletes: [], unread: [] };
   }
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
-  const text = textOf(file, name);
+  const { text, ...guess } = textOf(file, name);
   try {
-    return await parseAnyText(text, name);
+    return { ...(await parseAnyText(text, name)), ...guess };
   } catch (error) {
     const fence = isApiError(error, 'BAD_REQUEST') ? markdownFenceFault(text) : null;
     throw fence === null ? error : storeInsteadError(fence.reason, fence.line);

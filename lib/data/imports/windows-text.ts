@@ -1,12 +1,12 @@
-import { decodeAs, guessEncoding } from '@/lib/data/values/encodings';
-import { importError } from './imported';
+import { decodeText } from '@/lib/data/values/bytes';
+import { decodeAs, encodingName, guessEncoding } from '@/lib/data/values/encodings';
+import { importError, type FileText } from './imported';
 
 /**
- * Decodes a table in a Windows or macOS encoding, which Excel writes unless the user chooses “CSV UTF-8”. The same
- * bytes are other letters in other countries, so the file is accepted only if exactly one encoding is plausible.
+ * Decodes a file in an encoding such as GBK or Latin-1, as the editor does. The same bytes are other letters in other
+ * countries, so the file is accepted only if exactly one encoding is plausible.
  */
 
-const advice = 'save it as UTF-8, in Excel as “CSV UTF-8”';
 const lineEnd = /\r\n|\r|\n/;
 const foreignWord = /[\p{L}\u0080-\uffff]*[\u0080-\uffff][\p{L}\u0080-\uffff]*/gu;
 
@@ -34,7 +34,7 @@ function macText(bytes: Uint8Array): string | null {
 }
 
 /** Throws an error for the first line in which the two decodings differ. */
-function rejectAmbiguous(text: string, other: string): void {
+function rejectAmbiguous(text: string, other: string, advice: string): void {
   const others = other.split(lineEnd);
   for (const [index, line] of text.split(lineEnd).entries()) {
     const second = others[index] ?? '';
@@ -44,19 +44,30 @@ function rejectAmbiguous(text: string, other: string): void {
   }
 }
 
-export function windowsText(bytes: Uint8Array): string {
-  const mac = macText(bytes);
+/** Text in another encoding is rarely valid UTF-8 with an accent in a word, or with a character of three bytes. */
+function rejectMixed(bytes: Uint8Array, advice: string): void {
+  const isUtf8 = (line: string): boolean =>
+    /[a-z][à-ÿ][a-z]|[\u0800-\uffff]/.test(decodeText(Buffer.from(line, 'latin1')) ?? '');
+  const lines = Buffer.from(bytes).toString('latin1').split(lineEnd);
+  const index = lines.findIndex((line) => /\P{ASCII}/u.test(line) && isUtf8(line));
+  if (index >= 0) throw importError(`this line is UTF-8, but other lines are not; ${advice}`, index + 1);
+}
+
+export function windowsText(bytes: Uint8Array, isTable: boolean): FileText {
+  const advice = isTable ? 'save it as UTF-8, in Excel as “CSV UTF-8”' : 'save it as UTF-8';
+  const mac = isTable ? macText(bytes) : null;
   const encoding = guessEncoding(bytes);
   // Only macOS ends lines with CR alone.
-  const isMac = bytes.includes(0x0d) && !bytes.includes(0x0a);
+  const isMac = isTable && bytes.includes(0x0d) && !bytes.includes(0x0a);
   if (isMac && (mac !== null || encoding === 'windows-1252'))
-    return new TextDecoder('macintosh').decode(bytes);
+    return { text: new TextDecoder('macintosh').decode(bytes), guessedEncoding: 'Mac Roman' };
   const text = encoding === null ? null : decodeAs(bytes, encoding);
-  if (text === null) throw importError(`it is neither UTF-8 nor UTF-16; ${advice}`);
+  if (encoding === null || text === null) throw importError(`it is neither UTF-8 nor UTF-16; ${advice}`);
+  rejectMixed(bytes, advice);
   const western = decodeAs(bytes, 'windows-1252') ?? '';
-  const central = new TextDecoder('windows-1250').decode(bytes);
-  for (const other of [western, central])
-    if (other !== text && isPlausible(other)) rejectAmbiguous(text, other);
-  if (mac !== null && encoding === 'windows-1252') rejectAmbiguous(text, mac);
-  return text;
+  // Java's own encoding of settings is Latin-1, but Excel uses that of the country.
+  const others = isTable ? [western, new TextDecoder('windows-1250').decode(bytes)] : [western];
+  for (const other of others) if (other !== text && isPlausible(other)) rejectAmbiguous(text, other, advice);
+  if (mac !== null && encoding === 'windows-1252') rejectAmbiguous(text, mac, advice);
+  return { text, guessedEncoding: encodingName(encoding) };
 }

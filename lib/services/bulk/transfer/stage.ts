@@ -34,6 +34,7 @@ export interface StagedImport {
   readonly lacksAcls: boolean;
   /** What a backup lacks. Empty for the files of other programs. */
   readonly missing: readonly BackupPart[];
+  readonly guessedEncoding: string | undefined;
 }
 
 async function stage(
@@ -50,6 +51,7 @@ async function stage(
     left: [] as StagedImport['left'],
     lacksAcls: false,
     missing: [] as StagedImport['missing'],
+    guessedEncoding: undefined as string | undefined,
   };
   let [hasNodes, hasAcls] = [false, false];
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
@@ -68,6 +70,7 @@ async function stage(
       subtree.requireFound(hasNodes, staging.isNamedUnread(''));
       found.deletes = subtree.takeTrees(part.deletes ?? []);
       found.left = (part.left ?? []).flatMap((one) => subtree.take(one));
+      found.guessedEncoding = part.guessedEncoding;
       found.missing = part.end.missing ?? [];
       found.lacksAcls = !part.end.isBackup && hasNodes && !hasAcls;
     }

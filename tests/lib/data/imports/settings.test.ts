@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseImport } from '@/lib/data/imports/parse';
+import { legacyEncodings, legacyWords, toLegacy } from '../../../support/legacy-encodings';
 
 /**
  * Settings files. Each value is imported as written, and content that a znode cannot represent is rejected with its
@@ -219,10 +220,35 @@ test('reads .properties files as Java does, in Latin-1 or UTF-8', async () => {
   const wanted = { '/größe': '12', '/k e=y': 'vé\t', '/name': 'value', '/empty': '' };
   for (const encoding of ['utf8', 'latin1'] as const)
     expect(await read(Buffer.from(text, encoding), 'a.properties')).toEqual(wanted);
-  const chinese = Buffer.from('name=\xd6\xd0\xb9\xfa\xc8\xcb\xc3\xf1\n', 'latin1');
-  const system = Buffer.from('name=\xcf\xb5\xcd\xb3\n', 'latin1');
-  for (const file of [chinese, system, Buffer.from('a=it\x92s\n', 'latin1')])
-    expect(await faultOf(file, 'a.properties')).toMatch('save it as UTF-8');
+  expect(await read(Buffer.from('name=\xcf\xb5\xcd\xb3\n', 'latin1'), 'a.properties')).toEqual({
+    '/name': '系统',
+  });
+  expect(await read(Buffer.from('a=it\x92s\n', 'latin1'), 'a.properties')).toEqual({ '/a': 'it’s' });
+});
+
+test.each([
+  ['a.properties', 'NAME=TEXT\r\nPORT=1'],
+  ['a.yml', 'NAME: "TEXT"\nPORT: 1'],
+  ['.env', 'NAME="TEXT"\nPORT=1'],
+  ['a.json', '{"NAME": "TEXT", "PORT": 1}'],
+  ['a.csv', 'key,value\r\nNAME,TEXT\r\nPORT,1'],
+])('%s in GBK or Latin-1 gives values in UTF-8, and reports its encoding', async (name, form) => {
+  for (const encoding of legacyEncodings) {
+    const file = toLegacy(form.replace('TEXT', legacyWords[encoding]), encoding);
+    expect(await read(file, name)).toEqual({ '/NAME': legacyWords[encoding], '/PORT': '1' });
+    expect((await parseImport(file, { name })).guessedEncoding).toBe(encoding === 'gbk' ? 'GBK' : 'Latin-1');
+    expect((await parseImport(file, { name, asItIs: true })).nodes[0]!.data).toEqual(file);
+  }
+  expect(await parseImport(Buffer.from(form), { name })).not.toHaveProperty('guessedEncoding');
+});
+
+test('rejects settings whose encoding is not clear', async () => {
+  const mixed = Buffer.concat([toLegacy('# 数据源配置数据源配置\n', 'gbk'), Buffer.from('a=测试')]);
+  expect(await faultOf(mixed, 'a.properties')).toMatch('line 2: this line is UTF-8, but other lines are not');
+  expect(await faultOf(Buffer.from('a=OPÇÃO', 'latin1'), '.env')).toMatch('or "a=OPÇÃO"; save it as UTF-8');
+  expect(await faultOf(Buffer.from('a: \x81', 'latin1'), 'a.yml')).toMatch(
+    'neither UTF-8 nor UTF-16; save it as UTF-8',
+  );
 });
 
 test('.env files are read as shells and Docker Compose read them', async () => {

@@ -68,7 +68,7 @@ test('rejects a truncated backup, a newer version or invalid paths, naming the f
     'in line 2',
   );
   expect(await faultOf(Buffer.from(' \n'))).toMatch('it is empty');
-  expect(await faultOf(Buffer.from('caf\u00e9', 'latin1'))).toMatch('neither UTF-8 nor UTF-16');
+  expect(await faultOf(Buffer.from('caf\u0081', 'latin1'))).toMatch('neither UTF-8 nor UTF-16');
   expect(readdirSync(path.join(host.dataDir, 'console', 'uploads'))).toEqual([]);
 });
 
