@@ -6,7 +6,7 @@ import { unknownFormat } from './formats/unknown';
 import { importError, type FileText } from './imported';
 import { windowsText } from './windows-text';
 
-/** Decodes a text file: gzipped or not, in any encoding that the editor reads, with or without a BOM, with any line endings. */
+/** Decodes a text file: gzipped or not, in Unicode or an encoding such as GBK, with or without a BOM, with any line endings. */
 
 const unpackedBytesMax = 64 * 1_048_576;
 

@@ -61,7 +61,9 @@ export function windowsText(bytes: Uint8Array, isTable: boolean): FileText {
   const isMac = isTable && bytes.includes(0x0d) && !bytes.includes(0x0a);
   if (isMac && (mac !== null || encoding === 'windows-1252'))
     return { text: new TextDecoder('macintosh').decode(bytes), guessedEncoding: 'Mac Roman' };
-  const text = encoding === null ? null : decodeAs(bytes, encoding);
+  // A few words in GBK can look like Big5 or Japanese.
+  const isAllowed = isTable || encoding === 'gb18030' || encoding === 'windows-1252';
+  const text = encoding === null || !isAllowed ? null : decodeAs(bytes, encoding);
   if (encoding === null || text === null) throw importError(`it is neither UTF-8 nor UTF-16; ${advice}`);
   rejectMixed(bytes, advice);
   const western = decodeAs(bytes, 'windows-1252') ?? '';

@@ -199,14 +199,14 @@ function isBig5(bytes: Uint8Array): boolean {
 
 /** Within a word, these bytes are letters of other encodings. */
 const latinSymbols =
-  /(?<=^|[^\p{L}\x80-\uffff])[©®£±²·×½¿¡\xa0](?!\P{ASCII})|(?<=[A-Za-z])[©®²\xa0](?![\p{L}\x80-\uffff])/gu;
+  /(?<=^|[^\p{L}\x80-\uffff])[©®£±²·×½¿¡](?!\P{ASCII})|(?<=[A-Za-z])[©®²](?![\p{L}\x80-\uffff])/gu;
 
 /** Whether the text looks like words: non-ASCII characters are letters or punctuation, and appear among other letters. */
 function isLetters(bytes: Uint8Array, encoding: 'windows-1251' | 'windows-1252'): boolean {
   if (!readable(bytes, encoding)) return false;
   const text = decodeAs(bytes, encoding) ?? '';
   const others = text.match(/\P{ASCII}/gu) ?? [];
-  const letters = others.filter((character) => /[\p{L}’‘“”–—…€°§«»№]/u.test(character)).length;
+  const letters = others.filter((character) => /[\p{L}’‘“”–—…€°§«»№\xa0]/u.test(character)).length;
   const share = others.length / text.length;
   if (letters + (text.match(latinSymbols)?.length ?? 0) < others.length * 0.95) return false;
   const isMixed = /[a-z][\u0400-\u04ff]|[\u0400-\u04ff][a-z]/i.test(text);

@@ -244,6 +244,8 @@ test.each([
 
 test('rejects settings whose encoding is not clear', async () => {
   const mixed = Buffer.concat([toLegacy('# 数据源配置数据源配置\n', 'gbk'), Buffer.from('a=测试')]);
+  const cyrillicInGbk = Buffer.from('a=\xa7\xb1\xa7\xd6\xa7\xe3\xa7\xda', 'latin1');
+  expect(await faultOf(cyrillicInGbk, '.env')).toMatch('save it as UTF-8');
   expect(await faultOf(mixed, 'a.properties')).toMatch('line 2: this line is UTF-8, but other lines are not');
   expect(await faultOf(Buffer.from('a=OPÇÃO', 'latin1'), '.env')).toMatch('or "a=OPÇÃO"; save it as UTF-8');
   expect(await faultOf(Buffer.from('a: \x81', 'latin1'), 'a.yml')).toMatch(

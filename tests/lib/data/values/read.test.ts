@@ -96,7 +96,7 @@ describe('text', () => {
     ['gb18030', '# 登录密码错乱'],
     ['gb18030', 'spring.city=深圳'],
     ['windows-1252', '# Änderung der Äpfel'],
-    ['windows-1252', '# © ACME®, 20 m²'],
+    ['windows-1252', '# © ACME®, 20 m², no\u00a0break'],
     ['windows-1252', 'Größe der Bücher\n'.repeat(9)],
     ['big5', '系統維護中，請稍後再試'],
     ['shift_jis', 'メンテナンス中です'],
