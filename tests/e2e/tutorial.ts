@@ -168,6 +168,7 @@ export async function followTutorial(browser: Browser, setup: TutorialSetup): Pr
   await page.goto(setup.url);
   await reader.control('button', 'Start the sample').click();
   await reader.control('button', 'Open the guide').waitFor();
+  await page.getByRole('main').getByText(reader.label('Healthy'), { exact: true }).first().waitFor();
   await reader.picture('roles.png');
   for (const step of [connect, edit, watch, protect, stopLeader, undo]) await step(reader);
   assert.deepEqual([...text.unused, ...faults], []);
