@@ -58,7 +58,19 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     if (uploading === null || sent === null || invalid) return;
     take();
     const { name } = uploading.file;
-    onPlan({ kind: 'import', path: to, subtree, upload: sent.id, name, overwrite, prune, ...options });
+    // A backup that returns to its own place is a restore, which keeps its ACLs.
+    const inheritAcl = !(sent.cluster === cluster && root !== null && from === to);
+    onPlan({
+      kind: 'import',
+      path: to,
+      subtree,
+      upload: sent.id,
+      name,
+      overwrite,
+      prune,
+      inheritAcl,
+      ...options,
+    });
   };
   return (
     <Dialog

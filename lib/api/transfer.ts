@@ -69,5 +69,7 @@ export const uploadView = z.object({
   bytes: z.int(),
   /** The root znode of a backup. Null for other files. */
   root: z.string().nullable(),
+  /** The id of the cluster that a backup or a plan was made of, if it says so. */
+  cluster: z.string().optional(),
 });
 export type UploadView = z.infer<typeof uploadView>;

@@ -40,6 +40,8 @@ interface Upload {
   readonly file: string;
   bytes: number;
   root: string | null;
+  /** The cluster that the file names as its source. */
+  source?: string | undefined;
   /** Set for a copy of one of the console's backups: the time of that backup. */
   backupAt: number | null;
   /** The part that is being written. A retry may arrive before the first attempt has failed. */
@@ -155,15 +157,18 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   }
   upload.bytes = at + out.bytesWritten;
   await truncate(file, upload.bytes);
-  if (at === 0) upload.root = (await fileHead(file)).root;
+  if (at > 0) return;
+  const head = await fileHead(file);
+  upload.root = head.root;
+  upload.source = head.cluster ?? undefined;
 }
 
 export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
   return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
 }
 
-function viewOf(id: string, { bytes, root }: Upload): UploadView {
-  return { id, bytes, root };
+function viewOf(id: string, { bytes, root, source }: Upload): UploadView {
+  return { id, bytes, root, cluster: source };
 }
 
 /** Writes a part of a file at the offset `at`. Without an id, starts a new file. */
