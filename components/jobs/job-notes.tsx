@@ -95,6 +95,8 @@ function useOutcomeNotes(view: JobView): Entry[] {
         note: t('items.substitutions', { count }),
       })),
     },
+    view.guessedEncoding !== undefined && { text: t('guessedEncoding', { encoding: view.guessedEncoding }) },
+    counted('escaped', view.escapedCount, [], { tone: 'note' }),
     counted('ignoredCopied', ignoredCopied?.count, ignoredCopied?.listed),
     counted('madePersistent', view.madePersistent),
     view.move && counted('keptAcls', keptAcls?.count, keptAcls?.listed),

@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import type { Substitution } from '@/lib/api/comparisons';
+import { decodeAs, textEncodingOf } from '@/lib/data/values/encodings';
 
 export interface SubstitutionsProps {
   /** The value that the plan writes. */
@@ -14,7 +15,7 @@ const contextChars = 40;
 /** Shows each substitution with the surrounding text of its line. */
 export function Substitutions({ value, substitutions }: SubstitutionsProps) {
   const t = useTranslations('jobs.items');
-  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(value);
+  const text = decodeAs(value, textEncodingOf(value) ?? 'utf-8', true) ?? '';
   const title = t('substitutions', { count: substitutions.length });
   return (
     <div>

@@ -31,7 +31,7 @@ export const planSkipReason = z.enum([
   'parserLimit',
   /** Its value is not plain text, or would no longer be. */
   'binary',
-  /** Its value contains the text of a rule, but cannot be decoded. */
+  /** Its value may contain the text of a rule, but cannot be decoded. */
   'undecodable',
   /** The encoding of its value lacks a character of the new text. */
   'encoding',

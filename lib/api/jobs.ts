@@ -181,6 +181,8 @@ export const jobView = z.object({
   ephemerals: z.array(z.object({ path: z.string(), owner: hexId })),
   /** The imported file has no ACLs, so new znodes get the open ACL. */
   lacksAcls: z.boolean().default(false),
+  /** The encoding in which the imported file was read, such as `GBK`, if that is a guess. Its values are written in UTF-8. */
+  guessedEncoding: z.string().optional(),
   /** What the imported backup lacks. */
   missing: z.array(backupPart).optional(),
   leftCount: z.int(),

@@ -146,7 +146,7 @@ export const jobs = {
     parserLimit: 'applying the rules to its value takes too much time or memory',
     escape: 'its escapes prevent an exact replacement; edit it by hand',
     binary: 'its value is not plain text, or would no longer be',
-    undecodable: 'its value contains the text of a rule, but cannot be decoded; edit it by hand',
+    undecodable: 'its value may contain the text of a rule, but cannot be decoded; edit it by hand',
     encoding: 'the encoding of its value lacks a character of the new text; edit it by hand',
     tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',
@@ -249,6 +249,10 @@ export const jobs = {
     enforced: 'The members enforce quotas (enforceQuota=true) and will refuse the rest.',
     unknown: 'Members with enforceQuota=true will refuse the rest. The console cannot see whether it is set.',
   },
+  guessedEncoding:
+    'The file was read as {encoding}, and its values are written in UTF-8. If they look wrong, save the file as UTF-8.',
+  escaped:
+    'In {count, plural, one {# value} other {# values}}, the new text gets quotes or escapes. Check that your application reads them.',
   lacksAcls:
     'The file has no ACLs: everyone may read and change the new znodes. Existing znodes keep their ACLs.',
   refused: 'ACLs will probably deny {count, plural, one {# change} other {# changes}}:',

@@ -44,11 +44,12 @@ const openEntries: readonly AclEntry[] = aclView(openAcl);
 
 async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
   const work = async (staged: StagedImport): Promise<void> => {
-    const { staging, left, deletes, lacksAcls, missing } = staged;
+    const { staging, left, deletes, lacksAcls, missing, guessedEncoding } = staged;
     const { path } = options;
     for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
     for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
+    if (guessedEncoding !== undefined) plan.facts.guessedEncoding = guessedEncoding;
     plan.facts.missing = [...missing];
     plan.facts.expected = staging.count;
     const { parents } = await plan.checksOf(cluster.id);
