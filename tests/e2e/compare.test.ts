@@ -114,13 +114,14 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await close();
 });
 
+const operators = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
+const aclOf = (user: string) => [
+  { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
+  operators,
+];
+
 test('promotes a release between environments with their own users, with the defaults', async () => {
   const [staging, production] = clients as [ZooKeeperClient, ZooKeeperClient];
-  const operators = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
-  const aclOf = (user: string) => [
-    { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
-    operators,
-  ];
   const released = {
     '/shop': '',
     '/shop/pool': '50',
@@ -154,6 +155,44 @@ test('promotes a release between environments with their own users, with the def
     expect(String((await production.getData(path)).value.data ?? '')).toBe(value);
     expect((await production.getACL(path)).value.acl).toEqual(aclOf('shop-live'));
   }
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('an import and a copy from staging get the user of production, and a restore keeps its own', async () => {
+  const [staging, production] = clients as [ZooKeeperClient, ZooKeeperClient];
+  for (const path of ['/pay', '/pay/key']) await staging.create(path, null, aclOf('pay-test'), 'persistent');
+  await production.create('/pay', null, aclOf('pay-live'), 'persistent');
+  const buffer = Buffer.from(
+    await (await fetch(`${stage.console.url}/api/clusters/staging/export?path=/pay`)).arrayBuffer(),
+  );
+  const { page, faults, close } = await stage.open();
+  const dialog = page.getByRole('dialog', { name: /^(Import|Copy)/ });
+  const review = async (cluster: string) => {
+    await page.goto(`${stage.console.url}/c/${cluster}/tree?path=%2Fpay`);
+    await chooseAction(page, 'Import…');
+    await dialog.getByLabel('File', { exact: true }).setInputFiles({ name: 'pay.gz', mimeType: '', buffer });
+    await dialog.getByRole('button', { name: 'Review changes' }).click();
+  };
+  await review('production');
+  await dialog.getByRole('radio', { name: 'Use the ACL of /pay', checked: true }).waitFor();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('Imported with 1 change').waitFor();
+
+  await page.goto(`${stage.console.url}/c/staging/tree?path=%2Fpay%2Fkey`);
+  await chooseAction(page, 'Duplicate…');
+  await dialog.getByRole('combobox', { name: 'To cluster' }).click();
+  await page.getByRole('option', { name: 'production' }).click();
+  await dialog.getByLabel('To path').fill('/pay/copy');
+  await dialog.getByRole('radio', { name: 'Use the ACL of /pay', checked: true }).waitFor();
+  await dialog.getByRole('button', { name: /^Copy/ }).first().click();
+  await page.getByText(/^Copied/).waitFor();
+  for (const path of ['/pay', '/pay/key', '/pay/copy'])
+    expect((await production.getACL(path)).value.acl, path).toEqual(aclOf('pay-live'));
+
+  await staging.setACL('/pay', aclOf('pay-new'), -1);
+  await review('staging');
+  await dialog.getByRole('radio', { name: 'Use the ACLs of the source', checked: true }).waitFor();
   expect(faults).toEqual([]);
   await close();
 });
