@@ -153,7 +153,8 @@ function pairsOf(bytes: Uint8Array): Pairs {
 /** Guesses from the byte ranges in which each encoding has its language's common characters. */
 function guessLegacy(bytes: Uint8Array): Encoding | null {
   const others = bytes.filter((byte) => byte > 0x7f);
-  if (others.length === 0) return null;
+  // Alone, 0xff is a marker or a separator far more often than the letter ÿ.
+  if (others.every((byte) => byte === 0xff)) return null;
   const hasRun = (length: number): boolean => new RegExp(`[^\\0-\\x7f]{${length}}`).test(decodeLatin(bytes));
   // A long run of few distinct bytes is padding, not text.
   if (new Set(others).size < 6 && hasRun(17)) return null;

@@ -116,6 +116,10 @@ describe('text', () => {
     expect(await readValue(bytes, { form: encoding })).toMatchObject({ text });
   });
 
+  test('ASCII with the marker 0xff is not treated as Latin-1', async () => {
+    expect((await readValue(Buffer.from('old-host\xff', 'latin1'))).form).not.toBe('windows-1252');
+  });
+
   test('one repeated byte is not treated as text', async () => {
     for (const byte of [0x80, 0xb5, 0xe4, 0xfe])
       expect((await readValue(new Uint8Array(70_000).fill(byte))).form).toBeNull();
