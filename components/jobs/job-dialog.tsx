@@ -7,7 +7,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useJobEnd, usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow, type RequestForm } from './job-window';
-import { choicesOf, withOptions, type Choice } from './plan-choices';
+import { choicesOf, withChosen, withOptions, type Choice } from './plan-choices';
 import { subjectOfRequest } from './request-subject';
 import { useEarlyConfirm } from './use-early-confirm';
 import { offersUndo, useJobToasts } from './use-job-toasts';
@@ -80,15 +80,7 @@ export function JobDialog(props: JobDialogProps) {
     job.plan(next);
   };
   const choose = (options: NonNullable<Choice['options']>): void => {
-    const exposed = view?.exposed ?? choice.exposed;
-    const inheritance = view?.inheritance ?? choice.inheritance;
-    const isUsed = options.inheritAcl ?? options.parentAcl;
-    setChoice({
-      options: { ...choice.options, ...options },
-      revision,
-      exposed: exposed && { ...exposed, isProtected: isUsed ?? exposed.isProtected },
-      inheritance: inheritance && { ...inheritance, isUsed: isUsed ?? inheritance.isUsed },
-    });
+    setChoice(withChosen(choice, options, view, revision));
     plan(withOptions(request, options));
   };
   // The user reviews the new plan, so it may cover a znode that was recreated.
@@ -120,14 +112,7 @@ export function JobDialog(props: JobDialogProps) {
           : null
       }
       valueChange={props.valueChange}
-      parentFacts={
-        choice.revision === revision && !hasFailed
-          ? { exposed: choice.exposed, inheritance: choice.inheritance }
-          : undefined
-      }
-      onParentAcl={(isUsed) =>
-        choose('inheritAcl' in props.request ? { inheritAcl: isUsed } : { parentAcl: isUsed })
-      }
+      parentFacts={choice.revision === revision && !hasFailed ? choice.parentFacts : undefined}
       {...choicesOf({ request, view, choice, onChoose: choose })}
     />
   );

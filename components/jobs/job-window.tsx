@@ -68,6 +68,8 @@ export interface RequestForm {
   readonly ifTaken?: ReactNode;
 }
 
+const withoutPlan = { isPending: false, exposed: undefined, inheritance: undefined, access: undefined };
+
 /** Shows a job from its plan to its report. */
 export function JobWindow(props: JobWindowProps) {
   const { cluster, subject, step, error, early, requestForm } = props;
@@ -94,16 +96,7 @@ export function JobWindow(props: JobWindowProps) {
   const offersRun =
     !view?.mayDecide && (early !== undefined || (view?.kind === 'restore' && view.proposal === undefined));
   const advice =
-    plan === undefined
-      ? {
-          ...loaded,
-          isPending: false,
-          exposed: undefined,
-          inheritance: undefined,
-          access: undefined,
-          ...props.parentFacts,
-        }
-      : withPlanFacts(loaded, plan);
+    plan === undefined ? { ...loaded, ...withoutPlan, ...props.parentFacts } : withPlanFacts(loaded, plan);
   return (
     <ReviewDialog
       {...buttons}

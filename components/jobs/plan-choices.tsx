@@ -11,7 +11,7 @@ import type { TextWriting } from '@/lib/api/text-writing';
 import type { JobWindowProps } from './job-window';
 
 /** What the user chose in the review. */
-export interface Choice extends ParentFacts {
+export interface Choice {
   readonly options?: TextWriting & {
     readonly parentAcl?: boolean;
     readonly inheritAcl?: boolean;
@@ -19,6 +19,8 @@ export interface Choice extends ParentFacts {
     readonly asItIs?: true;
   };
   readonly revision?: string;
+  /** Keeps the choice of an ACL on the screen while the job is planned again. */
+  readonly parentFacts?: ParentFacts;
 }
 
 interface PlanChoicesProps {
@@ -26,6 +28,22 @@ interface PlanChoicesProps {
   readonly view: JobView | undefined;
   readonly choice: Choice;
   readonly onChoose: (options: NonNullable<Choice['options']>) => void;
+}
+
+export function withChosen(
+  choice: Choice,
+  options: NonNullable<Choice['options']>,
+  view: JobView | undefined,
+  revision: string,
+): Choice {
+  const exposed = view?.exposed ?? choice.parentFacts?.exposed;
+  const inheritance = view?.inheritance ?? choice.parentFacts?.inheritance;
+  const isUsed = options.inheritAcl ?? options.parentAcl;
+  const parentFacts = {
+    exposed: exposed && { ...exposed, isProtected: isUsed ?? exposed.isProtected },
+    inheritance: inheritance && { ...inheritance, isUsed: isUsed ?? inheritance.isUsed },
+  };
+  return { options: { ...choice.options, ...options }, revision, parentFacts };
 }
 
 /** The form may have changed the request since. A choice about ACLs applies only to the option that it has now. */
@@ -44,13 +62,15 @@ const hasAnswer = ({ options = {} }: Choice): boolean => 'keyValueFormat' in opt
 /** Each choice appears once the plan shows that it makes a difference, and stays while the job is planned again. */
 export function choicesOf(
   props: PlanChoicesProps,
-): Pick<JobWindowProps, 'counterChoice' | 'textChoices' | 'isUndecided'> {
+): Pick<JobWindowProps, 'onParentAcl' | 'counterChoice' | 'textChoices' | 'isUndecided'> {
   const { request, view, choice, onChoose } = props;
   const { counters, escapes } = choice.options ?? {};
   const asksFormat = view?.unknownFormats !== undefined || hasAnswer(choice);
   const asksEscapes =
     request.kind === 'replaceText' && (view?.escapedCount ?? view?.misread ?? escapes) !== undefined;
   return {
+    onParentAcl: (isUsed) =>
+      onChoose('inheritAcl' in request ? { inheritAcl: isUsed } : { parentAcl: isUsed }),
     counterChoice: (view?.unnumbered ?? counters) !== undefined && (
       <Detail unless={view?.unnumbered?.empty !== 0}>
         <KeepCounters isOn={counters === 'all'} onChoose={onChoose} />

@@ -32,7 +32,7 @@ async function send(method: 'POST' | 'PUT' | 'DELETE', body: BodyInit | null, id
 test('uploads a file in parts, accepts a repeated part, and deletes the upload', async () => {
   const head = '{"format":"zoodeck","version":1,"cluster":"c","root":"/kafka"}\n';
   const first = await send('POST', head);
-  expect(first.body).toEqual({ id: first.body.id, bytes: head.length, root: '/kafka' });
+  expect(first.body).toEqual({ id: first.body.id, bytes: head.length, root: '/kafka', cluster: 'c' });
   const { id } = first.body;
   expect((await send('PUT', 'abcdef', id, head.length)).body.bytes).toBe(head.length + 6);
   expect((await send('PUT', 'abc', id, head.length)).body.bytes).toBe(head.length + 3);
