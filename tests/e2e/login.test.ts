@@ -117,6 +117,7 @@ test('an operator checks another user’s permissions', async () => {
   await page.getByLabel('User').fill('bob');
   await page.getByLabel('Groups').fill('sre');
   await page.getByLabel('Path').fill('/app/**');
+  await readyForm(page, 'Check');
   await press(page, 'Enter');
   await page.getByRole('heading', { name: 'Permissions of bob' }).waitFor();
   await page.getByText('Yes, this is allowed').waitFor();
