@@ -1,6 +1,7 @@
 import { excerpts } from '@/lib/base/text-changes';
 import { valuePreview } from '@/lib/data/formats/change-preview';
 import { isEncoding } from '@/lib/data/values/decoded-value';
+import { encodingName } from '@/lib/data/values/encodings';
 import { readValue } from '@/lib/data/values/read';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
@@ -20,9 +21,21 @@ const readBoth = ({ path, before, after }: StoredChange) =>
     [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax })),
   );
 
+type ReadValue = Awaited<ReturnType<typeof readBoth>>[number];
+
 /** The text of a binary format is only a rendering. */
-const textOf = (value: Awaited<ReturnType<typeof readBoth>>[number]): string | null =>
+const textOf = (value: ReadValue): string | null =>
   value?.form && isEncoding(value.form) ? value.text : null;
+
+/** A program that expects the old encoding would misread the new value. ASCII fits any encoding. */
+function recodingOf(...values: ReadValue[]): { before: string; after: string } | null {
+  const [before, after] = values.map((value) =>
+    value?.form && isEncoding(value.form) && /\P{ASCII}/u.test(value.text ?? '')
+      ? encodingName(value.form)
+      : null,
+  );
+  return before && after && before !== after ? { before, after } : null;
+}
 
 /** New JSON must be strict, but a new `.env` file need not follow Java's rules. */
 function syntaxOf(path: string, from: string | null, to: string): string {
@@ -52,7 +65,13 @@ export async function reviewStored({
   const [from, to] = [old?.text ?? null, now?.text ?? null];
   const isText = to !== null && textOf(now) !== null;
   const problem = isText ? await checkSyntax(syntaxOf(path, from, to), to) : null;
-  if (from !== null && to !== null && from !== to) return { value: await summarize(from, to), problem };
+  const recoding = recodingOf(old, now);
+  if (from !== null && to !== null && (from !== to || recoding !== null)) {
+    const value = await summarize(from, to);
+    if (recoding === null) return { value, problem };
+    const signature = `${recoding.before} ${recoding.after} ${value.signature}`;
+    return { value: { ...value, changes: [recoding, ...value.changes], signature }, problem };
+  }
   if (before === undefined && to !== null)
     return { value: { changes: [excerpts(undefined, to)], more: 0, isPartial: false }, problem };
   const { more = 0, moreInText = 0, ...change } = valuePreview(before, after);

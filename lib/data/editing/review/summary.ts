@@ -16,7 +16,12 @@ export interface SignedSummary extends ValueSummary {
 }
 
 function changedLines(before: string, after: string): ChangedText[] {
-  const [old, now] = [before.split('\n'), after.split('\n')];
+  // Line ends are shown only if they may have changed.
+  const lineEnd = [before, after].every((text) => text.includes('\r\n') && !/(?<!\r)\n/.test(text))
+    ? '\r\n'
+    : '\n';
+  const old = before.split(lineEnd);
+  const now = after.split(lineEnd);
   return boundedDiff()(old, now).flatMap(([fromA, toA, fromB, toB]) => {
     const [removed, added] = [old.slice(fromA, toA), now.slice(fromB, toB)];
     return (removed.length > added.length ? removed : added).map((_, at) => ({
