@@ -8,6 +8,7 @@ import { permissionLetters } from '@/lib/api/acl-rules';
 import type { NodeImage } from '@/lib/api/changes';
 import { textDiff } from '@/lib/base/text-diff';
 import { previewOf, type Preview } from './preview';
+import { hasSameValue } from './same-value';
 
 export interface ImagePairProps {
   readonly before: NodeImage | null;
@@ -38,7 +39,7 @@ interface SideProps {
 
 function Side({ side, image, other, fallback, withValue }: SideProps) {
   const t = useTranslations('journal');
-  const sameValue = image !== null && other !== null && image.dataHash === other.dataHash;
+  const sameValue = image !== null && other !== null && hasSameValue(image, other);
   return (
     <section className="min-w-0">
       <h3 className="mb-1 text-xs font-medium text-ink-2">{t(side)}</h3>

@@ -49,7 +49,9 @@ function useComparing(cluster: string) {
     },
     [mutate, reset, setAddress],
   );
-  useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
+  useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), address.run, () =>
+    compare(choice, true),
+  );
   const apply = (rules: Partial<TypedRules & Included>): void => {
     const next = { ...choice, ...rules };
     void setAddress(paramsOf(next));
@@ -164,16 +166,16 @@ function joined(rules: string, more: string): string {
   return rules.trim() === '' ? more : `${rules.trimEnd()}\n${more}`;
 }
 
-/** Runs the comparison once if the URL names both sides but no stored result exists. */
-function useAutoCompare(isWanted: boolean, compare: () => void): void {
-  const started = useRef(false);
+/** Runs the comparison once if the URL names both sides but no stored result exists, and again for each result that the console drops. */
+function useAutoCompare(isWanted: boolean, dropped: string | null, compare: () => void): void {
+  const started = useRef(new Set<string | null>());
   const run = useRef(compare);
   useEffect(() => {
     run.current = compare;
   });
   useEffect(() => {
-    if (!isWanted || started.current) return;
-    started.current = true;
+    if (!isWanted || started.current.has(dropped)) return;
+    started.current.add(dropped).add(null);
     run.current();
-  }, [isWanted]);
+  }, [isWanted, dropped]);
 }

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { hasSameValue } from '@/components/change-row/same-value';
 import { ChangeDifference } from '@/components/change-row/change-difference';
 import { useClock } from '@/components/change-row/use-clock';
 import { Button } from '@/components/ui/button';
@@ -27,10 +28,7 @@ export interface DifferenceDialogProps {
 function asOneChange(first: ChangeResponse, last: ChangeResponse): ChangeResponse {
   const [{ before, certainty }, { after, change }] = [first, last];
   const hasOnlyAcl =
-    before !== null &&
-    after !== null &&
-    before.dataHash === after.dataHash &&
-    before.aclHash !== after.aclHash;
+    before !== null && after !== null && hasSameValue(before, after) && before.aclHash !== after.aclHash;
   const kind =
     change.kind === 'delete'
       ? 'delete'

@@ -58,6 +58,25 @@ describe('a new mask', () => {
     await search.getByText('1 masked value is not searched').waitFor();
   });
 
+  test('compares again, and calls no changed value the same', async () => {
+    await create(['/d', ''], ['/d/key', 'hunter-one'], ['/e', ''], ['/e/key', 'other']);
+    const { url } = running();
+    const page = await openAs(
+      'ann',
+      `${url}${pagePaths.compare('main', { left: 'tree:main:/d', right: 'tree:main:/e' })}`,
+    );
+    await page.getByText('hunter').first().waitFor();
+    const data = Buffer.from('hunter-two').toString('base64');
+    await page.request.put(`${url}/api/clusters/main/data`, { data: { path: '/d/key', data, version: 0 } });
+    await addMask(page, '/d/key');
+    await page.getByText('1 znode could not be compared.').waitFor();
+    await waitUntilHidden(page);
+    await page.goto(`${url}${pagePaths.changes('main')}`);
+    await page.getByRole('row').filter({ hasText: '/d/key' }).getByText('Updated').click();
+    await page.getByRole('dialog').getByText('Masked.').first().waitFor();
+    expect(await page.getByRole('dialog').innerText()).not.toContain('same value');
+  });
+
   test('hides a draft, which a user without reveal can continue as a replacement', async () => {
     await create(['/c', 'hunter']);
     const eve = await openAs('eve', treeUrl('/c'));
