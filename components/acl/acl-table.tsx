@@ -88,8 +88,8 @@ function AclRow({ edit, index, fault, suggestions, locked, onChange }: AclRowPro
               suggestions={suggestions.filter((one) => !edit.draft.some((used) => isSameIdentity(used, one)))}
               aria-describedby={help}
               aria-invalid={(isError && fault !== 'noPermissions') || undefined}
-              // Only an entry that was just added has no id.
-              autoFocus={id === ''}
+              // Only an entry that was just added lacks an id that it needs.
+              autoFocus={id === '' && entry.scheme !== 'auth'}
               onInput={() => setTyping(true)}
               onBlur={() => setTyping(false)}
               onChange={change}

@@ -131,7 +131,8 @@ test('the review of a new password keeps the console’s access, without asking 
   // Now the console has a login of its own.
   await page.goto(`${pageUrl(url, 'added', 'tree', '/own')}&tab=acl`);
   await protect(page, 'cy');
-  await button('Add this console').click();
+  await button('Add this console').press('Enter');
+  await page.getByRole('dialog').locator('[data-confirm]:focus').waitFor();
   await saveWithoutLockout(page);
   expect(await usersOf('added', '/own')).toEqual([digestId('cy', 'hunter2'), digestId('bob', 'hunter2')]);
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain('hunter2');
