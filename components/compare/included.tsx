@@ -25,7 +25,7 @@ export interface IncludedSwitchesProps {
 
 export function IncludedSwitches({
   view,
-  counts: { acls = 0, layout = 0 },
+  counts: { acls = 0, hiddenAcls = 0, layout = 0 },
   onInclude,
 }: IncludedSwitchesProps) {
   const t = useTranslations('compare.included');
@@ -35,7 +35,12 @@ export function IncludedSwitches({
       {view.left.hasAcls && view.right.hasAcls && (
         <Line
           label={t('acls')}
-          count={t('aclCount', { count: acls })}
+          count={[
+            (acls > 0 || hiddenAcls === 0) && t('aclCount', { count: acls }),
+            hiddenAcls > 0 && t('hiddenAcls', { count: hiddenAcls }),
+          ]
+            .filter(Boolean)
+            .join(' ')}
           isOn={includeAcls}
           onChange={(isOn) => onInclude({ includeAcls: isOn })}
         />

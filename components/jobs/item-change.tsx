@@ -44,7 +44,9 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
           {faultText(fault)} {t('willSkip')}
         </p>
       )}
-      {item.op !== 'acl' && hasPreview && <Values data={data} valueChange={valueChange} />}
+      {item.op !== 'acl' && hasPreview && !(before === null && after?.dataLength === 0) && (
+        <Values data={data} valueChange={valueChange} />
+      )}
       {aclChanged && hasPreview && <AclChange before={before} after={after} />}
     </div>
   );

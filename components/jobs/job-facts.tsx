@@ -33,6 +33,8 @@ export function PlanSize({ view }: { readonly view: JobView }) {
           op === 'counter' || op === 'finalAcl' || ops[op] === 0 ? [] : t(`counts.${op}`, { count: ops[op] }),
         );
   if (unchanged > 0) parts.push(t('unchanged', { count: unchanged }));
+  if ((view.omittedCount ?? 0) > 0 && view.undoes === undefined)
+    parts.push(t('omitted', { count: view.omittedCount! }));
   if (leastSeconds >= shownSecondsMin)
     parts.push(t('takes', { time: formatDuration(leastSeconds * 1_000, locale) }));
   return <p className="tnum text-ink-2">{parts.join(' · ')}</p>;

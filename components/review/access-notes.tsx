@@ -50,7 +50,10 @@ export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
 /** Names who can use the parent but not the new znodes, and who is new there. */
 export function ParentAccessNote({ access }: { readonly access: AccessStatement }) {
   const t = useTranslations('review');
-  const { count, rows, unlisted, unknown } = access;
+  const { count, unlisted, unknown } = access;
+  const gains = access.rows.filter(({ verb }) => verb === 'gains');
+  // One line is enough for a new identity.
+  const rows = access.rows.filter(({ verb, id }) => verb !== 'keeps' || !gains.some((row) => row.id === id));
   // A protected tree below an open parent is usual.
   const isUsual = rows.every(
     ({ scheme, verb }) => verb === 'keeps' || (scheme === 'world' && verb === 'loses'),
@@ -63,7 +66,7 @@ export function ParentAccessNote({ access }: { readonly access: AccessStatement 
           text={t('parent.title', { count })}
           next={unlisted > 0 && t('access.unlisted', { count: unlisted })}
         >
-          <Rows label={t('parent.list')} access={access} isOfParent />
+          <Rows label={t('parent.list')} access={{ ...access, rows }} isOfParent />
         </Note>
       )}
       {unknown > 0 && <Note text={t('parent.unknown', { count: unknown })} />}

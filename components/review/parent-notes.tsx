@@ -2,6 +2,7 @@
 
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
+import { AclChanges } from '@/components/ui/acl-change';
 import { useReadablePath } from '@/components/ui/readable-path';
 import type { Advice } from '@/lib/api/advice';
 import { Note } from './note';
@@ -29,7 +30,7 @@ export function ParentChoice({ exposed, inheritance, onParentAcl }: ParentChoice
       tone={inheritance?.isUsed && staysOpen === 0 ? 'note' : 'warn'}
       text={
         exposed === undefined || (isChosen && !isOnlyOpen)
-          ? t('otherAcls', { parent, count: inheritance!.count })
+          ? t('otherAcls', { parent })
           : t('exposed', { permission: exposed.permission, parent: readable(exposed.parent) })
       }
       next={staysOpen > 0 && t('unprotectable', { count: staysOpen })}
@@ -49,6 +50,7 @@ export function ParentChoice({ exposed, inheritance, onParentAcl }: ParentChoice
           </label>
         ))}
       </div>
+      {isChosen && inheritance?.acl && <AclChanges before={null} after={inheritance.acl} />}
     </Note>
   );
 }

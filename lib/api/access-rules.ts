@@ -71,9 +71,18 @@ const openEntries: readonly AclEntry[] = [
 export const isProtectedAcl = (acl: readonly AclEntry[]): boolean =>
   exposedPermission(acl, openEntries) !== undefined;
 
-/** Whether a new znode can take its parent's ACL instead of its own. A secret below a public parent stays secret. */
-export const canInherit = (own: readonly AclEntry[], parent: readonly AclEntry[]): boolean =>
-  isProtectedAcl(parent) && exposedPermission(own, parent) === undefined;
+/**
+ * Returns the ACL that a new znode takes from a protected parent, or null. A secret below a public parent stays secret,
+ * so it takes only the parent's named entries.
+ */
+export function inheritedAcl(
+  own: readonly AclEntry[],
+  parent: readonly AclEntry[],
+): readonly AclEntry[] | null {
+  if (!isProtectedAcl(parent)) return null;
+  const acl = exposedPermission(own, parent) === undefined ? parent : namedIn(parent);
+  return acl.length === 0 ? null : acl;
+}
 
 /** Replaces the entries for everyone with the parent's ACL. Those of applications stay. */
 export function withParentAcl(own: readonly AclEntry[], parent: readonly AclEntry[]): AclEntry[] {

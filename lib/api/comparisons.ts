@@ -80,6 +80,8 @@ export const comparisonCounts = z.object({
   /** Znodes whose ACLs differ, and values that differ only in layout, whether or not the rules include them. */
   acls: z.int().optional(),
   layout: z.int().optional(),
+  /** Znodes whose ACLs may differ, because a side has none, or hides it or its digests from the console. */
+  hiddenAcls: z.int().optional(),
 });
 export type ComparisonCounts = z.infer<typeof comparisonCounts>;
 

@@ -22,7 +22,7 @@ const inheritAcl = z
   .boolean()
   .optional()
   .describe(
-    'New znodes below a protected parent get exactly its ACL, unless that opens them to everyone. An import also keeps the ACLs of existing znodes there',
+    'New znodes below a protected parent get its ACL, without the entries for everyone if those would open them. An import also keeps the ACLs of existing znodes there',
   );
 const counters = z
   .enum(['numbered', 'all'])

@@ -5,7 +5,7 @@ import { certainty } from './certainty';
 import { settingState } from './quotas';
 import { clientsHead } from './reading';
 import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
-import { epochMs, hexId, znodePath } from './common';
+import { aclEntry, epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
 import { childSkipReason, irreversibleReason, planSkipReason } from './job-reasons';
@@ -126,7 +126,15 @@ export const jobView = z.object({
   /** Absent if nobody's access changes, and in plans of earlier releases. */
   access: accessStatement.optional(),
   /** The znodes whose ACL depends on `inheritAcl`, and the first protected znode that decides for one. */
-  inheritance: z.object({ count: z.int(), parent: z.string(), isUsed: z.boolean() }).optional(),
+  inheritance: z
+    .object({
+      count: z.int(),
+      parent: z.string(),
+      isUsed: z.boolean(),
+      /** The ACL of the first new znode below it, without hashes. */
+      acl: z.array(aclEntry).optional(),
+    })
+    .optional(),
   /** For znodes from another tree: who gains and loses access, compared with the existing znode above each. */
   parentAccess: accessStatement.omit({ opened: true }).optional(),
   /** The znodes that keep their ACL, although the left side of a sync has another one, or they had another before a move. */

@@ -96,8 +96,10 @@ const aclText = (acl: readonly Acl[]): string =>
 const isHidden = (acl: readonly Acl[]): boolean =>
   acl.some(({ scheme, id }) => scheme === 'digest' && /^[^:]*:x$/.test(id));
 
+export const isKnownAcl = (acl: Content['acl']): acl is readonly Acl[] => acl !== null && !isHidden(acl);
+
 export const isSameAcl = (left: Content['acl'], right: Content['acl']): boolean =>
-  left === null || right === null || isHidden(left) || isHidden(right) || aclText(left) === aclText(right);
+  !isKnownAcl(left) || !isKnownAcl(right) || aclText(left) === aclText(right);
 
 function differingParts(left: Compared, right: Compared, hasSameValue: boolean): DifferencePart[] {
   const parts: DifferencePart[] = hasSameValue ? [] : ['value'];

@@ -59,6 +59,8 @@ export const compare = {
   included: {
     acls: 'Include ACLs',
     aclCount: '{count, plural, =0 {No ACL differs.} one {# ACL differs.} other {# ACLs differ.}}',
+    hiddenAcls:
+      '{count, plural, one {# ACL was} other {# ACLs were}} not compared, because the console lacks Admin there.',
     layout: 'Include comments and order',
     layoutCount:
       '{count, plural, =0 {No value differs} one {# value differs} other {# values differ}} only in comments, layout or the order of keys.',

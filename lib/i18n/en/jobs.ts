@@ -69,6 +69,7 @@ export const jobs = {
     delete: '{count, plural, one {# znode} other {# znodes}} to delete',
   },
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged',
+  omitted: '{count, number} left out',
   meantime: {
     atomic: 'This is one transaction. If a znode changes in the meantime, nothing is written.',
     move: 'A znode is deleted only while its copy has the same value. If one changes in the meantime, the move ends incomplete.',
@@ -145,7 +146,7 @@ export const jobs = {
     unparsed: 'cannot be parsed to keep ignored fields',
     parserLimit: 'applying the rules to its value takes too much time or memory',
     escape: 'its escapes prevent an exact replacement; edit it by hand',
-    binary: 'its value is not plain text, or would no longer be',
+    binary: 'its value, or the result, is not plain text',
     undecodable: 'its value may contain the text of a rule, but cannot be decoded; edit it by hand',
     encoding: 'the encoding of its value lacks a character of the new text; edit it by hand',
     tooLarge: 'its new value would be larger than jute.maxbuffer',

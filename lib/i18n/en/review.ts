@@ -23,18 +23,17 @@ export const review = {
     unknown:
       'The console may not read the whole ACL of {count, plural, one {# znode} other {# znodes}}, so other identities may gain or lose access there.',
   },
-  otherAcls:
-    '{parent} is protected, and the source has another ACL for {count, plural, one {# znode} other {# znodes}} there.',
+  otherAcls: '{parent} is protected, and the source has different ACLs.',
   parent: {
     title:
-      '{count, plural, one {# new znode has another ACL than its} other {# new znodes have other ACLs than their}} parent:',
+      'Access to {count, plural, one {# new znode differs from its} other {# new znodes differs from their}} parent:',
     list: 'Access compared with the parent',
     cannotRead: '{who} can read the parent, but not the new znodes',
     loses: '{who} has {what} only on the parent',
-    gains: '{who} is new there, with {what}',
+    gains: '{who} has {what} only on the new znodes',
     keeps: '{who} has {what}',
     unknown:
-      'The console may not read the whole ACL above {count, plural, one {# new znode} other {# new znodes}}. Check that your applications can read there.',
+      'The console needs Admin on the parent to use its ACL. Without that, check that your applications can read {count, plural, one {the new znode} other {the # new znodes}}.',
   },
   parentAcl: 'Use the ACL of {parent}',
   ownAcl: 'Leave open',

@@ -60,6 +60,7 @@ export const compare: Translation<typeof source> = {
   included: {
     acls: '包含 ACL',
     aclCount: '{count, plural, =0 {未发现 ACL 差异。} other {# 个节点的 ACL 不同。}}',
+    hiddenAcls: '控制台缺少 Admin 权限，{count, number} 个节点的 ACL 未能对比。',
     layout: '包含注释和顺序',
     layoutCount: '{count, number} 个节点的数据只有注释、格式或键的顺序不同。',
   },

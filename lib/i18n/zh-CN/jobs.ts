@@ -71,6 +71,7 @@ export const jobs: Translation<typeof source> = {
     delete: '删除 {count, number} 个节点',
   },
   unchanged: '{count, number} 个节点不变',
+  omitted: '{count, number} 个未列入计划',
   meantime: {
     atomic: '所有变更在同一个事务中提交，期间任一节点被修改则全部不写入。',
     move: '只有新位置的节点数据一致时，才删除原节点。期间如有节点被修改，移动将只完成一部分。',

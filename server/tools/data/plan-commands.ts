@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { canInherit, isProtectedAcl } from '@/lib/api/access-rules';
+import { inheritedAcl, isProtectedAcl } from '@/lib/api/access-rules';
 import type { AclEntry } from '@/lib/api/common';
 import type { MisreadField } from '@/lib/api/text-writing';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -110,9 +110,10 @@ export class ComparePlan {
       const acl = line.path === '/' ? undefined : nearest.get(parentPath(line.path));
       if (acl === undefined) return line;
       nearest.set(line.path, acl);
-      if (hiddenDigest(acl) === null && canInherit(line.acl!, acl)) {
+      const inherited = hiddenDigest(acl) === null ? inheritedAcl(line.acl!, acl) : null;
+      if (inherited !== null) {
         this.inheritedAcls += 1;
-        return { ...line, acl: [...acl] };
+        return { ...line, acl: [...inherited] };
       }
       this.warn(`${line.path} gets the ACL of the first side, because its parent's is hidden or more open.`);
       return line;

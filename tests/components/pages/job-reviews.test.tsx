@@ -124,9 +124,13 @@ test('a sync preselects the ACL of the parent, and otherwise names who cannot re
     inheritAcl: true,
   });
   await within(dialog).findByRole('radio', { name: 'Use the ACL of /prod', checked: true });
+  await within(dialog).findByText('User shop-live has all permissions');
+  expect(dialog.textContent).not.toContain('shop-test');
   await user.click(within(dialog).getByRole('radio', { name: 'Use the ACLs of the source' }));
   const list = await within(dialog).findByRole('list', { name: 'Access compared with the parent' });
-  expect(list.textContent).toMatch(/shop-test is new there.*shop-live can read the parent, but not the new/);
+  expect(list.textContent).toMatch(
+    /shop-test has all permissions only on the new.*shop-live can read the parent, but not the new/,
+  );
   await user.click(within(dialog).getByRole('radio', { name: 'Use the ACL of /prod' }));
   await user.click(await within(dialog).findByRole('button', { name: 'Sync' }));
   await screen.findByText('Synced 1 change');

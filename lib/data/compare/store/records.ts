@@ -256,6 +256,11 @@ export class StoredNode {
     return entries.map(([scheme, id, perms]) => ({ scheme, id, perms }));
   }
 
+  /** Whether the ACL is missing, or has an id that ends like a hidden digest. This is cheaper than reading it. */
+  get mayHideAcl(): boolean {
+    return this.aclAt === this.dataAt || this.bytes.subarray(this.aclAt, this.dataAt).includes(':x"');
+  }
+
   /** -1 for null data, which differs from empty data. */
   get dataLength(): number {
     return (this.flags & flag.noData) === 0 ? this.at + this.size - this.dataAt : -1;

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ComparisonCounts, ComparisonList, ComparisonRules } from '@/lib/api/comparisons';
 import {
   hasValues,
+  isKnownAcl,
   isRuntimeState,
   isSameAcl,
   isSameKind,
@@ -59,6 +60,18 @@ const unread: Verdict = { is: 'unread', in: noParts };
 
 const withOtherValue = (verdict: Verdict): Verdict => ({ is: 'different', in: ['value', ...verdict.in] });
 
+/** Returns whether the ACLs are known to differ. */
+function countAcls(
+  left: StoredNode['acl'],
+  right: StoredNode['acl'],
+  counts: Required<ComparisonCounts>,
+): boolean {
+  if (!isKnownAcl(left) || !isKnownAcl(right)) counts.hiddenAcls += 1;
+  if (isSameAcl(left, right)) return false;
+  counts.acls += 1;
+  return true;
+}
+
 /** Adds the kinds to the `parts` that are known to differ. */
 function verdictOfRest(left: StoredNode, right: StoredNode, parts: DifferencePart[]): Verdict {
   // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
@@ -96,6 +109,7 @@ export class Tally {
     sequential: 0,
     acls: 0,
     layout: 0,
+    hiddenAcls: 0,
   };
   /** The znodes of both sides that were looked at. */
   compared = 0;
@@ -179,8 +193,8 @@ export async function classifyPairs(
       return null;
     }
     if (left !== null && right !== null) {
-      const hasOtherAcl = !left.hasIdenticalAcl(right) && !isSameAcl(left.acl, right.acl);
-      if (hasOtherAcl) tally.counts.acls += 1;
+      const isPlainlySame = left.hasIdenticalAcl(right) && !left.mayHideAcl;
+      const hasOtherAcl = !isPlainlySame && countAcls(left.acl, right.acl, tally.counts);
       const rest = verdictOfRest(left, right, hasOtherAcl && rules.includeAcls !== false ? ['acl'] : []);
       return verdictOfBoth(path, left, right, rest, compiled);
     }

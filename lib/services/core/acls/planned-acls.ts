@@ -23,7 +23,12 @@ export class PlannedAcls {
 
   /** False only if the ACL is known and does not grant the console this permission. */
   grants(acl: readonly Acl[] | null, permission: PermissionName): boolean {
-    return aclMayGrant(acl, permission, this.identities);
+    if (aclMayGrant(acl, permission, this.identities)) return true;
+    // Without Admin, the console sees its own digest as `user:x`.
+    const hidden = this.identities
+      .map((one) => ({ ...one, id: `${one.id.split(':')[0]}:x` }))
+      .filter(({ scheme }) => scheme === 'digest');
+    return permission !== 'ADMIN' && aclMayGrant(acl, permission, hidden);
   }
 
   /** Returns an ACL as members store it if the console sets it: `auth` becomes the console's identities. */

@@ -1,6 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import { canInherit, exposedPermission, isProtectedAcl, withParentAcl } from '@/lib/api/access-rules';
+import { exposedPermission, inheritedAcl, isProtectedAcl, withParentAcl } from '@/lib/api/access-rules';
 import { AccessTally } from '@/lib/api/access-tally';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
@@ -34,6 +34,10 @@ export interface AccessOptions {
 }
 
 const deletedMax = 100_000;
+const listedEntriesMax = 100;
+
+const withoutHash = (entry: AclEntry): AclEntry =>
+  entry.scheme === 'digest' ? { ...entry, id: entry.id.split(':')[0]! } : entry;
 
 const isSameEntry = (one: AclEntry, other: AclEntry | undefined): boolean =>
   one.id === other?.id && one.scheme === other.scheme && one.permissions.join() === other.permissions.join();
@@ -47,7 +51,7 @@ export class AccessCheck {
   private readonly tally = new AccessTally();
   private exposed: JobView['exposed'];
   /** Null unless the znodes come from another tree. */
-  private foreign: { readonly inherits: boolean; readonly tally: AccessTally } | null = null;
+  private foreign: { readonly inherits: boolean | undefined; readonly tally: AccessTally } | null = null;
   private inheritance: JobView['inheritance'];
   /** Most items have the same parent as the one before. */
   private last: { readonly parent: string; readonly ancestor: Ancestor | null } | null = null;
@@ -63,14 +67,14 @@ export class AccessCheck {
     return { access: this.tally.statement(), exposed, inheritance, parentAccess: statement };
   }
 
-  /** Call this first if the znodes come from another tree, which may have other users. */
-  expectForeignAcls(inheritAcl = false): void {
+  /** Call this first if the znodes come from another tree, which may have other users. Without the option, the plan offers no choice. */
+  expectForeignAcls(inheritAcl: boolean | undefined): void {
     this.foreign = { inherits: inheritAcl, tally: new AccessTally() };
   }
 
   /** Whether an existing znode keeps its ACL, although the other tree has another one. It or its parent must be protected. */
   async keepsAcl(path: string, now: readonly Acl[] | null, checks: ItemChecks): Promise<boolean> {
-    if (this.foreign === null) return false;
+    if (this.foreign?.inherits === undefined) return false;
     if (isProtectedAcl(aclView(now ?? []))) return this.offerAclOf(path);
     const ancestor = path === '/' ? null : await ancestorOf(parentPath(path), checks);
     return ancestor !== null && isProtectedAcl(ancestor.acl ?? []) && this.offerAclOf(ancestor.path);
@@ -80,11 +84,11 @@ export class AccessCheck {
   async inherits({ op, path, args: { acl = [] } }: NewItem, checks: ItemChecks): Promise<boolean> {
     if (op !== 'create' || this.foreign?.inherits !== true) return false;
     const ancestor = await ancestorOf(parentPath(path), checks);
-    return ancestor !== null && ancestor.isUsable && canInherit(acl, ancestor.acl!);
+    return ancestor !== null && usableAclOf(ancestor, acl, checks) !== null;
   }
 
   private offerAclOf(parent: string): boolean {
-    const isUsed = this.foreign!.inherits;
+    const isUsed = this.foreign!.inherits === true;
     (this.inheritance ??= { count: 0, parent, isUsed }).count += 1;
     return isUsed;
   }
@@ -97,7 +101,12 @@ export class AccessCheck {
   ): Promise<readonly AclEntry[] | undefined> {
     const { path, args, sourceAcl } = item;
     if (args.acl === undefined) return undefined;
-    const acl = isRename ? args.acl : await this.belowAncestor(path, args.acl, checks);
+    const ancestor = isRename ? null : await this.ancestorFor(path, checks);
+    const inherited = ancestor && this.inherit(args.acl, ancestor, checks);
+    const acl = ancestor === null ? args.acl : this.withoutExposure(args.acl, ancestor);
+    if (ancestor !== null) this.compareWithParent(path, inherited ?? acl, ancestor);
+    // The users of the other tree never had access here, so they lose none.
+    if (inherited !== null) return inherited;
     const replaced = this.deleted.size === 0 ? undefined : this.deleted.get(path);
     const before = replaced ? aclView(replaced) : (sourceAcl ?? args.acl);
     if (before !== acl) this.add(item, before, acl, checks);
@@ -137,21 +146,30 @@ export class AccessCheck {
     else this.tally.add(path, before && stored(before), stored(after));
   }
 
-  private async belowAncestor(
-    path: string,
-    acl: readonly AclEntry[],
-    checks: ItemChecks,
-  ): Promise<readonly AclEntry[]> {
+  private async ancestorFor(path: string, checks: ItemChecks): Promise<Ancestor | null> {
     const parent = parentPath(path);
     if (this.last?.parent !== parent) this.last = { parent, ancestor: await ancestorOf(parent, checks) };
-    const { ancestor } = this.last;
-    if (ancestor === null) return acl;
-    const protectedAcl = this.withoutExposure(acl, ancestor);
-    if (this.foreign === null || (ancestor.acl !== null && isSameAcl(acl, ancestor.acl))) return protectedAcl;
-    if (ancestor.isUsable && canInherit(acl, ancestor.acl!) && this.offerAclOf(ancestor.path))
-      return ancestor.acl!;
-    this.foreign.tally.add(path, ancestor.acl, ancestor.acl === null ? [] : protectedAcl);
-    return protectedAcl;
+    return this.last.ancestor;
+  }
+
+  /** Returns null if the znode keeps its own ACL. */
+  private inherit(
+    own: readonly AclEntry[],
+    ancestor: Ancestor,
+    checks: ItemChecks,
+  ): readonly AclEntry[] | null {
+    if (this.foreign?.inherits === undefined) return null;
+    const acl = usableAclOf(ancestor, own, checks);
+    if (acl === null || isSameAcl(own, acl) || !this.offerAclOf(ancestor.path)) return null;
+    const facts = this.inheritance!;
+    if (facts.acl === undefined && facts.parent === ancestor.path)
+      facts.acl = acl.slice(0, listedEntriesMax).map(withoutHash);
+    return acl;
+  }
+
+  private compareWithParent(path: string, acl: readonly AclEntry[], { acl: above }: Ancestor): void {
+    if (above === null) this.foreign?.tally.add(path, null, []);
+    else if (this.foreign !== null && !isSameAcl(acl, above)) this.foreign.tally.add(path, above, acl);
   }
 
   private withoutExposure(acl: readonly AclEntry[], ancestor: Ancestor): readonly AclEntry[] {
@@ -172,6 +190,17 @@ export class AccessCheck {
     found.protectable += 1;
     return isProtected ? withParentAcl(acl, above) : acl;
   }
+}
+
+/** Returns null unless the console can set the inherited ACL, and keeps its own access under it. */
+function usableAclOf(
+  ancestor: Ancestor,
+  own: readonly AclEntry[],
+  { acls }: ItemChecks,
+): readonly AclEntry[] | null {
+  const acl = ancestor.isUsable ? inheritedAcl(own, ancestor.acl!) : null;
+  if (acl === null || acl === ancestor.acl) return acl;
+  return acls.grants(aclOf(acl), 'READ') && acls.grants(aclOf(acl), 'ADMIN') ? acl : null;
 }
 
 /** Returns it with the ACL that it has after the plan, or null if the caller's roles hide that. */

@@ -129,7 +129,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
     ...run.view.rules,
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
   };
-  plan.access.expectForeignAcls(request.inheritAcl ?? rules.includeAcls === false);
+  plan.access.expectForeignAcls(request.inheritAcl ?? (rules.includeAcls === false || undefined));
   plan.keptCounters = request.counters ?? 'all';
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);

@@ -114,9 +114,10 @@ test.each(rounds)(
     for (const path of [`${root}/new`, `${root}/new/key`]) {
       const own = source[path]!;
       const wasPublic = own.some(({ scheme }) => scheme === 'world');
-      const isInherited = inheritAcl && parentAcl !== openAcl && (wasPublic || !ofParent.includes('anyone'));
+      const isSecret = !wasPublic && ofParent.includes('anyone');
+      const inherited = parentAcl.filter(({ scheme }) => !isSecret || scheme !== 'world');
       const { acl } = (await world.far.client.getACL(path)).value;
-      expect(acl, path).toEqual(isInherited ? parentAcl : own);
+      expect(acl, path).toEqual(inheritAcl && parentAcl !== openAcl ? inherited : own);
       const readers = await readersOf(path);
       const isPublic = readers.includes('anyone');
       expect(isPublic && !wasPublic, 'a secret stays secret').toBe(false);
@@ -154,7 +155,8 @@ test('an import with the parent’s ACL leaves the ACLs of existing znodes alone
   await plant('far', { '/pay': aclOf('live'), '/pay/open': openAcl });
   const file = (await exported('/pay', 'backup', 'main')).toString('base64');
   const request = { kind: 'import', path: '/pay', file, overwrite: true, prune: false } as const;
-  expect(await planned(request)).toMatchObject({ ops: { acl: 2 }, inheritance: { isUsed: false } });
+  const plain = await planned(request);
+  expect([plain.ops.acl, plain.inheritance]).toEqual([2, undefined]);
   await run(await planned({ ...request, inheritAcl: true }));
   expect([await readersOf('/pay'), await readersOf('/pay/new')]).toEqual([['live'], ['live']]);
   expect(await readersOf('/pay/open')).toContain('anyone');
@@ -172,7 +174,11 @@ test('a sync needs no Admin on the left side, and names the users of a parent wh
   await run(await planned(await methods.sync!('/hid', true)));
   expect(await readersOf('/hid/new')).toEqual(['live']);
   const plan = await planned(await methods.sync!('/use', true));
+  expect(plan).toMatchObject({ refusedCount: 0, parentAccess: { unknown: 1 } });
   expect(plan.inheritance).toBeUndefined();
+  const hidden = { left: tree('main', '/hid'), right: tree('main', '/hid/new') };
+  expect((await compare(hidden, {}, 'main')).counts).toMatchObject({ acls: 0, hiddenAcls: 1 });
+  expect((await compared('/use', false)).counts).toMatchObject({ acls: 0, hiddenAcls: 1 });
   expect([namedBy(plan, 'loses', '/use/new'), namedBy(plan, 'gains', '/use/new')]).toEqual([
     ['live'],
     ['test'],
