@@ -48,12 +48,20 @@ export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
 }
 
 /** Names who can use the parent but not the new znodes, and who is new there. */
-export function ParentAccessNote({ access }: { readonly access: AccessStatement }) {
+export function ParentAccessNote({
+  access,
+  isAclShown,
+}: {
+  readonly access: AccessStatement;
+  readonly isAclShown: boolean;
+}) {
   const t = useTranslations('review');
   const { count, unlisted, unknown } = access;
   const gains = access.rows.filter(({ verb }) => verb === 'gains');
-  // One line is enough for a new identity.
-  const rows = access.rows.filter(({ verb, id }) => verb !== 'keeps' || !gains.some((row) => row.id === id));
+  // One line is enough for each identity.
+  const rows = access.rows.filter(
+    ({ verb, id }) => verb !== 'keeps' || !(isAclShown || gains.some((row) => row.id === id)),
+  );
   // A protected tree below an open parent is usual.
   const isUsual = rows.every(
     ({ scheme, verb }) => verb === 'keeps' || (scheme === 'world' && verb === 'loses'),

@@ -49,7 +49,12 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoice
         </ul>
       )}
       <ParentChoice exposed={exposed} inheritance={inheritance} onParentAcl={onParentAcl} />
-      {plan?.parentAccess && <ParentAccessNote access={plan.parentAccess} />}
+      {plan?.parentAccess && (
+        <ParentAccessNote
+          access={plan.parentAccess}
+          isAclShown={inheritance?.isUsed === true && inheritance.acl !== undefined}
+        />
+      )}
       {access && <AccessNotes access={access} isShown={showsAllAcls(advice.groups, plan)} path={named} />}
       {lockout.length > 0 && (
         <Note role="alert" tone="danger" text={t('acl.lockout.title')} next={t('acl.lockout.body')} />
