@@ -102,7 +102,7 @@ test('a host name is replaced in 40 values by one plan, which is undone', async 
   await expect.poll(() => results(page).locator('del + ins').count()).toBe(40);
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await button(page, 'Replace in 40 values…').click();
-  await page.getByRole('dialog').getByText('its value is not plain text').waitFor();
+  await page.getByRole('dialog').getByText('its value, or the result, is not plain text').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace in 40 values' }).click();
   await status(page, /^2 found in 203 znodes$/);
   const replaced = Object.entries(znodes).map(([path, text]) => [path, text.replace('db-1.', 'db-2.')]);
