@@ -31,7 +31,7 @@ export const overview = {
       sameLists: 'all members have the same server list',
     },
     detail: {
-      standaloneUp: 'It is the only server, so clients have no service if it fails.',
+      standaloneUp: 'No other server takes over if it fails.',
       safe: 'Writes continue if {canLose, plural, one {any one voter fails} other {any # voters fail}}.',
       noSpare: 'Writes stop if one more voter fails.',
       degraded:
