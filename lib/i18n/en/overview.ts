@@ -31,7 +31,7 @@ export const overview = {
       sameLists: 'all members have the same server list',
     },
     detail: {
-      standaloneUp: 'No other server takes over if it fails.',
+      standaloneUp: 'If the server fails, no other takes over.',
       safe: 'Writes continue if {canLose, plural, one {any one voter fails} other {any # voters fail}}.',
       noSpare: 'Writes stop if one more voter fails.',
       degraded:
