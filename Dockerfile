@@ -17,8 +17,9 @@ RUN --mount=type=secret,id=npmrc,target=/root/.npmrc \
     case "$TARGETARCH" in amd64) cpu=x64 ;; *) cpu=${TARGETARCH:-$(node -p process.arch)} ;; esac \
     && npm install --global --prefix /image/opt/zoodeck --os linux --cpu "$cpu" \
       --omit dev --no-audit --no-fund /zoodeck.tgz
-# Scripts written for the official image call these commands by name.
-RUN cd /image/opt/zoodeck/bin && ln -s ../lib/node_modules/zoodeck/server/bin/*.sh .
+# Scripts written for the official image call these commands by name. npm's zkServer would only start the script.
+RUN cd /image/opt/zoodeck/bin && ln -s ../lib/node_modules/zoodeck/server/bin/*.sh . \
+    && ln -sf ../lib/node_modules/zoodeck/server/bin/zkServer .
 COPY server/deploy/zkProbe /image/opt/zoodeck/bin/
 COPY server/deploy/docker-entrypoint.sh server/deploy/healthcheck.sh /image/
 # Group 0 can write too, because OpenShift runs containers as an arbitrary user in that group.

@@ -44,6 +44,8 @@ const singleBundles = {
   'recipes/examples': 'lib/recipes/examples/main.ts',
   'server/zk-cli': 'server/tools/zk-cli.ts',
   'server/zk-server': 'server/tools/zk-server.ts',
+  'server/zk-server-command': 'server/tools/launch/command.ts',
+  'server/zk-server-step': 'server/tools/launch/script-step.ts',
 };
 /** The server is one file, which `keepConstants` needs. Only it runs with source maps. */
 const serverBundle = { 'server/main': 'server/main.ts' };

@@ -56,7 +56,7 @@ export type FirstStart = { readonly mode: string } | { readonly ended: string };
 export function serverCommand(root: string, configFile: string): [string, ...string[]] {
   const followParent = pathToFileURL(path.join(root, 'dist', 'launch', 'follow-parent.js')).href;
   const main = path.join(root, 'dist', 'server', 'main.js');
-  // The young generation has the same size as in server/bin/zkServer.
+  // The young generation has the same size as in server/tools/launch/node-command.ts.
   const flags = ['--max-semi-space-size=32', '--import', followParent, '--enable-source-maps'];
   return [process.execPath, ...flags, main, configFile];
 }

@@ -65,6 +65,7 @@ for zoodeck_file in "$ZOOCFGDIR/zookeeper-env.sh" "$ZOOCFGDIR/java.env"; do
   fi
 done
 case ${ZOOCFG:=zoo.cfg} in
-  /*) ;;
+  # Git Bash has drive letters.
+  /* | [A-Za-z]:[\\/]*) ;;
   *) ZOOCFG=$ZOOCFGDIR/$ZOOCFG ;;
 esac

@@ -1,6 +1,7 @@
 import { ConfigError } from './errors';
 import { flagsIn, monitoringWarnings, processLabel, propertiesOf } from './jvm-flags';
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
+import { windowsPathFaults } from './windows-paths';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
 
@@ -23,6 +24,8 @@ function readText(file: string): string {
 const logDirKey = 'zookeeper.log.dir';
 
 function pairsOf(file: string, text: string): [string, string][] {
+  const faults = windowsPathFaults(text);
+  if (faults.length > 0) throw new ConfigError(file, faults);
   try {
     return propertyPairs(text);
   } catch (error) {

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { shellWord } from '@/lib/base/shell-line';
 import { readTextFile } from '@/lib/store/files/text-file';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
+import { terminalWord } from '@/server/runtime/terminal-line';
 import type { ConfigErrors } from './errors';
 
 /** The file `myid` in dataDir, which says which of the server lines is this server's. */
@@ -27,6 +27,14 @@ function onlyPossibleId({ settings, members }: MyIdSource): ServerId | null {
   return servers.length === 1 || only.clientAddress !== null ? only.serverId : null;
 }
 
+function writeCommand(dataDir: string, id: ServerId | 'N'): string {
+  const write = `echo ${id} > ${terminalWord(path.join(dataDir, 'myid'))}`;
+  if (fs.existsSync(dataDir)) return write;
+  // cmd.exe and PowerShell have no common way to join two commands.
+  if (process.platform === 'win32') return `\nmkdir ${terminalWord(dataDir)}\n${write}`;
+  return `mkdir -p ${terminalWord(dataDir)} && ${write}`;
+}
+
 /** The command comes last, so that it can be copied without punctuation. */
 function howToWrite(source: MyIdSource): string {
   const { dataDir, dataDirWarning, members } = source;
@@ -35,8 +43,7 @@ function howToWrite(source: MyIdSource): string {
     return ' In dataDir, ~ does not mean your home folder: write the full path.';
   if (dataDirWarning !== null) return ` ${dataDirWarning}`;
   const id = onlyPossibleId(source);
-  const create = fs.existsSync(dataDir) ? '' : `mkdir -p ${shellWord(dataDir)} && `;
-  const command = `${create}echo ${id ?? 'N'} > ${shellWord(path.join(dataDir, 'myid'))}`;
+  const command = writeCommand(dataDir, id ?? 'N');
   if (id !== null) return ` Run: ${command}`;
   const ids = [...members.servers.keys()].sort((left, right) => left - right).join(', ');
   return ` Each member needs its own dataDir, and the number of the line with its address and ports (${ids}). Run this with that number for N: ${command}`;
@@ -46,7 +53,8 @@ function howToWrite(source: MyIdSource): string {
 function howToRename(file: string): string | null {
   const text = `${file}.txt`;
   if (!fs.existsSync(text)) return null;
-  return ` The folder has myid.txt, but the name must have no extension. Run: mv ${shellWord(text)} ${shellWord(file)}`;
+  const move = process.platform === 'win32' ? 'move' : 'mv';
+  return ` The folder has myid.txt, but the name must have no extension. Run: ${move} ${terminalWord(text)} ${terminalWord(file)}`;
 }
 
 /** Returns null if the file is missing, which is an error only for an ensemble member. */

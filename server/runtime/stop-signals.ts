@@ -1,4 +1,5 @@
 import type { Log } from './log';
+import { listenForStop } from './stop-pipe';
 
 /** Set by `zkServer start` for the server that it starts. */
 const inBackground = 'ZOODECK_IN_BACKGROUND';
@@ -37,6 +38,7 @@ export function stopOnSignals(log: Log, end: (error: unknown) => void): { starte
     if (process.env[inBackground] === undefined) stop('SIGHUP');
     else log.info('SIGHUP does not stop a server in the background.');
   });
+  if (process.platform === 'win32') listenForStop(log, () => stop('zkServer stop'));
   return {
     started(running) {
       server = running;

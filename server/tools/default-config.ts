@@ -13,7 +13,7 @@ import { zkServerLine } from './running-servers';
 export interface Invocation {
   readonly command: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** The absolute folders in whose `conf` the script found no zoo.cfg. */
+  /** The absolute folders in whose `conf` the search found no zoo.cfg. */
   readonly searched: readonly string[];
   readonly scriptPid: string;
   readonly hasTerminal: boolean;
@@ -34,14 +34,14 @@ initLimit=10
 syncLimit=5
 
 # Snapshots, transaction logs, and the server's log (zkServer.out).
-dataDir=${dataDir.replaceAll('\\', '\\\\')}
+dataDir=${dataDir.replaceAll(path.sep, '/').replaceAll('\\', '\\\\')}
 
 # Clients need no password. Before you change or remove the address, set up ACLs or a firewall, and shorten the list
 # of four-letter words below.
 clientPort=2181
 clientPortAddress=127.0.0.1
 
-# All four-letter words are allowed. Try: echo ruok | nc localhost 2181
+# All four-letter words are allowed.${process.platform === 'win32' ? '' : ' Try: echo ruok | nc localhost 2181'}
 # Some list znodes and session ids, or reset statistics. If other machines can connect, replace * with:
 # conf,dirs,envi,isro,mntr,ruok,srvr,stat,wchs
 4lw.commands.whitelist=*

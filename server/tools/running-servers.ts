@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { shellLine } from '@/lib/base/shell-line';
+import { fileURLToPath } from 'node:url';
 import {
   isSameFile,
   overlap,
@@ -8,6 +8,7 @@ import {
   type ProcessEntry,
   type ProcessTable,
 } from '@/server/runtime/processes';
+import { terminalWord } from '@/server/runtime/terminal-line';
 import { locateServer, runningPid, type Environment, type ServerFiles } from './server-process';
 
 /** Recognizes the ZooKeeper servers that run on this machine, so that a message can name one and say how to stop it. */
@@ -71,15 +72,23 @@ export function describeServer({ pid, kind, configFile }: ServerProcess): string
   return `${name} (process ${pid})${configFile === null ? '' : `, started with ${configFile}`}`;
 }
 
-/** The command line that runs this installation's script: with its bare name if the PATH leads to it. */
-export function zkServerLine(env: Environment, ...words: string[]): string {
-  const script = path.resolve(process.argv[1] ?? '', '../../../server/bin/zkServer');
+/** Returns this installation's script, or its bare name if the PATH leads to it. */
+function zkServerCommand(env: Environment): string {
+  // cmd.exe and PowerShell have no common way to run a path with spaces.
+  if (process.platform === 'win32') return 'zkServer';
+  // This file is two folders deep, both as a source and in a bundle.
+  const root = fileURLToPath(new URL('../..', import.meta.url));
+  const script = path.join(root, 'server/bin/zkServer');
   const first = (env.PATH ?? '')
     .split(path.delimiter)
     .map((folder) => path.join(folder, 'zkServer'))
     .find((file) => fs.existsSync(file));
-  return shellLine([first !== undefined && isSameFile(first, script) ? 'zkServer' : script, ...words]);
+  const own = [script, path.join(root, 'lib/launch/bin/zk-server.mjs')];
+  return first !== undefined && own.some((file) => isSameFile(first, file)) ? 'zkServer' : script;
 }
+
+export const zkServerLine = (env: Environment, ...words: string[]): string =>
+  [zkServerCommand(env), ...words].map((word) => terminalWord(word)).join(' ');
 
 /** Suggests `zkServer stop` only if the pid file that it would read names this process. */
 export function howToStop(server: ServerProcess, env: Environment): string {

@@ -4,6 +4,7 @@ import { findDataFolder } from '@/server/config/data-folder';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
 import { otherCaseHint } from '@/server/config/typos';
+import { windowsPathFaults } from '@/server/config/windows-paths';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
 import { isAsOldAs } from '@/server/runtime/process-age';
@@ -37,6 +38,9 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   let settings: Map<string, string>;
   try {
     text = readTextFile(configFile);
+    // The server reports the other paths, which must not keep it from being stopped.
+    const fault = windowsPathFaults(text).find((one) => one.includes(': dataDir='));
+    if (fault !== undefined) throw new Error(fault);
     settings = parseProperties(text);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

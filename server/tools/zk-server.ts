@@ -2,13 +2,12 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { versionText } from '@/server/admin/version';
 import { processLabel } from '@/server/config/jvm-flags';
+import { requestStop } from '@/server/runtime/stop-pipe';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
-import { defaultConfig, findNamedConfig, type Invocation } from './default-config';
 import { otherServerAnswered, sharedPidFile } from './other-server';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
 
@@ -119,7 +118,9 @@ async function stop(files: ServerFiles): Promise<number> {
     return 0;
   }
   noteSharedPidFile(files, pid);
-  process.kill(pid, 'SIGTERM');
+  // On Windows a signal kills at once. That is left for a server that has no pipe yet, or is from an earlier release.
+  const isRequested = process.platform === 'win32' && (await requestStop(pid));
+  if (!isRequested) process.kill(pid, 'SIGTERM');
   const stopMs = Date.now() + stopWaitMsMax;
   while (isRunning(pid) && Date.now() < stopMs) await delay(pollMs);
   if (isRunning(pid)) {
@@ -169,36 +170,8 @@ function printCommand(files: ServerFiles): number {
   return 0;
 }
 
-function invocationOf([command = '', installation = '', scriptPid = '']: readonly string[]): Invocation {
-  const searched = [path.resolve(installation), process.cwd()];
-  return { command, env: process.env, searched, scriptPid, hasTerminal: isatty(0) || isatty(2) };
-}
-
-/** For the script, which then loads the environment files beside this zoo.cfg. */
-function printDefaultConfig(invocation: Invocation): number {
-  const { command } = invocation;
-  const { file, isNew } = defaultConfig(invocation);
-  if (isNew) complain(`No zoo.cfg was found. Wrote ${file} for a standalone server at 127.0.0.1:2181.`);
-  else if (command === 'start-foreground') complain(`Using config: ${file}`);
-  say(file);
-  return 0;
-}
-
-/** For the script, if the named file does not exist. Prints nothing if no other folder has it. */
-function printNamedConfig(named: string, invocation: Invocation): number {
-  const file = findNamedConfig(named, invocation);
-  if (file === null) return 0;
-  if (invocation.command === 'start-foreground') complain(`Using config: ${file}`);
-  say(file);
-  return 0;
-}
-
 async function main(argv: readonly string[]): Promise<number> {
   const [command = '', named = ''] = argv;
-  if (command === 'default-config' && argv.length === 4)
-    return printDefaultConfig(invocationOf(argv.slice(1)));
-  if (command === 'named-config' && argv.length === 5)
-    return printNamedConfig(named, invocationOf(argv.slice(2)));
   if (command === 'version') {
     say(`ZooKeeper server of Zoodeck, version: ${versionText}`);
     return 0;
