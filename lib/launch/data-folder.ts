@@ -8,6 +8,17 @@ import { StartupError } from './startup-error';
 const lockAgainMs = 500;
 const openingBytes = 256 * 1024;
 
+/** Another console has the data folder, and its address is known. */
+export class AlreadyRunning extends StartupError {
+  constructor(
+    readonly url: string,
+    refusal: string,
+    cause: unknown,
+  ) {
+    super(`Zoodeck is already running at ${url}\n${refusal}`, { cause });
+  }
+}
+
 /**
  * Locks the data folder for this console, and returns the unlock function. It uses SQLite's file lock, which the
  * operating system releases however the process ends. A pid file would survive kill -9.
@@ -32,7 +43,7 @@ export function lockDataFolder(dataDir: string): () => void {
     const isUnopened = !code || code === 'SQLITE_CANTOPEN';
     const reason = isUnopened ? `${path.join(folder, 'hold.db')} cannot be opened for writing` : code;
     if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
-      throw new StartupError(inUseMessage(dataDir, textOf(holderFile) || 'unknown'), { cause });
+      throw inUseError(dataDir, textOf(holderFile) || 'unknown', cause);
     }
     throw new StartupError(`The data folder ${dataDir} cannot be used (${reason}).`, { cause });
   }
@@ -96,11 +107,11 @@ export function noteAddress(dataDir: string, url: string): void {
   tryWrite(() => writeFileSync(addressFileOf(dataDir), `${process.pid} ${url}\n`));
 }
 
-function inUseMessage(dataDir: string, pid: string): string {
-  const [writer, url] = textOf(addressFileOf(dataDir)).split(' ');
+function inUseError(dataDir: string, pid: string, cause: unknown): StartupError {
+  const [writer, url = ''] = textOf(addressFileOf(dataDir)).split(' ');
   const inUse = `The data folder ${dataDir} is in use by another Zoodeck (process ${pid}).`;
   const refusal = `${inUse} Stop that one, or choose another folder with --data.`;
-  return writer === pid ? `Zoodeck is already running at ${url}\n${refusal}` : refusal;
+  return writer === pid ? new AlreadyRunning(url, refusal, cause) : new StartupError(refusal, { cause });
 }
 
 function textOf(file: string): string {

@@ -11,11 +11,12 @@ import { StopHooks } from '@/lib/config/stop-hooks';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { announce, consoleUrl, printLine } from './announce';
 import { restoreEmptyFolder } from './archive/empty-folder';
+import { openBrowser, wantsBrowser } from './browser';
 import { BundledRunner, type RunnerOptions, startServers } from './bundled-runner';
 import type { BundledServers } from './bundled-server';
 import { isCommand } from './cli/command-names';
 import { ConsoleServer } from './console-server';
-import { holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
+import { AlreadyRunning, holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
 import { type ConsoleLog, createLog } from './log';
 import { OpenCommand } from './open/command';
@@ -60,6 +61,7 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     return runCommand(argv, { start: builder.start, workingDir, defaultDataDir });
   }
   const options = parseOptions(argv, version, builder);
+  const opensBrowser = wantsBrowser(options.browser, process.env);
   if (options.dev && !(await followWatcher())) {
     const args = [...process.execArgv, path.join(builder.root, 'lib', 'launch', 'start.mjs'), ...argv];
     const { signal } = stopSignal(process.env);
@@ -74,7 +76,13 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     ? readConfig({ ...options, withServer: open.hasServers }, process.env, workingDir, undefined, open.adjust)
     : readConfig(options, process.env, workingDir, defaultDataDir);
   const bundled = open?.hasServers === false ? null : config.bundled;
-  await run({ ...config, bundled, options, open, version }, builder);
+  try {
+    await run({ ...config, bundled, options, open, version, opensBrowser }, builder);
+  } catch (error) {
+    // A second double-click is how users return to the console.
+    if (opensBrowser && error instanceof AlreadyRunning) await openBrowser(error.url);
+    throw error;
+  }
   // Next's timers would keep the process alive for a while.
   process.exit(0);
 }
@@ -83,6 +91,7 @@ interface Start extends ReturnType<typeof readConfig> {
   readonly options: StartOptions;
   readonly open: OpenCommand | undefined;
   readonly version: string;
+  readonly opensBrowser: boolean;
 }
 
 /** Resolves when the console has stopped. */
@@ -156,6 +165,7 @@ async function run(start: Start, builder: Builder): Promise<void> {
       announce(settings, servers?.summary ?? runner?.whyStopped(consoleUrl(settings)), () =>
         open?.serving(settings),
       );
+      if (start.opensBrowser) void openBrowser(consoleUrl(settings));
     }
     await stopping.requested;
   } catch (error) {

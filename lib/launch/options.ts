@@ -12,6 +12,7 @@ export interface OpenOptions {
 export interface StartOptions extends CommandLine {
   readonly config: string | undefined;
   readonly dev: boolean;
+  readonly browser?: boolean | undefined;
   readonly open?: OpenOptions;
 }
 
@@ -24,7 +25,7 @@ export interface Installation {
 
 const environment = (start: string) => `
 Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DATA, ZOODECK_CONNECT, ZOODECK_CONFIG,
-ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
+ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE, ZOODECK_BROWSER and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
 ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS, ZOODECK_LATENCY_PROBE and
 ZOODECK_WRITE_PROBE (1 or 0), ZOODECK_HEARTBEAT_URL, ZOODECK_ARCHIVE_FOLDER, ZOODECK_ARCHIVE_KEY, and ZOODECK_LOG_LEVEL (warn, info, debug).
@@ -91,6 +92,8 @@ export function parseOptions(
     .option('--server-port <number>', 'client port of the first bundled server (default 2181)')
     .option('--peer-port <number>', 'first port the bundled servers speak to each other on (default 2188)')
     .option('--with-server', 'start the bundled servers although other clusters are named')
+    .option('--browser', 'open the console in a browser (the default of a portable build)')
+    .option('--no-browser', 'open no browser')
     .addHelpText('after', (isOpen ? openExamples : environment)(start))
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, '')) })
     .showHelpAfterError(`See \`${start} ${isOpen ? 'open ' : ''}--help\`.`)
@@ -113,6 +116,7 @@ export function parseOptions(
     rehearsal: options.rehearsal,
     config: options.config,
     dev: options.dev === true,
+    browser: options.browser,
     ...(isOpen && {
       open: {
         path: command.args[0]!,

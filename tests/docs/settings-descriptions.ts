@@ -425,5 +425,11 @@ export const startOptions: readonly (readonly [string | null, string | null, str
     'ZOODECK_REHEARSAL',
     'Starts a read-only [rehearsal](../deploy/takeover.md#rehearse-a-takeover).',
   ],
+  [
+    '--browser',
+    'ZOODECK_BROWSER',
+    'Opens the console in a browser. This is the default of a [portable build](../deploy/install.md#without-node).',
+  ],
+  ['--no-browser', null, 'Opens no browser.'],
   ['--dev', null, 'Runs the console in development mode; only in a checkout.'],
 ];

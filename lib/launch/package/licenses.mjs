@@ -125,6 +125,8 @@ function titleOf({ name, version, parent, delivery }) {
   return [name, version ?? [], delivery === 'vendored' ? `(in ${parent})` : []].flat().join(' ');
 }
 
+export const noticeSeparator = `\n${'='.repeat(100)}\n\n`;
+
 /**
  * Returns each notice once, below the components that it applies to.
  * @param {string} root
@@ -137,5 +139,5 @@ export function licenseNotices(root, components) {
     titles.set(notice, [...(titles.get(notice) ?? []), titleOf(component)]);
   }
   const parts = [...titles].map(([notice, names]) => `${names.join('\n')}\n\n${notice}\n`);
-  return parts.join(`\n${'='.repeat(100)}\n\n`);
+  return parts.join(noticeSeparator);
 }

@@ -4,6 +4,14 @@ import { createHash } from 'node:crypto';
 /** @import { BuildCommit } from '@/lib/config/host' */
 /** @import { Component, LicensedComponent } from './inventory.mjs' */
 
+/**
+ * @typedef {object} Content
+ * @property {{ component: { 'bom-ref': string } }} metadata
+ * @property {ReturnType<typeof componentOf>[]} components
+ * @property {{ ref: string, dependsOn: string[] }[]} dependencies
+ * @property {{ dependencies: string[] }[]} compositions
+ */
+
 /** @param {Component} component */
 function purlOf({ name, version }) {
   return `pkg:npm/${name.replace('@', '%40')}${version === undefined ? '' : `@${encodeURIComponent(version)}`}`;
@@ -86,6 +94,11 @@ export function sbom({ name, version, description, license }, commit, components
     // Their makers compiled more into these than they list: libsql's Rust crates, and the dependencies of Next's copies.
     compositions: [{ aggregate: 'incomplete', dependencies: parents.filter((parent) => parent !== ref) }],
   };
+  return documentOf(content);
+}
+
+/** @param {object} content */
+function documentOf(content) {
   const head = {
     bomFormat: 'CycloneDX',
     specVersion: '1.6',
@@ -93,4 +106,30 @@ export function sbom({ name, version, description, license }, commit, components
     version: 1,
   };
   return `${JSON.stringify({ ...head, ...content }, null, 2)}\n`;
+}
+
+/**
+ * Returns the document of a portable build, which has Node, and only one of libsql's binaries.
+ * @param {string} text the package's document
+ * @param {LicensedComponent} node
+ * @param {string} binary the name of the package with that binary
+ */
+export function portableSbom(text, node, binary) {
+  /** @type {Content} */
+  const { metadata, components, dependencies, compositions } = JSON.parse(text);
+  const kept = components
+    .filter((one) => one.scope === 'required' || `${one.group}/${one.name}` === binary)
+    .map((one) => ({ ...one, scope: 'required' }));
+  const refs = new Set(kept.map((one) => one['bom-ref']));
+  const own = metadata.component['bom-ref'];
+  return documentOf({
+    metadata,
+    components: [...kept, { ...componentOf(node), type: 'platform' }],
+    dependencies: dependencies.map(({ ref, dependsOn }) => ({
+      ref,
+      dependsOn: [...dependsOn.filter((one) => refs.has(one)), ...(ref === own ? [node.ref] : [])],
+    })),
+    // Node contains libraries too, such as V8 and OpenSSL.
+    compositions: compositions.map((one) => ({ ...one, dependencies: [...one.dependencies, node.ref] })),
+  });
 }
