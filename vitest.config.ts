@@ -44,6 +44,7 @@ const needOwnNetwork = globs(
   'e2e/first-minute',
   'e2e/outages',
   'install/cluster',
+  'portable/*',
   'process/default-config',
   'process/faults',
   'process/ipv6',

@@ -242,6 +242,12 @@ export const suites = {
     needs: ['actionlint', 'helm'],
     files: { install: 'build-commit node-versions project release workflows' },
   },
+  portable: {
+    about: 'The portable builds, and Windows’s commands under Wine',
+    share: 1,
+    needs: ['wine', 'node24', 'root'],
+    files: { portable: '*' },
+  },
   kubernetes: {
     about: 'The image, the Helm chart and a real control plane',
     share: 3,

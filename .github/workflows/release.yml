@@ -18,15 +18,11 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v6
+      # The package and the portable builds that the tests have made (portable.yml).
+      - uses: actions/download-artifact@v6
         with:
-          persist-credentials: false
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 24
-          package-manager-cache: false
-      - run: npm ci
-      - run: npm run release -- "$GITHUB_REF_NAME"
+          path: dist/release
+          merge-multiple: true
       - uses: softprops/action-gh-release@v3
         with:
           draft: true

@@ -35,3 +35,6 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       filter: core
+
+  portable:
+    uses: ./.github/workflows/portable.yml

@@ -17,6 +17,7 @@ export class TutorialText {
   readonly unused: Set<string>;
   /** The arguments of zkCli, as a shell reads them. */
   readonly command: string;
+  readonly powerShellCommand: string;
 
   constructor(language: TutorialLanguage) {
     const text = read(language);
@@ -33,6 +34,7 @@ export class TutorialText {
       ...matches(text, new RegExp(`\\(pictures/${language}/(.+?)\\)`, 'g')),
     ]);
     this.command = matches(text, /^server\/bin\/zkCli ([^`]+)/gm)[0]!;
+    this.powerShellCommand = matches(text, /^```powershell\n([^]*?)^```/gm)[0]!;
   }
 
   label(english: string): string {

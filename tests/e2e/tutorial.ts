@@ -20,6 +20,8 @@ export interface TutorialSetup {
   readonly language: TutorialLanguage;
   /** The user of an installed package, who has `zkCli` on the PATH. */
   readonly user?: ChildOptions;
+  /** Runs the tutorial's command, if a POSIX shell cannot. */
+  readonly runCommand?: () => Promise<string>;
   /** Delays each request of the API, as a slow link does. */
   readonly delayMs?: number;
   /** Called where the tutorial has a picture, with its file name. */
@@ -158,7 +160,7 @@ export async function followTutorial(browser: Browser, setup: TutorialSetup): Pr
       assert.ok(text.unused.delete(file), `The tutorial has no picture ${file}`);
       await setup.onPicture?.(page, file);
     },
-    runCommand: () => runToEnd('sh', ['-c', command, zkCli], setup.user),
+    runCommand: setup.runCommand ?? (() => runToEnd('sh', ['-c', command, zkCli], setup.user)),
   };
   if (setup.delayMs)
     await page.route(

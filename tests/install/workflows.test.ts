@@ -13,11 +13,11 @@ test('actionlint accepts the workflows', async () => {
   expect(await runToEnd(path.join(cacheFolder, 'actionlint/bin/actionlint'), files, { cwd: root })).toBe('');
 });
 
-test('the workflows run only npm ci and scripts of package.json', () => {
+test('the workflows run only npm ci, npm pack and scripts of package.json', () => {
   const text = files.map((file) => readFileSync(file, 'utf8')).join('\n');
   const commands = [...text.matchAll(/\brun: (.*)/g)].map(([, command]) => command!);
-  expect(commands.filter((command) => !/^npm (ci$|test$|run [^;&|]+$)/.test(command))).toEqual([]);
+  expect(commands.filter((command) => !/^npm (ci$|pack$|test$|run [^;&|]+$)/.test(command))).toEqual([]);
   const scripts = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name]) => name);
-  expect(new Set(scripts)).toEqual(new Set(['test:all', 'release']));
+  expect(new Set(scripts)).toEqual(new Set(['test:all', 'release', 'portable', 'test:portable']));
   expect(Object.keys(manifest.scripts)).toEqual(expect.arrayContaining(scripts));
 });

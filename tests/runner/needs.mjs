@@ -6,6 +6,7 @@ import { suiteNamed } from '../suites.mjs';
 import { fieldCases } from '../support/field-cases.mjs';
 import { hasNode, imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { cacheFolder, fetchReleases, hasReleases } from '../support/releases.mjs';
+import { fetchWindowsPrograms, hasWindowsPrograms } from '../support/windows-programs.mjs';
 import { execute } from './steps.mjs';
 
 /** @import { Command } from './steps.mjs' */
@@ -118,6 +119,19 @@ export const needs = {
       name: `Node ${imageNode} from npm`,
       isDone: () => hasNode(imageNode),
       run: () => nodeOfVersion(imageNode),
+    },
+  },
+  wine: {
+    debian: {
+      wine: '/usr/bin/wine',
+      wine64: '/usr/lib/wine/wine64',
+      'binutils-mingw-w64-x86-64': '/usr/bin/x86_64-w64-mingw32-ld',
+      unzip: '/usr/bin/unzip',
+    },
+    download: {
+      name: 'Node and PowerShell for Windows from conda-forge',
+      isDone: hasWindowsPrograms,
+      run: fetchWindowsPrograms,
     },
   },
   root: { condition: { name: 'root', isMet: isRoot } },
