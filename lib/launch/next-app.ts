@@ -14,6 +14,8 @@ export async function startNext(root: string, dev: boolean, settings: ConsoleSet
   // next.config.js reads this, because responses are not rewritten in development.
   if (dev) process.env.ZOODECK_DEV_BASE_PATH = settings.basePath;
   else limitHeapGrowth();
+  // With another value from the user's environment, Next would load development code that the package lacks.
+  if (!dev) Object.assign(process.env, { NODE_ENV: 'production' });
   const requireFrom = createRequire(path.join(root, 'package.json'));
   if (!dev) await setBuiltConfig(root, requireFrom);
   const create = requireFrom('next') as typeof next;

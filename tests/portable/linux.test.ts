@@ -110,7 +110,8 @@ test('the packer names a file that is not Node, its licence or the package', asy
     await expect(runPacker(...args)).rejects.toThrow(error);
 });
 
-test('the short start test of the workflows passes', async () => {
-  const output = await runToEnd('npm', ['run', 'test:portable', '--', path.dirname(archive)], { cwd: root });
+test('the short start test of the workflows passes, also with a developer’s NODE_ENV', async () => {
+  const options = { cwd: root, env: { NODE_ENV: 'development' } };
+  const output = await runToEnd('npm', ['run', 'test:portable', '--', path.dirname(archive)], options);
   expect(output).toContain('The portable build starts.');
 });

@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import { get } from 'node:http';
 import { createServer } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import { extract } from 'tar';
@@ -47,6 +49,13 @@ async function run(name, ...args) {
   return stdout;
 }
 
+/** `fetch` sets the interval of TCP keep-alive, which Wine 8 lacks. */
+async function pageAt(port, address) {
+  const [response] = await once(get(`http://127.0.0.1:${port}${address}`, { agent: false }), 'response');
+  assert.equal(response.statusCode, 200);
+  return text(response);
+}
+
 async function tryConsole(port, serverPort) {
   const options = ['--no-browser', '--single', '--data', 'data', '--port', port, '--server-port', serverPort];
   const zoodeck = spawn(...commandOf('zoodeck', options));
@@ -62,10 +71,8 @@ async function tryConsole(port, serverPort) {
   });
   try {
     await run('zkCli', '-server', `127.0.0.1:${serverPort}`, 'create', '/配置', '值');
-    const children = await fetch(`http://127.0.0.1:${port}/api/clusters/local/children?path=/`);
-    assert.match(await children.text(), /配置/);
-    const page = await fetch(`http://127.0.0.1:${port}/c/local/tree`);
-    assert.match(await page.text(), /<main/);
+    assert.match(await pageAt(port, '/api/clusters/local/children?path=/'), /配置/);
+    assert.match(await pageAt(port, '/c/local/tree'), /<main/);
   } finally {
     process.kill(Number(fs.readFileSync(path.join(home, 'data/console/holder.txt'), 'utf8')));
     await closed;
