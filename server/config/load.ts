@@ -4,6 +4,7 @@ import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { windowsPathFaults } from './windows-paths';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { upgradeWarning } from '@/server/runtime/portable-folder';
 
 /**
  * Loads the configuration from arguments and environment, as Apache's scripts pass them: `[-Dname=value …] zoo.cfg`, or
@@ -50,7 +51,16 @@ export function loadConfig(
   // Apache's scripts pass this variable as a property.
   if (env.ZOO_LOG_DIR && !properties.has(logDirKey)) properties.set(logDirKey, env.ZOO_LOG_DIR);
   const { config, warnings } = parseConfig(sourceOf(argv, properties));
-  return { config, warnings: [...warnings, ...monitoringWarnings(words, env.JMXPORT, config.prometheus)] };
+  const monitoring = monitoringWarnings(words, env.JMXPORT, config.prometheus);
+  return { config, warnings: [...warnings, ...monitoring, ...upgradeWarnings(config)] };
+}
+
+function upgradeWarnings({ file, dataDir, dataLogDir }: ParsedConfig['config']): string[] {
+  return [
+    file === null ? null : upgradeWarning('The file', file),
+    upgradeWarning('The dataDir', dataDir),
+    dataLogDir === dataDir ? null : upgradeWarning('The dataLogDir', dataLogDir),
+  ].filter((warning) => warning !== null);
 }
 
 function sourceOf(argv: readonly string[], properties: ReadonlyMap<string, string>): ConfigSource {

@@ -31,9 +31,17 @@ function faultIn(line: string, exists: (file: string) => boolean): string | null
   if (value !== null && exists(value)) return null;
   if (garbled.test(written))
     return `${key}=${written} is garbled, because the file is not in UTF-8. Save it as UTF-8.`;
-  if (!/\\./.test(written.replace(intendedEscape, ''))) return null;
-  const slashed = written.replaceAll('\\:', ':').replace(/(?!^)\\+|^\\/g, '/');
-  return `${key}=${written} is not read as written, because \\ is an escape character in this file. Write ${key}=${slashed}`;
+  // Explorer's "Copy as path" adds them.
+  const unquoted = written.replace(/^"(.*)"$/, '$1');
+  const slashed = unquoted.replaceAll('\\:', ':').replace(/(?!^)\\+|^\\/g, '/');
+  if (unquoted !== written)
+    return `${key}=${written} has quotes, which this file does not use. Write ${key}=${slashed}`;
+  if (/\\./.test(written.replace(intendedEscape, '')))
+    return `${key}=${written} is not read as written, because \\ is an escape character in this file. Write ${key}=${slashed}`;
+  // Tutorials put their folders on D:.
+  const drive = /^[a-z]:/i.exec(value ?? '')?.[0];
+  if (drive === undefined || !key.endsWith('Dir') || exists(`${drive}/`)) return null;
+  return `${key}=${written} needs the drive ${drive}, which does not exist. Choose another folder.`;
 }
 
 /** Returns an error message for each such line of a zoo.cfg. Other systems have none. */

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { createLog } from './log';
+import { writeToWindowsConsole } from './windows-console';
 
 /**
  * Writes the server's log in order, without blocking the event loop. A pipe or socket takes what fits at once. A file or
@@ -29,6 +30,7 @@ function statsOf(fd: number): fs.Stats | null {
 
 /** Blocks, so it is only for a process that exits. Returns false if the output fails or nothing reads it. */
 export function writeAtExit(fd: number, bytes: Buffer): boolean {
+  if (writeToWindowsConsole(fd, bytes)) return true;
   let [written, progressMs] = [0, performance.now()];
   while (written < bytes.length && performance.now() - progressMs < readerPatienceMs) {
     try {
@@ -100,8 +102,9 @@ export class LogOutput {
     this.state = 'idle';
     try {
       while (this.fillBatch()) {
-        if (!this.isNonBlocking) return this.writeInPool();
-        this.batch = this.batch.subarray(fs.writeSync(this.fd, this.batch));
+        if (this.isNonBlocking) this.batch = this.batch.subarray(fs.writeSync(this.fd, this.batch));
+        else if (writeToWindowsConsole(this.fd, this.batch)) this.batch = Buffer.alloc(0);
+        else return this.writeInPool();
       }
     } catch (error) {
       this.retry(error);

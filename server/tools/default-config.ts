@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { userDataDir } from '@/lib/launch/user-data';
 import { replaceFile } from '@/lib/store/files/durable-file';
+import { portableFolder } from '@/server/runtime/portable-folder';
 import { zkServerLine } from './running-servers';
 
 /**
@@ -79,7 +80,9 @@ function signOfAccident(invocation: Invocation, folder: string): string | null {
   if (env.ZOO_DATADIR_AUTOCREATE_DISABLE) return 'ZOO_DATADIR_AUTOCREATE_DISABLE is set';
   const hasDefault = fs.existsSync(path.join(folder, 'zoo.cfg'));
   const own = hasDefault ? [folder, fs.realpathSync(folder)] : [];
-  const folders = [...invocation.searched, folder].filter(
+  // Apache's download has `conf` at its top, so users create it there in ours.
+  const portable = portableFolder();
+  const folders = [...invocation.searched, ...(portable ? [portable] : []), folder].filter(
     (one) => !own.includes(one) && !own.includes(path.dirname(one)),
   );
   const config = findIn(folders, configNames);

@@ -166,7 +166,9 @@ function whyNoMode(files: ServerFiles, answer: string): string {
 
 function printCommand(files: ServerFiles): number {
   const quoted = serverCommand(files).map((word) => `"${word}"`);
-  say(`${quoted.join(' ')} > "${files.outFile}" 2>&1 < /dev/null`);
+  say(
+    `${quoted.join(' ')} > "${files.outFile}" 2>&1 < ${process.platform === 'win32' ? 'NUL' : '/dev/null'}`,
+  );
   return 0;
 }
 

@@ -75,6 +75,19 @@ test('the launcher opens the browser, the tutorial works, and a new folder finds
   expect(openedPages()).toEqual([url]);
 });
 
+test('a zoo.cfg in the build’s own folder is not ignored, and gets a warning about upgrades', async () => {
+  const file = unpacked('conf/zoo.cfg');
+  const owner = { env: user.env, cwd: unpacked('server/bin') };
+  fs.mkdirSync(path.dirname(file));
+  fs.writeFileSync(file, 'dataDir=../data\nclientPort=2281\nadmin.enableServer=false\n');
+  await expect(runToEnd('zkServer', ['start'], owner)).rejects.toThrow(`${file} may belong to another`);
+  onTestFinished(async () => void (await runToEnd('zkServer', ['stop', file], owner)));
+  const output = await runToEnd('zkServer', ['start', file], owner);
+  for (const inside of [file, unpacked('server/data')])
+    expect(output).toContain(`${inside} is inside Zoodeck's own folder, which an upgrade replaces.`);
+  expect(await runToEnd('zkServer', ['version'], owner)).not.toContain('1985');
+});
+
 test('it has Node’s licence, and its inventory lists Node and one binary of libsql', async () => {
   const version = (await runToEnd(node, ['--version'])).trim().slice(1);
   const license = fs.readFileSync(path.join(node, '../../LICENSE'), 'utf8');

@@ -201,6 +201,18 @@ test('zkServer without a command runs in its window, until Ctrl-C stops it grace
   await server.child.stop();
 });
 
+test('a window shows Chinese, and takes commands again after the shell of zkCli', async () => {
+  const type = wine.openWindow(saveInNotepad('shell', '数据'));
+  await type('zkData verify C:\\没有', /没有 does not exist/);
+  await type('zkServer start-foreground C:\\没有.cfg', /没有\.cfg cannot be used/);
+  await type('zkServer start', /STARTED/);
+  await type('zkCli -server 127.0.0.1:2281', /\[zk: /);
+  await type('create /json {"url":"a?b&c"}', /Created/);
+  await type('quit', /shell>/);
+  await type('zkCli -server 127.0.0.1:2281 get /json', /\{"url":"a\?b&c"\}/);
+  await type('zkServer stop', /STOPPED/);
+});
+
 test('a java.env, whose settings would be lost, keeps the server from starting', async () => {
   const cwd = saveInNotepad('bash', 'data');
   fs.writeFileSync(path.join(cwd, 'conf/java.env'), 'JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=true');

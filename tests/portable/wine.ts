@@ -1,6 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
+import { stripVTControlCharacters } from 'node:util';
+import { expect, onTestFinished } from 'vitest';
 import { shellLine } from '@/lib/base/shell-line';
 import { runToEnd, startChild, type Child } from '../support/child';
 import type { Outcome } from '../support/local-ensemble';
@@ -103,6 +105,24 @@ export class Wine {
     const line = `exec ${shellLine(['wine', windowsPowerShell, ...options])}`;
     const child = startChild('script', ['-qec', line, '/dev/null'], { cwd, env: this.env, input: keys });
     return { child, output: () => fs.readFileSync(file, 'utf8'), pressCtrlC: () => void keys.write('\x03') };
+  }
+
+  /** Opens a window with cmd.exe. The returned function types a line, and waits until the window shows the answer. */
+  openWindow(cwd = this.home): (line: string, answer: RegExp) => Promise<void> {
+    const keys = new PassThrough();
+    const child = startChild('script', ['-qec', 'exec wine cmd', '/dev/null'], {
+      cwd,
+      env: this.env,
+      input: keys,
+    });
+    onTestFinished(async () => void (await child.stop()));
+    const screen = (): string => stripVTControlCharacters(child.output());
+    return async (line, answer) => {
+      await expect.poll(screen).toMatch(/[>\]] ?$/);
+      const shownBefore = screen().length;
+      keys.write(`${line}\r`);
+      await expect.poll(() => screen().slice(shownBefore)).toMatch(answer);
+    };
   }
 
   async powerShell(script: string, cwd = this.home): Promise<Outcome> {

@@ -14,7 +14,7 @@ const allowed: Readonly<Record<string, string>> = {
   'read the configuration at the start': `
     server/admin/version server/config/data-folder server/config/ensemble server/config/load server/config/myid
     server/config/password-file server/config/windows-paths server/transport/jaas server/transport/tls-stores
-    lib/sasl/kerberos/files`,
+    server/runtime/portable-folder lib/sasl/kerberos/files`,
   'open files at the start, or release them at the end': `
     server/node/node server/runtime/log-output server/runtime/rotating-file server/storage/lock
     server/storage/open-folders`,

@@ -36,6 +36,8 @@ export async function unpackPackage(tarball, folder) {
     cwd: folder,
     strip: 1,
     strict: true,
+    // npm dates every file 1985, and the server reports its file's date as that of the build.
+    noMtime: true,
     onReadEntry: ({ path: name, mode = 0 }) => {
       if ((mode & 0o100) !== 0) executables.push(name.replace(/^package\//, ''));
     },

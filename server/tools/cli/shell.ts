@@ -1,4 +1,5 @@
 import { createInterface, type Interface } from 'node:readline';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { joinPath } from '@/lib/protocol/path';
 import { failureText } from '@/lib/shell/text';
@@ -118,6 +119,9 @@ export class Shell {
       this.redrawPrompt();
     }
     this.isOver = true;
+    // If Node still reads when it leaves raw mode, it starts to read a line on Windows, which belongs to the next program.
+    input.pause();
+    await nextTurn();
     lines.close();
     return this.failures > 0 && !isTerminal ? 1 : 0;
   }

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { writeToWindowsConsole } from '@/server/runtime/windows-console';
 
 /** Buffers lines for a file descriptor. Writes block, so that a slow reader cannot make the output pile up. */
 
@@ -22,6 +23,7 @@ export class LineOutput {
   flush(): void {
     const bytes = Buffer.from(this.buffer);
     this.buffer = '';
+    if (writeToWindowsConsole(this.fd, bytes)) return;
     for (let from = 0; from < bytes.length;) {
       try {
         from += fs.writeSync(this.fd, bytes, from);

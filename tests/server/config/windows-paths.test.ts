@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseProperties } from '@/lib/base/properties';
 import { windowsPathFaults } from '@/server/config/windows-paths';
 
-const faultsIn = (text: string, existing: string[] = []): string[] =>
+const faultsIn = (text: string, existing = ['C:/', 'D:/']): string[] =>
   windowsPathFaults(text, 'win32', (file) => existing.includes(file));
 
 test.each([
@@ -11,6 +11,7 @@ test.each([
   ['dataDir = D:\\tmp\\new\\', 'dataDir=D:/tmp/new/'],
   ['dataDir=C:\\users\\me', 'dataDir=C:/users/me'],
   ['dataDir=C\\:\\\\zk\\data', 'dataDir=C:/zk/data'],
+  ['dataDir="C:\\zk\\my data"', 'dataDir=C:/zk/my data'],
   ['dataLogDir=..\\logs', 'dataLogDir=../logs'],
   ['dataDir=\\\\nas\\zk', 'dataDir=//nas/zk'],
   ['ssl.keyStore.location=C:\\证书\\zk.jks', 'ssl.keyStore.location=C:/证书/zk.jks'],
@@ -39,6 +40,12 @@ test.each([
 test('keeps a folder that a server has used under the garbled name, and the files of other systems', () => {
   expect(faultsIn('dataDir=C:\\zk\\data', ['C:zkdata'])).toEqual([]);
   expect(windowsPathFaults('dataDir=C:\\zk\\data', 'linux')).toEqual([]);
+});
+
+test('names a drive that does not exist', () => {
+  expect(faultsIn('dataDir=E:/zk')).toEqual([
+    expect.stringMatching(/^Line 1: .* the drive E:, which does not exist/),
+  ]);
 });
 
 test('asks for UTF-8 if a Chinese path was saved in GBK', () => {
