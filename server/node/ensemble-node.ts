@@ -37,7 +37,7 @@ export class EnsembleNode extends ServerNode {
   constructor(
     config: ServerConfig,
     private readonly ensemble: EnsembleConfig,
-    private readonly options: NodeOptions,
+    options: NodeOptions,
   ) {
     super(config, ensemble.serverId, options);
     this.sockets = this.makeTransport();
@@ -70,7 +70,12 @@ export class EnsembleNode extends ServerNode {
       listensOnAllIps: this.ensemble.quorumListenOnAllIPs,
       patienceMs: reachabilityCheckEnabled ? reachabilityCheckTimeoutMs : null,
     };
-    return withCredentials(() => new SocketTransport(settings, this.portLog));
+    try {
+      return withCredentials(() => new SocketTransport(settings, this.portLog));
+    } catch (error) {
+      this.storage.abandon();
+      throw error;
+    }
   }
 
   /** Checks the current and the proposed configuration. */

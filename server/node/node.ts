@@ -7,6 +7,7 @@ import type { Log } from '@/server/runtime/log';
 import { monitorPauses } from '@/server/runtime/pause-monitor';
 import { AuditLog } from './audit-log';
 import { EnsembleNode } from './ensemble-node';
+import { loggedPurgeAtStart } from './purge-log';
 import {
   exitConfiguration,
   ServerFailure,
@@ -22,7 +23,8 @@ export { ServerFailure, type RunningServer, type StartOptions } from './server-n
 const standaloneServerId = 1;
 
 /** Starts a standalone server or an ensemble member. Throws a StorageError or the listener's error if it cannot. */
-export async function startServer(config: ServerConfig, options: StartOptions): Promise<RunningServer> {
+export async function startServer(config: ServerConfig, given: StartOptions): Promise<RunningServer> {
+  const options = { ...given, isPurgeDue: await loggedPurgeAtStart(config, given.log) };
   const { audit } = config;
   if (audit === null) return startNode(config, { ...options, auditLog: null });
   return startAudited(config, options, openAuditLog(audit, config.dataDirAutocreate, options.log));
@@ -64,7 +66,7 @@ function openAuditLog(config: AuditConfig, makesFolder: boolean, log: Log): Audi
 /** Records the start, including a failed one, and the shutdown request in the audit log. */
 async function startAudited(
   config: ServerConfig,
-  options: StartOptions,
+  options: Omit<NodeOptions, 'bursts' | 'auditLog'>,
   auditLog: AuditLog,
 ): Promise<RunningServer> {
   try {

@@ -1,5 +1,8 @@
-import type { BurstLog } from '@/server/runtime/burst-log';
+import type { ServerConfig } from '@/server/config/server-config';
+import { BurstLog } from '@/server/runtime/burst-log';
+import type { Log } from '@/server/runtime/log';
 import type { PurgeEvents } from '@/server/storage/purger';
+import { purgeAtStart } from '@/server/storage/start-purge';
 
 /** The lines have the wording of Apache's DatadirCleanupManager and PurgeTxnLog. */
 export function purgeLogOf(log: BurstLog): PurgeEvents {
@@ -9,4 +12,17 @@ export function purgeLogOf(log: BurstLog): PurgeEvents {
     completed: ({ files, durationMs }) =>
       log.info('Purge task', 'Purge task completed.', { files, ms: Math.round(durationMs) }),
   };
+}
+
+/** `purgeAtStart` with its lines. Returns true if a purge is still due after the recovery. */
+export async function loggedPurgeAtStart(config: ServerConfig, log: Log): Promise<boolean> {
+  const bursts = new BurstLog(log);
+  try {
+    return await purgeAtStart(config, {
+      warn: (sentence) => log.warn(sentence),
+      onPurge: purgeLogOf(bursts),
+    });
+  } finally {
+    bursts.close();
+  }
 }

@@ -2,13 +2,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { statPersisted } from '@/lib/protocol/data';
 import { SnapshotRejectedError } from '@/server/admin/server-actions';
 import { systemDisk, withFile } from '@/server/storage/disk';
 import { StorageError } from '@/server/storage/errors';
 import type { SnapshotCompression, SnapshotFile } from '@/server/storage/files';
 import { unfinishedSnapshotName } from '@/server/storage/files';
-import { readSnapshot } from '@/server/storage/snapshot-reader';
+import { checkSnapshot } from '@/server/storage/snapshot-check';
 
 /** An uploaded snapshot, stored in a temporary file until it is restored. */
 export interface ReceivedSnapshot extends SnapshotFile {
@@ -39,7 +38,7 @@ export async function receiveSnapshot(content: Readable, dataDir: string): Promi
     await pipeline(content, fs.createWriteStream(file));
     const compression = await compressionOf(file);
     if (compression === null) throw new SnapshotRejectedError('The body is not a snapshot.');
-    const zxid = await checkedZxid({ path: file, zxid: 0n, compression });
+    const zxid = await checkSnapshot({ path: file, zxid: 0n, compression });
     return { path: file, zxid, compression, remove };
   } catch (error) {
     await remove();
@@ -47,20 +46,4 @@ export async function receiveSnapshot(content: Readable, dataDir: string): Promi
       throw new SnapshotRejectedError(error.message.replace(file, 'The snapshot'), { cause: error });
     throw error;
   }
-}
-
-/** Returns the zxid of the snapshot's digest, or 0 without one. Throws a StorageError if a checksum is wrong. */
-async function checkedZxid(file: SnapshotFile): Promise<bigint> {
-  let last = 0n;
-  await readSnapshot(file, {
-    session() {},
-    acl() {},
-    node(_path, reader) {
-      reader.buffer();
-      reader.offset += 8 + statPersisted.bytesMin;
-    },
-    digest: (zxid) => void (last = zxid),
-    finish() {},
-  });
-  return last;
 }

@@ -93,6 +93,8 @@ export interface NodeOptions extends StartOptions {
   /** Null if the audit log is off. The caller closes it. */
   readonly auditLog: AuditLog | null;
   readonly bursts: BurstLog;
+  /** The purge before the start has not finished. */
+  readonly isPurgeDue: boolean;
 }
 
 export interface RunningServer {
@@ -128,7 +130,6 @@ export abstract class ServerNode {
   protected failed = false;
   private admin: HttpListener | null = null;
   private readonly prometheus: HttpListener[] = [];
-  private readonly onFailure: StartOptions['onFailure'];
   private readonly timers: { expiry?: NodeJS.Timeout; sessionless?: NodeJS.Timeout } = {};
   private sweeper: ContainerSweeper | null = null;
   private isStopping = false;
@@ -136,15 +137,14 @@ export abstract class ServerNode {
   constructor(
     protected readonly config: ServerConfig,
     serverId: number,
-    options: NodeOptions,
+    protected readonly options: NodeOptions,
   ) {
-    const { log, clock = systemClock, onFailure, auditLog } = options;
+    const { log, clock = systemClock, auditLog } = options;
     this.log = log;
     this.limited = new LimitedLog(log);
     this.portLog = { ...log, warn: (sentence, fields) => this.limited.warn(sentence, fields) };
     this.clock = clock;
     this.scheduler = new TurnScheduler(clock);
-    this.onFailure = onFailure;
     const sessions = new SessionTracker(config.tickTimeMs, clock.monotonicMs());
     const monotonicMs = (): number => clock.monotonicMs();
     const hashSeed = randomInt(2 ** 32) | 0;
@@ -229,7 +229,8 @@ export abstract class ServerNode {
     if (this.failed) return;
     this.failed = true;
     this.pipeline.stop();
-    this.onFailure(new ServerFailure(error.message, exitCode, { cause: error }));
+    this.storage.abandon();
+    this.options.onFailure(new ServerFailure(error.message, exitCode, { cause: error }));
   }
 
   async start(): Promise<RunningServer> {
@@ -354,6 +355,7 @@ export abstract class ServerNode {
     const { database, metrics, log } = this;
     const recovered = await this.storage.recover(state);
     this.rejectDisabledTtls();
+    if (this.options.isPurgeDue) void this.storage.purger.run();
     void this.storage.sizes.refresh();
     database.recovered();
     if (recovered.snapshotZxid !== null) {

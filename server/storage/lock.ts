@@ -86,8 +86,8 @@ export function lockFolder(folder: string, warn: (sentence: string) => void): Fo
   const mine: Owner = { pid: process.pid, startTime: startTimeOf(process.pid), system, token: randomUUID() };
   const draft = `${file}.${mine.token}`;
   try {
-    fs.writeFileSync(draft, `${JSON.stringify(mine)}\n`);
     try {
+      fs.writeFileSync(draft, `${JSON.stringify(mine)}\n`);
       holdLock(file, draft, mine, warn);
     } finally {
       fs.rmSync(draft, { force: true });

@@ -36,6 +36,16 @@ function makeFolder(root: string, key: string, autocreate: boolean): string {
   return folder;
 }
 
+/** Returns null if `openFolders` would have to create a folder, or would refuse it. Writes nothing. */
+export function existingFolders(dataDir: string, dataLogDir: string): Folders | null {
+  try {
+    return openFolders(dataDir, dataLogDir, false);
+  } catch (error) {
+    if (error instanceof StorageError) return null;
+    throw error;
+  }
+}
+
 /** Creates or checks the folders. Snapshots in the log folder, or the reverse, indicate a wrong configuration. */
 export function openFolders(dataDir: string, dataLogDir: string, autocreate: boolean): Folders {
   const snapDir = makeFolder(dataDir, 'dataDir', autocreate);

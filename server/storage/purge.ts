@@ -37,13 +37,31 @@ export async function purgeable(disk: Disk, folders: Folders, oldest: bigint): P
   ];
 }
 
-/** Keeps the newest `retainCount` (3 or more) complete snapshots. Yields each removed path, oldest first. */
-export async function* purge(disk: Disk, folders: Folders, retainCount: number): AsyncGenerator<string> {
+/** Returns the zxid of a snapshot that is known to be readable, or null to remove nothing. */
+export type ReadableSnapshot = () => Promise<bigint | null>;
+
+/**
+ * Keeps the newest `retainCount` (3 or more) complete snapshots. They may all be damaged, so it also keeps the one from
+ * `readable`, which is asked only if there is something to remove. Yields each removed path, oldest first.
+ */
+export async function* purge(
+  disk: Disk,
+  folders: Folders,
+  retainCount: number,
+  readable?: ReadableSnapshot,
+): AsyncGenerator<string> {
   const kept: SnapshotFile[] = [];
   for (const snapshot of (await snapshotsOn(disk, folders.snapDir)).reverse())
     if (kept.length < retainCount && (await looksComplete(disk, snapshot))) kept.push(snapshot);
   if (kept.length < retainCount) return;
-  for (const { path } of await purgeable(disk, folders, kept.at(-1)!.zxid)) {
+  const oldest = kept.at(-1)!.zxid;
+  let files = await purgeable(disk, folders, oldest);
+  if (files.length > 0 && readable !== undefined) {
+    const needed = await readable();
+    if (needed === null) return;
+    if (needed < oldest) files = await purgeable(disk, folders, needed);
+  }
+  for (const { path } of files) {
     try {
       await disk.remove(path);
     } catch (error) {

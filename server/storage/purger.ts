@@ -1,16 +1,13 @@
 import { hourMs } from '@/lib/base/duration';
 import type { Disk } from './disk';
 import type { Folders } from './files';
-import { purge } from './purge';
+import { purge, type ReadableSnapshot } from './purge';
 
 export interface PurgeEvents {
   started(): void;
   removed(path: string): void;
   completed(result: { readonly files: number; readonly durationMs: number }): void;
 }
-
-/** How long a start waits for its purge, which may have to free space on a full disk before the first write. */
-const firstWaitMs = 500;
 
 /**
  * Runs one purge at a time in the background. None runs while the history is rewritten, because a name that it plans to
@@ -28,13 +25,13 @@ export class Purger {
     private readonly folders: Folders,
     private readonly retainCount: number,
     private readonly events: { warn(sentence: string): void; readonly onPurge?: PurgeEvents },
+    private readonly readable?: ReadableSnapshot,
   ) {}
 
-  /** Purges now and then at this interval, unless it is 0. */
-  async start(hours: number): Promise<void> {
+  /** Purges at this interval, unless it is 0. `start-purge.ts` does the first purge. */
+  schedule(hours: number): void {
     if (hours <= 0) return;
     this.timer = setInterval(() => void this.run(), Math.min(hours * hourMs, 2 ** 31 - 1)).unref();
-    await Promise.race([this.run(), new Promise<void>((resolve) => this.disk.after(firstWaitMs, resolve))]);
   }
 
   async run(): Promise<void> {
@@ -50,7 +47,7 @@ export class Purger {
     let files = 0;
     events.onPurge?.started();
     try {
-      for await (const path of purge(disk, this.folders, this.retainCount)) {
+      for await (const path of purge(disk, this.folders, this.retainCount, this.readable)) {
         files += 1;
         events.onPurge?.removed(path);
         this.isDue = this.holds > 0;

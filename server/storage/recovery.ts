@@ -278,6 +278,7 @@ async function saveTornTail(log: DataFile, offset: number, disk: Disk): Promise<
     const torn = bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1);
     await withFile(disk, copy, 'replace', (file) => whenDone((done) => writeWhole(file, torn, 0, done)));
   } catch (error) {
+    await disk.remove(copy).catch(() => {});
     throw diskError('Keeping the torn end of the log as', copy, error);
   }
   return copy;

@@ -42,6 +42,7 @@ export class SmallFiles {
       await disk.rename(unfinished, file);
       await whenDone((done) => disk.syncFolder(this.folder, done));
     } catch (error) {
+      await disk.remove(unfinished).catch(() => {});
       throw diskError('Writing', file, error);
     }
   }

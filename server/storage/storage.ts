@@ -82,6 +82,8 @@ export class Storage {
   private baseZxid = 0n;
   /** The logs have every transaction from this zxid on. Before it, a snapshot from a leader may hide a gap. */
   private logFrom = 0n;
+  /** The snapshot that was last loaded or written. Purges keep it, and do nothing on a member without data. */
+  private readableSnapshot: bigint | null = null;
   private isClosing = false;
 
   /** The folders must exist and be unused by others. On the real disk, `open` ensures both. */
@@ -94,7 +96,8 @@ export class Storage {
     private readonly disk: Disk,
   ) {
     this.sizes = new FolderSizes(disk, folders);
-    this.purger = new Purger(disk, folders, settings.autopurgeSnapRetainCount, events);
+    const readable = async (): Promise<bigint | null> => this.readableSnapshot;
+    this.purger = new Purger(disk, folders, settings.autopurgeSnapRetainCount, events, readable);
     this.smallFiles = new SmallFiles(disk, folders.snapDir, this.saves);
     this.trigger = new SnapshotTrigger(settings.snapCount, settings.snapSizeLimitBytes, random);
     this.log = new LogWriter(
@@ -131,10 +134,11 @@ export class Storage {
     this.state = state;
     this.baseZxid = recovered.zxid;
     this.logFrom = recovered.snapshotZxid ?? 0n;
+    this.readableSnapshot = recovered.snapshotZxid;
     this.trigger.add(recovered.txnCount, 0);
     if (recovered.snapshotZxid === null && recovered.zxid !== zxidNone) await this.write(state);
     else await this.findNewestSnapshot();
-    await this.purger.start(this.settings.autopurgePurgeIntervalHours);
+    this.purger.schedule(this.settings.autopurgePurgeIntervalHours);
     return recovered;
   }
 
@@ -172,7 +176,8 @@ export class Storage {
     const startedMs = this.disk.nowMs();
     this.trigger.reset();
     this.isCancelled = false;
-    const path = await writeSnapshot(state.beginSnapshot(), {
+    const cursor = state.beginSnapshot();
+    const path = await writeSnapshot(cursor, {
       snapDir: this.folders.snapDir,
       disk: this.disk,
       compression: this.settings.snapshotCompression,
@@ -180,6 +185,7 @@ export class Storage {
       isCancelled: () => this.isCancelled,
       beforeNaming: () => this.saves.idle(),
     });
+    this.readableSnapshot = cursor.zxid;
     await this.findNewestSnapshot();
     this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
   }
@@ -239,9 +245,11 @@ export class Storage {
     }
     const reached = await truncateAfter(this.folders, zxid, this.disk);
     this.restartAt(reached);
+    if (this.readableSnapshot !== null && this.readableSnapshot > reached) this.readableSnapshot = null;
     const { state } = this;
     if ((!reload && reached === zxid) || state === null) return reached;
     const recovered = await recover(state, this.recovery());
+    this.readableSnapshot = recovered.snapshotZxid;
     if (recovered.zxid !== zxidNone) return reached;
     this.restartAt(zxidNone);
     return zxidNone;
@@ -270,6 +278,7 @@ export class Storage {
       beforeNaming: moveOldFiles ?? (async () => void (await dropAfter(folders, cursor.zxid, this.disk))),
     });
     this.logFrom = cursor.zxid;
+    this.readableSnapshot = cursor.zxid;
     this.restartAt(cursor.zxid);
     this.trigger.reset();
     return path;
@@ -316,6 +325,20 @@ export class Storage {
     await this.log.close();
     // `onFailure` has reported an error.
     await this.saves.idle().catch(() => {});
+    this.unlock();
+  }
+
+  /** For a start that fails and cannot wait for `close`. Once the log was used, a write may still be under way. */
+  abandon(): void {
+    if (this.log.lastSynced >= 0n || this.log.pending > 0 || this.snapshotting !== null) return;
+    try {
+      this.unlock();
+    } catch {
+      // The caller reports the first error, and the next start takes the lock over.
+    }
+  }
+
+  private unlock(): void {
     for (const lock of this.locks) lock.release();
   }
 }

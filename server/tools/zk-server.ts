@@ -10,6 +10,7 @@ import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
 import { otherServerAnswered, sharedPidFile } from './other-server';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
+import { openOutput, purgeBeforeWriting, removeStartFiles, writePid } from './start-files';
 
 /**
  * The commands of server/bin/zkServer except start-foreground, with the wording and exit codes of Apache's zkServer.sh:
@@ -68,9 +69,10 @@ async function start(files: ServerFiles): Promise<number> {
     noteSharedPidFile(files, running);
     return 1;
   }
+  const purged = await purgeBeforeWriting(files, process.env);
   fs.mkdirSync(path.dirname(files.outFile), { recursive: true });
   fs.mkdirSync(path.dirname(files.pidFile), { recursive: true });
-  const out = fs.openSync(files.outFile, 'a');
+  const out = openOutput(files, purged);
   const outFrom = fs.fstatSync(out).size;
   const [command = '', ...args] = serverCommand(files);
   const env = { ...process.env, ZOODECK_IN_BACKGROUND: '1' };
@@ -86,7 +88,12 @@ async function start(files: ServerFiles): Promise<number> {
     say('Starting zookeeper ... SERVER DID NOT START');
     return 1;
   }
-  fs.writeFileSync(files.pidFile, `${child.pid}\n`);
+  const pidFailure = writePid(files, child);
+  if (pidFailure !== null) {
+    say('Starting zookeeper ... FAILED TO WRITE PID');
+    complain(pidFailure);
+    return 1;
+  }
   const stopMs = Date.now() + startWaitMsMax;
   // As in Apache, a server that is still loading a large snapshot after this time counts as started.
   while (Date.now() < stopMs && child.exitCode === null && child.signalCode === null) {
@@ -97,14 +104,15 @@ async function start(files: ServerFiles): Promise<number> {
     await delay(pollMs);
   }
   if (child.exitCode === null && child.signalCode === null) {
-    const warnings = outputSince(files, outFrom).match(/(?<=^\S+ )WARN .*/gm);
+    // The other members may not be started yet.
+    const warnings = outputSince(files, outFrom).match(/(?<=^\S+ )WARN (?!Cannot open channel).*/gm);
     if (warnings !== null) complain(lastLines(warnings.join('\n')));
     say('Starting zookeeper ... STARTED');
     return 0;
   }
-  fs.rmSync(files.pidFile, { force: true });
   say('Starting zookeeper ... FAILED TO START');
   complain(lastLines(outputSince(files, outFrom)));
+  removeStartFiles(files);
   return 1;
 }
 
