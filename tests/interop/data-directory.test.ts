@@ -143,6 +143,19 @@ async function expectOpens(dataDir: string, written: readonly string[]): Promise
   expect(alone.facts.notes.filter(isDamage)).toEqual([]);
 }
 
+/** Apache can write a snapshot whose digest is one transaction behind its tree, and then counts that as a mismatch. */
+async function mismatchesOfApache(dataDir: string, config: MemberOptions['config']): Promise<number> {
+  const copy = await newFolder();
+  fs.cpSync(dataDir, copy, { recursive: true });
+  const logDir = config?.dataLogDir;
+  const apart: MemberOptions['config'] =
+    typeof logDir === 'string' ? { dataLogDir: logDir.replace(dataDir, copy) } : {};
+  const member = await start('apache', copy, { ...config, ...apart });
+  const count = Number((await mntr(member.port)).get('digest_mismatches_count'));
+  await member.kill();
+  return count;
+}
+
 const others: Record<MemberKind, MemberKind> = { apache: 'zoodeck', zoodeck: 'apache' };
 /** Folder layouts: a name, the settings, and an optional subfolder for the logs. */
 const shapes: readonly (readonly [string, NonNullable<MemberOptions['config']>, string?])[] = [
@@ -168,6 +181,7 @@ for (const writer of ['zoodeck', 'apache'] as const) {
       await first.kill();
       client.close();
       await expectOpens(dataDir, written);
+      const untouched = writer === 'apache' ? await mismatchesOfApache(dataDir, config) : 0;
 
       const second = await start(others[writer], dataDir, config);
       const reader = connect(second);
@@ -182,7 +196,8 @@ for (const writer of ['zoodeck', 'apache'] as const) {
       const third = await start(writer, dataDir, config);
       const last = connect(third);
       expect(await dumpTree(last)).toEqual(rewritten);
-      expect((await mntr(third.port)).get('digest_mismatches_count')).toBe('0');
+      // The count is 0 again if the second server has written a newer snapshot.
+      expect([0, untouched]).toContain(Number((await mntr(third.port)).get('digest_mismatches_count')));
     });
   }
 }
