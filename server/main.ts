@@ -5,6 +5,7 @@ import { loadConfig } from '@/server/config/load';
 import type { ServerConfig } from '@/server/config/server-config';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
+import { fatalPhrase } from './node/fatal-phrase';
 import { ServerFailure, startServer } from './node/node';
 import { tuneHeapGrowth } from './runtime/heap-growth';
 import type { Log } from './runtime/log';
@@ -25,7 +26,10 @@ const exitDataFolder = 3;
 async function main(output: ProcessLog): Promise<void> {
   const { log } = output;
   const { config, warnings } = loadConfig(process.argv.slice(2), process.env);
+  if (config.file !== null) log.info(`Reading configuration from: ${config.file}`);
   for (const warning of warnings) log.warn(warning);
+  if (config.ensemble === null)
+    log.info('Either no config or no quorum defined in config, running in standalone mode');
   const signals = stopOnSignals(log, (error) => exitWith(output, error));
   const faults = failureInjector(log);
   tuneHeapGrowth();
@@ -59,7 +63,10 @@ function exitWith(output: ProcessLog, error: unknown, config: ServerConfig | nul
   const systemCode = (error as NodeJS.ErrnoException).code;
   const text =
     known || systemCode !== undefined ? (error as Error).message : ((error as Error).stack ?? String(error));
-  const lines = [explain(text, systemCode), ...portFailureLines(error, config, process.env)];
+  const lines = [
+    `${fatalPhrase(error)} ${explain(text, systemCode)}`,
+    ...portFailureLines(error, config, process.env),
+  ];
   output.exit(exitCodeOf(error, systemCode), lines.join('\n'));
 }
 
@@ -78,6 +85,6 @@ function explain(text: string, systemCode: string | undefined): string {
 }
 
 if (isMainThread) {
-  const output = openProcessLog();
+  const output = openProcessLog(fatalPhrase);
   main(output).catch((error: unknown) => exitWith(output, error));
 } else void runCrcThread();

@@ -120,7 +120,7 @@ export const suites = {
     needs: ['cCompiler', 'root'],
     files: {
       e2e: 'availability incidents intended-loss outages',
-      interop: 'incidents/* console-known-faults console-quiet* console-quorum-lost member-logs',
+      interop: 'incidents/* console-known-faults console-quiet* console-quorum-lost log-findings member-logs',
     },
   },
   alerts: {

@@ -1,10 +1,13 @@
 import type { Socket } from 'node:net';
+import { withPhrase } from '@/lib/base/with-phrase';
 import type { QuorumConfig, QuorumServer, ServerId } from '@/server/quorum/contract';
+import { bindException, saslFailed } from '@/server/transport/connect-phrases';
 import { remoteOf, type Address, type Attempt, type PeerTransport } from '@/server/transport/transport';
 import { WaitingRoom } from '@/server/transport/waiting-room';
 import { initialMessage, readInitial, type InitialMessage } from './initial-message';
 import { MessageReader } from './message-reader';
 import { readNotification, type Notification } from './notification';
+import { UnreachableLog } from './unreachable-log';
 
 /**
  * The connections on the election port (Apache's QuorumCnxManager). Each pair of servers has one, opened by the server
@@ -29,7 +32,11 @@ const bindRetryMs = 1_000;
 export interface ConnectionEvents {
   received(from: ServerId, notification: Notification): void;
   warn(sentence: string): void;
+  /** Gets the lines about members that cannot be reached, which are already limited for each member. */
+  unreachable(sentence: string): void;
 }
+
+export class ElectionPortError extends Error {}
 
 /** The maximum number of connected servers without an id (anonymous observers). */
 const anonymousMax = 100;
@@ -47,7 +54,8 @@ interface Peer {
 export class ElectionConnections {
   private readonly peers = new Map<ServerId, Peer>();
   /** Connections that are not identified or not authenticated yet. */
-  private readonly room = new WaitingRoom((socket, reason) => this.warnClosed(socket, reason));
+  private readonly room = new WaitingRoom((...dropped) => this.warnClosed(...dropped));
+  private readonly unreachable = new UnreachableLog((sentence) => this.events.unreachable(sentence));
   private servers: ReadonlyMap<ServerId, QuorumServer> = new Map();
   private own: QuorumServer | null = null;
   private listening: { close(): void } | null = null;
@@ -92,14 +100,19 @@ export class ElectionConnections {
   private bindFailed(addresses: readonly Address[], tries: number, error: Error): void {
     const { electionPortBindRetry } = this.settings;
     const where = addresses.map(({ host, port }) => `${host}:${port}`).join(', ');
-    if (electionPortBindRetry > 0 && tries >= electionPortBindRetry)
+    const phrase = `Exception while listening: ${bindException(error) ?? 'IOException'}.`;
+    if (electionPortBindRetry > 0 && tries >= electionPortBindRetry) {
+      if (tries === 1) this.events.warn(`${phrase} The election port is ${where}.`);
       return this.failed(
-        new Error(
+        new ElectionPortError(
           `The election port ${where} could not be bound in ${tries} tries, as many as electionPortBindRetry allows: ${error.message}.`,
           { cause: error },
         ),
       );
-    this.events.warn(`The election port ${where} is not bound yet (try ${tries}): ${error.message}.`);
+    }
+    this.events.warn(
+      `${phrase} The election port ${where} is not bound yet (try ${tries}): ${error.message}.`,
+    );
     const timer = setTimeout(() => this.bind(addresses, tries + 1), bindRetryMs);
     this.listening = { close: () => clearTimeout(timer) };
   }
@@ -152,7 +165,10 @@ export class ElectionConnections {
     if (peer.dialling !== null || this.isClosed) return;
     const known = this.servers.get(serverId);
     const addresses = known === undefined ? peer.advertisedAddresses : electionAddresses(known);
-    if (addresses.length === 0) return;
+    if (addresses.length === 0) {
+      if (serverId >= 0) this.events.warn(`Invalid server id: ${serverId}. No server line has its address.`);
+      return;
+    }
     peer.dialling = this.transport.connect(
       addresses,
       this.settings.cnxTimeoutMs,
@@ -160,8 +176,9 @@ export class ElectionConnections {
         peer.dialling = null;
         this.dialled(serverId, peer, socket);
       },
-      () => {
+      (reason) => {
         peer.dialling = null;
+        if (peer.socket === null) this.unreachable.failed(serverId, addresses, reason);
       },
     );
   }
@@ -181,7 +198,7 @@ export class ElectionConnections {
         socket.destroy();
         if (!this.isClosed)
           this.events.warn(
-            `Authentication with server ${serverId} at ${remoteOf(socket)} failed: ${reason}.`,
+            `${saslFailed} Authentication with server ${serverId} at ${remoteOf(socket)} failed: ${reason}.`,
           );
       },
     });
@@ -213,20 +230,23 @@ export class ElectionConnections {
           room.leave(socket);
           this.identified(socket, initial);
         },
-        failed: (reason) => room.drop(socket, `as server ${initial.serverId}, ${reason}`),
+        failed: (reason) => room.drop(socket, `as server ${initial.serverId}, ${reason}`, saslFailed),
       });
     };
     socket.on('data', read);
   }
 
-  private warnClosed(socket: Socket, reason: string): void {
-    this.events.warn(`A connection to the election port from ${remoteOf(socket)} is closed: ${reason}.`);
+  private warnClosed(socket: Socket, reason: string, phrase?: string): void {
+    const sentence = `A connection to the election port from ${remoteOf(socket)} is closed: ${reason}.`;
+    this.events.warn(withPhrase(phrase, sentence));
   }
 
   private identified(socket: Socket, initial: InitialMessage): void {
     const { serverId } = initial;
     if (serverId === this.settings.serverId) {
-      this.events.warn(`${remoteOf(socket)} claims this server's id ${serverId} on the election port.`);
+      this.events.warn(
+        `We got a connection request from a server with our own ID. ${remoteOf(socket)} claims this server's id ${serverId} on the election port.`,
+      );
       socket.destroy();
       return;
     }
@@ -251,6 +271,7 @@ export class ElectionConnections {
     if (this.isClosed) return void socket.destroy();
     peer.socket?.destroy();
     peer.socket = socket;
+    this.unreachable.reached(serverId);
     const messages = new MessageReader();
     const onClose = (): void => {
       if (peer.socket !== socket) return;

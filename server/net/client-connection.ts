@@ -59,6 +59,7 @@ export interface ConnectionHost {
   hold(connection: ClientConnection): void;
   detach(connection: ClientConnection): void;
   dropped(connection: ClientConnection, reason: string): void;
+  invalidLength(connection: ClientConnection, length: number, reason: string): void;
   /** The client closed the connection without closing its session. */
   left(): void;
   fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Pieces | null;
@@ -194,7 +195,7 @@ export class ClientConnection implements ClientIo {
     this.io.unsuspend();
     if (this.isClosed) return this.settleClosed();
     if (stop === 'blocked') return this.stopReading();
-    if (this.reader.errorMessage !== null && !this.ended) return this.drop(this.reader.errorMessage);
+    if (this.reader.errorMessage !== null && !this.ended) return this.refuseLength(this.reader.errorMessage);
     this.startReading();
     if (this.socket.readableLength === 0) this.arrivals.caughtUp();
   }
@@ -345,6 +346,11 @@ export class ClientConnection implements ClientIo {
     this.socket.end();
     this.socket.resume();
     setTimeout(() => this.socket.destroy(), lingerMs).unref();
+  }
+
+  private refuseLength(reason: string): void {
+    this.listener.invalidLength(this, this.reader.invalidLength, reason);
+    this.drop(reason, true);
   }
 
   drop(reason: string, isLogged = false): void {

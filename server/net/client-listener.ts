@@ -16,6 +16,7 @@ import {
   type ListenAddress,
   type PortKind,
 } from './client-port';
+import { lengthErrorLine } from './length-error';
 import { OutputPool } from './output-pool';
 import type { Pieces } from './send-pieces';
 
@@ -47,6 +48,8 @@ export interface ListenerParts {
   readonly clock: Clock;
   readonly scheduler: TurnScheduler;
   readonly log: Log;
+  /** For connections beyond a limit. */
+  readonly refusals: Pick<Log, 'warn'>;
 }
 
 export class ClientListener implements ConnectionHost {
@@ -107,7 +110,7 @@ export class ClientListener implements ConnectionHost {
   }
 
   private makePort(kind: PortKind, listenAt: ListenAddress): ClientPort {
-    const { gates, settings, metrics, log, descriptorsMax } = this.parts;
+    const { gates, settings, metrics, log, refusals, descriptorsMax } = this.parts;
     return new ClientPort({
       kind,
       listenAt,
@@ -115,6 +118,7 @@ export class ClientListener implements ConnectionHost {
       settings,
       metrics,
       log,
+      refusals,
       descriptorsMax,
       totalOpen: () => (this.plain?.open ?? 0) + (this.secure?.open ?? 0),
       arrived: () => this.parts.scheduler.accepted(),
@@ -194,6 +198,13 @@ export class ClientListener implements ConnectionHost {
     this.parts.log.warn(`A connection was closed: ${reason}.`, {
       client: `${connection.remoteAddress}:${connection.remotePort}`,
     });
+  }
+
+  invalidLength(connection: ClientConnection, length: number, reason: string): void {
+    const client = `${connection.remoteAddress}:${connection.remotePort}`;
+    const sessionId = connection.client.session?.sessionId ?? null;
+    const frame = { client, sessionId, length, lengthMax: this.settings.juteMaxBufferBytes };
+    this.parts.log.warn(lengthErrorLine(frame, reason), { client });
   }
 
   left(): void {

@@ -1,6 +1,7 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { ServerConfig } from '@/server/config/server-config';
 import type { ServerMetrics } from '@/server/metrics/registry';
+import { acceptFailure, noDescriptorPhrase } from '@/server/runtime/file-descriptors';
 import type { Log } from '@/server/runtime/log';
 
 /** A client port. Each has its own limits, like each of Apache's connection factories. */
@@ -36,6 +37,7 @@ export interface PortParts {
   readonly settings: ServerConfig;
   readonly metrics: ServerMetrics;
   readonly log: Log;
+  readonly refusals: Pick<Log, 'warn'>;
   /** The number of connections on all ports for which file descriptors are available, and the current number. */
   readonly descriptorsMax: number;
   totalOpen(): number;
@@ -43,6 +45,8 @@ export interface PortParts {
   arrived(): void;
   accepted(socket: Socket, remoteAddress: string, port: ClientPort): void;
 }
+
+type Limit = 'maxClientCnxns' | 'maxCnxns' | 'open files (ulimit -n)';
 
 export class ClientPort {
   readonly kind: PortKind;
@@ -74,7 +78,7 @@ export class ClientPort {
       server.listen({ port: listenAt.port, host: listenAt.host ?? undefined, backlog }, () => {
         server.off('error', reject);
         // For example, out of file descriptors. Only this connection is lost.
-        server.on('error', (error) => this.parts.log.warn(`A connection was not accepted: ${error.message}`));
+        server.on('error', (error) => this.parts.log.warn(acceptFailure(error)));
         resolve();
       });
     });
@@ -125,16 +129,21 @@ export class ClientPort {
     else this.countByAddress.set(address, left);
   }
 
-  private reject(socket: Socket, address: string, limit: string): void {
-    const { metrics, log } = this.parts;
+  private reject(socket: Socket, address: string, limit: Limit): void {
+    const { metrics, refusals, settings } = this.parts;
+    const phrases: Record<Limit, string> = {
+      maxClientCnxns: `Too many connections from /${address} - max is ${settings.maxClientCnxns}.`,
+      maxCnxns: `Too many connections max allowed is ${settings.maxCnxns}.`,
+      'open files (ulimit -n)': noDescriptorPhrase,
+    };
     metrics.counters.connection_rejected.add();
-    log.warn('A connection was refused: too many are open.', { address, limit });
+    refusals.warn(`${phrases[limit]} A connection was refused: too many are open.`, { address, limit });
     socket.on('error', () => {});
     socket.destroy();
   }
 
   /** Returns the limit that one more connection would exceed. `count` is the number from the same address. */
-  private limitReached(count: number): string | null {
+  private limitReached(count: number): Limit | null {
     const { settings, descriptorsMax, totalOpen } = this.parts;
     const { maxClientCnxns, maxCnxns } = settings;
     if (maxClientCnxns > 0 && count >= maxClientCnxns) return 'maxClientCnxns';

@@ -14,6 +14,7 @@ export class FrameReader {
   arrivedMs = 0;
   /** The error message, once `next` has found an invalid length. */
   errorMessage: string | null = null;
+  invalidLength = 0;
 
   private chunk: Buffer = empty;
   private chunkMs = 0;
@@ -109,6 +110,7 @@ export class FrameReader {
 
   private isLength(length: number): boolean {
     if (length >= 0 && length <= this.frameBytesMax) return true;
+    this.invalidLength = length;
     this.errorMessage = `a frame of ${length} bytes is outside 0 to ${this.frameBytesMax}`;
     return false;
   }

@@ -20,7 +20,8 @@ import type { LearnerHandler } from '@/server/zab/learner-handler';
 import type { ObserverMaster } from '@/server/zab/observer-master';
 import { judgeFirstStart } from './first-start';
 import { zabMeterOf } from './pipeline-meter';
-import { exitConfiguration, ServerNode, withCredentials, type NodeOptions } from './server-node';
+import { exitConfiguration, withCredentials } from './server-failure';
+import { ServerNode, type NodeOptions } from './server-node';
 
 /** An ensemble member: the common server parts, plus a QuorumPeer and its election and quorum ports. */
 export class EnsembleNode extends ServerNode {
@@ -54,6 +55,7 @@ export class EnsembleNode extends ServerNode {
       {
         received: (from, notification) => this.handle((nowMs) => this.notified(from, notification, nowMs)),
         warn: (sentence) => this.limited.warn(sentence),
+        unreachable: (sentence) => options.bursts.warn('Cannot open channel', sentence),
       },
     );
   }

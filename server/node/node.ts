@@ -5,19 +5,15 @@ import { BurstLog } from '@/server/runtime/burst-log';
 import { systemClock } from '@/server/runtime/clock';
 import type { Log } from '@/server/runtime/log';
 import { monitorPauses } from '@/server/runtime/pause-monitor';
+import { loggedPurgeAtStart } from '@/server/storage/purge-log';
 import { AuditLog } from './audit-log';
 import { EnsembleNode } from './ensemble-node';
-import { loggedPurgeAtStart } from './purge-log';
-import {
-  exitConfiguration,
-  ServerFailure,
-  type NodeOptions,
-  type RunningServer,
-  type StartOptions,
-} from './server-node';
+import { exitConfiguration, ServerFailure } from './server-failure';
+import { type NodeOptions, type RunningServer, type StartOptions } from './server-node';
 import { StandaloneNode } from './standalone-node';
 
-export { ServerFailure, type RunningServer, type StartOptions } from './server-node';
+export { ServerFailure } from './server-failure';
+export { type RunningServer, type StartOptions } from './server-node';
 
 /** The top byte of a standalone server's session ids, as in Apache. */
 const standaloneServerId = 1;

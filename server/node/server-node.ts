@@ -25,7 +25,7 @@ import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
 import { SessionTracker } from '@/server/session/session-tracker';
 import { ClientSasl } from '@/server/transport/client-sasl';
-import { CredentialsError } from '@/server/transport/credentials-error';
+import { bindException } from '@/server/transport/connect-phrases';
 import { LimitedLog } from '@/server/transport/limited-log';
 import { znodesMax } from '@/server/tree/node-store';
 import type { Replayable, Snapshotable } from '@/server/storage/contract';
@@ -34,7 +34,16 @@ import { permissionBits } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { AuditLog } from './audit-log';
 import { ContainerSweeper } from './container-sweeper';
-import { purgeLogOf } from './purge-log';
+import {
+  exitAdminServer,
+  exitConfiguration,
+  exitSnapshot,
+  exitUnexpected,
+  RunFailure,
+  ServerFailure,
+  withCredentials,
+} from './server-failure';
+import { storageLogOf } from './storage-log';
 import { openTlsGates, type TlsGates } from './tls-gates';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
@@ -50,34 +59,8 @@ import type { FailureInjector } from './failure-injector';
 const sessionlessSweepMs = 1_000;
 /** File descriptors reserved for logs and snapshots. The server would have to stop if it could not open the next file. */
 const reservedFds = 64;
-
-/** A fatal server error, with Apache's exit code for it. */
-export class ServerFailure extends Error {
-  override readonly name = 'ServerFailure';
-
-  constructor(
-    message: string,
-    readonly exitCode: number,
-    options?: ErrorOptions,
-  ) {
-    super(message, options);
-  }
-}
-const exitUnexpected = 1;
-/** The exit code for an invalid zoo.cfg. */
-export const exitConfiguration = 2;
-const exitAdminServer = 4;
-const exitSnapshot = 10;
-
-/** Treats unusable certificates and passwords as configuration errors. */
-export function withCredentials<Value>(make: () => Value): Value {
-  try {
-    return make();
-  } catch (error) {
-    if (!(error instanceof CredentialsError)) throw error;
-    throw new ServerFailure(error.message, exitConfiguration, { cause: error });
-  }
-}
+/** A refusal is repeated this often for each host, so that a reader of the log sees that it continues. */
+const refusalsEveryMs = 10_000;
 
 export interface StartOptions {
   readonly log: Log;
@@ -125,6 +108,7 @@ export abstract class ServerNode {
   protected readonly limited: LimitedLog;
   /** The log for listeners. Only its warnings are rate-limited, because remote clients can cause them. */
   protected readonly portLog: Log;
+  private readonly refusals: LimitedLog;
   private readonly scheduler: TurnScheduler;
   private readonly tlsGates: TlsGates;
   protected failed = false;
@@ -142,6 +126,7 @@ export abstract class ServerNode {
     const { log, clock = systemClock, auditLog } = options;
     this.log = log;
     this.limited = new LimitedLog(log);
+    this.refusals = new LimitedLog(log, () => clock.monotonicMs(), refusalsEveryMs);
     this.portLog = { ...log, warn: (sentence, fields) => this.limited.warn(sentence, fields) };
     this.clock = clock;
     this.scheduler = new TurnScheduler(clock);
@@ -160,7 +145,7 @@ export abstract class ServerNode {
       ...this.storageEvents(),
       diskDelayMs: options.faults?.diskDelayMs,
       crcHelper: options.crcHelper,
-      onPurge: purgeLogOf(options.bursts),
+      ...storageLogOf(config, options.bursts),
     });
     this.storage.log.onFailure = (error) => this.fail(error, exitUnexpected);
     const limitShares = (): number => this.limitShares();
@@ -172,7 +157,7 @@ export abstract class ServerNode {
         : null;
     const sessionIds = new SessionIds(serverId, clock.wallMs());
     const counting = meterOf(this.stats, this.metrics, config.ensemble !== null, clock);
-    const meter = withSessionLog(counting, options.bursts);
+    const meter = withSessionLog(counting, options.bursts, this.refusals);
     const userOf = new Access(settings).userOf;
     const audit = auditLog === null ? null : new Audit(auditLog, userOf, auditLog.serverUser);
     this.pipeline = new Pipeline(this.database, sessionIds, settings, meter, locals, sasl, audit);
@@ -220,7 +205,10 @@ export abstract class ServerNode {
   private digestMismatch(zxid: bigint): void {
     const { digest_mismatches_count: mismatches } = this.metrics.counters;
     if (mismatches.value === 0) {
-      this.log.error('The tree does not match the digest of this transaction.', { zxid: formatZxid(zxid) });
+      const phrase = `First digest mismatch on txn: ${formatZxid(zxid)}. Digests are not matching.`;
+      this.log.error(`${phrase} The tree does not match the digest of this transaction.`, {
+        zxid: formatZxid(zxid),
+      });
     }
     mismatches.add();
   }
@@ -230,7 +218,7 @@ export abstract class ServerNode {
     this.failed = true;
     this.pipeline.stop();
     this.storage.abandon();
-    this.options.onFailure(new ServerFailure(error.message, exitCode, { cause: error }));
+    this.options.onFailure(new RunFailure(error.message, exitCode, { cause: error }));
   }
 
   async start(): Promise<RunningServer> {
@@ -297,7 +285,8 @@ export abstract class ServerNode {
       const { host, port } = adminServer.address;
       const sentence = `The AdminServer cannot listen at ${host}:${port} (admin.serverPort): ${(error as Error).message}.`;
       if (ensemble === null) throw new ServerFailure(sentence, exitAdminServer, { cause: error });
-      this.log.warn(`${sentence} This member runs without it.`);
+      const phrase = `Problem starting AdminServer: ${bindException(error) ?? 'IOException'}.`;
+      this.log.warn(`${phrase} ${sentence} This member runs without it.`);
     }
   }
 
@@ -408,6 +397,7 @@ export abstract class ServerNode {
       clock: this.clock,
       scheduler: this.scheduler,
       log: this.portLog,
+      refusals: this.refusals,
     });
   }
 

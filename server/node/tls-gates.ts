@@ -7,6 +7,11 @@ import { TlsGate } from '@/server/transport/tls-gate';
 /** The estimated CPU time for answering a ClientHello. */
 const handshakeMs = 0.5;
 
+const clientPhrases = {
+  handshake: 'Unsuccessful handshake with session 0x0: SSLHandshakeException.',
+  plaintext: 'Unsuccessful handshake with session 0x0: NotSslRecordException: not an SSL/TLS record.',
+};
+
 interface GateLog {
   info(sentence: string): void;
   /** Rate-limited, because any remote client can cause these. */
@@ -43,6 +48,7 @@ export function openTlsGates(
     const options = {
       timeoutMs: tls.handshakeDetectionTimeoutMs,
       plaintextError,
+      phrases: clientPhrases,
       waitingMax,
       lane: scheduler.lane(handshakeMs),
     };

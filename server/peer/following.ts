@@ -1,6 +1,7 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import type { VoterLists } from '@/server/quorum/voter-lists';
 import { LearnerPath } from '@/server/processors/learner-path';
+import { connectException, javaAddress } from '@/server/transport/connect-phrases';
 import type { LearnerHost, PeerLink } from '@/server/zab/contract';
 import { Learner, type LearnerOptions } from '@/server/zab/learner';
 import { ObserverMaster } from '@/server/zab/observer-master';
@@ -34,7 +35,7 @@ export class Following implements LearnerHost {
       serving(epoch: number): void;
       configProposed(text: string): void;
       reconfigCommitted(text: string, designatedLeader: ServerId): void;
-      ended(reason: string): void;
+      ended(reason: string, phrase: string): void;
     },
   ) {
     const { timers } = options.ports;
@@ -52,9 +53,17 @@ export class Following implements LearnerHost {
       return this.learner;
     };
     this.dialling = ports.quorum.dial(endpoints, settings.connectLimitMs, connected, (reason) =>
-      this.events.ended(`${this.targetName} cannot be reached: ${reason}`),
+      this.unreachable(reason),
     );
     return this.dialling;
+  }
+
+  private unreachable(reason: string): void {
+    const where = this.target.endpoints.map((one) => `${javaAddress(one)} (server ${one.serverId})`);
+    this.ended(
+      `${this.targetName} cannot be reached: ${reason}`,
+      `${connectException(reason)}. Failed connect to ${where.join(', ')}`,
+    );
   }
 
   private get targetName(): string {
@@ -134,8 +143,9 @@ export class Following implements LearnerHost {
     this.events.reconfigCommitted(text, designatedLeader);
   }
 
-  ended(reason: string): void {
-    this.events.ended(reason);
+  ended(reason: string, exception?: string): void {
+    const phrase = `Exception when ${this.zab.isObserver ? 'observing' : 'following'} the leader`;
+    this.events.ended(reason, exception === undefined ? `${phrase}.` : `${phrase}: ${exception}.`);
   }
 
   close(reason: string): void {

@@ -21,7 +21,7 @@ export class Leading implements LeaderHost {
       established(epoch: number): void;
       configProposed(config: QuorumConfig): void;
       configCommitted(config: QuorumConfig, designatedLeader: ServerId): void;
-      ended(reason: string): void;
+      ended(reason: string, phrase?: string): void;
     },
   ) {
     this.leader = new Leader({ ...zab, host: this });
@@ -48,7 +48,9 @@ export class Leading implements LeaderHost {
     );
     this.path = path;
     pipeline.serve(path, this.options.settings.leaderServes);
-    log.info(`Leading epoch ${epoch}.`, { zxid: formatZxid(database.tree.lastZxid) });
+    log.info(`Leading epoch ${epoch}. Peer state changed: leading - broadcast.`, {
+      zxid: formatZxid(database.tree.lastZxid),
+    });
     this.events.established(epoch);
   }
 
@@ -95,8 +97,8 @@ export class Leading implements LeaderHost {
     this.events.configCommitted(config, designatedLeader);
   }
 
-  ended(reason: string): void {
-    this.events.ended(reason);
+  ended(reason: string, phrase?: string): void {
+    this.events.ended(reason, phrase);
   }
 
   close(reason: string): void {

@@ -25,7 +25,7 @@ export interface PeerOptions {
   /** A rate-limited log, for events that untrusted connections can cause. */
   readonly limitedLog: PeerLog;
   /** For the steps of syncs, which an operator must be able to follow even if they repeat. */
-  readonly burstLog: { info(kind: string, sentence: string): void };
+  readonly burstLog: Readonly<Record<'info' | 'warn', (kind: string, sentence: string) => void>>;
   readonly meter?: ZabMeter;
 }
 

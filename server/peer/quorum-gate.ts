@@ -1,5 +1,7 @@
 import type { Socket } from 'node:net';
+import { withPhrase } from '@/lib/base/with-phrase';
 import { JuteError } from '@/lib/jute/error';
+import { saslFailed } from '@/server/transport/connect-phrases';
 import { remoteOf, type PeerTransport } from '@/server/transport/transport';
 import { WaitingRoom } from '@/server/transport/waiting-room';
 import { earlyDataBytesMax, PacketReader } from '@/server/zab/packet-reader';
@@ -21,7 +23,7 @@ export interface QuorumGateParts {
 const linksPerHostMax = 100;
 
 export class QuorumGate {
-  private readonly room = new WaitingRoom((socket, reason) => this.warn(socket, reason));
+  private readonly room = new WaitingRoom((...dropped) => this.warn(...dropped));
   private readonly links = new Map<string, number>();
 
   constructor(
@@ -38,7 +40,7 @@ export class QuorumGate {
     this.room.enter(socket, this.parts.helloTimeoutMs, 'identify itself');
     this.parts.transport.verify(socket, {
       passed: () => this.readFirstPacket(socket),
-      failed: (reason) => this.room.drop(socket, reason),
+      failed: (reason) => this.room.drop(socket, reason, saslFailed),
     });
   }
 
@@ -75,8 +77,9 @@ export class QuorumGate {
     this.admitted(socket);
   }
 
-  private warn(socket: Socket, reason: string): void {
-    this.parts.warn(`A connection to the quorum port from ${remoteOf(socket)} is closed: ${reason}.`);
+  private warn(socket: Socket, reason: string, phrase?: string): void {
+    const sentence = `A connection to the quorum port from ${remoteOf(socket)} is closed: ${reason}.`;
+    this.parts.warn(withPhrase(phrase, sentence));
   }
 
   close(): void {

@@ -1,3 +1,4 @@
+import { withPhrase } from '@/lib/base/with-phrase';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import { FastLeaderElection, type ElectionHost } from '@/server/election/fast-leader-election';
 import type { Notification, ServerState, Vote } from '@/server/election/notification';
@@ -63,6 +64,7 @@ export class QuorumPeer implements ElectionHost {
 
   start(nowMs: number): void {
     this.stateSinceMs = nowMs;
+    this.options.log.info(`Server ${this.serverId} is LOOKING for a leader.`);
     this.membership.start();
     this.electorate?.start(this.options.history.lastLogged !== zxidNone);
     this.elect();
@@ -193,6 +195,7 @@ export class QuorumPeer implements ElectionHost {
     return {
       meter,
       logSync: (kind: string, sentence: string) => burstLog.info(kind, sentence),
+      logLoss: (kind: string, sentence: string) => burstLog.warn(kind, sentence),
       yieldTo: ports.yieldTo,
       serverId: this.serverId,
       settings: settings.zab,
@@ -220,7 +223,7 @@ export class QuorumPeer implements ElectionHost {
         },
         configProposed: (proposed) => this.membership.see(proposed),
         configCommitted: (committed, designated) => this.committed(committed, designated),
-        ended: (reason) => this.ended(reason),
+        ended: (reason, phrase) => this.ended(reason, phrase),
       },
     );
     this.role = leading;
@@ -240,7 +243,7 @@ export class QuorumPeer implements ElectionHost {
       serving: (epoch) => this.startedFollowing(state, epoch),
       configProposed: (text) => this.configProposed(text),
       reconfigCommitted: (text, designated) => this.reconfigured(text, designated),
-      ended: (reason) => this.ended(reason),
+      ended: (reason, phrase) => this.ended(reason, phrase),
     });
   }
 
@@ -279,7 +282,7 @@ export class QuorumPeer implements ElectionHost {
     const { masterId } = this;
     const via = masterId === null || masterId === this.leaderId ? '' : ` behind server ${masterId}`;
     this.options.log.info(
-      `${state === 'OBSERVING' ? 'Observing' : 'Following'} server ${this.leaderId}${via}, epoch ${epoch}, synchronized by ${syncMode}.`,
+      `${state === 'OBSERVING' ? 'Observing' : 'Following'} server ${this.leaderId}${via}, epoch ${epoch}, synchronized by ${syncMode}. Peer state changed: ${state.toLowerCase()} - broadcast.`,
     );
     this.activateSettledConfig(epoch);
   }
@@ -307,9 +310,11 @@ export class QuorumPeer implements ElectionHost {
     this.options.dropClients(reason);
   }
 
-  private ended(reason: string): void {
+  private ended(reason: string, phrase?: string): void {
     if (this.isStopped || this.state === 'LOOKING') return;
-    this.options.log.warn(`Server ${this.serverId} is no longer ${this.state}: ${reason}.`);
+    this.options.log.warn(
+      withPhrase(phrase, `Server ${this.serverId} is no longer ${this.state}: ${reason}.`),
+    );
     const wasObserver = this.state === 'OBSERVING';
     const { successor } = this;
     if (successor !== null) return this.reassigned(successor, reason);

@@ -8,7 +8,7 @@ import type { NodeStore } from '@/server/tree/node-store';
 import type { Access } from './access';
 import { beginReply, countAnswer, endConnection, endReply, type Client } from './client';
 import { keyIds } from './key-scheme';
-import type { PipelineMeter } from './meter';
+import type { PipelineMeter, Refusal } from './meter';
 import type { AuthSettings, SaslMechanism } from './settings';
 
 /**
@@ -36,6 +36,8 @@ export class Authentication {
     const { enforcedSchemes } = this.settings;
     if (enforcedSchemes === null || client.authInfo.some(({ scheme }) => enforcedSchemes.has(scheme)))
       return false;
+    const given = new Set(client.authInfo.map(({ scheme }) => scheme));
+    this.meter.clientRefused?.(client, { kind: 'loginRequired', given, expected: enforcedSchemes });
     this.fail(client, xid, errorCodes.SESSIONCLOSEDREQUIRESASLAUTH, false);
     return true;
   }
@@ -54,12 +56,18 @@ export class Authentication {
     const granted = this.grant(client, scheme, auth);
     if (granted === null) {
       this.meter.authFailed();
+      this.meter.clientRefused?.(client, this.refusalOf(scheme ?? 'null'));
       return this.fail(client, xid, errorCodes.AUTHFAILED, false);
     }
     const writer = client.io.output();
     endReply(writer, beginReply(writer, xid, 0, 0, errorCodes.OK));
     countAnswer(client, this.meter);
     addIds(client, granted);
+  }
+
+  private refusalOf(scheme: string): Refusal {
+    const { schemes: known } = this.settings;
+    return known.has(scheme) ? { kind: 'authFailed', scheme } : { kind: 'unknownScheme', scheme, known };
   }
 
   /** Returns the ids that an auth packet grants, or null if it is rejected. */
@@ -94,6 +102,7 @@ export class Authentication {
       return this.answerToken(client, xid, step.answer);
     }
     this.meter.authFailed();
+    this.meter.clientRefused?.(client, { kind: 'saslFailed', fault: step.fault });
     const isRequired = this.settings.enforcedSchemes?.has('sasl') ?? false;
     if (this.settings.allowSaslFailedClients && !isRequired) return this.answerToken(client, xid, null);
     const err = isRequired ? errorCodes.SESSIONCLOSEDREQUIRESASLAUTH : errorCodes.AUTHFAILED;

@@ -1,9 +1,27 @@
 import type { Session } from '@/server/session/session-tracker';
 import type { ConnectRequest } from '@/lib/protocol/proto';
 
-interface RemoteClient {
+export interface RemoteClient {
   readonly remoteAddress: string;
   readonly io: { readonly remotePort?: number };
+}
+
+/** Why a client gets no session, or loses its connection at a login. */
+export type Refusal =
+  | { readonly kind: 'throttled' | 'readOnly' }
+  | { readonly kind: 'expired' | 'wrongPassword'; readonly sessionId: bigint }
+  | { readonly kind: 'unknownScheme'; readonly scheme: string; readonly known: Iterable<string> }
+  | { readonly kind: 'authFailed'; readonly scheme: string }
+  | { readonly kind: 'loginRequired'; readonly given: Iterable<string>; readonly expected: Iterable<string> }
+  | { readonly kind: 'saslFailed'; readonly fault: string };
+
+/** A write takes the count or the bytes below `owner` to `total`, which is above `limit`. */
+export interface QuotaExcess {
+  readonly owner: string;
+  readonly unit: 'count' | 'bytes';
+  readonly total: number;
+  readonly limit: number;
+  readonly isHard: boolean;
 }
 
 export interface PrepMeter {
@@ -51,6 +69,9 @@ export interface PipelineMeter extends PrepMeter {
   sessionExpired(session: Session): void;
   /** A client is refused, because it has seen a later zxid than `lastZxid`. Only the log reports this. */
   clientAhead?(client: RemoteClient, request: ConnectRequest, lastZxid: bigint): void;
+  /** Only the log reports these two. */
+  clientRefused?(client: RemoteClient, refusal: Refusal): void;
+  overQuota?(excess: QuotaExcess): void;
   /** A write to `path` exceeded a quota. */
   quotaExceeded(path: string): void;
   /** A znode was read or written. `bytes` is the size of its data or child names, counted per top-level znode. */

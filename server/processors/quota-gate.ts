@@ -29,7 +29,7 @@ export class QuotaGate {
   constructor(
     private readonly tree: DataTree,
     private readonly enforced: boolean,
-    private readonly meter: Pick<PipelineMeter, 'quotaExceeded'>,
+    private readonly meter: Pick<PipelineMeter, 'quotaExceeded' | 'overQuota'>,
   ) {}
 
   /**
@@ -40,11 +40,16 @@ export class QuotaGate {
     if (!this.enforced || this.tree.quotas.none) return true;
     const quota = this.tree.quotas.lookUp(path);
     if (quota === null) return true;
-    const { limits, usage } = quota;
-    const exceeds = (limit: number, used: number, more: number): boolean =>
-      more !== 0 && limit > -1 && used + more > limit;
-    const isOver =
-      exceeds(limits.countHard, usage.count, znodes) || exceeds(limits.bytesHard, usage.bytes, bytes);
+    const { owner, limits, usage } = quota;
+    const rejects = (unit: 'count' | 'bytes', hard: number, more: number): boolean => {
+      const isHard = hard > -1;
+      const limit = isHard ? hard : limits[unit];
+      const total = usage[unit] + more;
+      if (more === 0 || limit <= -1 || total <= limit) return false;
+      this.meter.overQuota?.({ owner, unit, total, limit, isHard });
+      return isHard;
+    };
+    const isOver = rejects('count', limits.countHard, znodes) || rejects('bytes', limits.bytesHard, bytes);
     if (isOver) this.meter.quotaExceeded(path);
     return !isOver;
   }

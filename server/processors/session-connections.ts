@@ -61,7 +61,8 @@ export class SessionConnections {
       return client.io.drop(error.message);
     }
     if (path.isReadOnly && !handshake.readOnly) {
-      return client.io.drop('this server is read-only, and the client does not allow read-only mode');
+      this.meter.clientRefused?.(client, { kind: 'readOnly' });
+      return client.io.drop('this server is read-only, and the client does not allow read-only mode', true);
     }
     if (!this.passesThrottle(client, handshake.sessionId !== 0n, nowMs)) return;
     const { tree } = this.database;
@@ -86,7 +87,8 @@ export class SessionConnections {
       return true;
     }
     this.meter.sessionRejected();
-    client.io.drop('too many sessions are starting at once (connection_throttle_tokens)');
+    this.meter.clientRefused?.(client, { kind: 'throttled' });
+    client.io.drop('too many sessions are starting at once (connection_throttle_tokens)', true);
     return false;
   }
 
@@ -163,6 +165,8 @@ export class SessionConnections {
       client.phase = 'connecting';
       this.reconnects.push(sessionId, { client, isReadOnly });
     } else {
+      const kind = session !== undefined && !isPasswordValid ? 'wrongPassword' : 'expired';
+      if (!claimed) this.meter.clientRefused?.(client, { kind, sessionId });
       this.admit(client, claimed ? session : undefined, isReadOnly, nowMs);
     }
   }
@@ -182,6 +186,7 @@ export class SessionConnections {
     const session = valid
       ? (sessions.get(sessionId) ?? sessions.add(sessionId, client.sessionTimeoutMs, nowMs))
       : undefined;
+    if (!valid) this.meter.clientRefused?.(client, { kind: 'expired', sessionId });
     this.admit(client, session, isReadOnly, nowMs);
   }
 

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { withPhrase } from '@/lib/base/with-phrase';
 
 /** Returns the soft limit on open file descriptors, or null without /proc. */
 export function fileDescriptorLimit(): number | null {
@@ -18,4 +19,13 @@ export function fileDescriptorsOpen(): number | null {
   } catch {
     return null;
   }
+}
+
+/** Apache's phrase for a connection that gets no file descriptor. */
+export const noDescriptorPhrase = 'Error accepting new connection: Too many open files.';
+
+/** The log line for an error of a listening socket, without its final period. */
+export function acceptFailure({ code, message }: NodeJS.ErrnoException): string {
+  const phrase = code === 'EMFILE' || code === 'ENFILE' ? noDescriptorPhrase : undefined;
+  return withPhrase(phrase, `A connection was not accepted: ${message}`);
 }

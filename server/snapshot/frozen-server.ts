@@ -109,6 +109,7 @@ export async function serveFrozen(database: Database, folder: string, token: str
     gates: { plain: tokenGate(token), secure: null },
     fourLetterWords: { answer: (first, rest, port) => answerFirstBytes(view, first, rest, port) },
     log: { info() {}, warn() {}, error() {} },
+    refusals: { warn() {} },
   });
   pipeline.serve(frozenPath(pipeline));
   await listener.listen();

@@ -33,6 +33,9 @@ export class EpochFiles {
     if (files.accepted < files.current) {
       throw new StorageError(
         `${folder} holds acceptedEpoch ${files.accepted}, which is below currentEpoch ${files.current}: one of the two files is not this member's. ${recoveryAdvice}`,
+        {
+          exception: `IOException: The accepted epoch, ${files.accepted.toString(16)} is less than the current epoch, ${files.current.toString(16)}`,
+        },
       );
     }
     return files;

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { isAsOldAs } from '@/server/runtime/process-age';
-import { diskError, StorageError } from './errors';
+import { diskError, FolderInUseError, StorageError } from './errors';
 import { lockName } from './files';
 
 /**
@@ -137,7 +137,7 @@ function holdLock(file: string, draft: string, mine: Owner, warn: (sentence: str
     removeStale(file, owner);
   }
   const owner = readOwner(file);
-  throw new StorageError(
+  throw new FolderInUseError(
     `${path.dirname(file)} is in use by another running server (process ${owner?.pid ?? 'unknown'}); stop it, or choose another dataDir.`,
   );
 }

@@ -71,8 +71,14 @@ function* readHeader(window: FileWindow, isNewest: boolean): FileWork<'whole' | 
     if (window.bytes.compare(expected, 0, written, 0, written) === 0) return 'missing';
   }
   if (isNewest && (yield* isTornBatch(window, 0, fileHeaderBytes))) return 'torn';
-  throw new StorageError(`${window.file} is not a transaction log: it does not begin with "ZKLG".`);
+  throw new StorageError(`${window.file} is not a transaction log: it does not begin with "ZKLG".`, {
+    exception: magicException(window.file),
+  });
 }
+
+/** Apache's exception for a file that is not a transaction log. */
+export const magicException = (file: string): string =>
+  `IOException: Transaction log: ${file} has invalid magic number`;
 
 interface Position {
   readonly offset: number;
@@ -107,7 +113,7 @@ function* readEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean
     if (summed !== crc) {
       if (isNewest && (yield* isTornChecksum(window, position.offset, crc, summed)))
         return { entries, repeats, offset: position.offset, isTorn: true, isGuess: true };
-      return yield* unreadable(window, position, markerOffset, 'its checksum does not match its bytes');
+      return yield* unreadable(window, position, markerOffset, wrongChecksum);
     }
     if (length < txnHeaderBytes)
       throw damage(window.file, position.offset, `${length} bytes are too few for a transaction`);
@@ -204,8 +210,11 @@ function* hasCorruptLength(window: FileWindow, offset: number): FileWork<boolean
   }
 }
 
+const wrongChecksum = 'its checksum does not match its bytes';
+
 function damage(file: string, offset: number, what: string): StorageError {
   return new StorageError(
     `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A member can get the data from the others (docs/operate/recovery.md). To discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
+    { exception: what === wrongChecksum ? 'IOException: CRC check failed' : undefined },
   );
 }

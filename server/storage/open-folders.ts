@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { syncFolderNow } from '@/lib/store/files/durable-file';
 import { listLogs, listSnapshots } from './blocking';
-import { diskError, StorageError } from './errors';
+import { diskError, FolderAccessError, StorageError } from './errors';
 import type { Folders } from './files';
 
 /** Prepares the data folders when a server starts. These calls block. */
@@ -20,10 +20,12 @@ function syncNames(above: string, folder: string): void {
 function makeFolder(root: string, key: string, autocreate: boolean): string {
   const folder = path.join(root, versionFolder);
   if (fs.existsSync(folder)) {
-    if (!fs.statSync(folder).isDirectory()) throw new StorageError(`${folder} (${key}) is not a directory.`);
+    if (!fs.statSync(folder).isDirectory())
+      throw new FolderAccessError(`${folder} (${key}) is not a directory.`);
   } else if (!autocreate) {
-    throw new StorageError(
+    throw new FolderAccessError(
       `${folder} (${key}) does not exist and zookeeper.datadir.autocreate is false: create it, or allow the server to.`,
+      { exception: `DatadirException: Missing data directory ${folder}` },
     );
   }
   try {
@@ -31,7 +33,12 @@ function makeFolder(root: string, key: string, autocreate: boolean): string {
     if (firstMade !== undefined) syncNames(path.resolve(path.dirname(firstMade)), path.resolve(folder));
     fs.accessSync(folder, fs.constants.R_OK | fs.constants.W_OK | fs.constants.X_OK);
   } catch (error) {
-    throw diskError(`Preparing the ${key}`, folder, error);
+    const failure = diskError(`Preparing the ${key}`, folder, error);
+    if (['ENOSPC', 'EDQUOT', 'EIO'].includes((error as NodeJS.ErrnoException).code ?? '')) throw failure;
+    const what = fs.existsSync(folder) ? 'Cannot write to' : 'Unable to create';
+    const system = failure.exception === undefined ? '' : ` (${failure.exception})`;
+    const exception = `DatadirException: ${what} data directory ${folder}${system}`;
+    throw new FolderAccessError(failure.message, { cause: error, exception });
   }
   return folder;
 }
@@ -54,13 +61,15 @@ export function openFolders(dataDir: string, dataLogDir: string, autocreate: boo
   const strayLog = listLogs(snapDir)[0];
   const straySnapshot = listSnapshots(logDir)[0];
   if (strayLog !== undefined) {
-    throw new StorageError(
+    throw new FolderAccessError(
       `${strayLog.path} is a transaction log in the snapshot folder: dataDir and dataLogDir are different, so logs belong in ${logDir}. Move it there, or set dataLogDir as it was when it was written.`,
+      { exception: 'SnapDirContentCheckException: Snapshot directory has log files' },
     );
   }
   if (straySnapshot !== undefined) {
-    throw new StorageError(
+    throw new FolderAccessError(
       `${straySnapshot.path} is a snapshot in the transaction-log folder: dataDir and dataLogDir are different, so snapshots belong in ${snapDir}. Move it there, or set dataDir as it was when it was written.`,
+      { exception: 'LogDirContentCheckException: Log directory has snapshot files' },
     );
   }
   return { snapDir, logDir };

@@ -14,7 +14,8 @@ import {
 } from './files';
 import { describeJump, type Jump } from './jumps';
 import { loadFirstReadable, replayLogs, snapshotsForState } from './loader';
-import { readLogOn, type LogEnd } from './log-reader';
+import { magicException, readLogOn, type LogEnd } from './log-reader';
+import { looksComplete } from './purge';
 import { loadSnapshot, type CrcHelper } from './snapshot-reader';
 
 /**
@@ -48,6 +49,8 @@ export interface Recovered {
 /** The number of snapshots to try, as in Apache. */
 const snapshotsTriedMax = 100;
 
+const noSnapshot = 'IOException: No snapshot found, but there are log entries';
+
 export async function recover(
   state: Snapshotable & Replayable,
   options: RecoveryOptions,
@@ -64,6 +67,7 @@ export async function recover(
     if (written !== undefined && !options.trustEmpty) {
       throw new StorageError(
         `${options.snapDir} holds no snapshot, but ${written.path} holds transactions: a snapshot is missing. If the log really begins with the first transaction ever (data of ZooKeeper 3.4), start once with -Dzookeeper.snapshot.trust.empty=true. ${recoveryAdvice}`,
+        { exception: noSnapshot },
       );
     }
     if (written === undefined && !isDeclaredNew) from = zxidOfEmptyFolder(options);
@@ -107,6 +111,11 @@ async function refuseRenamed(
   if (missed !== undefined)
     throw new StorageError(
       `${missed.path} was compressed or renamed, and may have transactions that no other file has. ${recoveryAdvice}`,
+      {
+        exception: /^log\..*\.(gz|bz2|xz|zst|lz4|zip)$/.test(path.basename(missed.path))
+          ? magicException(missed.path)
+          : undefined,
+      },
     );
 }
 
@@ -166,8 +175,14 @@ async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Pro
     ({ message }) => options.warn(`${message}; trying an older one.`),
   );
   if (zxid !== null || snapshots.length === 0) return zxid;
+  // Apache ignores the snapshots that are cut off.
+  let exception = noSnapshot;
+  for (const snapshot of snapshots)
+    if (await looksComplete(options.disk, snapshot))
+      exception = `IOException: Not able to find valid snapshots in ${options.snapDir}`;
   throw new StorageError(
     `None of the ${snapshots.length} snapshots in ${options.snapDir} can be read; the newest is ${snapshots[0]!.path}. ${recoveryAdvice}`,
+    { exception },
   );
 }
 

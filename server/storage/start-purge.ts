@@ -15,7 +15,7 @@ import type { StorageEvents, StorageSettings } from './storage';
  * readable snapshot with all later logs, so the recovery has the same result as without it.
  */
 
-type Settings = Pick<
+export type PurgeSettings = Pick<
   StorageSettings,
   'dataDir' | 'dataLogDir' | 'autopurgeSnapRetainCount' | 'autopurgePurgeIntervalHours'
 >;
@@ -52,7 +52,7 @@ async function hasRoom(disk: Disk, { snapDir, logDir }: Folders): Promise<boolea
 
 /** Returns true if a purge is still due after the recovery. A failure is only a warning. */
 export async function purgeAtStart(
-  settings: Settings,
+  settings: PurgeSettings,
   events: Pick<StorageEvents, 'warn' | 'onPurge'>,
   disk: Disk = systemDisk,
 ): Promise<boolean> {

@@ -18,6 +18,7 @@ import { SnapshotTrigger } from './snapshot-trigger';
 import { SnapshotCancelled, writeSnapshot } from './snapshot-writer';
 import { dropAfter, truncateAfter } from './truncation';
 import { VoterFile } from './voter-file';
+import { DiskWatch, hangCheckEveryMs, type HangingCall } from './watched-disk';
 
 export interface StorageSettings {
   readonly dataDir: string;
@@ -45,8 +46,12 @@ export interface StorageEvents {
   readonly onCommit: LogWriterOptions['onCommit'];
   readonly diskDelayMs?: LogWriterOptions['delayMs'];
   readonly crcHelper?: RecoveryOptions['crcHelper'];
-  /** A commit took longer than fsync.warningthresholdms. The warning itself goes to `warn`. */
+  /** A commit took longer than fsync.warningthresholdms. */
   onSlowCommit(): void;
+  /** Gets the warning about such a commit, in place of `warn`. */
+  readonly warnOfSlowCommit?: (sentence: string, durationMs: number) => void;
+  /** Gets the calls that have not returned for several seconds. */
+  readonly onHang?: (call: HangingCall) => void;
   onSnapshot(snapshot: { readonly path: string; readonly durationMs: number }): void;
   /** A snapshot could not be written. As with a log error, the server must stop (Apache exits with 10). */
   onSnapshotFailure(error: Error): void;
@@ -85,6 +90,7 @@ export class Storage {
   /** The snapshot that was last loaded or written. Purges keep it, and do nothing on a member without data. */
   private readableSnapshot: bigint | null = null;
   private isClosing = false;
+  private hangTimer: NodeJS.Timeout | undefined;
 
   /** The folders must exist and be unused by others. On the real disk, `open` ensures both. */
   constructor(
@@ -120,7 +126,12 @@ export class Storage {
     const locks = [lockFolder(folders.snapDir, events.warn)];
     try {
       if (folders.logDir !== folders.snapDir) locks.push(lockFolder(folders.logDir, events.warn));
-      return new Storage(settings, events, folders, locks, random, systemDisk);
+      const { onHang } = events;
+      if (onHang === undefined) return new Storage(settings, events, folders, locks, random, systemDisk);
+      const watch = new DiskWatch(systemDisk);
+      const storage = new Storage(settings, events, folders, locks, random, watch.disk);
+      storage.hangTimer = setInterval(() => watch.check().forEach(onHang), hangCheckEveryMs).unref();
+      return storage;
     } catch (error) {
       for (const lock of locks) lock.release();
       throw error;
@@ -145,8 +156,10 @@ export class Storage {
   private committed(commit: Parameters<LogWriterOptions['onCommit']>[0]): void {
     this.events.onCommit(commit);
     if (commit.durationMs > this.settings.fsyncWarningThresholdMs) {
-      this.events.warn(
+      const { warn, warnOfSlowCommit = (sentence: string): void => warn(sentence) } = this.events;
+      warnOfSlowCommit(
         `Writing and syncing ${commit.entries} transactions to ${this.folders.logDir} took ${Math.round(commit.durationMs)} ms, above fsync.warningthresholdms of ${this.settings.fsyncWarningThresholdMs}; every write waits for this disk.`,
+        commit.durationMs,
       );
       this.events.onSlowCommit();
     }
@@ -339,6 +352,7 @@ export class Storage {
   }
 
   private unlock(): void {
+    clearInterval(this.hangTimer);
     for (const lock of this.locks) lock.release();
   }
 }

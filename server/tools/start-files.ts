@@ -2,9 +2,9 @@ import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
-import { loggedPurgeAtStart } from '@/server/node/purge-log';
 import { createLog } from '@/server/runtime/log';
 import { diskError } from '@/server/storage/errors';
+import { loggedPurgeAtStart } from '@/server/storage/purge-log';
 import type { Environment, ServerFiles } from './server-process';
 
 /** The files that `zkServer start` itself writes, on a disk that may be full. */

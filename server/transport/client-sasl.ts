@@ -40,10 +40,7 @@ type Exchange = (token: Buffer) => SaslStepResult;
 const superUser = 'super';
 
 export class ClientSasl {
-  private constructor(
-    private readonly newExchange: () => Exchange,
-    private readonly warn: (sentence: string) => void,
-  ) {}
+  private constructor(private readonly newExchange: () => Exchange) {}
 
   /** Returns null without the JAAS section: as in Apache, clients then go without SASL. Throws a CredentialsError. */
   static open(options: ClientSaslOptions, warn: (sentence: string) => void): ClientSasl | null {
@@ -53,23 +50,18 @@ export class ClientSasl {
       throw new CredentialsError(`${loginConfig.file} has no section ${section}.`);
     if (accepted === null) return null;
     if ('secret' in accepted)
-      return new ClientSasl(ticketExchange(KerberosService.open(accepted, section), options), warn);
+      return new ClientSasl(ticketExchange(KerberosService.open(accepted, section), options));
     if (accepted.size === 0)
       warn(
         `${loginConfig.file}: section ${section} names no user, as in user_bob="password", so no client can log in by SASL.`,
       );
     else if (passwords === 'refused') throw new CredentialsError(fipsPasswordMessage);
-    return passwords === 'ignored' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
+    return passwords === 'ignored' ? null : new ClientSasl(passwordExchange(accepted, options));
   }
 
   /** Starts one connection's exchange, which maps each client token to the server's next step. */
   begin(): Exchange {
-    const exchange = this.newExchange();
-    return (token) => {
-      const step = exchange(token);
-      if ('fault' in step) this.warn(`A client is not authenticated by SASL: ${step.fault}.`);
-      return step;
-    };
+    return this.newExchange();
   }
 }
 

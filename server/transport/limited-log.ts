@@ -5,7 +5,7 @@ import type { Log, LogFields } from '@/server/runtime/log';
  * message and its fields without ports and long numbers, so it differs per machine or server but not per connection.
  * The next line reports how many were suppressed.
  */
-const intervalMs = 60_000;
+const minuteMs = 60_000;
 /** The maximum number of tracked kinds. Further kinds share one entry. */
 const kindsMax = 200;
 
@@ -20,6 +20,7 @@ export class LimitedLog {
   constructor(
     private readonly log: Pick<Log, 'info' | 'warn'>,
     private readonly nowMs: () => number = () => performance.now(),
+    private readonly intervalMs = minuteMs,
   ) {}
 
   info(sentence: string, fields?: LogFields): void {
@@ -30,13 +31,18 @@ export class LimitedLog {
     this.limited('warn', sentence, fields);
   }
 
-  private limited(level: 'info' | 'warn', sentence: string, fields: LogFields = {}): void {
+  /** For a sentence with text that a client chooses. `kind` takes its place in the limit. */
+  warnAs(kind: string, sentence: string, fields?: LogFields): void {
+    this.limited('warn', sentence, fields, kind);
+  }
+
+  private limited(level: 'info' | 'warn', sentence: string, fields: LogFields = {}, about = sentence): void {
     const now = this.nowMs();
-    const name = [sentence, ...Object.values(fields)].join(' ').replace(/:\d+|0x[0-9a-f]+|\d{4,}/g, '#');
+    const name = [about, ...Object.values(fields)].join(' ').replace(/:\d+|0x[0-9a-f]+|\d{4,}/g, '#');
     if (!this.kinds.has(name) && this.kinds.size >= kindsMax) this.forgetOld(now);
     const key = this.kinds.has(name) || this.kinds.size < kindsMax ? name : '';
     const kind = this.kinds.get(key);
-    if (kind !== undefined && now - kind.sinceMs < intervalMs) {
+    if (kind !== undefined && now - kind.sinceMs < this.intervalMs) {
       kind.held += 1;
       return;
     }
@@ -47,6 +53,6 @@ export class LimitedLog {
   }
 
   private forgetOld(now: number): void {
-    for (const [key, { sinceMs }] of this.kinds) if (now - sinceMs >= intervalMs) this.kinds.delete(key);
+    for (const [key, { sinceMs }] of this.kinds) if (now - sinceMs >= this.intervalMs) this.kinds.delete(key);
   }
 }

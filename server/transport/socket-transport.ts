@@ -3,6 +3,7 @@ import type { Login } from '@/lib/sasl/digest-md5';
 import type { GssapiClient } from '@/lib/sasl/gssapi';
 import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble-config';
+import { acceptFailure } from '@/server/runtime/file-descriptors';
 import { PeerAuth, type IsMemberHost } from './peer-auth';
 import { PeerTls } from './peer-tls';
 import { TlsGate } from './tls-gate';
@@ -36,6 +37,12 @@ export interface TransportSettings {
 /** Stays on each socket, so that an error during a handover does not end the process. Owners still get `close`. */
 const ignore = (): void => {};
 
+/** If a name has several addresses and all fail, Node's error has no message of its own. */
+const reasonOf = (error: Error): string =>
+  error instanceof AggregateError ? (error.errors as Error[]).map(reasonOf).join(', ') : error.message;
+
+const handshakeFailed = 'Exception when accepting a connection: SSLHandshakeException.';
+
 /** Node throws for an invalid host or port, which may come from a peer's message. */
 const tcpOpener =
   (keepAlive: boolean): OpenSocket =>
@@ -46,6 +53,12 @@ const tcpOpener =
       return new net.Socket().destroy(error as Error);
     }
   };
+
+/** Apache has a phrase for a trusted certificate that does not name the host. */
+const verificationPhrase = (host: string, reason: string): string =>
+  reason.startsWith('its certificate') && !reason.includes(' is not trusted: ')
+    ? `Failed to verify hostname: ${host}. `
+    : '';
 
 export class SocketTransport implements PeerTransport {
   /** Null if TLS is disabled. */
@@ -128,7 +141,7 @@ export class SocketTransport implements PeerTransport {
       clearTimeout(addressTimer);
       return !isDone && (isDone = true);
     };
-    const deadline = setTimeout(() => stop(`no answer within ${timeoutMs} ms`), timeoutMs);
+    const deadline = setTimeout(() => stop(`no answer within ${Math.round(timeoutMs)} ms`), timeoutMs);
     const stop = (reason: string): void => {
       if (!end()) return;
       socket?.destroy();
@@ -169,13 +182,15 @@ export class SocketTransport implements PeerTransport {
     failed: (reason: string) => void,
   ): Socket {
     const { keepAlive, open = tcpOpener(keepAlive) } = this.options;
-    const refused = (error: Error): void => failed(error.message);
+    const refused = (error: Error): void => failed(reasonOf(error));
     const socket: Socket = open({ host, port }, () => {
       socket.off('error', refused);
       const { tls } = this;
       if (tls === null || !this.settings.sslQuorum) return ready(socket);
       tls.dial(socket, host, ready, (reason) => {
-        this.log.warn(`The server dialled at ${host}:${port} failed TLS verification: ${reason}.`);
+        this.log.warn(
+          `${verificationPhrase(host, reason)}The server dialled at ${host}:${port} failed TLS verification: ${reason}.`,
+        );
         failed(reason);
       });
     });
@@ -194,7 +209,7 @@ export class SocketTransport implements PeerTransport {
       const server = net.createServer(options, (socket) => take(socket.on('error', ignore)));
       server.on('error', (error) => {
         // For example, out of file descriptors. Only this connection is lost, and the port stays open.
-        if (server.listening) this.log.warn(`A connection was not accepted: ${error.message}.`);
+        if (server.listening) this.log.warn(`${acceptFailure(error)}.`);
         else failed(error);
       });
       server.listen(binding);
@@ -211,7 +226,8 @@ export class SocketTransport implements PeerTransport {
   private gate(tls: PeerTls): TlsGate {
     const { handshakeDetectionTimeoutMs: timeoutMs, portUnification } = this.settings;
     const plaintextError = portUnification ? null : 'it does not speak TLS, which sslQuorum requires';
-    return new TlsGate(tls.acceptor(), { timeoutMs, plaintextError }, this.log);
+    const phrases = { handshake: handshakeFailed, plaintext: handshakeFailed };
+    return new TlsGate(tls.acceptor(), { timeoutMs, plaintextError, phrases }, this.log);
   }
 
   private bindings(addresses: readonly Address[]): { readonly host?: string; readonly port: number }[] {

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { withPhrase } from '@/lib/base/with-phrase';
 import type { TlsAcceptor } from './peer-tls';
 import { remoteOf } from './transport';
 import { WaitingRoom } from './waiting-room';
@@ -16,6 +17,8 @@ export interface TlsGateOptions {
   readonly timeoutMs: number;
   /** The reason for closing a connection without TLS. Null accepts such connections. */
   readonly plaintextError: string | null;
+  /** What Apache logs on this port for a failed handshake, and for a connection without TLS. */
+  readonly phrases?: { readonly handshake: string; readonly plaintext: string };
   readonly waitingMax?: number;
   /** Paces the handshakes. Without it they start at once. */
   readonly lane?: { run(task: () => void): void };
@@ -32,7 +35,7 @@ export class TlsGate {
     private readonly log: { warn(sentence: string): void },
     private readonly refused: () => void = () => {},
   ) {
-    this.room = new WaitingRoom((socket, reason) => this.refuse(socket, reason), options.waitingMax);
+    this.room = new WaitingRoom((...dropped) => this.refuse(...dropped), options.waitingMax);
   }
 
   get size(): number {
@@ -41,7 +44,7 @@ export class TlsGate {
 
   /** Calls `accepted` once with the plain or TLS socket, unless the connection is closed. */
   admit(socket: Socket, accepted: (socket: Socket) => void): void {
-    const { timeoutMs, plaintextError } = this.options;
+    const { timeoutMs, plaintextError, phrases } = this.options;
     this.room.enter(socket, timeoutMs, 'finish the handshake');
     // HTTP sockets would otherwise stay half open.
     const hungUp = (): void => void socket.destroy();
@@ -56,7 +59,7 @@ export class TlsGate {
           this.handshake(socket, accepted);
         });
       rewind();
-      if (plaintextError !== null) return this.room.drop(socket, plaintextError);
+      if (plaintextError !== null) return this.room.drop(socket, plaintextError, phrases?.plaintext);
       this.room.leave(socket);
       accepted(socket);
       socket.resume();
@@ -85,14 +88,15 @@ export class TlsGate {
       },
       (reason) => {
         this.room.leave(socket);
-        this.refuse(socket, reason);
+        this.refuse(socket, reason, this.options.phrases?.handshake);
       },
     );
   }
 
-  private refuse(socket: Socket, reason: string): void {
+  private refuse(socket: Socket, reason: string, phrase?: string): void {
     this.refused();
-    this.log.warn(`A connection from ${remoteOf(socket)} to port ${socket.localPort} is closed: ${reason}.`);
+    const sentence = `A connection from ${remoteOf(socket)} to port ${socket.localPort} is closed: ${reason}.`;
+    this.log.warn(withPhrase(phrase, sentence));
   }
 
   close(): void {

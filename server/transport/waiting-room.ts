@@ -20,7 +20,7 @@ export class WaitingRoom {
 
   /** `dropped` is called with the reason when this class closes a connection. */
   constructor(
-    private readonly dropped: (socket: Socket, reason: string) => void,
+    private readonly dropped: (socket: Socket, reason: string, phrase?: string) => void,
     private readonly waitingMax = waitingMaxDefault,
   ) {}
 
@@ -59,9 +59,10 @@ export class WaitingRoom {
     this.waiting.delete(socket);
   }
 
-  drop(socket: Socket, reason: string): void {
+  /** `phrase` is what Apache logs for this reason. */
+  drop(socket: Socket, reason: string, phrase?: string): void {
     this.leave(socket);
-    this.dropped(socket, reason);
+    this.dropped(socket, reason, phrase);
     socket.destroy();
   }
 

@@ -189,8 +189,8 @@ export interface LeaderHost {
   configProposed(config: QuorumConfig): void;
   /** A reconfig is committed and applied. `designatedLeader` leads the new ensemble. */
   configCommitted(config: QuorumConfig, designatedLeader: ServerId): void;
-  /** The leadership has ended: it lost its quorum, was replaced, or ran out of zxids. Called once. */
-  ended(reason: string): void;
+  /** The leadership has ended: it lost its quorum, was replaced, or ran out of zxids. Called once. `phrase` is Apache's. */
+  ended(reason: string, phrase?: string): void;
 }
 
 export interface LearnerHost {
@@ -209,6 +209,6 @@ export interface LearnerHost {
   configProposed(text: string): void;
   /** A reconfig is committed and names the next leader. This call may close the learner. */
   reconfigCommitted(text: string, designatedLeader: ServerId, nowMs: number): void;
-  /** The role has ended. Called once. */
-  ended(reason: string): void;
+  /** The role has ended. Called once. `exception` is the one that Apache logs. */
+  ended(reason: string, exception?: string): void;
 }

@@ -13,6 +13,7 @@ import type { LearnerHandler } from './learner-handler';
 import { LearnerMaster } from './learner-master';
 import { LearnerRequests } from './learner-requests';
 import type { LeaderOptions } from './options';
+import { handlerPhrases, leaderPhrases } from './phrases';
 import { reconfigText } from './reconfig-txn';
 
 /**
@@ -180,6 +181,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
         return this.refuse(
           handler,
           `it is ahead of this leader, at epoch ${currentEpoch} and zxid ${formatZxid(handler.peerZxid)}`,
+          handlerPhrases.ahead,
         );
       }
       this.discovery.epochAcknowledged(handler.serverId);
@@ -314,13 +316,18 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.checkLimits();
     if (this.phase !== 'BROADCAST') {
       if (nowMs - this.startedMs > settings.initLimitMs)
-        this.finish(`no quorum followed within ${settings.initLimitMs} ms (initLimit)`);
+        this.finish(`no quorum followed within ${settings.initLimitMs} ms (initLimit)`, this.timeoutPhrase());
       return;
     }
-    if (this.isEpochSpent()) return this.finish('this epoch is running out of zxids');
+    if (this.isEpochSpent()) return this.finish('this epoch is running out of zxids', leaderPhrases.rollover);
     this.pingAll();
     this.ticks += 1;
     if (this.ticks % 2 === 0) this.checkQuorum();
+  }
+
+  private timeoutPhrase(): string {
+    if (this.phase === 'SYNCHRONIZATION') return leaderPhrases.notSynced(this.discovery.syncedServers);
+    return this.epoch === null ? leaderPhrases.noEpoch : leaderPhrases.epochNotAcknowledged;
   }
 
   /** Whether so few zxids are left that a new epoch must begin. The counter must never overflow into the epoch. */
@@ -338,13 +345,14 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     if (this.isQuorum(alive)) return;
     this.finish(
       `only servers ${[...alive].sort((a, b) => a - b).join(', ')} are left, which is not a quorum`,
+      leaderPhrases.quorumLost(alive),
     );
   }
 
-  private finish(reason: string): void {
+  private finish(reason: string, phrase?: string): void {
     if (this.phase === 'ended') return;
     this.close(reason);
-    this.options.host.ended(reason);
+    this.options.host.ended(reason, phrase);
   }
 
   /** Ends the role on the host's request, and disconnects all learners. */

@@ -3,6 +3,7 @@ import type { ServerId } from '@/server/quorum/contract';
 import type { LearnerRef, LinkHandler, PeerLink } from './contract';
 import type { LearnerMeter, ZabSettings } from './options';
 import { earlyDataBytesMax, PacketReader } from './packet-reader';
+import { handlerPhrases } from './phrases';
 import { packetTypes, type QuorumPacket } from './quorum-packet';
 import type { SyncPlan } from './sync-choice';
 
@@ -35,6 +36,8 @@ export interface HandlerEvents {
   chunkDone(nowMs: number): void;
   /** The learner sent an invalid or forbidden packet. `handler` is still open. */
   malformed(handler: LearnerHandler, reason: string, nowMs: number): void;
+  /** The link has failed, or the learner is too far behind. `disconnected` follows. */
+  lost(handler: LearnerHandler, reason: string): void;
   disconnected(handler: LearnerHandler, nowMs: number): void;
 }
 
@@ -100,7 +103,12 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     this.events.chunkDone(nowMs);
   }
 
-  closed(_reason: string, nowMs: number): void {
+  closed(reason: string, nowMs: number): void {
+    this.events.lost(this, reason);
+    this.end(nowMs);
+  }
+
+  private end(nowMs: number): void {
     if (this.phase === 'closed') return;
     this.phase = 'closed';
     this.events.disconnected(this, nowMs);
@@ -109,7 +117,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   close(reason: string, nowMs: number): void {
     if (this.phase === 'closed') return;
     this.link.close(reason);
-    this.closed(reason, nowMs);
+    this.end(nowMs);
   }
 
   /** `packets` is the number of packets in `bytes`. */
@@ -166,7 +174,9 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   }
 
   private giveUp(bytes: number, bytesMax: number, nowMs: number): void {
-    this.close(`it is ${bytes} bytes behind, more than ${bytesMax}`, nowMs);
+    const reason = `it is ${bytes} bytes behind, more than ${bytesMax}`;
+    this.events.lost(this, reason);
+    this.close(reason, nowMs);
   }
 
   /** Makes `send` queue its data, up to `bytesMax`, while a sync is written to the link. Drops what was queued before. */
@@ -197,7 +207,10 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   }
 
   /** Returns why to disconnect the learner (it was silent, or an ACK is overdue), or null. */
-  overdue(limits: Pick<ZabSettings, 'initLimitMs' | 'syncLimitMs'>, nowMs: number): string | null {
+  overdue(
+    limits: Pick<ZabSettings, 'initLimitMs' | 'syncLimitMs'>,
+    nowMs: number,
+  ): { readonly reason: string; readonly phrase: string } | null {
     if (this.backlog !== null) {
       // A learner sends nothing until it has received the whole sync.
       this.lastSeenMs = nowMs;
@@ -206,11 +219,19 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     const isSynced = this.phase === 'synced';
     const silentMs = nowMs - this.lastSeenMs;
     if (silentMs > (isSynced ? limits.syncLimitMs : limits.initLimitMs))
-      return `it was silent for ${Math.round(silentMs)} ms`;
+      return { reason: `it was silent for ${Math.round(silentMs)} ms`, phrase: handlerPhrases.silent };
     const unackedMs = this.awaited === null ? 0 : nowMs - this.awaited.sinceMs;
     if (isSynced && unackedMs > limits.syncLimitMs)
-      return `it has not acknowledged a proposal for ${Math.round(unackedMs)} ms`;
+      return {
+        reason: `it has not acknowledged a proposal for ${Math.round(unackedMs)} ms`,
+        phrase: handlerPhrases.unacknowledged,
+      };
     return null;
+  }
+
+  /** Whether it gets the leader's history or proposals. */
+  get hasJoined(): boolean {
+    return this.phase === 'synchronization' || this.phase === 'synced';
   }
 
   describe(): string {

@@ -1,8 +1,10 @@
+import { withPhrase } from '@/lib/base/with-phrase';
 import { epochOf, formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { endOfSync, planLearnerSync, sendTxns, type SyncOffer } from './learner-sync';
 import type { LoggedTxn, PeerLink } from './contract';
 import { LearnerHandler, type HandlerEvents } from './learner-handler';
 import type { MasterOptions } from './options';
+import { handlerPhrases } from './phrases';
 import {
   describePacket,
   intBytes,
@@ -11,7 +13,7 @@ import {
   protocolVersion,
   type QuorumPacket,
 } from './quorum-packet';
-import { readRegistration, type Registration } from './registration';
+import { laterConfig, readRegistration, type Registration } from './registration';
 import { sendSnapshot } from './snapshot-stream';
 import type { SyncPlan, TxnPlan } from './sync-choice';
 
@@ -81,6 +83,15 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     return handler;
   }
 
+  lost(handler: LearnerHandler, reason: string): void {
+    if (!handler.hasJoined || this.isEnded) return;
+    const goodbye = handlerPhrases.goodbye(handler.link.remote);
+    this.options.logLoss?.(
+      'GOODBYE',
+      `${goodbye} The connection of ${handler.describe()} is lost: ${reason}.`,
+    );
+  }
+
   disconnected(handler: LearnerHandler, nowMs: number): void {
     this.nowMs = nowMs;
     this.handlers.delete(handler);
@@ -92,11 +103,14 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
 
   malformed(handler: LearnerHandler, reason: string, nowMs: number): void {
     this.nowMs = nowMs;
-    this.refuse(handler, reason);
+    // Before that, the limit is far below jute.maxbuffer.
+    this.refuse(handler, reason, handler.phase === 'synced' ? handlerPhrases.malformed(reason) : undefined);
   }
 
-  protected refuse(handler: LearnerHandler, reason: string): void {
-    this.options.warn(`The connection of ${handler.describe()} is closed: ${reason}.`);
+  protected refuse(handler: LearnerHandler, reason: string, phrase?: string): void {
+    const goodbye = handler.hasJoined ? handlerPhrases.goodbye(handler.link.remote) : undefined;
+    const sentence = `The connection of ${handler.describe()} is closed: ${reason}.`;
+    this.options.warn(withPhrase(phrase, withPhrase(goodbye, sentence)));
     handler.close(reason, this.nowMs);
   }
 
@@ -122,7 +136,12 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     const { serverId, settings } = this.options;
     const configVersion = settings.reconfigEnabled ? this.configVersion : null;
     const registration = readRegistration(packet, { serverId, configVersion });
-    if (typeof registration === 'string') return this.refuse(handler, registration);
+    if (typeof registration === 'string')
+      return this.refuse(
+        handler,
+        registration,
+        registration.startsWith(laterConfig) ? handlerPhrases.ahead : undefined,
+      );
     const refusal = this.refusal(registration);
     if (refusal !== null) return this.refuse(handler, refusal);
     handler.serverId = registration.serverId ?? this.nextAnonId--;
@@ -332,8 +351,8 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
 
   protected checkLimits(): void {
     for (const handler of this.handlers) {
-      const reason = handler.overdue(this.options.settings, this.nowMs);
-      if (reason !== null) this.refuse(handler, reason);
+      const overdue = handler.overdue(this.options.settings, this.nowMs);
+      if (overdue !== null) this.refuse(handler, overdue.reason, overdue.phrase);
       else this.abandonSlowRead(handler);
     }
   }

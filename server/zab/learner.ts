@@ -19,6 +19,7 @@ import { LearnerIntake } from './learner-intake';
 import type { ObserverMaster } from './observer-master';
 import type { SyncLog, ZabMeter, ZabSettings } from './options';
 import { Outbox } from './outbox';
+import { epochException, lengthException } from './phrases';
 import {
   describePacket,
   intBytes,
@@ -98,7 +99,7 @@ export class Learner implements LinkHandler {
     this.intake = new LearnerIntake(link, packetBytesMax, this.rewriter, {
       packet: (packet) => this.packet(packet),
       snapshotReceived: (zxid) => this.commits.beginAt(zxid),
-      malformed: (reason) => this.end(`the leader's data cannot be read: ${reason}`),
+      malformed: (reason) => this.end(`the leader's data cannot be read: ${reason}`, lengthException(reason)),
       resumed: () => this.flush(),
     });
     const { history, host, isObserver, warn = () => {} } = options;
@@ -148,7 +149,10 @@ export class Learner implements LinkHandler {
     const offered = epochOf(packet.zxid);
     const accepted = epochs.acceptedEpoch;
     if (offered < accepted || offered > epochMax)
-      return this.end(`the leader offers epoch ${offered}, but epoch ${accepted} was accepted already`);
+      return this.end(
+        `the leader offers epoch ${offered}, but epoch ${accepted} was accepted already`,
+        offered < accepted ? epochException(offered, accepted) : undefined,
+      );
     // If the epoch was already accepted, −1 keeps the leader from counting this acknowledgement twice.
     const current = offered > accepted ? epochs.currentEpoch : -1;
     if (offered > accepted) epochs.setAcceptedEpoch(offered);
@@ -400,20 +404,23 @@ export class Learner implements LinkHandler {
     const { initLimitMs, syncLimitMs } = this.options.settings;
     const limitMs = this.isSynced ? syncLimitMs : initLimitMs;
     if (nowMs - this.lastSeenMs > limitMs)
-      this.end(`the leader was silent for ${Math.round(nowMs - this.lastSeenMs)} ms, more than ${limitMs}`);
+      this.end(
+        `the leader was silent for ${Math.round(nowMs - this.lastSeenMs)} ms, more than ${limitMs}`,
+        'SocketTimeoutException: Read timed out',
+      );
   }
 
-  private end(reason: string): void {
+  private end(reason: string, exception?: string): void {
     if (this.phase === 'ended') return;
     this.link.close(reason);
-    this.finish(reason);
+    this.finish(reason, exception);
   }
 
-  private finish(reason: string): void {
+  private finish(reason: string, exception?: string): void {
     if (this.phase === 'ended') return;
     this.phase = 'ended';
     this.intake.close();
-    this.options.host.ended(reason);
+    this.options.host.ended(reason, exception);
   }
 
   /** Ends the role on the host's request, without calling `host.ended`. */

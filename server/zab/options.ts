@@ -62,6 +62,8 @@ export interface MasterOptions {
   readonly heldBackBytesMax?: number;
   readonly warn: (sentence: string) => void;
   readonly logSync?: SyncLog;
+  /** Warns of a learner that was lost. */
+  readonly logLoss?: SyncLog;
   readonly meter?: ZabMeter;
   readonly nowMs: number;
 }

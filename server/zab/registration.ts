@@ -22,6 +22,9 @@ export interface RegistrationRules {
   readonly configVersion: bigint | null;
 }
 
+/** The reason for a learner that is ahead of this server begins with these words. */
+export const laterConfig = 'it knows config version';
+
 /** Returns the reason if the learner must be rejected. */
 export function readRegistration(packet: QuorumPacket, rules: RegistrationRules): Registration | string {
   const { FOLLOWERINFO, OBSERVERINFO } = packetTypes;
@@ -30,7 +33,7 @@ export function readRegistration(packet: QuorumPacket, rules: RegistrationRules)
   const info = readLearnerInfo(packet.data);
   if (info === null) return `its learner info has ${packet.data?.length} bytes, not 8, 12 or 20`;
   if (rules.configVersion !== null && info.configVersion > rules.configVersion)
-    return `it knows config version ${formatZxid(info.configVersion)}, later than this server's`;
+    return `${laterConfig} ${formatZxid(info.configVersion)}, later than this server's`;
   if (info.serverId === rules.serverId) return 'it claims the id of this server';
   if (info.protocolVersion < protocolVersion)
     return `its protocol version ${info.protocolVersion} is older than ZooKeeper 3.4`;

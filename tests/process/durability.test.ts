@@ -149,7 +149,7 @@ test('stops with a clear error when the disk is full, and loses no acknowledged 
   await writeUntilBroken(client, 'full', seen);
   expect(await member.child.exited).toBe(1);
   expect(member.child.output()).toMatch(
-    /^Writing the transaction log \S+\/version-2\/log\.1 failed: the disk is full; free space on it and start the server again\.$/m,
+    /^\S+Z ERROR Severe unrecoverable error, exiting: IOException: No space left on device\. Writing the transaction log \S+\/version-2\/log\.1 failed: the disk is full; free space on it and start the server again\.$/m,
   );
   expect(seen.created.size).toBeGreaterThan(100);
 

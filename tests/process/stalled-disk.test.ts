@@ -2,6 +2,7 @@ import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
 import { StalledCalls, type FileOperation } from '../support/stalled-calls';
 import { removeDir, tempDir } from '../support/temp';
@@ -69,10 +70,18 @@ test.each<[FileOperation, string]>([
   ['rename', 'snapshot.'],
   ['list', ''],
   ['remove', ''],
-])('a leader serves while %s waits for version-2/%s', async (operation, name) => {
+])('a leader serves, and logs the hang, while %s waits for version-2/%s', async (operation, name) => {
+  const before = leader.output().length;
   await calls.stall(operation, fileOf(leader, name));
   await until('the call waits', async () => (await write(60)) && (calls.isHit || undefined));
   await expectServing();
+  const hangs =
+    leader
+      .output()
+      .slice(before)
+      .match(/^.* The disk does not respond\. .*/gm) ?? [];
+  expect(hangs.join('\n')).toContain(path.dirname(fileOf(leader, 'log')));
+  expect(analyseLog(hangs.join('\n'), Date.now()).messages).toMatchObject([{ kind: 'slowDisk' }]);
 });
 
 test('a leader serves while it waits to read its log, and then sends the follower’s transactions from there', async () => {

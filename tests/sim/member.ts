@@ -258,7 +258,10 @@ export class SimMember {
       },
       log,
       limitedLog: log,
-      burstLog: { info: (_kind, sentence) => log.info(sentence) },
+      burstLog: {
+        info: (_kind, sentence) => log.info(sentence),
+        warn: (_kind, sentence) => log.warn(sentence),
+      },
     });
     this.peer.start(this.nowMs);
     this.tickSessions();

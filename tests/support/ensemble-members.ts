@@ -40,6 +40,8 @@ export interface EnsembleOptions {
   readonly heapMb?: number;
   readonly isStock?: boolean;
   readonly env?: Readonly<Record<string, string>>;
+  /** Apache's members print their log, as ours always do. */
+  readonly printsLog?: boolean;
   /** -D flags for both kinds. */
   readonly properties?: readonly string[];
   /** Creates the data folders here instead of in a new temporary folder, and keeps them. */
@@ -136,6 +138,7 @@ export class EnsembleMember {
             heapMb: this.options.heapMb,
             flags: properties,
             release: this.kind,
+            printsLog: this.options.printsLog,
           })),
     ];
     return startChild(program!, args, {

@@ -3,7 +3,7 @@ import { openProcessLog } from '@/server/runtime/process-log';
 // Logs numbered lines, and ends in the same event: `process-log-main exit|fatal|uncaught|rejected COUNT`.
 
 const [how, count] = process.argv.slice(2);
-const output = openProcessLog();
+const output = openProcessLog(() => 'Uncaught.');
 for (let number = 0; number < Number(count); number += 1) output.log.info(`Line ${number}`);
 process.send?.('logged');
 if (how === 'exit') process.exit(0);

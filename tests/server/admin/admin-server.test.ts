@@ -260,7 +260,9 @@ test('an ensemble member starts without its AdminServer if the admin port is in 
   try {
     await start({ ...(await alone()), 'admin.serverPort': port });
     expect(server!.adminPort).toBeNull();
-    expect(server!.logged.join('')).toContain(`WARN The AdminServer cannot listen at 127.0.0.1:${port}`);
+    expect(server!.logged.join('')).toContain(
+      `WARN Problem starting AdminServer: BindException: Address already in use. The AdminServer cannot listen at 127.0.0.1:${port}`,
+    );
   } finally {
     holder.close();
   }

@@ -22,7 +22,11 @@ function connections(
 ) {
   const settings = { serverId, cnxTimeoutMs: 1000, headerTimeoutMs: 1000, isMultiAddress: false };
   const all = { ...settings, electionPortBindRetry };
-  return new ElectionConnections(all, transport, { received, warn: (line) => warnings.push(line) });
+  return new ElectionConnections(all, transport, {
+    received,
+    warn: (line) => warnings.push(line),
+    unreachable() {},
+  });
 }
 
 test('an unreachable voter does not stop a vote from being resent to the others', async () => {
@@ -80,7 +84,7 @@ test('retries a busy election port and binds it once it is free', async () => {
   try {
     await until('a try failed', () => Promise.resolve(warnings.length > 0 || undefined));
     expect(warnings[0]).toMatch(
-      /^The election port 127\.0\.0\.1:\d+ is not bound yet \(try 1\): .*EADDRINUSE/,
+      /^Exception while listening: BindException: Address already in use\. The election port 127\.0\.0\.1:\d+ is not bound yet \(try 1\): .*EADDRINUSE/,
     );
     holder.close();
     await until('it is bound', async () => {

@@ -83,9 +83,9 @@ test('logs one line per kind, however many connections are invalid or over the l
   const kinds = server.logged.filter((line) => line.includes(' WARN ')).map((line) => line.slice(30));
   expect(kinds).toEqual([
     expect.stringMatching(
-      /^A connection was closed: a frame of 2147483647 bytes .* client=127\.0\.0\.1:\d+\n$/,
+      /^Close of session 0x0: IOException: Len error\. .* A connection was closed: a frame of 2147483647 bytes .* client=127\.0\.0\.1:\d+\n$/,
     ),
-    'A connection was refused: too many are open. address=127.0.0.1 limit=maxClientCnxns\n',
+    'Too many connections from /127.0.0.1 - max is 40. A connection was refused: too many are open. address=127.0.0.1 limit=maxClientCnxns\n',
   ]);
 });
 

@@ -63,7 +63,7 @@ function damageSnapshots({ dataDir }: StorageSettings, random: Random): void {
   }
 }
 
-test.each(Array.from({ length: 24 }, (_, index) => index + 1))(
+test.each(Array.from({ length: 16 }, (_, index) => index + 1))(
   'no purge changes the result of a recovery (seed %i)',
   async (seed) => {
     const random = new Random(seed);

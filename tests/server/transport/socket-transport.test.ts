@@ -146,7 +146,9 @@ test.each([
   const { port, lines } = await serve(tlsOf('member'));
   expect(await say(transportWith(tlsOf(name)), port)).toMatch(refused);
   expect(lines).toHaveLength(1);
-  expect(lines[0]).toMatch(/^A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: /);
+  expect(lines[0]).toMatch(
+    /^Exception when accepting a connection: SSLHandshakeException\. A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: /,
+  );
   expect(lines[0]).toContain(reason);
 });
 

@@ -214,7 +214,7 @@ export const evidence = {
     },
     outOfMemory: {
       name: 'Too little memory',
-      check: 'Look for “OutOfMemoryError” in the log.',
+      check: 'Look for “OutOfMemoryError” or “heap out of memory” in the log.',
       fix: 'Give it a larger heap (-Xmx), or make the data smaller.',
     },
     killed: {

@@ -154,6 +154,10 @@ export const logs = {
       title: 'It dropped a slow follower',
       meaning: 'The follower did not acknowledge a transaction within syncLimit.',
     },
+    lostLearner: {
+      title: 'A follower or observer disconnected',
+      meaning: 'This is normal if that member was restarted. Otherwise, read its log at this time.',
+    },
     zxidRollover: {
       title: 'The zxid counter rolled over',
       meaning: 'After 4 billion transactions the leader starts an election. No action is needed.',

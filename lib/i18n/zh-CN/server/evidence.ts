@@ -204,7 +204,7 @@ export const evidence: Translation<typeof source> = {
     },
     outOfMemory: {
       name: '内存不足',
-      check: '在日志中搜索“OutOfMemoryError”。',
+      check: '在日志中搜索“OutOfMemoryError”或“heap out of memory”。',
       fix: '请调大堆内存（-Xmx），或减少数据量。',
     },
     killed: {

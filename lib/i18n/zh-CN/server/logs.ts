@@ -120,6 +120,10 @@ export const logs: Translation<typeof source> = {
       title: '断开了响应慢的 Follower',
       meaning: '这台 Follower 没有在 syncLimit 内确认事务。',
     },
+    lostLearner: {
+      title: '一个 Follower 或 Observer 断开了连接',
+      meaning: '如果那台服务器刚重启过，这属于正常现象；否则请查看它在同一时间的日志。',
+    },
     zxidRollover: {
       title: 'zxid 计数器溢出',
       meaning: 'Leader 处理约 40 亿个事务后会发起选举，无需处理。',

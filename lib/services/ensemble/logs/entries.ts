@@ -46,7 +46,7 @@ const header =
   /^(.{0,200}?)(?<![\w./])\[?(TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL) *\]?:?\s+(?:\[.{0,400}?\] +- |[\w.$:@]+ +- |[a-z]\w*\.[\w.$]+: )?/;
 /** A frame, or the count of frames that were left out. */
 const stackFrame = /^\s+(at |\.\.\. \d+ )/;
-const exception = /^(Caused by: |Suppressed: )?([a-z]\w*\.)+\w*(Exception|Error)\b/;
+const exception = /^(Caused by: |Suppressed: )?([a-z]\w*\.)+[\w$]*(Exception|Error)\b/;
 
 const levels: Readonly<Record<string, Level>> = {
   TRACE: 'DEBUG',

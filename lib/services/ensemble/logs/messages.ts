@@ -1,4 +1,5 @@
 import type { LogEntry } from './entries';
+import { inlineException } from './inline-exceptions';
 import type { KnownMessage } from './known-message';
 import { processMessages } from './process-messages';
 import { routineMessages } from './routine-messages';
@@ -19,7 +20,8 @@ export const knownMessages: readonly KnownMessage[] = [
     proves: 'diskFull',
     thrown:
       /^\w+: (\S+ \(|\S+: )?(No space left on device|Disk quota exceeded|There is not enough space on the disk)/,
-    message: /^(?!A connection|Quota).{0,400} failed: .{0,40}ENOSPC/,
+    message:
+      /^(Writing|Creating|Syncing|Locking|Keeping|Preparing|Cutting) .{0,400} failed: (the disk (is full|quota is used up)|.{0,40}ENOSPC)/,
   },
   {
     kind: 'outOfMemory',
@@ -40,6 +42,15 @@ export const knownMessages: readonly KnownMessage[] = [
     tone: 'danger',
     proves: 'diskError',
     thrown: /^\w+: (\S+ \(|\S+: )?(Input\/output error|Stale (NFS )?file handle)/,
+  },
+  {
+    kind: 'openFiles',
+    tone: 'danger',
+    proves: 'openFiles',
+    whileServing: true,
+    needs: 'clients',
+    message:
+      /^(Error accepting new connection: Too many open files\. )?A connection was refused: too many are open.* limit="open files/,
   },
   {
     kind: 'openFiles',
@@ -173,7 +184,8 @@ export const knownMessages: readonly KnownMessage[] = [
     kind: 'damagedData',
     tone: 'danger',
     proves: 'damagedData',
-    message: /^(\S+ is damaged: the entry at offset|None of the \d+ snapshots in )/,
+    message:
+      /^((Unable to load database on disk\. )?\S+ is damaged: the entry at offset|None of the \d+ snapshots in )/,
   },
   {
     kind: 'notLoaded',
@@ -265,6 +277,12 @@ export const knownMessages: readonly KnownMessage[] = [
     message: /^Closing connection to peer due to transaction timeout/,
   },
   {
+    kind: 'lostLearner',
+    tone: 'note',
+    whileServing: true,
+    message: /^(\*+ GOODBYE |Unexpected exception( causing shutdown while sock| in LearnerHandler))/,
+  },
+  {
     kind: 'zxidRollover',
     tone: 'note',
     thrown: /^\S+: zxid lower 32 bits have rolled over/,
@@ -282,7 +300,8 @@ export const knownMessages: readonly KnownMessage[] = [
     tone: 'warn',
     suggests: 'diskHangs',
     whileServing: true,
-    message: /^fsync-ing the write ahead log in /,
+    message:
+      /^(fsync-ing the write ahead log in |The disk does not respond\. |Writing and syncing \d+ transactions to )/,
   },
   {
     kind: 'jvmPause',
@@ -290,14 +309,6 @@ export const knownMessages: readonly KnownMessage[] = [
     suggests: 'paused',
     whileServing: true,
     message: /^Detected pause in JVM or host machine/,
-  },
-  {
-    kind: 'openFiles',
-    tone: 'danger',
-    proves: 'openFiles',
-    whileServing: true,
-    needs: 'clients',
-    message: /^A connection was refused: too many are open.* limit="open files/,
   },
   {
     kind: 'totalLimit',
@@ -336,7 +347,8 @@ export const knownMessages: readonly KnownMessage[] = [
     whileServing: true,
     needs: 'clients',
     thrown: /^\w+: Len error/,
-    message: /^(Exception causing close of session|Close of session) 0x\w+.{0,30}Len error/,
+    message:
+      /^((Exception causing close of session|Close of session) 0x\w+.{0,30}Len error|A connection was closed: a frame of )/,
   },
   {
     kind: 'clientAhead',
@@ -364,7 +376,8 @@ export const knownMessages: readonly KnownMessage[] = [
     isRefusal: true,
     whileServing: true,
     needs: 'clients',
-    message: /^(Client (\S+ )?failed to SASL authenticate|Authentication failed for scheme: )/,
+    message:
+      /^(Client (\S+ )?failed to SASL authenticate|(Authentication failed|No authentication provider) for scheme: )/,
   },
   {
     kind: 'clientTls',
@@ -405,7 +418,7 @@ export function recognise(entry: LogEntry): { known: KnownMessage; detail: strin
   const message = entry.message.replace(/^(\[\d+ times\] )?Message: ?/, '');
   if (level === 'DEBUG') return null;
   const lines = level === null ? [message, ...details] : details;
-  const exceptions = lines.map(withoutPackage);
+  const exceptions = [...lines.map(withoutPackage), ...inlineException(message)];
   for (const one of knownMessages) {
     const { thrown, under } = one;
     const at =

@@ -1,8 +1,7 @@
-import type { ServerConfig } from '@/server/config/server-config';
 import { BurstLog } from '@/server/runtime/burst-log';
 import type { Log } from '@/server/runtime/log';
-import type { PurgeEvents } from '@/server/storage/purger';
-import { purgeAtStart } from '@/server/storage/start-purge';
+import type { PurgeEvents } from './purger';
+import { purgeAtStart, type PurgeSettings } from './start-purge';
 
 /** The lines have the wording of Apache's DatadirCleanupManager and PurgeTxnLog. */
 export function purgeLogOf(log: BurstLog): PurgeEvents {
@@ -15,10 +14,10 @@ export function purgeLogOf(log: BurstLog): PurgeEvents {
 }
 
 /** `purgeAtStart` with its lines. Returns true if a purge is still due after the recovery. */
-export async function loggedPurgeAtStart(config: ServerConfig, log: Log): Promise<boolean> {
+export async function loggedPurgeAtStart(settings: PurgeSettings, log: Log): Promise<boolean> {
   const bursts = new BurstLog(log);
   try {
-    return await purgeAtStart(config, {
+    return await purgeAtStart(settings, {
       warn: (sentence) => log.warn(sentence),
       onPurge: purgeLogOf(bursts),
     });
