@@ -28,8 +28,6 @@ async function main(output: ProcessLog): Promise<void> {
   const { config, warnings } = loadConfig(process.argv.slice(2), process.env);
   if (config.file !== null) log.info(`Reading configuration from: ${config.file}`);
   for (const warning of warnings) log.warn(warning);
-  if (config.ensemble === null)
-    log.info('Either no config or no quorum defined in config, running in standalone mode');
   const signals = stopOnSignals(log, (error) => exitWith(output, error));
   const faults = failureInjector(log);
   tuneHeapGrowth();
@@ -42,6 +40,8 @@ async function main(output: ProcessLog): Promise<void> {
       onFailure: (failure) => exitWith(output, failure, config),
     }),
   );
+  if (config.ensemble === null)
+    log.info('Either no config or no quorum defined in config, running in standalone mode');
 }
 
 /** Only for a member that `npm start` started. */

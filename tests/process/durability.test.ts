@@ -192,11 +192,11 @@ test('fails to start with exit code 3 if the data folder is in use or damaged', 
   tidy.push(() => member.stop());
   const start = async (...args: string[]): Promise<[number | string, string]> => {
     const child = startChild(path.join(root, 'server/bin/zkServer'), ['start-foreground', ...args]);
-    return [await child.exited, child.output()];
+    return [await child.exited, child.output().replace(/^\S+Z /, '')];
   };
   expect(await start('0', member.dataDir)).toEqual([
     3,
-    `${member.dataDir}/version-2 is in use by another running server (process ${member.child.pid}); stop it, or choose another dataDir.\n`,
+    `ERROR Unexpected exception, exiting abnormally. ${member.dataDir}/version-2 is in use by another running server (process ${member.child.pid}); stop it, or choose another dataDir.\n`,
   ]);
   const client = connect(member.port);
   for (let index = 0; index < 5; index += 1) await client.create(`/n${index}`, null, openAcl, 'persistent');

@@ -60,7 +60,11 @@ beforeAll(async () => {
 afterAll(() => ensemble.stop());
 
 function warningLines(member: EnsembleMember): string[] {
-  const lines = member.output().split('\n');
+  // Until it first serves, a member warns of the others that have not started.
+  const lines = member
+    .output()
+    .replace(/^[^]*?Peer state changed: /, '')
+    .split('\n');
   return lines.flatMap((line) => / (?:WARN|ERROR) (.*)$/.exec(line)?.[1] ?? []);
 }
 
@@ -158,7 +162,7 @@ test('rejects an oversized length field without waiting for the data', async () 
 
 test('rejects a peer that impersonates another server', async () => {
   const { election: electionPort } = follower.peerPorts;
-  const own = `STRANGER claims this server's id ${follower.id} on the election port.`;
+  const own = `We got a connection request from a server with our own ID. STRANGER claims this server's id ${follower.id} on the election port.`;
   await refused(follower, electionPort, hello(follower.id), own);
   const { quorum: quorumPort } = leader.peerPorts;
   const closing = (who: string, reason: string): string =>
@@ -224,7 +228,7 @@ test('disconnects a learner that violates the protocol after a valid handshake',
   await stranger.closed();
   await reported(
     leader,
-    'The connection of observer 77 at STRANGER is closed: NEWLEADER 0xN is not a valid packet from a learner.',
+    '******* GOODBYE /STRANGER ******** The connection of observer 77 at STRANGER is closed: NEWLEADER 0xN is not a valid packet from a learner.',
   );
 });
 

@@ -75,14 +75,14 @@ describe.each([
 ])('a %s', (_, redirect) => {
   test.each([
     ['exit', 0, ''],
-    ['fatal', 3, 'The reason.'],
-    ['uncaught', 1, 'Error: The reason.'],
-    ['rejected', 1, 'Error: The reason.'],
+    ['fatal', 3, 'ERROR The reason.'],
+    ['uncaught', 1, 'ERROR Uncaught. Error: The reason.'],
+    ['rejected', 1, 'ERROR Uncaught. Error: The reason.'],
   ])('has every line in order after the end "%s", and then the reason', async (how, code, reason) => {
     expect(await run(how, redirect)).toBe(code);
     const text = fs.readFileSync(path.join(home, 'out'), 'utf8');
     expect(numbersIn(text)).toEqual(range(lines));
-    expect(text.split('\n')[lines]).toBe(reason);
+    expect(text.split('\n')[lines]!.replace(/^\S+Z /, '')).toBe(reason);
   });
 });
 
