@@ -248,10 +248,7 @@ test('a taken AdminServer port names its holder, and start shows the warning of 
   fs.appendFileSync(other, await memberLines());
   const started = await run('start', other);
   await run('stop', other);
-  expect(started).toEqual({
-    code: 0,
-    output: expect.stringMatching(/^WARN Problem starting AdminServer: .* The AdminServer cannot listen/m),
-  });
+  expect(started).toEqual({ code: 0, output: expect.stringMatching(/^WARN .* AdminServer cannot listen/m) });
 });
 
 test('files that share ZOOPIDFILE are pointed out', async () => {

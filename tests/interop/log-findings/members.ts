@@ -109,18 +109,18 @@ export const memberEvents: Events = {
     await member.start();
     await finds(member, 'newerEpoch', 'is less than accepted epoch, 90');
   },
-  async 'a transaction above the jute.maxbuffer of a follower'(scene) {
+  async 'a forwarded request above the jute.maxbuffer of the leader'(scene) {
     const large = ['env', 'JAVA_TOOL_OPTIONS=-Djute.maxbuffer=5000000'];
-    const ensemble = await scene.prepare(3, { isSteady: true, wrap: (id) => (id === 3 ? large : []) });
+    const ensemble = await scene.prepare(3, { isSteady: true, wrap: (id) => (id === 1 ? large : []) });
     const [follower, leader] = await startTwo(ensemble);
     await ensemble.allServing();
-    const connection = { members: [{ host: leader.host, port: leader.port }], chroot: '' };
+    const connection = { members: [{ host: follower.host, port: follower.port }], chroot: '' };
     const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000, requestBytesMax: 5_000_000 });
     client.connect();
     onTestFinished(() => client.close());
     await until('it answers', () => client.exists('/'));
     const written = client.create('/large', Buffer.alloc(3_000_000), openAcl, 'persistent').catch(() => null);
-    await finds(follower, 'largeTransaction', 'Unreasonable length = 3000');
+    await finds(leader, 'largeTransaction', 'Unreasonable length = 3000');
     await written;
   },
   async 'members with different passwords'(scene) {
