@@ -106,7 +106,7 @@ test.each<[string, ServerKind]>([
 );
 
 test('stalls of 5 s, twice a minute, are one problem with only srvr', async () => {
-  const { disk, writer, settings } = await stage('apache 3.9');
+  const { disk, writer, settings, availability } = await stage('apache 3.9');
   const began = Date.now();
   for (
     let turn = 0;
@@ -117,6 +117,10 @@ test('stalls of 5 s, twice a minute, are one problem with only srvr', async () =
     await disk.setDelay(Infinity);
     await until('the client has waited', () => Date.now() - writer.wroteAt > 5_000 || undefined, 60_000);
     await disk.setDelay(0);
+    // A probe shows a stall on its own member at once. Only the next readings conclude that all members shared it.
+    const endedAt = Date.now();
+    const isRead = () => availability().lastHour.observed.some(({ to }) => to > endedAt + 1_000);
+    await until('the console has read the members since', () => isRead() || undefined, 60_000);
   }
   expect(problemsOf(settings)).toMatchObject([{ kind: 'recurringStalls', words: { where: 'all' } }]);
 }, 300_000);
