@@ -70,7 +70,7 @@ const projects = [
   {
     name: 'unit',
     ...phases.node,
-    include: globs('{components,faults,fuzz,lib,rules,server,sim}/**/*'),
+    include: globs('{bench,components,faults,fuzz,lib,rules,server,sim}/**/*'),
     exclude: [...needOwnProcess, ...globs('sim/more-seeds')],
     // Loading the modules again for each file would take longer than its tests.
     isolate: false,

@@ -18,7 +18,16 @@ export const suites = {
   fast: {
     about: 'The cheap tests that need only Node',
     isNodeOnly: true,
-    files: { components: '*', faults: '*', fuzz: '*', lib: '*', rules: '*', server: '*', sim: '*' },
+    files: {
+      bench: '*',
+      components: '*',
+      faults: '*',
+      fuzz: '*',
+      lib: '*',
+      rules: '*',
+      server: '*',
+      sim: '*',
+    },
   },
   slow: { about: 'The other tests that need only Node', isNodeOnly: true, files: slowFiles },
   core: {

@@ -1,8 +1,8 @@
-import { startMember, type MemberKind } from '../support/member';
+import type { MemberKind } from '../support/member';
 import { buildClient, runClient, type ClientLibrary, type ClientLoad } from './c-client';
-import { startThree } from './ensemble';
 import { apacheHeapMb } from './memory';
 import { untilIdle } from './proc';
+import { startMembers, type Running } from './running';
 import { labels, type ServerBenchOptions } from './server';
 import type { Results } from './table';
 import { prepare, throughput, workloads, type Target } from './throughput';
@@ -15,11 +15,6 @@ import { prepare, throughput, workloads, type Target } from './throughput';
 
 interface Case extends ClientLoad {
   readonly sender: ClientLibrary | 'packed';
-}
-
-interface Running {
-  readonly target: Target;
-  stop(): Promise<void>;
 }
 
 /** Warm-up before the first round, so that the JIT compilers of Java and Node have seen each case. */
@@ -36,19 +31,6 @@ const cases: readonly Case[] = [
     sender: 'single-threaded',
   })),
 ];
-
-async function start(kind: MemberKind, size: 1 | 3): Promise<Running> {
-  if (size === 1) {
-    const member = await startMember(kind, { heapMb: apacheHeapMb });
-    return { target: { ports: [member.port], pids: [member.child.pid] }, stop: () => member.stop() };
-  }
-  const ensemble = await startThree(kind);
-  const leader = await ensemble.leader();
-  // A single client connects to the first member. That is a follower, where a write takes the longer route.
-  const members = [...ensemble.members.filter((member) => member !== leader), leader];
-  const target = { ports: members.map(({ port }) => port), pids: members.map(({ pid }) => pid) };
-  return { target, stop: () => ensemble.stop() };
-}
 
 async function measure(
   results: Results,
@@ -78,7 +60,7 @@ async function benchSize(results: Results, options: ServerBenchOptions, size: 1 
   const chosen = cases.filter(({ workload }) => options.loads.includes(workload));
   const running = new Map<MemberKind, Running>();
   try {
-    for (const kind of options.kinds) running.set(kind, await start(kind, size));
+    for (const kind of options.kinds) running.set(kind, await startMembers(kind, size, apacheHeapMb));
     for (const { target } of running.values()) {
       await prepare(target);
       for (const load of chosen)

@@ -16,6 +16,20 @@ export interface RequestTemplate {
 
 const replyErrorOffset = 12;
 
+/** The first frame of a connection, which requests a new session. */
+export function newSessionFrame(): Buffer {
+  const hello = connectRequest.encode({
+    protocolVersion: 0,
+    lastZxidSeen: 0n,
+    timeOut: 40_000,
+    sessionId: 0n,
+    passwd: Buffer.alloc(16),
+  });
+  const length = Buffer.alloc(4);
+  length.writeInt32BE(hello.length + 1);
+  return Buffer.concat([length, hello, Buffer.from([0])]);
+}
+
 export class LoadConnection {
   private rest: Buffer = Buffer.alloc(0);
   private sequence = 0;
@@ -39,16 +53,7 @@ export class LoadConnection {
       socket.once('error', reject);
       socket.once('connect', () => resolve());
     });
-    const hello = connectRequest.encode({
-      protocolVersion: 0,
-      lastZxidSeen: 0n,
-      timeOut: 40_000,
-      sessionId: 0n,
-      passwd: Buffer.alloc(16),
-    });
-    const length = Buffer.alloc(4);
-    length.writeInt32BE(hello.length + 1);
-    socket.write(Buffer.concat([length, hello, Buffer.from([0])]));
+    socket.write(newSessionFrame());
     await new Promise<void>((resolve, reject) => {
       socket.once('data', () => resolve());
       socket.once('close', () => reject(new Error('the server closed the connection')));

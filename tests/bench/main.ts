@@ -2,6 +2,7 @@ import { cpus, release, totalmem } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { memberKinds, type MemberKind } from '../support/member';
 import { benchBackups } from './backups';
+import { benchCapacity } from './capacity/capacity';
 import { benchClients } from './clients';
 import { benchConsole, consoleFigures, type ConsoleFigure } from './console';
 import { chartRows, type ChartRow } from './console-charts';
@@ -30,6 +31,7 @@ import { benchTrees } from './trees';
  * goes to standard error, the Markdown table to standard output.
  */
 const parts = [
+  'capacity',
   'server',
   'clients',
   'memory',
@@ -125,10 +127,12 @@ const command = new Command('bench')
   )
   .option(
     '--load <name>',
-    `of the parts server and clients, again for more: ${serverLoads.join(', ')} (default: all)`,
+    `of the parts capacity, server and clients, again for more: ${serverLoads.join(', ')} (default: all)`,
     load,
   )
-  .addOption(new Option('--members <number>', 'of the part clients (default: both)').choices(['1', '3']))
+  .addOption(
+    new Option('--members <number>', 'of the parts capacity and clients (default: both)').choices(['1', '3']),
+  )
   .option(
     '--figure <name>',
     `of the console, again for more: ${consoleFigures.join(', ')} (default: all)`,
@@ -235,6 +239,9 @@ if (chosen.includes('snapshot')) await benchSnapshot(results, { ...options, kind
 if (chosen.includes('ensemble')) await benchEnsembles(results, { ...options, kinds });
 if (chosen.includes('failover')) await benchFailover(results, { ...options, kinds });
 if (chosen.includes('resync')) await benchResync(results, { ...options, kinds });
+const capacityTable = chosen.includes('capacity')
+  ? await benchCapacity({ ...options, kinds, loads: options.load ?? serverLoads })
+  : null;
 const toolsTable = chosen.includes('tools') ? await benchTools(options) : null;
 const backupsTable = chosen.includes('backups') ? await benchBackups(options) : null;
 const consoleTable = chosen.includes('console')
@@ -263,6 +270,7 @@ console.log(
     `Node ${process.versions.node}; medians of ${options.rounds} rounds\n`,
 );
 const ownTables: readonly Part[] = [
+  'capacity',
   'tools',
   'backups',
   'console',
@@ -276,6 +284,7 @@ const ownTables: readonly Part[] = [
   'production',
 ];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
+if (capacityTable !== null) console.log(`\n${capacityTable}`);
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
 if (backupsTable !== null) console.log(`\n${backupsTable}`);
 if (consoleTable !== null) console.log(`\n${consoleTable}`);

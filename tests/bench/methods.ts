@@ -4,6 +4,12 @@ Both servers run in turn under the same load, and sync their logs before they an
 Members, console and clients share this machine, so keep it otherwise idle.
 
 Parts:
+  capacity   Saturates one member and three, with 16 connections of 64 outstanding requests.
+             It creates znodes of 100 bytes, and sets and gets values of 1 KB. A reply
+             counts only if its order, error code, size, and its path, version or value
+             are right. The first wrong one ends the run. Apache's server is the newest
+             release, with a heap of 2048 MB. Each server first runs each load for 15 s.
+             The generator has one thread, so near 100 % of a core it is the limit.
   server     The bench's own client packs many requests into one packet.
   clients    Apache's C client sends values of 1 KB, each request separately. Its
              single-threaded library sends evenly, and the multithreaded one in bursts.

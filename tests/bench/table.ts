@@ -5,15 +5,15 @@ import { apacheVersion, type MemberKind } from '../support/member';
 export interface Measure {
   readonly what: string;
   readonly unit: string;
-  /** Whether more is better. */
-  readonly higherIsBetter: boolean;
+  /** Whether more is better. Null for a figure that does not compare the servers. */
+  readonly higherIsBetter: boolean | null;
   readonly rounds: Record<MemberKind, number[]>;
 }
 
 export class Results {
   private readonly measures = new Map<string, Measure>();
 
-  add(what: string, unit: string, higherIsBetter: boolean, kind: MemberKind, value: number): void {
+  add(what: string, unit: string, higherIsBetter: boolean | null, kind: MemberKind, value: number): void {
     const known = this.measures.get(what);
     const measure = known ?? { what, unit, higherIsBetter, rounds: { apache: [], zoodeck: [] } };
     this.measures.set(what, measure);
@@ -28,9 +28,11 @@ export class Results {
         const only = apache.length > 0 ? apache : ours;
         return `| ${measure.what} | ${format(median(only))} ${measure.unit} | | |`;
       }
+      const medians = `| ${measure.what} (${measure.unit}) | ${format(median(ours))} | ${format(median(apache))} |`;
+      if (measure.higherIsBetter === null) return `${medians} |`;
       const ratio = median(ours) / median(apache);
       const good = measure.higherIsBetter ? ratio >= 1 : ratio <= 1;
-      return `| ${measure.what} (${measure.unit}) | ${format(median(ours))} | ${format(median(apache))} | ${ratio.toFixed(2)}${good ? '' : ' ✗'} |`;
+      return `${medians} ${ratio.toFixed(2)}${good ? '' : ' ✗'} |`;
     });
     return [
       `| | Zoodeck | Apache ${apacheVersion()} | ratio |`,
