@@ -1,4 +1,4 @@
-import { crcOfBytes, crcOfInt, crcOfText } from './crc32';
+import { crcOfBytes, crcOfInts, crcOfText } from './crc32';
 
 /**
  * Apache's tree digest, version 2 (DigestCalculator): the wrapping 64-bit sum of each node's CRC-32 over path, data and
@@ -8,7 +8,7 @@ import { crcOfBytes, crcOfInt, crcOfText } from './crc32';
 export const treeDigestVersion = 2;
 
 /** The CRC's order of Stat fields: czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner. */
-const digestOrder = [0, 1, 2, 3, 13, 14, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const;
+const digestOrder = Uint8Array.of(0, 1, 2, 3, 13, 14, 4, 5, 6, 7, 8, 9, 10, 11, 12);
 
 /** Checks a single character first, which rules out nearly every path. */
 export function isBelowSystem(path: string): boolean {
@@ -32,9 +32,7 @@ export function nodeCrc(
   const encoded = encoder === null ? null : encoder(path);
   let state = encoded === null ? crcOfText(-1, path) : crcOfBytes(-1, encoded, 0, encoded.length);
   if (data !== null) state = crcOfBytes(state, data, from, to);
-  for (let index = 0; index < digestOrder.length; index += 1)
-    state = crcOfInt(state, row[base + digestOrder[index]!]!);
-  return ~state;
+  return ~crcOfInts(state, row, base, digestOrder);
 }
 
 const wrap = 0x1_0000_0000;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
-import { crcOfBytes, crcOfInt, crcOfText } from '@/server/tree/crc32';
+import { crcOfBytes, crcOfInts, crcOfText } from '@/server/tree/crc32';
 import { DataTree } from '@/server/tree/data-tree';
 import { chunkSlots, column } from '@/server/tree/node-store';
 import { NodeCrcs, TreeRestore } from '@/server/tree/tree-snapshot';
@@ -19,7 +19,8 @@ test('the CRC matches zlib’s for any text, bytes and int', () => {
       (text, bytes, from, int) => {
         const whole = Buffer.concat([Buffer.from(text), bytes.subarray(from), Buffer.alloc(4)]);
         whole.writeInt32BE(int, whole.length - 4);
-        const state = crcOfInt(crcOfBytes(crcOfText(-1, text), bytes, from, bytes.length), int);
+        const before = crcOfBytes(crcOfText(-1, text), bytes, from, bytes.length);
+        const state = crcOfInts(before, Int32Array.of(int), 0, Uint8Array.of(0));
         expect(~state >>> 0).toBe(crc32(whole));
       },
     ),
