@@ -22,6 +22,13 @@ const zeroStepsAhead = 2;
  */
 const zeroPieceBytes = 64 << 10;
 const smallBatchBytes = 4096;
+/**
+ * The zeros double the bytes that the disk writes. Above this mean size of a batch, that costs more than the journal
+ * commit that they save. The mean follows about the last `meanBatches`, and a few huge ones do not dominate it.
+ */
+const meanBatchBytesMax = 128 << 10;
+const meanBatches = 16;
+const countedBatchBytesMax = 4 * meanBatchBytesMax;
 let zeros = Buffer.alloc(0);
 
 export class LogFile {
@@ -33,6 +40,7 @@ export class LogFile {
   private zeroedTo = 0;
   private zeroing: Promise<void> | null = null;
   private canZero: boolean;
+  private meanBatchBytes = 0;
 
   private constructor(
     readonly path: string,
@@ -100,7 +108,8 @@ export class LogFile {
    * failure (a full disk), and the entry that finds no space reports the error.
    */
   private zeroAhead(batchBytes: number): void {
-    if (!this.canZero || this.zeroing !== null) return;
+    this.meanBatchBytes += (Math.min(batchBytes, countedBatchBytesMax) - this.meanBatchBytes) / meanBatches;
+    if (!this.canZero || this.zeroing !== null || this.meanBatchBytes > meanBatchBytesMax) return;
     const { zeroStepBytes } = this.disk;
     const from = Math.max(this.zeroedTo, this.position + roomBytesMin);
     if (from - this.position >= zeroStepsAhead * zeroStepBytes || from + zeroStepBytes > this.size) return;
