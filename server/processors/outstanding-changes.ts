@@ -1,5 +1,6 @@
 import { Fifo } from '@/lib/base/fifo';
 import { KeyedQueues } from '@/lib/base/keyed-queues';
+import { ReadAhead } from '@/lib/base/read-ahead';
 import { column, noSlot, statInts } from '@/server/tree/node-store';
 import type { DataTree } from '@/server/tree/data-tree';
 import { nodeCrc, TreeDigest } from '@/server/tree/tree-digest';
@@ -7,7 +8,6 @@ import type { Txn } from '@/server/tree/txn';
 import { ChangeRecord, ChangeTable } from './change-records';
 
 const poolMax = 16_384;
-const compactAt = 1024;
 
 /** The changes of the current multi. CRCs are computed at its end, once per node. */
 interface Multi {
@@ -28,10 +28,10 @@ export class OutstandingChanges {
   readonly digest = new TreeDigest();
   private readonly records = new ChangeTable();
   private readonly pool: ChangeRecord[] = [];
-  /** A queue of records in order of use, parallel to `uses`. It is consumed from `head`. */
-  private readonly touched: ChangeRecord[] = [];
-  private readonly uses: number[] = [];
-  private head = 0;
+  /** A queue of records in order of use, parallel to `uses`. */
+  private readonly touched = new Fifo<ChangeRecord>();
+  private readonly uses = new Fifo<number>();
+  private readonly readAhead = new ReadAhead(this.touched, [(record) => record.hash ^ record.lastUse]);
   /** The outstanding creates of ephemerals. Only a closing session needs the index, so it covers the first `indexed`. */
   private readonly ephemerals = new Fifo<{
     readonly sessionId: bigint;
@@ -209,15 +209,10 @@ export class OutstandingChanges {
       this.indexed -= 1;
       this.ephemeralsBySession.shift(sessionId);
     }
-    while (this.head < this.uses.length && this.uses[this.head]! <= use) {
-      const record = this.touched[this.head]!;
-      if (record.lastUse === this.uses[this.head]) this.recycle(record);
-      this.head += 1;
-    }
-    if (this.head >= compactAt && this.head * 2 >= this.uses.length) {
-      this.touched.splice(0, this.head);
-      this.uses.splice(0, this.head);
-      this.head = 0;
+    while (this.uses.size > 0 && this.uses.at(0)! <= use) {
+      this.readAhead.advance();
+      const record = this.touched.shift()!;
+      if (record.lastUse === this.uses.shift()) this.recycle(record);
     }
   }
 
