@@ -33,7 +33,7 @@ export class Admission {
       this.meter.requestHeld();
       return true;
     }
-    if (client.waitingReads.length >= waitingReadsMax) return true;
+    if (client.waitingReads.size >= waitingReadsMax) return true;
     if (client.outstanding === 0) return false;
     const { globalOutstandingLimit, limitShares } = this.settings;
     return outstanding >= globalOutstandingLimit / limitShares();

@@ -3,6 +3,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl, Id } from '@/lib/protocol/data';
 import type { Session } from '@/server/session/session-tracker';
+import { Fifo } from '@/lib/base/fifo';
 import { getInt, putInt } from '@/lib/base/ints';
 import type { Cause, Watcher } from '@/server/tree/watch-manager';
 import { EventFrames } from './event-frames';
@@ -121,7 +122,7 @@ export class Client implements Watcher {
   /** The numbers of accepted and finished writes. They are equal when none is outstanding. */
   writesBegun = 0;
   writesDone = 0;
-  readonly waitingReads: Request[] = [];
+  readonly waitingReads = new Fifo<Request>();
   readonly syncs: Request[] = [];
   /** Outstanding large requests, oldest first (see `./large-requests`). */
   readonly largeRequests: { readonly length: number; readonly afterWrites: number }[] = [];
@@ -140,7 +141,7 @@ export class Client implements Watcher {
   }
 
   get outstanding(): number {
-    return this.writesBegun - this.writesDone + this.waitingReads.length;
+    return this.writesBegun - this.writesDone + this.waitingReads.size;
   }
 
   /** Writes a watch event at once, so that it precedes any reply that shows the change. */

@@ -2,8 +2,8 @@ import { getInt } from '@/lib/base/ints';
 import { ops } from '@/lib/protocol/ops';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
+import { hugeAboveBytes } from '@/server/tree/value-store';
 
-const smallValueBytesMax = 64 * 1024;
 const smallChildrenMax = 1_000;
 /** The request header, and the length of the path. */
 const pathOffset = 12;
@@ -12,6 +12,8 @@ const pathOffset = 12;
 export function isLargeRead({ nodes }: DataTree, bytes: Buffer, start: number, end: number): boolean {
   if (end - start < pathOffset) return false;
   const type = getInt(bytes, start + 4);
+  // Most trees have no such value, and the lookup costs nearly as much as the read itself.
+  if (type === ops.getData.code && !nodes.hasHugeValues) return false;
   switch (type) {
     case ops.getData.code:
     case ops.getChildren.code:
@@ -20,7 +22,7 @@ export function isLargeRead({ nodes }: DataTree, bytes: Buffer, start: number, e
       const slot = nodes.find(bytes.toString('utf8', start + pathOffset, pathEnd));
       if (slot === noSlot) return false;
       return type === ops.getData.code
-        ? nodes.get(slot, column.dataLength) > smallValueBytesMax
+        ? nodes.get(slot, column.dataLength) > hugeAboveBytes
         : nodes.get(slot, column.numChildren) > smallChildrenMax;
     }
     case ops.multiRead.code:

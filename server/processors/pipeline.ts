@@ -242,7 +242,7 @@ export class Pipeline implements WriteFinisher {
     this.writeDone(client);
     if (sync === undefined || client.phase !== 'open') return;
     this.answerRead(sync, nowMs);
-    if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
+    if (client.waitingReads.size > 0) this.runWaitingReads(client, nowMs);
   }
 
   private answerRead({ client, type, xid, body, authInfo, arrivedMs }: Request, nowMs: number): void {
@@ -357,7 +357,7 @@ export class Pipeline implements WriteFinisher {
     if (txn.err === errorCodes.SESSIONMOVED) return client.io.drop('its session is served by another server');
     this.meter.writeDone(this.answered(client, type, txn.cxid, txn.zxid, write.receivedMs, nowMs), sent);
     if (type === ops.closeSession.code) return endConnection(client);
-    if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
+    if (client.waitingReads.size > 0) this.runWaitingReads(client, nowMs);
   }
 
   /** An upgraded session remains the same object, so its connection needs no update. */
@@ -368,7 +368,7 @@ export class Pipeline implements WriteFinisher {
 
   private runWaitingReads(client: Client, nowMs: number): void {
     while (client.phase === 'open') {
-      const read = client.waitingReads[0];
+      const read = client.waitingReads.at(0);
       if (read === undefined || read.afterWrites > client.writesDone) return;
       client.waitingReads.shift();
       this.waitingReads -= 1;
@@ -388,8 +388,8 @@ export class Pipeline implements WriteFinisher {
   disconnected(client: Client): void {
     client.phase = 'closed';
     this.connections.disconnected(client);
-    this.waitingReads -= client.waitingReads.length;
-    client.waitingReads.length = 0;
+    this.waitingReads -= client.waitingReads.size;
+    client.waitingReads.clear();
     client.syncs.length = 0;
     this.runCleanup(this.database.tree.dataWatches.removeWatcher(client));
     this.runCleanup(this.database.tree.childWatches.removeWatcher(client));

@@ -323,6 +323,10 @@ export class NodeStore {
     row[base + column.dataLength] = length;
   }
 
+  get hasHugeValues(): boolean {
+    return this.values.hugeCount > 0;
+  }
+
   /** Returns a view of the data, valid until any node changes. Returns null for null data. */
   data(slot: number): Buffer | null {
     const length = this.get(slot, column.dataLength);

@@ -12,6 +12,8 @@ import { Arena } from './arena';
 
 const slabBytes = 128 * 1024;
 const cellBytesMax = 4096;
+/** A longer value takes a noticeable time to send. */
+export const hugeAboveBytes = 64 * 1024;
 
 /** Cell sizes: steps of 16 up to 256, then steps of about an eighth. */
 const cellSizes: readonly number[] = (() => {
@@ -87,6 +89,8 @@ export class ValueStore {
   private readonly classes: readonly SizeClass[];
   private readonly large: (Buffer | null)[] = [];
   private readonly freeLarge: number[] = [];
+  /** The number of values above `hugeAboveBytes`. */
+  hugeCount = 0;
 
   constructor(arena = new Arena()) {
     this.classes = cellSizes.map((size) => new SizeClass(size, arena));
@@ -117,6 +121,7 @@ export class ValueStore {
 
   private putLarge(own: Buffer, value: Uint8Array): number {
     own.set(value);
+    if (value.length > hugeAboveBytes) this.hugeCount += 1;
     const index = this.freeLarge.pop() ?? this.large.length;
     this.large[index] = own;
     return index;
@@ -139,6 +144,7 @@ export class ValueStore {
   free(index: number, length: number): void {
     if (length <= 0) return;
     if (length <= cellBytesMax) return this.classOf(length).free(index);
+    if (length > hugeAboveBytes) this.hugeCount -= 1;
     this.large[index] = null;
     this.freeLarge.push(index);
   }

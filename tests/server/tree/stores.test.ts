@@ -8,7 +8,7 @@ import { highHalf, lowHalf } from '@/lib/base/ints';
 import { isTtlMs, ownerKind, ttlMsOf, ttlOwner } from '@/lib/protocol/owners';
 import { column, NodeStore, noSlot } from '@/server/tree/node-store';
 import { TreeDigest } from '@/server/tree/tree-digest';
-import { ValueStore } from '@/server/tree/value-store';
+import { hugeAboveBytes, ValueStore } from '@/server/tree/value-store';
 
 test('a new tree has the digest and the counts of a new Apache tree', () => {
   const tree = new DataTree();
@@ -231,4 +231,19 @@ describe('ACLs', () => {
     for (const aclId of unknown) cache.release(aclId);
     expect(cache.unknownCount).toBe(0);
   });
+});
+
+test('a store counts its huge values through every replacement and deletion', () => {
+  const store = new ValueStore();
+  const huge = Buffer.alloc(hugeAboveBytes + 1);
+  const large = Buffer.alloc(hugeAboveBytes);
+  let index = store.put(large);
+  expect(store.hugeCount).toBe(0);
+  index = store.replace(index, large.length, huge);
+  index = store.replace(index, huge.length, huge);
+  const other = store.put(huge);
+  expect(store.hugeCount).toBe(2);
+  store.replace(index, huge.length, Buffer.alloc(1));
+  store.free(other, huge.length);
+  expect(store.hugeCount).toBe(0);
 });
