@@ -1,3 +1,4 @@
+import { getInt, longNumber } from '@/lib/base/ints';
 import type { ServerMetrics } from '@/server/metrics/registry';
 import type { PercentileSummary } from '@/server/metrics/summary';
 import { zxidEpoch } from '@/lib/protocol/zxid';
@@ -114,5 +115,5 @@ const txnTimeAt = 20;
 
 /** Returns a transaction's creation time in ms, by its creator's wall clock. */
 export function txnTimeMs(payload: Buffer): number {
-  return payload.readInt32BE(txnTimeAt) * 2 ** 32 + payload.readUInt32BE(txnTimeAt + 4);
+  return longNumber(getInt(payload, txnTimeAt), getInt(payload, txnTimeAt + 4));
 }

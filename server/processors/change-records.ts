@@ -41,6 +41,11 @@ export class ChangeRecord {
     this.crc = 0;
   }
 
+  /** For so few ints, a loop is several times faster than `fill`. */
+  clearStat(): void {
+    for (let at = 0; at < statInts; at += 1) this.stat[at] = 0;
+  }
+
   copyFrom(other: ChangeRecord): void {
     this.path = other.path;
     this.hash = other.hash;

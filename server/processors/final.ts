@@ -96,6 +96,7 @@ export class FinalProcessor {
         writer.buffer(txn.data);
         return writeStat(writer, this.tree, this.tree.nodes.find(txn.path));
       case ops.setData.code:
+        return writeStat(writer, this.tree, txn.slot);
       case ops.setACL.code:
         return writeStat(writer, this.tree, this.tree.nodes.find(txn.path));
       case ops.multi.code:

@@ -225,7 +225,7 @@ export class PrepProcessor {
     node.acl = txn.acl;
     node.data = txn.data;
     node.dataInTree = false;
-    node.stat.fill(0);
+    node.clearStat();
     this.setLong(node, column.czxid, this.zxidHigh, this.zxidLow);
     this.setLong(node, column.mzxid, this.zxidHigh, this.zxidLow);
     this.setLong(node, column.pzxid, this.zxidHigh, this.zxidLow);

@@ -1,3 +1,6 @@
+// The global of the same name is a getter, which the compiler cannot inline.
+import { performance } from 'node:perf_hooks';
+
 export interface Clock {
   /** Milliseconds since 1970, for display and for transaction times. */
   wallMs(): number;

@@ -204,7 +204,7 @@ export class DataTree {
     row[base + column.aclId] = this.acls.retain(txn.acl);
     this.nodes.setData(slot, txn.data);
     this.setOwner(slot, txn);
-    this.putCrc(slot, txn);
+    this.putCrc(slot, txn, txn.data);
     if (!this.quotas.none) this.quotas.account(path, 1, txn.data?.length ?? 0);
     this.noteQuotaNode(path);
     this.dataWatches.trigger(path, eventTypes.NodeCreated, txn.acl, txn);
@@ -333,6 +333,7 @@ export class DataTree {
   private setData(txn: Txn): number {
     const { path } = txn;
     const slot = txn.prepared && txn.slot !== noSlot ? txn.slot : this.nodes.find(path);
+    txn.slot = slot;
     if (slot === noSlot) return errorCodes.NONODE;
     const row = this.nodes.row(slot);
     const base = this.nodes.base(slot);
@@ -343,7 +344,7 @@ export class DataTree {
     row[base + column.mzxid + 1] = txn.zxidLow;
     row[base + column.mtime] = highInt(txn.timeMs);
     row[base + column.mtime + 1] = txn.timeMs | 0;
-    this.putCrc(slot, txn);
+    this.putCrc(slot, txn, txn.data);
     if (!this.quotas.none) this.quotas.account(path, 0, (txn.data?.length ?? 0) - lengthBefore);
     this.dataWatches.trigger(path, eventTypes.NodeDataChanged, this.acl(slot), txn);
     return 0;
@@ -403,9 +404,9 @@ export class DataTree {
     if (counted !== null) this.quotas.recount(counted);
   }
 
-  private putCrc(slot: number, txn: Txn): void {
+  private putCrc(slot: number, txn: Txn, data?: Buffer | null): void {
     if (txn.prepared) this.replaceCrc(slot, txn.nodeCrc);
-    else this.recountCrc(slot);
+    else this.recountCrc(slot, data);
   }
 
   private putParentCrc(slot: number, txn: Txn): void {
@@ -419,10 +420,12 @@ export class DataTree {
     this.nodes.set(slot, column.crc, crc);
   }
 
-  recountCrc(slot: number): void {
+  /** Passing the znode's value as `known` saves creating a view of it. */
+  recountCrc(slot: number, known?: Buffer | null): void {
     if (!this.digestEnabled) return;
     const { nodes, pathEncoder } = this;
-    const crc = nodeCrc(nodes.path(slot), nodes.data(slot), nodes.row(slot), nodes.base(slot), pathEncoder);
+    const data = known ?? nodes.data(slot);
+    const crc = nodeCrc(nodes.path(slot), data, nodes.row(slot), nodes.base(slot), pathEncoder);
     this.replaceCrc(slot, crc);
   }
 

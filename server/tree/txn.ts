@@ -30,7 +30,10 @@ export class Txn {
   /** The operations of a multi. Each has the same header, with its own type. */
   txns: readonly Txn[] = noTxns;
 
-  /** Prep's results for apply, valid only if `prepared`. A slot is −1 if the node was not in the tree yet. */
+  /**
+   * Prep's results for apply, valid only if `prepared`. A slot is −1 if the node was not in the tree yet. Applying a
+   * setData always sets `slot`, for the reply.
+   */
   prepared = false;
   slot = -1;
   parentSlot = -1;

@@ -1,3 +1,4 @@
+import { getInt } from '@/lib/base/ints';
 import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
 import type { QuorumPacket } from './quorum-packet';
@@ -10,7 +11,7 @@ const typeOffset = 28;
 
 /** Returns the config that a reconfig proposes, or null for other types. `payload` must contain at least a header. */
 export function reconfigText(payload: Buffer): string | null {
-  if (payload.readInt32BE(typeOffset) !== ops.reconfig.code) return null;
+  if (getInt(payload, typeOffset) !== ops.reconfig.code) return null;
   const reader = new JuteReader(payload, txnHeaderBytes);
   reader.ustring();
   return reader.buffer()?.toString('utf8') ?? null;
