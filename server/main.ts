@@ -13,6 +13,7 @@ import { openProcessLog, type ProcessLog } from './runtime/process-log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
 import { portFailureLines } from './tools/port-failure';
+import { isUsedByApache } from './tools/running-servers';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
@@ -37,6 +38,7 @@ async function main(output: ProcessLog): Promise<void> {
       log,
       faults,
       crcHelper,
+      isInUse: (folders) => isUsedByApache(folders, process.env),
       onFailure: (failure) => exitWith(output, failure, config),
     }),
   );

@@ -49,6 +49,8 @@ interface Peer {
   last: Buffer | null;
   /** The addresses from the server's initial message. Used if the server is not in the config. */
   advertisedAddresses: readonly Address[];
+  /** When the election or the connection began, if the server has sent nothing since. */
+  silentSinceMs: number | null;
 }
 
 export class ElectionConnections {
@@ -131,7 +133,14 @@ export class ElectionConnections {
   private peer(serverId: ServerId): Peer {
     let peer = this.peers.get(serverId);
     if (peer === undefined) {
-      peer = { socket: null, dialling: null, unsent: null, last: null, advertisedAddresses: [] };
+      peer = {
+        socket: null,
+        dialling: null,
+        unsent: null,
+        last: null,
+        advertisedAddresses: [],
+        silentSinceMs: null,
+      };
       this.peers.set(serverId, peer);
     }
     return peer;
@@ -140,8 +149,16 @@ export class ElectionConnections {
   send(to: ServerId, notification: Buffer): void {
     const peer = this.peer(to);
     peer.unsent = peer.last = notification;
-    if (peer.socket === null) this.dial(to);
-    else this.sendUnsent(peer);
+    if (peer.socket === null) return this.dial(to);
+    this.sendUnsent(peer);
+    // Outside an election a server only sends replies, so this is an unanswered vote.
+    const silentMs = peer.silentSinceMs === null ? 0 : performance.now() - peer.silentSinceMs;
+    if (silentMs > this.settings.cnxTimeoutMs) this.unreachable.silent(to, this.addressesOf(to), silentMs);
+  }
+
+  private addressesOf(serverId: ServerId): readonly Address[] {
+    const known = this.servers.get(serverId);
+    return known === undefined ? this.peer(serverId).advertisedAddresses : electionAddresses(known);
   }
 
   private sendUnsent(peer: Peer): void {
@@ -154,17 +171,20 @@ export class ElectionConnections {
     socket.write(frame);
   }
 
+  /** Each election begins with this call. */
   connectAll(): void {
     for (const serverId of this.servers.keys()) {
-      if (serverId !== this.settings.serverId && this.peer(serverId).socket === null) this.dial(serverId);
+      if (serverId === this.settings.serverId) continue;
+      const peer = this.peer(serverId);
+      peer.silentSinceMs = performance.now();
+      if (peer.socket === null) this.dial(serverId);
     }
   }
 
   private dial(serverId: ServerId): void {
     const peer = this.peer(serverId);
     if (peer.dialling !== null || this.isClosed) return;
-    const known = this.servers.get(serverId);
-    const addresses = known === undefined ? peer.advertisedAddresses : electionAddresses(known);
+    const addresses = this.addressesOf(serverId);
     if (addresses.length === 0) {
       if (serverId >= 0) this.events.warn(`Invalid server id: ${serverId}. No server line has its address.`);
       return;
@@ -271,6 +291,7 @@ export class ElectionConnections {
     if (this.isClosed) return void socket.destroy();
     peer.socket?.destroy();
     peer.socket = socket;
+    peer.silentSinceMs = performance.now();
     this.unreachable.reached(serverId);
     const messages = new MessageReader();
     const onClose = (): void => {
@@ -280,6 +301,8 @@ export class ElectionConnections {
       if (serverId < 0) this.peers.delete(serverId);
     };
     const read = (chunk: Buffer): void => {
+      if (peer.silentSinceMs !== null) this.unreachable.reached(serverId);
+      peer.silentSinceMs = null;
       messages.push(chunk);
       for (let message = messages.next(); message !== null; message = messages.next()) {
         if (typeof message === 'string') return this.refuse(serverId, socket, message);

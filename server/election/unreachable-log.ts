@@ -13,17 +13,30 @@ export class UnreachableLog {
   constructor(private readonly warn: (sentence: string) => void) {}
 
   failed(serverId: ServerId, addresses: readonly Address[], reason: string): void {
-    const log = this.logs.get(serverId) ?? new LimitedLog({ info: this.warn, warn: this.warn });
-    this.logs.set(serverId, log);
     const where = addresses.map(javaAddress).join('|');
     const exception = connectException(reason);
-    log.warnAs(
+    this.logOf(serverId).warnAs(
       `${where} ${exception}`,
       `Cannot open channel to ${serverId} at election address ${where}: ${exception}. Server ${serverId} cannot be reached: ${reason}.`,
     );
   }
 
+  /** A connection outlives a partition for many minutes, so no attempt to connect fails meanwhile. */
+  silent(serverId: ServerId, addresses: readonly Address[], silentMs: number): void {
+    const where = addresses.map(javaAddress).join('|');
+    this.logOf(serverId).warnAs(
+      'silent',
+      `Notification time out: ${Math.round(silentMs)} ms. Server ${serverId} at election address ${where} has not answered on its open connection. The network may drop its packets, or the server may be frozen.`,
+    );
+  }
+
   reached(serverId: ServerId): void {
     this.logs.delete(serverId);
+  }
+
+  private logOf(serverId: ServerId): LimitedLog {
+    const log = this.logs.get(serverId) ?? new LimitedLog({ info: this.warn, warn: this.warn });
+    this.logs.set(serverId, log);
+    return log;
   }
 }

@@ -67,6 +67,14 @@ export function filesOf({ configFile }: ServerProcess, env: Environment): Server
   }
 }
 
+/** Apache's server does not lock its folders, so only its process shows that it uses one of these. */
+export function isUsedByApache(folders: readonly string[], env: Environment): boolean {
+  return runningServers()
+    .filter(({ kind }) => kind === 'apache')
+    .flatMap((server) => filesOf(server, env) ?? [])
+    .some(({ dataDir }) => folders.some((folder) => isSameFile(folder, dataDir)));
+}
+
 export function describeServer({ pid, kind, configFile }: ServerProcess): string {
   const name = kind === 'apache' ? 'Apache ZooKeeper' : "Zoodeck's server";
   return `${name} (process ${pid})${configFile === null ? '' : `, started with ${configFile}`}`;

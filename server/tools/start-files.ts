@@ -1,10 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
+import path from 'node:path';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
+import { fatalPhrase } from '@/server/node/fatal-phrase';
 import { createLog } from '@/server/runtime/log';
 import { diskError } from '@/server/storage/errors';
 import { loggedPurgeAtStart } from '@/server/storage/purge-log';
+import { isUsedByApache } from './running-servers';
 import type { Environment, ServerFiles } from './server-process';
 
 /** The files that `zkServer start` itself writes, on a disk that may be full. */
@@ -17,6 +20,7 @@ export async function purgeBeforeWriting(files: ServerFiles, env: Environment): 
     await loggedPurgeAtStart(
       config,
       createLog((line) => void (lines += line)),
+      (folders) => isUsedByApache(folders, env),
     );
   } catch (error) {
     // The server reports an invalid configuration.
@@ -25,9 +29,23 @@ export async function purgeBeforeWriting(files: ServerFiles, env: Environment): 
   return lines.includes('Removing file') ? lines : '';
 }
 
-/** Opens the server's log for appending, and adds `lines` if there is room. */
-export function openOutput({ outFile }: ServerFiles, lines: string): number {
-  const out = fs.openSync(outFile, 'a');
+/** The line that the server would log for this failure. */
+function fatalLine(file: string, cause: unknown): string {
+  const error = diskError('Writing', file, cause);
+  let line = '';
+  createLog((text) => void (line = text)).error(`${fatalPhrase(error)} ${error.message}`);
+  return line.trimEnd();
+}
+
+/** Opens the server's log for appending, and adds `lines` if there is room. Returns the reason if it cannot be opened. */
+export function openOutput({ outFile, pidFile }: ServerFiles, lines: string): number | string {
+  let out: number;
+  try {
+    for (const file of [outFile, pidFile]) fs.mkdirSync(path.dirname(file), { recursive: true });
+    out = fs.openSync(outFile, 'a');
+  } catch (error) {
+    return fatalLine((error as NodeJS.ErrnoException).path ?? outFile, error);
+  }
   try {
     fs.writeSync(out, lines);
   } catch {
@@ -53,6 +71,6 @@ export function writePid(files: ServerFiles, server: ChildProcess): string | nul
   } catch (error) {
     server.kill('SIGKILL');
     removeStartFiles(files);
-    return diskError('Writing', files.pidFile, error).message;
+    return fatalLine(files.pidFile, error);
   }
 }

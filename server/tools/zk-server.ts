@@ -70,9 +70,12 @@ async function start(files: ServerFiles): Promise<number> {
     return 1;
   }
   const purged = await purgeBeforeWriting(files, process.env);
-  fs.mkdirSync(path.dirname(files.outFile), { recursive: true });
-  fs.mkdirSync(path.dirname(files.pidFile), { recursive: true });
   const out = openOutput(files, purged);
+  if (typeof out === 'string') {
+    say('Starting zookeeper ... FAILED TO START');
+    complain(out);
+    return 1;
+  }
   const outFrom = fs.fstatSync(out).size;
   const [command = '', ...args] = serverCommand(files);
   const env = { ...process.env, ZOODECK_IN_BACKGROUND: '1' };

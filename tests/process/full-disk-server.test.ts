@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { startChild } from '../support/child';
 import { connectTo } from '../support/connect';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
-import { root } from '../support/member';
+import { root, startMember } from '../support/member';
 import { mountSmallDisk, type SmallDisk } from '../support/small-disk';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -125,3 +125,33 @@ test.each(['start', 'start-foreground'])('%s purges nothing of a running server'
   expect((await zkServer(command)).output).toContain('is in use by another running server');
   expect(snapshots()).toEqual(expect.arrayContaining(before));
 });
+
+test.each(['start', 'start-foreground'])('%s purges nothing of a running Apache server', async (command) => {
+  await age();
+  await member.halt();
+  const apache = await startMember('apache', {
+    dataDir: volume,
+    port: member.port,
+    config: { preAllocSize: 64 },
+  });
+  onTestFinished(() => apache.stop());
+  configure(purging);
+  const before = snapshots();
+  expect((await zkServer(command)).output).toContain(
+    'Nothing is purged, because a running Apache ZooKeeper uses',
+  );
+  expect(snapshots()).toEqual(expect.arrayContaining(before));
+  await apache.halt();
+});
+
+test.each(['fill', 'fillInodes'] as const)(
+  'zkServer start reports a full disk as an error line (%s)',
+  async (fill) => {
+    await age();
+    await member.halt();
+    disk[fill]();
+    expect((await zkServer('start')).output).toMatch(
+      /FAILED[^]*^\S+Z ERROR .*No space left on device.*the disk is full/m,
+    );
+  },
+);

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { ElectionConnections } from '@/server/election/connections';
 import { FastLeaderElection } from '@/server/election/fast-leader-election';
-import type { Notification } from '@/server/election/notification';
+import { writeNotification, type Notification } from '@/server/election/notification';
 import type { ServerId } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { plainTransport } from '../../support/transport';
@@ -19,13 +19,14 @@ function connections(
   received: (from: ServerId, notification: Notification) => void,
   electionPortBindRetry = 1,
   warnings: string[] = [],
+  unreachable: string[] = [],
 ) {
   const settings = { serverId, cnxTimeoutMs: 1000, headerTimeoutMs: 1000, isMultiAddress: false };
   const all = { ...settings, electionPortBindRetry };
   return new ElectionConnections(all, transport, {
     received,
     warn: (line) => warnings.push(line),
-    unreachable() {},
+    unreachable: (line) => unreachable.push(line),
   });
 }
 
@@ -66,6 +67,39 @@ test('an unreachable voter does not stop a vote from being resent to the others'
     own.close();
     listener.close();
   }
+});
+
+test('names a connected voter that does not answer, but not one that answered once', async () => {
+  const ports = await freePorts(3);
+  const config = parseQuorumText(
+    ports.map((port, index) => `server.${index + 1}=127.0.0.1:1:${port}`).join('\n'),
+  );
+  const vote = writeNotification('LOOKING', { leader: 3, zxid: 0n, electionEpoch: 1n, peerEpoch: 0n }, '');
+  const lines: string[] = [];
+  let answers = 0;
+  const silent = connections(1, () => {});
+  // A voter that agrees repeats its vote only once a minute.
+  const agreeing = connections(2, (from) => void (answers === 0 && agreeing.send(from, vote)));
+  const own = connections(3, () => void (answers += 1), 1, [], lines);
+  for (const [index, each] of [silent, agreeing, own].entries()) {
+    each.configure(config, null);
+    each.listen([{ host: '127.0.0.1', port: ports[index]! }], (error) => {
+      throw error;
+    });
+    onTestFinished(() => each.close());
+  }
+  own.connectAll();
+  own.send(2, vote);
+  await until('server 2 has answered', () => answers > 0 || undefined);
+  await until('a member is named', () => {
+    for (const id of [1, 2]) own.send(id, vote);
+    return lines.length > 0 || undefined;
+  });
+  for (const id of [1, 2]) own.send(id, vote);
+  expect(lines).toEqual([
+    expect.stringMatching(/^Notification time out: \d+ ms\. Server 1 at election address /),
+  ]);
+  expect(lines[0]).toContain(`127.0.0.1:${ports[0]}`);
 });
 
 /** Occupies a port until the holder is closed. */

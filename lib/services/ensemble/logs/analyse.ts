@@ -58,6 +58,14 @@ const seriesGapMs = 30_000;
 
 const shortened = (line: string): string => (line.length > lineMax ? `${line.slice(0, lineMax)}…` : line);
 
+/** Zoodeck's server limits its lines, and the next one counts the events that it left out. */
+const eventsOf = ({ message }: LogEntry): number =>
+  1 + Number(/ \((\d{1,9}) more like it since the last line\.\)/.exec(message)?.[1] ?? 0);
+
+/** Apache's layout has the id in each line. Zoodeck's server has it in each change of its state. */
+const writerOf = ({ line, message }: LogEntry): string | undefined =>
+  (/\[myid[:=](\d{1,19})\]/.exec(line) ?? /^server\.(\d{1,19}) [A-Z]+ -> [A-Z]+/.exec(message))?.[1];
+
 const lineOf = ({ entry, detail }: Found): string =>
   [entry.line, ...(detail === undefined ? [] : [detail])].map(shortened).join('\n');
 
@@ -90,7 +98,7 @@ function seriesOf(all: readonly Found[], { readAt, timeOf }: ReadLog): LogClue['
   for (const { entry } of all) {
     const at = timeOf(entry);
     if (at === null || Math.abs(since - at) > seriesGapMs) break;
-    [since, count] = [at, count + 1];
+    [since, count] = [at, count + eventsOf(entry)];
   }
   return count === 0 ? null : { since, count };
 }
@@ -141,7 +149,7 @@ function messageOf(all: readonly Found[], log: ReadLog): LogAnalysis['messages']
     needs: all.find(({ known }) => known.needs !== undefined)?.known.needs,
     title: localizeKey(`logs.messages.${kind}.title`),
     meaning: localizeKey(`logs.messages.${kind}.meaning`),
-    count: all.length,
+    count: all.reduce((sum, { entry }) => sum + eventsOf(entry), 0),
     lastAt: log.timeOf(all[0]!.entry),
     isPast: isOver(all, log),
     lines: all.slice(0, linesMax).map(lineOf),
@@ -172,8 +180,7 @@ export function analyseLog(text: string, readAt: number, hints: TimeHints = {}):
     .sort(
       (one, other) => Number(one.isPast) - Number(other.isPast) || severity[one.tone] - severity[other.tone],
     );
-  const serverId =
-    entries.map(({ line }) => /\[myid[:=](\d{1,19})\]/.exec(line)?.[1]).findLast(Boolean) ?? null;
+  const serverId = entries.map(writerOf).findLast(Boolean) ?? null;
   const lines = text.match(/[^\r\n]+/g)?.length ?? 0;
   return { lines, assumesZone: log.assumesZone, messages, clues: cluesOf(found, log), serverId };
 }

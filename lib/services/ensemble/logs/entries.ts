@@ -122,6 +122,11 @@ export function entriesOf(text: string, readAt: number): LogEntry[] {
       if (last.details.length < detailsMax) last.details.push(own.trim());
       continue;
     }
+    // Zoodeck's server names the invalid setting on the next line.
+    if (last?.line.endsWith(' cannot be used:') === true && own.startsWith('  ')) {
+      entries[last.index] = { ...last, line: `${last.line} ${own.trim()}` };
+      continue;
+    }
     const [head = '', before = '', level = ''] = header.exec(own) ?? [];
     const times = [timeIn(before), timeIn(outer), syslogTimeIn(outer, readAt)];
     const time = times.find((one) => one?.hasZone) ?? times.find((one) => one !== null) ?? null;

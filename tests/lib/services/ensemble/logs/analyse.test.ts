@@ -182,3 +182,23 @@ test('any text is analysed without an error', () => {
   });
   fc.assert(property, { seed: 47, numRuns: 500 });
 });
+
+test('counts the events that Zoodeck’s server left out, and finds its id and its invalid setting', () => {
+  const at = (seconds: number): string => new Date(start + seconds * 1000).toISOString();
+  const refused =
+    'WARN Too many connections from /10.0.0.7 - max is 60. A connection was refused: too many are open.';
+  const lines = [
+    `${at(0)} INFO server.2 LOOKING -> FOLLOWING electionEpoch=1`,
+    `${at(1)} ${refused} address=10.0.0.7`,
+    `${at(11)} ${refused} (19 more like it since the last line.) address=10.0.0.7`,
+  ];
+  expect(analyseLog(lines.join('\n'), start + 12_000)).toMatchObject({
+    serverId: '2',
+    messages: [{ count: 21 }],
+    clues: [{ series: { since: start + 1000, count: 21 } }],
+  });
+  const invalid = `${at(0)} ERROR Invalid config, exiting abnormally. zoo.cfg cannot be used:\n  tickTime=abc: must be a number.`;
+  expect(analyseLog(invalid, start).messages[0]!.lines).toEqual([
+    expect.stringContaining('used: tickTime=abc'),
+  ]);
+});
