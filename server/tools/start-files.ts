@@ -3,7 +3,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
-import { fatalPhrase } from '@/server/node/fatal-phrase';
 import { createLog } from '@/server/runtime/log';
 import { diskError } from '@/server/storage/errors';
 import { loggedPurgeAtStart } from '@/server/storage/purge-log';
@@ -29,11 +28,13 @@ export async function purgeBeforeWriting(files: ServerFiles, env: Environment): 
   return lines.includes('Removing file') ? lines : '';
 }
 
-/** The line that the server would log for this failure. */
+/** A line like those of the server's fatal errors, which the console recognizes. */
 function fatalLine(file: string, cause: unknown): string {
-  const error = diskError('Writing', file, cause);
+  const { exception = 'IOException', message } = diskError('Writing', file, cause);
   let line = '';
-  createLog((text) => void (line = text)).error(`${fatalPhrase(error)} ${error.message}`);
+  createLog((text) => void (line = text)).error(
+    `Unexpected exception, exiting abnormally: ${exception}. ${message}`,
+  );
   return line.trimEnd();
 }
 
