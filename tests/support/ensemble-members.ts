@@ -157,7 +157,13 @@ export class EnsembleMember {
   }
 
   private signal(name: NodeJS.Signals): void {
-    if (this.child !== null && this.running) process.kill(this.child.pid, name);
+    if (this.child === null || !this.running) return;
+    try {
+      process.kill(this.child.pid, name);
+    } catch (error) {
+      // A process that has exited counts as running until its output is closed.
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+    }
   }
 
   /** SIGSTOP: the process keeps its connections open but does nothing. */
