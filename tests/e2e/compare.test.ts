@@ -181,9 +181,10 @@ test('an import and a copy from staging get the user of production, and a restor
 
   await page.goto(`${stage.console.url}/c/staging/tree?path=%2Fpay%2Fkey`);
   await chooseAction(page, 'Duplicate…');
+  // The path comes first, because the default one is taken in production.
+  await dialog.getByLabel('To path').fill('/pay/copy');
   await dialog.getByRole('combobox', { name: 'To cluster' }).click();
   await page.getByRole('option', { name: 'production' }).click();
-  await dialog.getByLabel('To path').fill('/pay/copy');
   await dialog.getByRole('radio', { name: 'Use the ACL of /pay', checked: true }).waitFor();
   await dialog.getByRole('button', { name: /^Copy/ }).first().click();
   await page.getByText(/^Copied/).waitFor();
