@@ -116,7 +116,8 @@ export class Wine {
       input: keys,
     });
     onTestFinished(async () => void (await child.stop()));
-    const screen = (): string => stripVTControlCharacters(child.output());
+    // The window wraps long lines.
+    const screen = (): string => stripVTControlCharacters(child.output()).replace(/[\r\n]/g, '');
     return async (line, answer) => {
       await expect.poll(screen).toMatch(/[>\]] ?$/);
       const shownBefore = screen().length;
