@@ -25,7 +25,7 @@ export async function loggedPurgeAtStart(
   const { autopurgePurgeIntervalHours: hours, dataDir, dataLogDir } = settings;
   if (hours > 0 && isInUse?.([dataDir, dataLogDir]) === true) {
     log.warn(
-      `Nothing is purged, because a running Apache ZooKeeper uses ${dataDir}. Stop that server first.`,
+      `Nothing is purged, because a running Apache ZooKeeper uses ${[...new Set([dataDir, dataLogDir])].join(' or ')}. Stop that server first.`,
     );
     return false;
   }

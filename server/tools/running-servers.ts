@@ -72,7 +72,8 @@ export function isUsedByApache(folders: readonly string[], env: Environment): bo
   return runningServers()
     .filter(({ kind }) => kind === 'apache')
     .flatMap((server) => filesOf(server, env) ?? [])
-    .some(({ dataDir }) => folders.some((folder) => isSameFile(folder, dataDir)));
+    .flatMap(({ dataDir, dataLogDir }) => [dataDir, dataLogDir])
+    .some((used) => folders.some((folder) => isSameFile(folder, used)));
 }
 
 export function describeServer({ pid, kind, configFile }: ServerProcess): string {

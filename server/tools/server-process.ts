@@ -16,6 +16,7 @@ import { parseServer } from '@/server/quorum/server-line';
 export interface ServerFiles {
   readonly configFile: string;
   readonly dataDir: string;
+  readonly dataLogDir: string;
   /** The plain port, or else the secure one. Null if neither is set. */
   readonly clientPort: number | null;
   /** clientPortAddress, or localhost if the server listens on all addresses. */
@@ -60,6 +61,7 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   return {
     configFile,
     dataDir,
+    dataLogDir: findDataFolder(text, 'dataLogDir')?.path ?? dataDir,
     clientPort: port,
     host: isWildcard ? 'localhost' : host,
     keyStore: isSecure ? keyStoreOf(settings, env) : null,
