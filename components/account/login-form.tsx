@@ -1,15 +1,14 @@
 'use client';
 
-import { useRef, useState, useSyncExternalStore, type FormEvent, type KeyboardEvent } from 'react';
+import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { useNow } from '@/components/ui/now';
 import { ErrorNote } from '@/components/ui/states';
+import { useHydrated } from '@/components/ui/use-hydrated';
 import type { Me } from '@/lib/api/login';
 import { useLogIn } from './use-log-in';
-
-const subscribeToNothing = () => () => undefined;
 
 export interface LoginFormProps {
   readonly name?: string;
@@ -23,11 +22,7 @@ export function LoginForm({ name, onDone }: LoginFormProps) {
   const password = useRef<HTMLInputElement>(null);
   const [capsLock, setCapsLock] = useState(false);
   // Before hydration, the browser would submit the form natively.
-  const isReady = useSyncExternalStore(
-    subscribeToNothing,
-    () => true,
-    () => false,
-  );
+  const isReady = useHydrated();
   const onSubmit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);

@@ -3,6 +3,7 @@
 import { Search, type LucideIcon } from 'lucide-react';
 import { useId, type ComponentProps, type ReactElement, type ReactNode, cloneElement } from 'react';
 import { cx } from './cx';
+import { useHydrated } from './use-hydrated';
 
 const box =
   'rounded-base border border-control bg-surface text-sm text-ink disabled:bg-sunken disabled:text-ink-3 aria-invalid:border-danger';
@@ -13,12 +14,20 @@ export interface InputProps extends ComponentProps<'input'> {
   readonly mono?: boolean;
 }
 
+/** A controlled field is read-only before hydration, because React would replace what was typed until then. */
+function useReadOnly({ value, readOnly }: Pick<InputProps, 'value' | 'readOnly'>): boolean | undefined {
+  const isHydrated = useHydrated();
+  return !isHydrated && value !== undefined ? true : readOnly;
+}
+
 export function Input({ icon: Icon, mono = false, className, ...rest }: InputProps) {
+  const readOnly = useReadOnly(rest);
   const input = (
     <input
       autoComplete="off"
       spellCheck={false}
       {...rest}
+      readOnly={readOnly}
       className={cx(
         box,
         'h-7 w-full min-w-0 px-2',
@@ -47,10 +56,12 @@ export function Textarea({
   mono = false,
   ...rest
 }: ComponentProps<'textarea'> & { mono?: boolean }) {
+  const readOnly = useReadOnly(rest);
   return (
     <textarea
       spellCheck={false}
       {...rest}
+      readOnly={readOnly}
       className={cx(box, 'w-full px-2 py-1', mono && 'font-mono text-xs', className)}
     />
   );

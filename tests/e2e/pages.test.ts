@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { describeMatrix, extended } from '../support/extended';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
+import { holdRequests } from './held-requests';
 import { sharedPage } from './navigation';
 import { loadSample, overflowOf, pageNames, pageUrl } from './pages';
 import { readOnlyCluster, setScene, type Scene } from './scene';
@@ -73,6 +74,27 @@ test.each(pageNames)(
     expect(await chinese.text()).toMatch(/<html[^>]* lang="zh-CN"[^]*<nav[^]*?\p{Script=Han}/u);
   },
 );
+
+test.each([
+  ['audit', 'Path or subtree'],
+  ['locks', 'Path of a lock or subtree'],
+] as const)('%s takes no text before hydration, and keeps what is typed after it', async (name, label) => {
+  const { page, faults, close } = await scene.open();
+  // Hydration waits for the page's texts.
+  const release = await holdRequests(page, ({ pathname }) => pathname.startsWith('/page-texts/'));
+  await page.goto(pageUrl(scene.console.url, 'apache', name));
+  const field = page.getByLabel(label, { exact: true });
+  const rendered = await field.inputValue();
+  await field.pressSequentially('early');
+  expect(await field.inputValue()).toBe(rendered);
+  expect(await page.locator('input:read-write:visible, textarea:read-write:visible').count()).toBe(0);
+  release();
+  await field.fill('/zoodeck-sample');
+  await landmarks[name](page).first().waitFor();
+  expect(await field.inputValue()).toBe('/zoodeck-sample');
+  expect(faults).toEqual([]);
+  await close();
+});
 
 // bundled.test.ts checks their accessibility against our server.
 describe('each page loads its data from our server', extended, () => {
