@@ -220,8 +220,9 @@ export const suites = {
     share: 6,
     files: {
       interop: 'admin-server audit differences local-sessions read-only stale-requests',
-      process:
-        'default-config hostile-peers log-output many-connections slow-readers zk-server local-ensemble',
+      process: `
+        apache-pid-file default-config hostile-peers log-output many-connections slow-readers zk-server
+        local-ensemble`,
       field: 'own-network server-requests server-semantics',
     },
   },

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isSameFile } from '@/server/runtime/processes';
 import { describeServer, filesOf, howToStop, listeningAt, runningServers } from './running-servers';
-import type { Environment, ServerFiles } from './server-process';
+import { livePid, type Environment, type ServerFiles } from './server-process';
 
 /** Copies of a zoo.cfg easily share a port or a pid file. This notices when either leads to another file's server. */
 
@@ -49,4 +49,18 @@ export function sharedPidFile(files: ServerFiles, pid: number, env: Environment)
   if (env.ZOOPIDFILE !== undefined)
     return `${fact} Both use ZOOPIDFILE=${files.pidFile}. Unset it, or give each server its own.`;
   return `${fact} ${files.pidFile} names it. If you copied a running server's dataDir, use an empty folder instead.`;
+}
+
+/**
+ * Returns null unless Apache's server runs on this dataDir and the pid file names it. Its zkServer.sh needs that file to
+ * stop it. The pid file in a copy of the folder names the same process, but nobody needs that one.
+ */
+export function apacheInPidFile(files: ServerFiles, env: Environment): { pid: number; note: string } | null {
+  const pid = livePid(files);
+  if (pid === null) return null;
+  const server = runningServers().find((one) => one.pid === pid && one.kind === 'apache');
+  if (server === undefined) return null;
+  const used = filesOf(server, env);
+  if (used === null || !isSameFile(used.dataDir, files.dataDir)) return null;
+  return { pid, note: `${describeServer(server)}, uses ${files.dataDir}.\n${howToStop(server, env)}` };
 }

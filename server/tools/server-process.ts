@@ -133,15 +133,21 @@ function ownServer(lines: ReadonlyMap<string, string>, dataDir: string): QuorumS
   }
 }
 
-/** Returns the pid from the pid file, or null unless that process is a running Zoodeck server (pids are reused). */
-export function runningPid(files: ServerFiles): number | null {
+/** Returns the pid from the pid file, or null unless such a process runs. It may be any program: pids are reused. */
+export function livePid(files: ServerFiles): number | null {
   let pid: number;
   try {
     pid = Number(fs.readFileSync(files.pidFile, 'utf8').trim());
   } catch {
     return null;
   }
-  return Number.isInteger(pid) && pid > 0 && isRunning(pid) && isServer(pid, files.pidFile) ? pid : null;
+  return Number.isInteger(pid) && pid > 0 && isRunning(pid) ? pid : null;
+}
+
+/** Returns the pid from the pid file, or null unless that process is a running Zoodeck server. */
+export function runningPid(files: ServerFiles): number | null {
+  const pid = livePid(files);
+  return pid !== null && isServer(pid, files.pidFile) ? pid : null;
 }
 
 export function isRunning(pid: number): boolean {

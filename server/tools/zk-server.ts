@@ -8,7 +8,7 @@ import { processLabel } from '@/server/config/jvm-flags';
 import { requestStop } from '@/server/runtime/stop-pipe';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
-import { otherServerAnswered, sharedPidFile } from './other-server';
+import { apacheInPidFile, otherServerAnswered, sharedPidFile } from './other-server';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
 import { openOutput, purgeBeforeWriting, removeStartFiles, writePid } from './start-files';
 
@@ -69,6 +69,12 @@ async function start(files: ServerFiles): Promise<number> {
     noteSharedPidFile(files, running);
     return 1;
   }
+  const apache = apacheInPidFile(files, process.env);
+  if (apache !== null) {
+    say(`Starting zookeeper ... already running as process ${apache.pid}.`);
+    complain(apache.note);
+    return 1;
+  }
   const purged = await purgeBeforeWriting(files, process.env);
   const out = openOutput(files, purged);
   if (typeof out === 'string') {
@@ -125,7 +131,9 @@ async function stop(files: ServerFiles): Promise<number> {
     say(
       `Stopping zookeeper ... no zookeeper to stop (could not find a running process in file ${files.pidFile})`,
     );
-    fs.rmSync(files.pidFile, { force: true });
+    const apache = apacheInPidFile(files, process.env);
+    if (apache === null) fs.rmSync(files.pidFile, { force: true });
+    else complain(apache.note);
     return 0;
   }
   noteSharedPidFile(files, pid);

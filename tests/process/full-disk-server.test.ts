@@ -144,6 +144,27 @@ test.each(['start', 'start-foreground'])('%s purges nothing of a running Apache 
   await apache.halt();
 });
 
+test('a start purges nothing if a running Apache server has only the same dataLogDir', async () => {
+  const dataLogDir = path.join(volume, 'logs');
+  await age({ dataLogDir });
+  await member.halt();
+  const dataDir = path.join(home, 'apache');
+  fs.cpSync(path.join(volume, 'version-2'), path.join(dataDir, 'version-2'), { recursive: true });
+  const apache = await startMember('apache', {
+    dataDir,
+    port: member.port,
+    config: { dataLogDir, preAllocSize: 64 },
+  });
+  onTestFinished(() => apache.stop());
+  configure(purging);
+  const logs = (): string[] => files().filter((name) => name.includes('/log.'));
+  const before = logs();
+  expect(before.length).toBeGreaterThan(4);
+  expect((await zkServer('start')).output).toContain('Nothing is purged');
+  expect(logs()).toEqual(before);
+  await apache.halt();
+});
+
 test.each(['fill', 'fillInodes'] as const)(
   'zkServer start reports a full disk as an error line (%s)',
   async (fill) => {
