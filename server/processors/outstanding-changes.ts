@@ -1,6 +1,5 @@
 import { Fifo } from '@/lib/base/fifo';
 import { KeyedQueues } from '@/lib/base/keyed-queues';
-import { ReadAhead } from '@/lib/base/read-ahead';
 import { column, noSlot, statInts } from '@/server/tree/node-store';
 import type { DataTree } from '@/server/tree/data-tree';
 import { nodeCrc, TreeDigest } from '@/server/tree/tree-digest';
@@ -31,7 +30,6 @@ export class OutstandingChanges {
   /** A queue of records in order of use, parallel to `uses`. */
   private readonly touched = new Fifo<ChangeRecord>();
   private readonly uses = new Fifo<number>();
-  private readonly readAhead = new ReadAhead(this.touched, [(record) => record.hash ^ record.lastUse]);
   /** The outstanding creates of ephemerals. Only a closing session needs the index, so it covers the first `indexed`. */
   private readonly ephemerals = new Fifo<{
     readonly sessionId: bigint;
@@ -210,7 +208,6 @@ export class OutstandingChanges {
       this.ephemeralsBySession.shift(sessionId);
     }
     while (this.uses.size > 0 && this.uses.at(0)! <= use) {
-      this.readAhead.advance();
       const record = this.touched.shift()!;
       if (record.lastUse === this.uses.shift()) this.recycle(record);
     }

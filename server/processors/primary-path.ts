@@ -1,6 +1,5 @@
 import { assert, AssertionFailure } from '@/lib/base/assert';
 import { Fifo } from '@/lib/base/fifo';
-import { ReadAhead } from '@/lib/base/read-ahead';
 import { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import { errorCodes } from '@/lib/protocol/errors';
@@ -9,7 +8,6 @@ import { ops } from '@/lib/protocol/ops';
 import type { ForwardedRequest, LearnerRef } from '@/server/zab/contract';
 import type { Session } from '@/server/session/session-tracker';
 import { writeTxn } from '@/server/tree/txn';
-import { touchesOfApply } from './apply-touches';
 import type { Client } from './client';
 import type { Database } from './database';
 import type { PrepMeter } from './meter';
@@ -42,7 +40,6 @@ export class PrimaryPath implements RequestPath {
   readonly isPrimary = true;
   readonly isReadOnly = false;
   private readonly pending = new Fifo<PrimaryWrite>();
-  private readonly readAhead: ReadAhead<PrimaryWrite>;
   private syncs = 0;
   /** Sessions with an outstanding createSession. */
   private readonly creating = new Set<bigint>();
@@ -59,9 +56,7 @@ export class PrimaryPath implements RequestPath {
     private readonly requestSync: ((client: Client, nowMs: number) => void) | null = null,
     /** Whether an unknown session may be a local session of another server. */
     private readonly mayBeLocal: (sessionId: bigint) => boolean = () => false,
-  ) {
-    this.readAhead = new ReadAhead(this.pending, touchesOfApply(database.tree.nodes));
-  }
+  ) {}
 
   get outstanding(): number {
     return this.pending.size + this.syncs;
@@ -123,7 +118,6 @@ export class PrimaryPath implements RequestPath {
 
   /** Finishes the oldest write, which is now on disk or committed. */
   finishNext(nowMs: number): void {
-    this.readAhead.advance();
     const write = this.pending.shift();
     assert(write !== undefined, 'a write that was never logged was reported as durable');
     this.finisher.finish(write, nowMs);

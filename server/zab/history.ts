@@ -1,7 +1,5 @@
 import { assert } from '@/lib/base/assert';
 import { Fifo } from '@/lib/base/fifo';
-import { lowHalf } from '@/lib/base/ints';
-import { ReadAhead } from '@/lib/base/read-ahead';
 import { zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
 import type { LoggedTxn, ZabStorage } from './contract';
 
@@ -19,7 +17,6 @@ export class History {
   /** The last transaction returned by `commit`, or restored. */
   lastCommitted: bigint;
   private readonly tail = new Fifo<LoggedTxn>();
-  private readonly readAhead = new ReadAhead(this.tail, [touchFields, touchPayload]);
   private readonly unsynced = new Fifo<bigint>();
   private readonly committed = new Fifo<LoggedTxn>();
   private changes = 0;
@@ -72,7 +69,6 @@ export class History {
 
   /** Commits the oldest uncommitted transaction, and returns it to be applied. */
   commit(): LoggedTxn {
-    this.readAhead.advance();
     const txn = this.tail.shift();
     assert(txn !== undefined, 'a commit came with nothing left to commit');
     this.lastCommitted = txn.zxid;
@@ -130,14 +126,4 @@ export class History {
 export function follows(last: bigint, next: bigint): boolean {
   if (next === last + 1n) return true;
   return zxidEpoch(next) > zxidEpoch(last) && zxidCounter(next) === 1n;
-}
-
-function touchFields({ zxid, payload }: LoggedTxn): number {
-  return lowHalf(zxid) ^ payload.length;
-}
-
-/** Reads the header, the path behind it, and the digest at the end. */
-function touchPayload({ payload }: LoggedTxn): number {
-  const last = payload.length - 1;
-  return payload[0]! ^ payload[Math.min(last, 48)]! ^ payload[last]!;
 }
