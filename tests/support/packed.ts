@@ -1,5 +1,6 @@
 import { chown, mkdir } from 'node:fs/promises';
 import path from 'node:path';
+import { alone } from '@/lib/launch/build-lock.mjs';
 import manifest from '@/package.json';
 import { type ChildOptions, runToEnd } from './child';
 import { root } from './member';
@@ -21,9 +22,14 @@ export function npm(folder: string, ...args: string[]): Promise<string> {
   return runToEnd('npm', args, { cwd: folder, env: userEnv, timeoutMs: 1_000_000 });
 }
 
+/** Packing rewrites files in dist while another npm may be reading them, so test files take turns. */
+export function packingAlone<Result>(pack: () => Promise<Result>): Promise<Result> {
+  return alone(path.join(root, 'node_modules/.cache/packing'), pack);
+}
+
 /** Packs this checkout and installs the package for all users, with its commands in `<folder>/bin`. */
 export async function installPacked(folder: string): Promise<void> {
-  await npm(root, 'pack', '--pack-destination', folder);
+  await packingAlone(() => npm(root, 'pack', '--pack-destination', folder));
   const tarball = path.join(folder, `zoodeck-${manifest.version}.tgz`);
   await npm(folder, 'install', '--global', '--prefix', folder, tarball);
   await runToEnd('chmod', ['-R', 'a-w', path.join(folder, 'lib')]);
