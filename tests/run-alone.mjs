@@ -17,7 +17,8 @@ const vitest = await createVitest('test', {
 const { testModules } = await vitest.collect(filters, { staticParse: false });
 if (testModules.length === 0) refuse(`No unit test matches ${filters.join(' ')}.`, 2);
 
-let [passed, failed] = [0, 0];
+let passed = 0;
+let failed = 0;
 /**
  * @param {string} name
  * @param {readonly { message: string }[]} errors

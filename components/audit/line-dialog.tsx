@@ -34,11 +34,9 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
   const t = useTranslations('audit');
   const { who, cluster, subject, facts } = useLineTexts()(line);
   const { label } = useAuditAction()(line);
-  const [change, job, author] = [
-    numberOf(line, 'change'),
-    textOf(line, 'job'),
-    line.who ?? line.from,
-  ] as const;
+  const change = numberOf(line, 'change');
+  const job = textOf(line, 'job');
+  const author = line.who ?? line.from;
   const reasonText = useReasonText();
   const differing = differingChangeOf(line);
   const more = [...(line.path === null && subject !== null ? [subject] : []), ...facts];

@@ -21,7 +21,8 @@ export interface LineTexts {
 export function useResultText(): (line: AuditLineView) => string {
   const t = useTranslations('audit');
   return (line) => {
-    const [done, total] = [numberOf(line, 'items'), numberOf(line, 'planned')];
+    const done = numberOf(line, 'items');
+    const total = numberOf(line, 'planned');
     return done === null || total === null ? t(`results.${line.result}`) : t('share', { done, total });
   };
 }
@@ -43,13 +44,11 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
   };
   return (line) => {
     const text = (name: string): string | null => textOf(line, name);
-    const [items, code, way, token, requester] = [
-      numberOf(line, 'items'),
-      text('code'),
-      text('way'),
-      text('token'),
-      text('requester'),
-    ] as const;
+    const items = numberOf(line, 'items');
+    const code = text('code');
+    const way = text('way');
+    const token = text('token');
+    const requester = text('requester');
     const names = [
       line.copy === undefined ? line.path : routeOf(line.copy, line.cluster ?? ''),
       text('name'),

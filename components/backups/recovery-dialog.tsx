@@ -34,7 +34,8 @@ export function RecoveryDialog({ cluster, view, initial, near, onClose }: Recove
   const [form, setForm] = useState(() => recoveryFormOf(view, initial, near));
   const { build, error, isStarting, start, reset, keep } = useRecoveryBuild(cluster);
   const downloads = useDownloads();
-  const [point, ids] = [pointOf(form, view.spans), idsOf(form)];
+  const point = pointOf(form, view.spans);
+  const ids = idsOf(form);
   const isGone = isApiError(error, 'UNKNOWN_JOB');
   const isBuilding = isStarting || (!isGone && (build?.state === 'loading' || build?.state === 'writing'));
   const file = isGone ? null : (build?.file ?? null);

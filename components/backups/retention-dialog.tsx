@@ -36,7 +36,8 @@ export function RetentionDialog({ cluster, view: { retention, disk }, onClose }:
     hours: String(retention.hours),
     size: String(Math.round(retention.bytes / mebibyte)),
   });
-  const [hours, bytes] = [Number(form.hours), Number(form.size) * mebibyte];
+  const hours = Number(form.hours);
+  const bytes = Number(form.size) * mebibyte;
   const { hoursMax, bytesMin } = restoreLimits;
   const errors = {
     hours: isWithin(hours, 1, hoursMax) ? undefined : t('hoursWrong', { max: hoursMax }),

@@ -162,10 +162,8 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
   const { locale } = useDisplay();
   const { running, asked, last } = schedule;
   if (running?.upload) {
-    const [sent, total] = [
-      formatBytes(running.upload.sent, locale),
-      formatBytes(running.upload.bytes, locale),
-    ];
+    const sent = formatBytes(running.upload.sent, locale);
+    const total = formatBytes(running.upload.bytes, locale);
     return <span role="status">{t('uploading', { sent, total })}</span>;
   }
   if (running !== null)

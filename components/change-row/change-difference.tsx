@@ -53,7 +53,8 @@ const fieldCharactersMax = 65_536;
 
 /** Two long lines of JSON hide their difference, so it is also named. */
 function changedField(before: NodeImage | null, after: NodeImage | null): ValuePreview | null {
-  const [old, now] = [before?.data, after?.data];
+  const old = before?.data;
+  const now = after?.data;
   if (!old || !now || Math.max(old.length, now.length) > fieldCharactersMax) return null;
   // The line diff names the fields itself.
   return linesOf(before, after) === null ? valuePreview(fromBase64(old), fromBase64(now)) : null;

@@ -118,7 +118,8 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
 }
 
 function useUndoAdvice(cluster: string, data: ChangeResponse | undefined) {
-  const [op, path = ''] = [data?.undo.does, data?.change.path];
+  const op = data?.undo.does;
+  const path = data?.change.path ?? '';
   const { acl, data: value } = data?.before ?? {};
   const text = useMemo(
     () => (op === 'set' || op === 'create') && value && decodeText(fromBase64(value)),

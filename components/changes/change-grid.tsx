@@ -93,7 +93,8 @@ export function ChangeGrid(props: ChangeGridProps) {
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return;
-    const [line, step] = [lines[active], steps[event.key]];
+    const line = lines[active];
+    const step = steps[event.key];
     if (step !== undefined) moveTo(Math.max(0, Math.min(keys.length - 1, active + step)));
     else if (line === undefined) return;
     else if (event.key === 'Enter') open(line.group);

@@ -51,7 +51,8 @@ export function DifferenceView({
   const labels = useSideLabels(view);
   const direction = directionOf(sidesOf(view));
   const images = { left: data?.synced ?? data?.left ?? null, right: data?.right ?? null };
-  const [before, after] = [images[direction.before], images[direction.after]];
+  const before = images[direction.before];
+  const after = images[direction.after];
   // Keeps the identity of the byte arrays stable, so that the diff is not recomputed on every render.
   const bytes = useMemo(() => ({ before: bytesOf(before), after: bytesOf(after) }), [before, after]);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;

@@ -13,7 +13,8 @@ export function useDiscard(): (...keys: DraftKey[]) => void {
   const toast = useToast();
   const replace = (keys: readonly DraftKey[], write: () => void): void => {
     const replaced = keys.flatMap((key) => {
-      const [value, isSecret] = [drafts.read(key), drafts.memoryOnlyCause(key) === 'secret'];
+      const value = drafts.read(key);
+      const isSecret = drafts.memoryOnlyCause(key) === 'secret';
       return typeof value === 'object' && value !== null ? [{ key, value, isSecret }] : [];
     });
     write();

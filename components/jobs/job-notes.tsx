@@ -55,7 +55,10 @@ export function JobNotes({ view }: { readonly view: JobView }) {
 
 function useOutcomeNotes(view: JobView): Entry[] {
   const t = useTranslations('jobs');
-  const [readable, now, { zone }, counted] = [useReadablePath(), useNow(), useDisplay(), counter(t)];
+  const readable = useReadablePath();
+  const now = useNow();
+  const { zone } = useDisplay();
+  const counted = counter(t);
   const { skipped, partialChild, substitutions, ignoredCopied, keptAcls, liveSources } = view;
   const { ephemerals } = jobKindOf(view.kind);
   const archived = (key: 'job' | 'undo', at?: number): Entry =>
@@ -132,7 +135,8 @@ function counterNotes({ counterCount, counters, counterGaps }: JobView, t: Texts
     gaps
       .filter((gap) => gap.breaksOrder === breaksOrder)
       .map(({ path, why }) => ({ path, note: why && t(`finish.why.${why}`) }));
-  const [broken, reused] = [linesOf(true), linesOf(false)];
+  const broken = linesOf(true);
+  const reused = linesOf(false);
   // The list begins with the worse cases, so those beyond it are like its last one.
   const count = reused.length > 0 ? broken.length : counterCount;
   return [

@@ -10,7 +10,8 @@ import { clusterListRoutes, setBundledLabels } from '@/lib/queries/bundled-label
 export function BundledLabels(): null {
   const t = useTranslations('apiTexts');
   const client = useQueryClient();
-  const [ensemble, server] = [t('bundledEnsemble'), t('bundledServer')];
+  const ensemble = t('bundledEnsemble');
+  const server = t('bundledServer');
   useEffect(() => {
     if (setBundledLabels({ ensemble, server })) void invalidate(client, clusterListRoutes);
   }, [client, ensemble, server]);

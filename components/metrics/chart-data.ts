@@ -53,7 +53,8 @@ export function chartRows(
       row[lineKey(index)] = values[at] ?? null;
       if (isProbe?.[at] === true) row[probeKey(index)] = 1;
       if (band === undefined) return;
-      const [low = null, high = null] = [band[0][at], band[1][at]];
+      const low = band[0][at] ?? null;
+      const high = band[1][at] ?? null;
       row[bandKey(index)] = low === null || high === null ? null : [low, high];
     });
     return row as ChartRow;

@@ -45,7 +45,8 @@ function useScales({ range, axis: { ticks } }: Drawing) {
     area.y + area.height * (1 - (value - ticks[0]!) / (ticks.at(-1)! - ticks[0]!));
   // A short span stays visible in a long range.
   const boxOf = ({ from, to }: TimeRange) => {
-    const [x, end] = [xOf(Math.max(from, range.from)), xOf(Math.min(to, range.to))];
+    const x = xOf(Math.max(from, range.from));
+    const end = xOf(Math.min(to, range.to));
     return { x, y: area.y, width: end < x ? 0 : Math.max(3, end - x), height: area.height };
   };
   const timeLine = (at: number | null, stroke: string, dash?: string) =>
@@ -80,7 +81,8 @@ export function ChartBackdrop(props: BackdropProps) {
   const width = useChartWidth() ?? 0;
   if (scales === null) return null;
   const { area, xOf, yOf, boxOf, timeLine } = scales;
-  const [left, right] = [area.x, area.x + area.width];
+  const left = area.x;
+  const right = area.x + area.width;
   const labelPx = (index: number) => (stalls[index]!.outage === undefined ? 32 : 64);
   const ticksMax = Math.max(isLarge ? 4 : 2, area.width / tickWidthPx[isLarge ? 'large' : 'small']);
   const ticks = timeTicks(range.from, range.to, ticksMax, zoneOffsetMs(range.to, zone));

@@ -20,10 +20,12 @@ export function LatencyTabs(props: SpecChartProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const options = latencySpecs(metrics.members, view.state.chart).map((one) => {
-    const [name, { value }] = [t(`tabs.${one.id}`), headingFigure(view, one)];
+    const name = t(`tabs.${one.id}`);
+    const { value } = headingFigure(view, one);
     if (value === null) return { value: one.id, label: name };
     const most = one.id === reported.id ? headingFigure(view, { ...one, lines: ['latencyMax'] }).value : null;
-    const [figure, max] = [valueText(value, one, locale), valueText(most, one, locale)];
+    const figure = valueText(value, one, locale);
+    const max = valueText(most, one, locale);
     return {
       value: one.id,
       label: most === null ? `${name} ${figure}` : t('reportedTab', { average: figure, max }),

@@ -32,7 +32,8 @@ export function latencyTrace(samples: Samples, current: CurrentLatency): Latency
   // A write of half an hour ago would leave the tile without a figure.
   const isPast = current[charted] === null && latestValue(slowestLine(members, charted)) === null;
   const kind = isPast && current.read !== null ? 'read' : charted;
-  const [values, figure] = [slowestLine(members, kind), current[kind]];
+  const values = slowestLine(members, kind);
+  const figure = current[kind];
   if (figure === null) return { times, values, kind, figure };
   const last = lastIndexOf(values);
   const lastAt = times[last] ?? -Infinity;

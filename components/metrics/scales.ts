@@ -18,7 +18,9 @@ type FractionOf = (value: unknown, domain: readonly unknown[]) => number | undef
 /** A numeric scale. If the domain is a single number, it maps to the middle. */
 export function scaleLinear(): Scale {
   return scaleOf((value, domain) => {
-    const [from, to, at] = [Number(domain[0]), Number(domain.at(-1)), Number(value)];
+    const from = Number(domain[0]);
+    const to = Number(domain.at(-1));
+    const at = Number(value);
     if (Number.isNaN(at)) return undefined;
     return from === to ? 0.5 : (at - from) / (to - from);
   });

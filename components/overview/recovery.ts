@@ -40,7 +40,8 @@ export function recoveryOf(health: Health): Recovery | null {
   const start = silent
     .map(({ name, lastSeen }) => ({ member: name, zxid: lastSeen.zxid }))
     .sort((left, right) => {
-      const [one, other] = [order(left.zxid), order(right.zxid)];
+      const one = order(left.zxid);
+      const other = order(right.zxid);
       return one === other ? left.member.localeCompare(right.member) : one > other ? -1 : 1;
     });
   if (start.length === 0) return null;

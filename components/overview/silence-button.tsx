@@ -20,7 +20,8 @@ export interface SilenceButtonProps {
 /** Silences a problem's alerts for all users for a few hours. The same button ends the silence. */
 export function SilenceButton({ cluster, problem, silences }: SilenceButtonProps) {
   const t = useTranslations('problems');
-  const [kind, member] = [problem.kind, subjectOf(problem)];
+  const kind = problem.kind;
+  const member = subjectOf(problem);
   const toast = useToast();
   const change = useSilence(cluster);
   if (useCluster(cluster)?.standby !== undefined) return null;

@@ -145,7 +145,8 @@ export const setAsideCommand = (member: RecoveryMember): Command => ({
 
 /** On Debian, `myid` is a link to a file that only root can write. */
 function ensureId(member: RecoveryMember): Part[] {
-  const [file, id] = [sh`${dataOf(member)}/myid`, value(idIn(member), 'ID')];
+  const file = sh`${dataOf(member)}/myid`;
+  const id = value(idIn(member), 'ID');
   return [
     sh`{ [ -e ${file} ] || echo ${id} > ${file}; }`,
     sh`{ [ "$(cat ${file})" -eq ${id} ] || ! echo "myid must contain" ${id} >&2; }`,
@@ -154,7 +155,8 @@ function ensureId(member: RecoveryMember): Part[] {
 
 /** It moves nothing until the new folder is complete on the member's disk, because that would leave an empty member. */
 export function installCommand(member: RecoveryMember, out: string, isStandalone: boolean): Command {
-  const [built, data] = [sh`${out}/${value(idIn(member), 'ID')}/version-2`, dataOf(member)];
+  const built = sh`${out}/${value(idIn(member), 'ID')}/version-2`;
+  const data = dataOf(member);
   const parts = [
     sh`ls ${built}/snapshot.*`,
     sh`mkdir -p ${data}`,

@@ -118,7 +118,9 @@ interface RowProps {
 /** A row that applies to only some of the znodes names them. */
 function Row({ row, isPartial, isOfParent }: RowProps) {
   const t = useTranslations();
-  const [nameOf, named, readable] = [useIdentityName(), usePermissionList(), useReadablePath()];
+  const nameOf = useIdentityName();
+  const named = usePermissionList();
+  const readable = useReadablePath();
   const { verb, permissions, password, count, paths } = row;
   const which =
     password === undefined ? '' : ` ${t('jobs.aclChange.password', { number: String(password) })}`;

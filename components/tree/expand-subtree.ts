@@ -16,7 +16,9 @@ export interface SubtreeReader {
 /** Expands folders level by level, a few at a time. Returns false if a limit or an error left something out. */
 export async function expandSubtrees(roots: readonly string[], reader: SubtreeReader): Promise<boolean> {
   const queue = roots.map((path) => ({ path, children: 0 }));
-  let [foldersLeft, statsLeft, isComplete] = [openFoldersMax, statsMax, true];
+  let foldersLeft = openFoldersMax;
+  let statsLeft = statsMax;
+  let isComplete = true;
   const visit = async ({ path, children }: (typeof queue)[number]): Promise<boolean> => {
     if (foldersLeft === 0 || children > statsLeft) return false;
     foldersLeft -= 1;

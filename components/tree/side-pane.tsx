@@ -14,7 +14,9 @@ import { cx } from '@/components/ui/cx';
 import { browserStore } from '@/lib/queries/browser-store';
 
 /** Widths are percentages of the page, so that one choice suits a laptop and a large screen. */
-const [shareMin, shareDefault, shareMax] = [15, 36, 70];
+const shareMin = 15;
+const shareDefault = 36;
+const shareMax = 70;
 const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -2, ArrowRight: 2, Home: -100, End: 100 };
 const allClusters = '*';
 

@@ -57,7 +57,8 @@ export function latencyPoints(series: Series, kind: LatencyKind): (LatencyPoint 
     contradictsMean(probes[index] ?? 0, Math.max(mean, worst[index] ?? 0), series.networkMs?.[index] ?? null);
   let probedAt = -Infinity;
   return Array.from({ length: Math.max(means.length, ownProbes.length) }, (_, index) => {
-    const [mean, probe] = [means[index] ?? null, probes[index] ?? null];
+    const mean = means[index] ?? null;
+    const probe = probes[index] ?? null;
     if (probe !== null) probedAt = index;
     const isDoubted = index - probedAt <= unprobedPointsMax && isContradicted(mean ?? 0, probedAt);
     if (mean !== null && !isDoubted) return { ms: mean, source: 'member' };

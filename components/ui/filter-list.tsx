@@ -44,7 +44,8 @@ export function FilterList({ label, filterLabel, options, value, onChoose }: Fil
     const row = box?.children[active];
     if (box === null || !(row instanceof HTMLElement)) return;
     // `scrollIntoView` would also scroll the page while the popup is being positioned.
-    const [top, bottom] = [row.offsetTop, row.offsetTop + row.offsetHeight - box.clientHeight];
+    const top = row.offsetTop;
+    const bottom = row.offsetTop + row.offsetHeight - box.clientHeight;
     box.scrollTop = isOpening.current ? (top + bottom) / 2 : Math.min(top, Math.max(bottom, box.scrollTop));
     isOpening.current = false;
   }, [active, filter, options.length]);

@@ -23,7 +23,8 @@ export function lazyComponent<Props extends object>(
   Placeholder?: ComponentType,
 ): LazyComponent<Props> {
   const loading = new Store<Loading<Props>>(null);
-  let [isRequested, isShown] = [false, false];
+  let isRequested = false;
+  let isShown = false;
   const onError = (error: unknown): void => {
     // A failed preload is repeated on first use. Any other failure goes to the page's error boundary.
     if (isShown) loading.set({ error });

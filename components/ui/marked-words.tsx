@@ -38,7 +38,8 @@ export function MarkedWords({ change, isOneLine = false }: MarkedWordsProps) {
   const isAlone = parts !== null && (parts.removed === '' || parts.added === '');
   const whole = change.before ?? '';
   const side = (name: 'before' | 'after') => {
-    const [Tag, text] = [name === 'before' ? 'del' : 'ins', words[name]] as const;
+    const Tag = name === 'before' ? 'del' : 'ins';
+    const text = words[name];
     if (text === undefined) return null;
     const fit = isOneLine ? oneLineClass(text, isAllShort) : 'inline-block max-w-full whitespace-pre-wrap';
     return (
@@ -79,7 +80,8 @@ function WholeSide({ change, side }: { readonly change: MarkedChange; readonly s
   const text = change[side]!;
   const { lead, trail } = partsOf(change);
   if (/^"*$/.test(lead + trail)) return <VisibleText text={text} />;
-  const [from, to] = [lead.length, text.length - trail.length];
+  const from = lead.length;
+  const to = text.length - trail.length;
   return (
     <>
       <VisibleText text={text} to={from} />

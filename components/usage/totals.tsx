@@ -45,7 +45,8 @@ function Answer({ url, root, result }: Omit<TotalsProps, 'isSnapshot'>) {
   const isIncomplete = result.total.unreadable > 0;
   const t = useTranslations('usage.answer');
   const { share } = useFigures();
-  const [most, heaviest] = [mainSubtree(root, 'znodes'), mainSubtree(root, 'bytes')];
+  const most = mainSubtree(root, 'znodes');
+  const heaviest = mainSubtree(root, 'bytes');
   if (root.znodes === 1 && isIncomplete) return t('unreadable');
   if (most === null) return t(root.children > 0 || root.znodes > 1 ? 'small' : 'leaf');
   const isSpread = (node: UsageNode | null, by: UsageMeasure) => node === null || node[by] < root[by] / 100;
@@ -92,7 +93,8 @@ function Total({ by, result }: { readonly by: UsageMeasure; readonly result: Usa
       <dt className="text-xs text-ink-2">{t(`measures.${by}`)}</dt>
       <dd className="tnum text-md font-semibold sm:text-xl">{amount(by, total[by])}</dd>
       {(['day', 'week'] as const).map((name) => {
-        const [grown, since] = [total.growth[name]?.[by], growthSince[name]];
+        const grown = total.growth[name]?.[by];
+        const since = growthSince[name];
         if (grown === undefined || since === null) return null;
         return (
           <dd key={name} className="tnum text-xs text-ink-3">

@@ -34,14 +34,20 @@ export function squarify(values: readonly number[], box: Box): Box[] {
   let { x, y, width, height } = box;
   for (let from = 0; from < areas.length;) {
     const side = Math.min(width, height);
-    let [to, sum, least, most, worst] = [from, 0, Infinity, 0, Infinity];
+    let to = from;
+    let sum = 0;
+    let least = Infinity;
+    let most = 0;
+    let worst = Infinity;
     for (; to < areas.length; to += 1) {
       const area = areas[to]!;
-      [least, most] = [Math.min(least, area), Math.max(most, area)];
+      least = Math.min(least, area);
+      most = Math.max(most, area);
       const thickness = (sum + area) / side;
       const ratio = Math.max(most / thickness ** 2, thickness ** 2 / least);
       if (ratio > worst) break;
-      [sum, worst] = [sum + area, ratio];
+      sum = sum + area;
+      worst = ratio;
     }
     const thickness = sum / side;
     const isColumn = width >= height;
@@ -55,8 +61,13 @@ export function squarify(values: readonly number[], box: Box): Box[] {
       );
       offset += length;
     }
-    if (isColumn) [x, width] = [x + thickness, width - thickness];
-    else [y, height] = [y + thickness, height - thickness];
+    if (isColumn) {
+      x = x + thickness;
+      width = width - thickness;
+    } else {
+      y = y + thickness;
+      height = height - thickness;
+    }
     from = to;
   }
   return boxes;

@@ -36,7 +36,9 @@ function useOwnerName(): (watch: OwnedWatch) => string {
 }
 
 function useColumns(onEnd: (watch: OwnedWatch) => void): readonly Column<OwnedWatch>[] {
-  const [t, ofWatches, ownerOf] = [useTranslations('allWatches'), useTranslations('watches'), useOwnerName()];
+  const t = useTranslations('allWatches');
+  const ofWatches = useTranslations('watches');
+  const ownerOf = useOwnerName();
   const readable = useReadablePath();
   const cost = (key: 'znodes' | 'bytes' | 'readsPerMinute'): Column<OwnedWatch> => ({
     key,
@@ -119,7 +121,9 @@ interface EndProps {
 }
 
 function EndDialog({ cluster, watch, onClose }: EndProps) {
-  const [t, ownerOf, ending] = [useTranslations('allWatches'), useOwnerName(), useWatchEnding(cluster)];
+  const t = useTranslations('allWatches');
+  const ownerOf = useOwnerName();
+  const ending = useWatchEnding(cluster);
   const readable = useReadablePath();
   return (
     <AlertDialog

@@ -42,8 +42,10 @@ export class Announcer {
   private async run(): Promise<void> {
     this.isBusy = true;
     while (this.waiting !== null) {
-      const [{ list, show }, before] = [this.waiting, this.handled];
-      [this.waiting, this.handled] = [null, list];
+      const { list, show } = this.waiting;
+      const before = this.handled;
+      this.waiting = null;
+      this.handled = list;
       if (show === null || list.position <= before.position || !list.watches.some(hasNews)) continue;
       // After a failure, the count in the top bar remains.
       const found = await Promise.all(

@@ -26,7 +26,8 @@ export interface DifferenceDialogProps {
 }
 
 function asOneChange(first: ChangeResponse, last: ChangeResponse): ChangeResponse {
-  const [{ before, certainty }, { after, change }] = [first, last];
+  const { before, certainty } = first;
+  const { after, change } = last;
   const hasOnlyAcl =
     before !== null && after !== null && hasSameValue(before, after) && before.aclHash !== after.aclHash;
   const kind =
@@ -52,7 +53,8 @@ export function DifferenceDialog({
 }: DifferenceDialogProps) {
   const t = useTranslations();
   const clock = useClock();
-  const [from, to] = [useChange(cluster, first), useChange(cluster, last)];
+  const from = useChange(cluster, first);
+  const to = useChange(cluster, last);
   const error = from.error ?? to.error;
   const path = to.data?.change.path;
   return (

@@ -110,7 +110,9 @@ interface LinesProps extends RowProps {
 function useDoubts({ watch, data }: LinesProps): string[] {
   const { path, pause } = watch;
   const t = useTranslations('watches');
-  const [clock, gapText, readable] = [useClock(), useGapText(), useReadablePath()];
+  const clock = useClock();
+  const gapText = useGapText();
+  const readable = useReadablePath();
   const wasPaused = pause !== null && pause.to !== null && pause.to > readAt(watch);
   return [
     ...(wasPaused

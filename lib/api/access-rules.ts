@@ -23,7 +23,8 @@ const namedIn = (acl: readonly AclEntry[]): AclEntry[] => acl.filter((entry) => 
 
 /** Members add up entries, so an identity neither gains what everyone had, nor loses what everyone still has. */
 export function accessChanges(before: readonly AclEntry[], after: readonly AclEntry[]): AccessChange[] {
-  const [had, has] = [publicOf(before), publicOf(after)];
+  const had = publicOf(before);
+  const has = publicOf(after);
   const lost = without(had, has);
   const changes: AccessChange[] = [
     { scheme: 'world', id: 'anyone', verb: 'gains', permissions: without(has, had) },

@@ -9,7 +9,8 @@ export function leaderChangeValues(
 ) {
   const format = (ms: number | null) => (ms === null ? '' : formatSpan(ms, locale));
   const between = ({ leastMs, mostMs }: { leastMs: number; mostMs: number | null }) => {
-    const [least, most] = [format(leastMs), format(mostMs)];
+    const least = format(leastMs);
+    const most = format(mostMs);
     const isExact = least === most;
     const known = isExact ? 'exactly' : mostMs === null ? 'least' : leastMs === 0 ? 'most' : 'range';
     return { known, least, most };

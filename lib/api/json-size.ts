@@ -4,8 +4,13 @@ import { ApiError } from './errors';
 const valuesMax = 20_000;
 const depthMax = 64;
 
-const [quote, backslash, comma] = [0x22, 0x5c, 0x2c];
-const [openList, closeList, openObject, closeObject] = [0x5b, 0x5d, 0x7b, 0x7d];
+const quote = 0x22;
+const backslash = 0x5c;
+const comma = 0x2c;
+const openList = 0x5b;
+const closeList = 0x5d;
+const openObject = 0x7b;
+const closeObject = 0x7d;
 
 /** Counts the values of a JSON body while it arrives. Parsing and validating take memory for each value, however short it is. */
 export class JsonSize {

@@ -12,7 +12,9 @@ import { chunksOf, webStreamOf } from './web-streams';
 const startBytes = 1_048_576;
 const stateBytesMax = 16 * 1_048_576;
 /** The offsets in the local header of a zip file. */
-const [nameLengthAt, extraLengthAt, nameAt] = [26, 28, 30];
+const nameLengthAt = 26;
+const extraLengthAt = 28;
+const nameAt = 30;
 
 async function decryptedStart(chunks: AsyncIterable<Buffer>, key: Secret): Promise<Buffer> {
   // The package is large, and only a console on standby needs it.

@@ -11,7 +11,8 @@ const unitMs = { ms: 1, s: secondMs, m: minuteMs, h: hourMs, d: dayMs, w: 7 * da
  */
 export function parseDuration(text: string, units: readonly (keyof typeof unitMs)[]): number | null {
   const terms = text.trim().toLowerCase().replace(/^[+-]/, '');
-  let [totalMs, length] = [0, 0];
+  let totalMs = 0;
+  let length = 0;
   for (const [term, count, name] of terms.matchAll(/(\d{1,15}(?:\.\d{1,3})?)\s*([a-z]+)\s*/gy)) {
     const unit = units.find((one) => one === name);
     if (unit === undefined) return null;

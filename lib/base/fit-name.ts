@@ -24,7 +24,8 @@ export function commonLength(one: ArrayLike<string>, other: ArrayLike<string>): 
 
 /** Returns the highest number of characters that fits, and at least 1. */
 export function longestFitting(max: number, isFitting: (length: number) => boolean): number {
-  let [low, high] = [1, Math.min(max, charactersMax)];
+  let low = 1;
+  let high = Math.min(max, charactersMax);
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
     if (isFitting(middle)) low = middle;

@@ -53,9 +53,11 @@ export function cutEnd(text: string, to: number): string {
 
 /** Merges two changes of the same words. It keeps only the surrounding text that both have. */
 export function withSharedContext<Change extends MarkedChange>(one: Change, other: MarkedChange): Change {
-  const [a, b] = [partsOf(one), partsOf(other)];
+  const a = partsOf(one);
+  const b = partsOf(other);
   if (a.lead === b.lead && a.trail === b.trail) return one;
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < a.lead.length && a.lead.at(-1 - start) === b.lead.at(-1 - start)) start += 1;
   while (end < a.trail.length && a.trail[end] === b.trail[end]) end += 1;
   const lead = a.lead === b.lead ? a.lead : cutStart(a.lead, a.lead.length - start);

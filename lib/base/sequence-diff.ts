@@ -25,8 +25,10 @@ function hunksOf(end: Path): Hunk[] {
     const { x, y } = path.previous;
     const [toA, toB] = path.isRemoval ? [x + 1, y] : [x, y + 1];
     const next = hunks.at(-1);
-    if (next?.[0] === toA && next[2] === toB) [next[0], next[2]] = [x, y];
-    else hunks.push([x, toA, y, toB]);
+    if (next?.[0] === toA && next[2] === toB) {
+      next[0] = x;
+      next[2] = y;
+    } else hunks.push([x, toA, y, toB]);
   }
   return hunks.reverse();
 }
@@ -72,7 +74,8 @@ function rangesBetweenAnchors(a: Sequence, b: Sequence): Hunk[] {
   for (const [item, x] of positionsOf(a)) {
     const y = inB.get(item) ?? -1;
     if (x < 0 || y < 0) continue;
-    let [low, high] = [0, chains.length];
+    let low = 0;
+    let high = chains.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (chains[middle]!.y < y) low = middle + 1;

@@ -32,7 +32,8 @@ export function isWholeBlock(block: Uint8Array): boolean {
   // The first element must be a literal.
   if (last === 5 || last + 1 >= block.length || (block[last + 1]! & 3) !== 0) return false;
   const { length, start } = blockLength(block);
-  let [from, total] = [start, 0];
+  let from = start;
+  let total = 0;
   while (from < block.length) {
     const tag = block[from]!;
     const kind = tag & 3;

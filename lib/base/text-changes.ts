@@ -33,8 +33,10 @@ export function differences(before: string, after: string, diff?: SequenceDiff):
   for (const hunk of textDiff(before, after, diff)) {
     const last = merged.at(-1);
     const isNear = last && hunk[0] - last[1] <= gapMax && !before.slice(last[1], hunk[0]).includes('\n');
-    if (last && (isShort || isNear)) [last[1], last[3]] = [hunk[1], hunk[3]];
-    else merged.push(hunk);
+    if (last && (isShort || isNear)) {
+      last[1] = hunk[1];
+      last[3] = hunk[3];
+    } else merged.push(hunk);
   }
   return merged;
 }
@@ -47,7 +49,8 @@ export function markedChange(
   index: number,
 ): MarkedChange {
   const [fromA, toA, fromB, toB] = all[index]!;
-  const [removed, added] = [shortened(before.slice(fromA, toA)), shortened(after.slice(fromB, toB))];
+  const removed = shortened(before.slice(fromA, toA));
+  const added = shortened(after.slice(fromB, toB));
   if (all.length === 1 && Math.max(before.length, after.length) <= excerptLengthMax)
     return fromParts({
       lead: onOneLine(before.slice(0, fromA)),
@@ -55,13 +58,15 @@ export function markedChange(
       added,
       trail: onOneLine(before.slice(toA)),
     });
-  let [from, to] = [fromA, toA];
+  let from = fromA;
+  let to = toA;
   const first = Math.max(all[index - 1]?.[1] ?? 0, fromA - contextLength);
   const last = Math.min(all[index + 1]?.[0] ?? before.length, toA + contextLength);
   while (from > first && before[from - 1] !== '\n') from -= 1;
   while (to < last && !/[\r\n]/.test(before[to]!)) to += 1;
   // A neighbouring insertion takes no room in the old text.
-  const [isFirst, isLast] = [from === 0 && index === 0, to === before.length && index === all.length - 1];
+  const isFirst = from === 0 && index === 0;
+  const isLast = to === before.length && index === all.length - 1;
   return fromParts({
     lead: isFirst ? before.slice(0, fromA) : cutStart(before.slice(0, fromA), from),
     removed,

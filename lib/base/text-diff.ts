@@ -19,7 +19,8 @@ function split(text: string, from: number, to: number, pattern: RegExp) {
 export function textDiff(before: string, after: string, diff = boundedDiff()): Hunk[] {
   const refined = (range: Hunk, pattern: RegExp): Hunk[] => {
     if (range[0] === range[1] || range[2] === range[3]) return [range];
-    const [a, b] = [split(before, range[0], range[1], pattern), split(after, range[2], range[3], pattern)];
+    const a = split(before, range[0], range[1], pattern);
+    const b = split(after, range[2], range[3], pattern);
     return diff(a.parts, b.parts).map(([fromA, toA, fromB, toB]) => [
       a.offsets[fromA]!,
       a.offsets[toA]!,

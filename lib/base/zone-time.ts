@@ -39,7 +39,8 @@ export class ZoneTime {
   /** Returns the first instant at which the wall clock is at or past this time. */
   instantOf(clock: number): number {
     // No zone is more than a day from UTC, or shifts its clocks by more.
-    let [before, from] = [clock - dayMs, clock + dayMs];
+    let before = clock - dayMs;
+    let from = clock + dayMs;
     // The wall clock is before the target at `before`, and at or past it at `from`. In between, it may go back once.
     const offsets = [before, from].map((instant) => this.clockAt(instant) - instant);
     for (const offset of [Math.max(...offsets), Math.min(...offsets)])

@@ -14,7 +14,8 @@ export function heartbeatOf(
   inputs: HeartbeatInputs,
   collect: ConfigIssueCollector,
 ): HeartbeatSettings | undefined {
-  const [entry, variable] = [inputs.file?.content.heartbeat, inputs.env.ZOODECK_HEARTBEAT_URL];
+  const entry = inputs.file?.content.heartbeat;
+  const variable = inputs.env.ZOODECK_HEARTBEAT_URL;
   const message = variable ? webhookUrlError(variable) : null;
   // `collect.pick` would quote the value.
   if (message !== null) collect.faults.push({ source: 'ZOODECK_HEARTBEAT_URL', field: '', message });

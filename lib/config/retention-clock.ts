@@ -62,7 +62,8 @@ const lastReading = singleton('lastClockReading', () => ({ at: 0 }));
  * running after a jump ahead, downtime or sleep, when it is earlier.
  */
 export function retentionNow(): number {
-  const [now, last] = [clock.now(), lastReading()];
+  const now = clock.now();
+  const last = lastReading();
   if (isInFuture(last.at, now))
     consoleHost().log.info({ event: 'clockSetBack', from: last.at, to: now }, 'the clock was set back');
   last.at = now;

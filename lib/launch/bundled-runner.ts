@@ -80,7 +80,8 @@ export class BundledRunner implements BundledSwitch {
   async launch(plan = this.plan): Promise<BundledServers> {
     this.state = 'starting';
     this.servers = await startServers({ ...this.options, plan });
-    [this.plan, this.lastPort] = [plan, plan.serverPort];
+    this.plan = plan;
+    this.lastPort = plan.serverPort;
     if (this.isListed) this.state = 'running';
     return this.servers;
   }
@@ -111,7 +112,8 @@ export class BundledRunner implements BundledSwitch {
 
   isConnection(cluster: ClusterSettings): boolean {
     const { plan, lastPort, stored } = this;
-    const [own, ports] = [bundledAddresses(plan), localPortsOf(cluster)];
+    const own = bundledAddresses(plan);
+    const ports = localPortsOf(cluster);
     const hasAddresses =
       cluster.members.length === own.length && own.every(({ port }) => ports.includes(port));
     return hasAddresses && lastPort === plan.serverPort && !stored.yieldedTo.includes(cluster.id);
@@ -123,7 +125,8 @@ export class BundledRunner implements BundledSwitch {
       const { dataDir, mayMove, printLine } = this.options;
       const reserved = listedClusters(consoleHost().settings).flatMap(localPortsOf);
       const { yieldedTo, serverPort } = this.stored;
-      const [before, hasYielded] = [this.plan, yieldedTo.length > 0];
+      const before = this.plan;
+      const hasYielded = yieldedTo.length > 0;
       const plan = await choosePorts({ plan: before, dataDir, mayMove, hasYielded, reserved });
       if ('reason' in plan) return { failure: plan, message: describeFailure(plan) };
       try {

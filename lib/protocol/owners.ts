@@ -55,7 +55,8 @@ export type NodeKind =
 export const isEphemeral = (owner: bigint): boolean => nodeKindOf(owner).kind === 'ephemeral';
 
 export function nodeKindOf(owner: bigint): NodeKind {
-  const [high, low] = [highHalf(owner), lowHalf(owner)];
+  const high = highHalf(owner);
+  const low = lowHalf(owner);
   const kind = ownerKind(high, low, 'on');
   if (kind === 'ttl') return { kind, ttlMs: ttlMsOf(high, low) };
   return { kind: kind === 'none' ? 'persistent' : kind === 'session' ? 'ephemeral' : kind };

@@ -51,7 +51,8 @@ export interface ChangedLimit {
 /** Compares two texts of limits, of which null is no quota. Returns nothing if one has another format. */
 export function changedLimits(before: string | null, after: string | null): ChangedLimit[] {
   if ([before, after].some((text) => text !== null && !isLimitsText(text))) return [];
-  const [old, now] = [parseLimits(before ?? ''), parseLimits(after ?? '')];
+  const old = parseLimits(before ?? '');
+  const now = parseLimits(after ?? '');
   const shown = (limit: number) => (limit < 0 ? undefined : String(limit));
   return limitNames
     .filter((field) => old[field] !== now[field])

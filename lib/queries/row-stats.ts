@@ -80,7 +80,8 @@ export class RowStats {
 
   /** Whether the row is a folder whose value is only a placeholder. False if the value has changed since it was read. */
   hasPlaceholder(path: string): boolean {
-    const [detail, stat] = [this.details.get(path), this.rows.get(path)?.stat];
+    const detail = this.details.get(path);
+    const stat = this.rows.get(path)?.stat;
     if (detail?.isPlaceholder !== true || !stat) return false;
     return detail.stat?.mzxid === stat.mzxid && isFolder(path, stat.numChildren);
   }
@@ -118,7 +119,8 @@ export class RowStats {
 
   private lacksDetails(path: string, need: RowNeed): boolean {
     if (need === 'stat') return false;
-    const [detail, row] = [this.details.get(path), this.rows.get(path)];
+    const detail = this.details.get(path);
+    const row = this.rows.get(path);
     if (row === undefined || detail?.refreshes !== this.refreshes) return true;
     if (row.stat === null) return false;
     if (detail.stat?.czxid !== row.stat.czxid) return true;

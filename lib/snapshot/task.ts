@@ -22,7 +22,8 @@ export class TaskProcess {
 
   constructor(task: SnapshotTask, onProgress: (progress: LoadProgress) => void) {
     const child = (this.child = consoleHost().startProgram('snapshot/main', [], heapMb));
-    let [refusal, output] = ['', ''];
+    let refusal = '';
+    let output = '';
     child.stderr?.on('data', (text: Buffer) => (output = (output + text.toString()).slice(0, errorCharsMax)));
     this.exited = new Promise((resolve) => {
       child.on('error', (error) => resolve(`The process of the snapshot did not start: ${error.message}.`));

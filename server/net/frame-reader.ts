@@ -93,7 +93,8 @@ export class FrameReader {
     if (this.at === this.chunk.length && this.queued.length === 0) return count;
     const begun = this.gathered?.subarray(0, this.gatheredBytes) ?? empty;
     // A length field or a body may span chunks. `length` collects the field, and then counts down the body.
-    let [fieldBytes, length] = [0, 0];
+    let fieldBytes = 0;
+    let length = 0;
     for (const bytes of [begun, this.rest(), ...this.queued.map(({ chunk }) => chunk)]) {
       for (let at = 0; at < bytes.length;) {
         for (; fieldBytes < 4 && at < bytes.length; fieldBytes += 1) length = length * 256 + bytes[at++]!;

@@ -180,11 +180,9 @@ export function zabMeterOf(metrics: ServerMetrics): ZabMeter {
   const { proposal_count: proposals, commit_count: commits } = counters;
   const { proposal_latency: proposalAge, commit_propagation_latency: commitAge } = metrics.percentiles;
   const ages = new AwaitedAge(metrics.percentiles.proposal_ack_creation_latency);
-  const [atQuorum, atProposal, atCommit] = [
-    new TxnAges(metrics.percentiles.quorum_ack_latency),
-    new TxnAges(proposalAge),
-    new TxnAges(commitAge),
-  ];
+  const atQuorum = new TxnAges(metrics.percentiles.quorum_ack_latency);
+  const atProposal = new TxnAges(proposalAge);
+  const atCommit = new TxnAges(commitAge);
   const { learner_proposal_received_count: received, learner_commit_received_count: commitsIn } = counters;
   return {
     proposed(payload) {

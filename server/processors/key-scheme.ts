@@ -11,7 +11,8 @@ export function keyIds(nodes: NodeStore, auth: Buffer | null): readonly Id[] | n
   const stored = slot === noSlot ? null : nodes.data(slot);
   const granted = [{ scheme: 'key', id: '' }];
   if (stored === null) return granted;
-  const [key, given] = [javaInt(stored), javaInt(auth)];
+  const key = javaInt(stored);
+  const given = javaInt(auth);
   return key !== null && given !== null && (key === 0 || given % key === 0) ? granted : null;
 }
 

@@ -13,7 +13,8 @@ export function removeEphemerals(
   use: number,
 ): string[] {
   const { clientId: sessionId } = txn;
-  const [high, low] = [highHalf(sessionId), lowHalf(sessionId)];
+  const high = highHalf(sessionId);
+  const low = lowHalf(sessionId);
   if (tree.kindOf(high, low) !== 'session') return [];
   const removed: string[] = [];
   const parents = new Set<ChangeRecord>();

@@ -48,7 +48,8 @@ function parseAddress(part: string): Address | string {
   const match = addressPattern.exec(part);
   const host = match === null ? null : bareHost(match[1]!);
   if (match === null || host === null) return `"${part}" does not have the form ${form}`;
-  const [quorumPort, electionPort] = [Number(match[2]), Number(match[3])];
+  const quorumPort = Number(match[2]);
+  const electionPort = Number(match[3]);
   for (const port of [quorumPort, electionPort])
     if (port > 65_535) return `port ${port} is above the maximum of 65535`;
   if (quorumPort === electionPort)

@@ -46,7 +46,8 @@ function link(file: string, folder: string): boolean {
 function requireSpace(span: Span, { folder, ids }: ArchiveTask): void {
   const bases = sizedBases(span);
   const treeBytes = Math.max(...bases.map(({ snapshotBytes }) => snapshotBytes));
-  const [needed, free] = [treeBytes * (ids.length + 1) + reservedBytes(treeBytes), freeBytes(folder)];
+  const needed = treeBytes * (ids.length + 1) + reservedBytes(treeBytes);
+  const free = freeBytes(folder);
   if (free < needed)
     throw new ArchiveError(
       'disk',

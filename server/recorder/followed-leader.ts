@@ -104,7 +104,9 @@ export class FollowedLeader implements LearnerHost {
     const fixed = { isObserver: true, configVersion: 0n, host: this, nowMs };
     const learner = new Learner({ serverId, settings, history, storage, state, warn, ...fixed }, link);
     const lag = new LeaderLag(nowMs);
-    [this.learner, this.lag, this.address] = [learner, lag, address];
+    this.learner = learner;
+    this.lag = lag;
+    this.address = address;
     return {
       bytes: (chunk, atMs) => {
         lag.onData(chunk.length, atMs);

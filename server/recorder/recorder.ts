@@ -92,7 +92,8 @@ export class Recorder {
     this.budget = openBudget(settings.folder, nowMs, settings.firstPauseMs);
     const oldTree = new OldTree(path.join(settings.folder, 'before'));
     const onMismatch = (reason: string): void => this.resync(reason);
-    const [tree, znodes] = [path.join(settings.folder, 'tree'), () => database.tree.nodes.size - 1];
+    const tree = path.join(settings.folder, 'tree');
+    const znodes = () => database.tree.nodes.size - 1;
     const spans = new SpanKeeper(
       { tree, days: settings.bounds.days, znodes, nowMs, settledMs },
       settings.retention,

@@ -39,7 +39,8 @@ export function isWorthSnapshot(
 
 /** Removes a snapshot between two others. Its logs stay, and count for the previous one. */
 function removeBetween<Base extends SizedBase>(bases: Base[], index: number): void {
-  const [previous, removed] = [bases[index - 1]!, bases[index]!];
+  const previous = bases[index - 1]!;
+  const removed = bases[index]!;
   bases.splice(index - 1, 2, { ...previous, logBytes: previous.logBytes + removed.logBytes });
 }
 
@@ -51,7 +52,8 @@ function withinTime<Base extends SizedBase>(span: SizedSpan<Base>, limits: Reten
   const needed = span.bases.findLastIndex(({ atMs }) => atMs <= startMs);
   const bases = span.bases.slice(Math.max(Math.min(needed, span.bases.length - basesMin[kind]), 0));
   for (let index = 1; index < bases.length - Math.max(basesMin[kind], 1);) {
-    const [previous, base] = [bases[index - 1]!, bases[index]!];
+    const previous = bases[index - 1]!;
+    const base = bases[index]!;
     const since = { ms: base.atMs - previous.atMs, logBytes: previous.logBytes };
     if (isWorthSnapshot(since, base.snapshotBytes, limits)) index += 1;
     else removeBetween(bases, index);

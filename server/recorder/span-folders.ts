@@ -69,7 +69,8 @@ async function cutAt(folder: string, zxid: bigint): Promise<void> {
 
 /** After a crash between `retireSpan` and the new snapshot, goes back to the old tree. Call it before the storage opens. */
 export function undoRetirement(tree: string): void {
-  const [current, newest] = [currentSpanFolder(tree), earlierSpanFolders(tree).at(-1)];
+  const current = currentSpanFolder(tree);
+  const newest = earlierSpanFolders(tree).at(-1);
   if (newest === undefined || spanFiles(current, 'snapshot').length > 0 || readSpan(newest) === null) return;
   if (isClosedSpan(newest)) return;
   if (existsSync(current)) rmSync(current, { recursive: true });
@@ -77,7 +78,8 @@ export function undoRetirement(tree: string): void {
 }
 
 export function sizedBases({ folder, bases }: Span): (SpanBase & SizedBase)[] {
-  const [snapshots, logs] = [spanFiles(folder, 'snapshot'), spanFiles(folder, 'log')];
+  const snapshots = spanFiles(folder, 'snapshot');
+  const logs = spanFiles(folder, 'log');
   const bytesFrom = (base: SpanBase | undefined): number =>
     base === undefined ? 0 : bytesOfFiles(logsAfter(logs, base.snapshot));
   return bases.map((base, index) => ({

@@ -73,8 +73,12 @@ export class SpanKeeper {
   }
 
   private adopt({ bases, offsets, end, ending }: Span): void {
-    [this.bases, this.offsets, this.hasMismatch] = [bases, offsets, ending !== null];
-    [this.endZxid, this.endMs, this.znodes] = [end.zxid, end.atMs, end.znodes];
+    this.bases = bases;
+    this.offsets = offsets;
+    this.hasMismatch = ending !== null;
+    this.endZxid = end.zxid;
+    this.endMs = end.atMs;
+    this.znodes = end.znodes;
   }
 
   /** Whether the span has ended, and only a new tree from the leader can begin another. */
@@ -160,8 +164,13 @@ export class SpanKeeper {
   /** Called just before the leader's tree at `zxid`, which arrived at `receivedMs`, gets its name on disk. */
   replace(zxid: bigint, receivedMs: number): Promise<void> {
     const retired = retireSpan(this.parts.tree, this.span);
-    [this.bases, this.offsets, this.hasMismatch] = [[], [], false];
-    [this.endZxid, this.endMs, this.connectedMs, this.latestTxnMs] = [zxid, 0, receivedMs, 0];
+    this.bases = [];
+    this.offsets = [];
+    this.hasMismatch = false;
+    this.endZxid = zxid;
+    this.endMs = 0;
+    this.connectedMs = receivedMs;
+    this.latestTxnMs = 0;
     return retired;
   }
 
@@ -260,7 +269,10 @@ export class SpanKeeper {
     const isChanged = kept.length < span.bases.length;
     const trimmed = isChanged ? withBases(span, kept) : span;
     if (isChanged) saveSpan(trimmed);
-    if (span.folder === this.folder) [this.bases, this.offsets] = [trimmed.bases, trimmed.offsets];
+    if (span.folder === this.folder) {
+      this.bases = trimmed.bases;
+      this.offsets = trimmed.offsets;
+    }
     removeUnneeded(trimmed);
   }
 }

@@ -61,7 +61,8 @@ const treeOf = ({ database, facts }: LoadedSource): EarlierTree => ({
 });
 
 const firstTimeOf = (log: DataFile): bigint => {
-  const [head, at] = [headOf(log.path), fileHeaderBytes + entryHeadBytes + timeOffsetInPayload];
+  const head = headOf(log.path);
+  const at = fileHeaderBytes + entryHeadBytes + timeOffsetInPayload;
   return head.length < at + 8 ? 0n : getLong(head, at);
 };
 
@@ -120,7 +121,8 @@ class Search {
     searchLog(log.path, 0, (payload, next) => {
       result.hasNext ||= next === zxid + 1n;
       if (next > zxid || next < result.last) return;
-      [result.last, result.timeMs] = [next, getLong(payload, timeOffsetInPayload)];
+      result.last = next;
+      result.timeMs = getLong(payload, timeOffsetInPayload);
     });
     return result;
   }

@@ -53,8 +53,11 @@ export interface Comparison {
 
 /** `before` has the lower zxid. */
 export function compareTrees(before: Database, after: Database): Comparison {
-  const [old, now] = [before.tree.nodes, after.tree.nodes];
-  let [total, kept, wentBack] = [0, 0, false];
+  const old = before.tree.nodes;
+  const now = after.tree.nodes;
+  let total = 0;
+  let kept = 0;
+  let wentBack = false;
   for (const slot of lasting(old)) {
     total += 1;
     const same = now.find(old.path(slot));

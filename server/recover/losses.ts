@@ -86,7 +86,8 @@ class LossCounter {
   private merge(): void {
     if (this.depth === 1) return;
     const deeper = this.subtrees;
-    [this.depth, this.subtrees] = [1, new Map()];
+    this.depth = 1;
+    this.subtrees = new Map();
     for (const { path, creates, updates, deletes } of deeper.values()) {
       const subtree = this.subtreeOf(path)!;
       subtree.creates += creates;
@@ -131,9 +132,14 @@ export interface LaterLogs {
 
 export function lossesIn(parts: readonly LaterLogs[]): Losses {
   const counter = new LossCounter();
-  let [transactions, unreadable, last] = [0, 0n, 0n];
+  let transactions = 0;
+  let unreadable = 0n;
+  let last = 0n;
   const skipTo = (zxid: bigint): void => {
-    if (zxid > last) [unreadable, last] = [unreadable + skippedBetween(last, zxid) + 1n, zxid];
+    if (zxid > last) {
+      unreadable = unreadable + skippedBetween(last, zxid) + 1n;
+      last = zxid;
+    }
   };
   for (const { logs, from, end, isAfterGap = false } of parts) {
     if (isAfterGap) skipTo(from);

@@ -43,7 +43,8 @@ function lastEntryOf(logs: readonly DataFile[]): Survey['lastEntry'] {
   let last: Survey['lastEntry'] = null;
   for (const log of logs.toReversed()) {
     searchLog(log.path, 0, (payload, zxid) => {
-      const [high, low] = [getInt(payload, timeOffsetInPayload), getInt(payload, timeOffsetInPayload + 4)];
+      const high = getInt(payload, timeOffsetInPayload);
+      const low = getInt(payload, timeOffsetInPayload + 4);
       if (zxid > (last?.zxid ?? 0n)) last = { zxid, timeMs: longNumber(high, low) };
     });
     if (last !== null) break;

@@ -167,7 +167,8 @@ class Oversized {
 
 /** Lists the settings that the new members and their clients need for this tree. */
 export function treeWarnings({ nodes, ttls }: DataTree): BuildWarning[] {
-  const [values, lists] = [new Oversized(), new Oversized()];
+  const values = new Oversized();
+  const lists = new Oversized();
   for (let slot = 0; slot < nodes.slotCount; slot += 1) {
     if (!nodes.isUsed(slot)) continue;
     values.add(nodes, slot, nodes.get(slot, column.dataLength));

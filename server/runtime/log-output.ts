@@ -31,7 +31,8 @@ function statsOf(fd: number): fs.Stats | null {
 /** Blocks, so it is only for a process that exits. Returns false if the output fails or nothing reads it. */
 export function writeAtExit(fd: number, bytes: Buffer): boolean {
   if (writeToWindowsConsole(fd, bytes)) return true;
-  let [written, progressMs] = [0, performance.now()];
+  let written = 0;
+  let progressMs = performance.now();
   while (written < bytes.length && performance.now() - progressMs < readerPatienceMs) {
     try {
       written += fs.writeSync(fd, bytes, written);

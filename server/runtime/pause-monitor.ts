@@ -27,9 +27,11 @@ export function monitorPauses(
   measured: (delayMs: number) => void,
 ): () => void {
   if (!isEnabled) return () => {};
-  let [sinceMs, sinceCpuMs] = [clock.monotonicMs(), cpuMs()];
+  let sinceMs = clock.monotonicMs();
+  let sinceCpuMs = cpuMs();
   const check = (): void => {
-    const [nowMs, nowCpuMs] = [clock.monotonicMs(), cpuMs()];
+    const nowMs = clock.monotonicMs();
+    const nowCpuMs = cpuMs();
     const delayMs = Math.max(Math.round(nowMs - sinceMs - sleepMs), 0);
     measured(delayMs);
     if (delayMs > Math.min(infoMs, warnMs))
@@ -38,7 +40,8 @@ export function monitorPauses(
         `${keyPhrase}: pause of approximately ${delayMs} ms. This server runs on Node.js, not a JVM: its event loop was blocked, or the host did not run it.`,
         { cpuMs: Math.round(nowCpuMs - sinceCpuMs) },
       );
-    [sinceMs, sinceCpuMs] = [nowMs, nowCpuMs];
+    sinceMs = nowMs;
+    sinceCpuMs = nowCpuMs;
   };
   const timer = setInterval(check, sleepMs).unref();
   return () => clearInterval(timer);

@@ -81,7 +81,8 @@ const frozenPath = (pipeline: Pipeline): RequestPath => ({
 /** Returns the port on the loopback address. The server runs until the process ends. */
 export async function serveFrozen(database: Database, folder: string, token: string): Promise<number> {
   const config = frozenConfig(folder);
-  const [stats, metrics] = [new ServerStats(), new ServerMetrics()];
+  const stats = new ServerStats();
+  const metrics = new ServerMetrics();
   const settings = { ...config, znodesMax: 0, limitShares: () => 1, random: Math.random };
   const locals = new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()));
   const sessionIds = new SessionIds(0, clock.wallMs());

@@ -47,7 +47,8 @@ export function folderSource(given: GivenFolders, at?: WantedPoint): ServerFiles
     reading(dataLogDir, () => fs.statSync(dataLogDir));
   const refusal = refusalOf(layout, at);
   if (refusal !== undefined) throw new SourceError(refusal);
-  const [snapshots, logs] = [loadable(layout.snapshots), loadable(layout.logs)];
+  const snapshots = loadable(layout.snapshots);
+  const logs = loadable(layout.logs);
   if (snapshots.length + logs.length > 0) return { kind: 'folder', path: dataDir, snapshots, logs };
   throw new SourceError(
     `${dataDir} has no snapshots (snapshot.*) and no transaction logs (log.*). Name a member's dataDir, or one file.`,

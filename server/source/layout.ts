@@ -75,7 +75,8 @@ function contradicts(log: FoundFile, later: FoundFile): boolean {
 
 /** gzip ends a file with the size of its content, modulo 4 GiB. */
 function gzipContentBytes(file: FoundFile): number {
-  const [tail, fd] = [Buffer.alloc(4), fs.openSync(file.path, 'r')];
+  const tail = Buffer.alloc(4);
+  const fd = fs.openSync(file.path, 'r');
   fs.readSync(fd, tail, 0, 4, Math.max(sizeOf(file) - 4, 0));
   fs.closeSync(fd);
   return tail.readUInt32LE();
@@ -155,7 +156,8 @@ function bestOf(files: readonly FoundFile[], places: Places): FoundFile[] {
 
 /** Two dataDirs were given by mistake. */
 function foreignMyid({ snapDir, logDir }: Places): Layout['conflicts'] {
-  const [kept, rival] = [path.dirname(snapDir), path.dirname(logDir)];
+  const kept = path.dirname(snapDir);
+  const rival = path.dirname(logDir);
   const ids = new Set([myidIn(kept), myidIn(rival)]);
   if (ids.has(null) || ids.size === 1) return [];
   return [{ rival: path.join(rival, 'myid'), kept: path.join(kept, 'myid') }];
@@ -178,10 +180,8 @@ export function layoutOf(given: GivenFolders): Layout {
   const usable = all.filter(
     (file) => !pairs.some(([rival]) => rival === file) && (!isMixed || isAtHome(file, places)),
   );
-  const [snapshots, logs] = [
-    bestOf(ofKind(usable, 'snapshot'), places),
-    bestOf(ofKind(usable, 'log'), places),
-  ];
+  const snapshots = bestOf(ofKind(usable, 'snapshot'), places);
+  const logs = bestOf(ofKind(usable, 'log'), places);
   const chosen = new Set([...snapshots, ...logs]);
   const firstNeeded = neededLogs([...chosen])[0]?.zxid ?? 0n;
   const open = pairs.filter(([rival, kept]) => !isAtHome(rival, places) || kept.zxid >= firstNeeded);

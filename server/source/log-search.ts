@@ -33,7 +33,8 @@ export function searchLog(
       ? open.ensure(window, offset - window.base, length)
       : open.run(window.seek(offset, length));
   try {
-    let [offset, written] = [from, from];
+    let offset = from;
+    let written = from;
     for (let at = indexOf(offset, entryBytesMin); at >= 0; at = indexOf(offset, entryBytesMin)) {
       if (isPlausible(window.bytes, at)) {
         const length = entryHeadBytes + getInt(window.bytes, at + 8);

@@ -82,7 +82,8 @@ class LogsReader implements LogVisitor<LogFile> {
     this.isAfterDamage ||= hidesEntries;
     const zxid = formatZxid(this.lastRead ?? this.walk.last);
     if (kind !== null) this.notes.push({ kind, file: path.basename(log.path), offset: this.offset, zxid });
-    [this.offset, this.lastRead] = [0, null];
+    this.offset = 0;
+    this.lastRead = null;
   }
 
   private search(log: LogFile): number {

@@ -52,7 +52,8 @@ function replayOnce(
     files.snapshots.some(({ zxid }) => zxid > database.lastApplied && zxid < end && zxidCounter(zxid) !== 0n);
   let next: Replayed['next'] | null = null;
   let { timeMs } = base;
-  let [count, firstMs] = [0, 0];
+  let count = 0;
+  let firstMs = 0;
   const damage = readLogs(files.logs, base.zxid, (txn, jump, file) => {
     // Without a snapshot, the logs are taken from wherever they begin.
     const isStart = base.file === null && count === 0;
@@ -77,7 +78,8 @@ function replayOnce(
     return true;
   });
   next ??= damage.length === 0 && !hasSnapshotBefore(noLimit) ? 'end' : 'unknown';
-  const [proven, suspected] = [jumps.hole(), ignoresDigests === true ? null : (continuity?.hole ?? null)];
+  const proven = jumps.hole();
+  const suspected = ignoresDigests === true ? null : (continuity?.hole ?? null);
   const endsByDigest = suspected !== null && (proven === null || suspected.last < proven.last);
   const facts = {
     beginsEmpty: continuity?.beginsEmpty ?? null,

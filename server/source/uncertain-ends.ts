@@ -88,7 +88,8 @@ async function readLater(file: DataFile, entries: readonly LoggedEntry[]): Promi
   const epoch = epochOf(entries[0]!.zxid);
   const wanted = new Set(entries.flatMap(({ changes }) => changes.map(tracePath)));
   const stats = new Map<string, LaterStat>();
-  let [newestZxid, olderZnodes] = [0n, 0];
+  let newestZxid = 0n;
+  let olderZnodes = 0;
   await readSnapshot(withCompression(file), {
     session() {},
     acl() {},

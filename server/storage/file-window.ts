@@ -107,8 +107,10 @@ export class FileWindow {
         return this.base + this.bytes.subarray(0, read).findIndex((byte) => byte !== 0);
       }
       this.base += read;
-      if (read === zeros.length && this.base - offset > read && read < zeroRunBytes)
-        [this.bytes, zeros] = [Buffer.allocUnsafe(zeroRunBytes), Buffer.alloc(zeroRunBytes)];
+      if (read === zeros.length && this.base - offset > read && read < zeroRunBytes) {
+        this.bytes = Buffer.allocUnsafe(zeroRunBytes);
+        zeros = Buffer.alloc(zeroRunBytes);
+      }
     }
   }
 }

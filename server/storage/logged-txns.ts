@@ -50,7 +50,8 @@ export async function readLoggedTxns(
   if (first < 0) return null;
   const found = new PackedTxns();
   let left = Math.min(bytesMax, hardLimitBytes);
-  let [hasStart, hasEnd] = [false, false];
+  let hasStart = false;
+  let hasEnd = false;
   const visit = (payload: Buffer, zxid: bigint): void => {
     if (isCancelled()) throw new StopReading();
     hasStart ||= zxid === after;

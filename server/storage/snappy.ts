@@ -127,9 +127,11 @@ export class SnappyWriter {
 /** Returns the bytes that the complete elements of a truncated block describe. */
 function uncompressPrefix(block: Buffer): Buffer {
   const start = block.findIndex((byte) => byte < 0x80) + 1;
-  let [at, bytes] = [start, 0];
+  let at = start;
+  let bytes = 0;
   while (start > 0 && at < block.length) {
-    const [kind, size] = [block[at]! & 3, block[at]! >> 2];
+    const kind = block[at]! & 3;
+    const size = block[at]! >> 2;
     const extra = kind === 0 ? Math.max(size - 59, 0) : 1 << (kind - 1);
     if (at + extra >= block.length) break;
     const literal = (extra === 0 ? size : block.readUIntLE(at + 1, extra)) + 1;

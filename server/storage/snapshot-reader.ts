@@ -102,7 +102,8 @@ async function* fileChunks(
   let reading = Promise.resolve(0);
   try {
     const bytes = Math.min((await file.size()) + 1, chunkBytes);
-    let [chunk, next] = [Buffer.allocUnsafe(bytes), Buffer.allocUnsafe(bytes)];
+    let chunk = Buffer.allocUnsafe(bytes);
+    let next = Buffer.allocUnsafe(bytes);
     let read = await file.read(chunk, 0, 0);
     for (let position = read; read > 0; position += read) {
       reading = file.read(next, 0, position);

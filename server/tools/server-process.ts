@@ -78,7 +78,8 @@ function keyStoreOf(settings: ReadonlyMap<string, string>, env: Environment): St
     const properties = propertiesOf(flagsIn(env, variable, 'JVMFLAGS'));
     return (key: string) => properties.get(`zookeeper.${key}`);
   };
-  const [client, server] = [flags('CLIENT_JVMFLAGS'), flags('SERVER_JVMFLAGS')];
+  const client = flags('CLIENT_JVMFLAGS');
+  const server = flags('SERVER_JVMFLAGS');
   for (const get of [client, (key: string) => settings.get(key) ?? server(key)])
     for (const store of ['ssl.client.keyStore', 'ssl.keyStore']) {
       const of = (name: string): string => get(`${store}.${name}`)?.trim() ?? '';

@@ -52,7 +52,8 @@ const keyFileOf = (location: string): string | null =>
   path.basename(location) === 'tls.crt' ? path.join(path.dirname(location), 'tls.key') : null;
 
 function readWithKey(location: string, readFile: ReadFile): Buffer {
-  const [content, keyFile] = [readFile(location), keyFileOf(location)];
+  const content = readFile(location);
+  const keyFile = keyFileOf(location);
   if (keyFile === null || content.includes('PRIVATE KEY-----')) return content;
   return Buffer.concat([content, readFile(keyFile)]);
 }

@@ -153,7 +153,9 @@ export class TreeRestore {
 /** Skips the configuration znode, which members write without a transaction. The tree must have no free slots. */
 export function newestIn({ nodes }: DataTree): { readonly zxid: bigint; readonly timeMs: number } {
   const config = nodes.find(specialPaths.config);
-  let [high, low, timeMs] = [0, 0, 0];
+  let high = 0;
+  let low = 0;
+  let timeMs = 0;
   const consider = (row: Int32Array, at: number): void => {
     if (compareHalves(row[at]!, row[at + 1]!, high, low) <= 0) return;
     high = row[at]!;

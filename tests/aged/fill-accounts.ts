@@ -17,7 +17,7 @@ function fillAudit(db: Db, age: Age): void {
   const insert = db.prepare(
     'INSERT INTO audit (seq, at, who, origin, act, cluster, path, result, details, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
   );
-  for (let [seq, hash] = [1, '']; seq <= count; seq += 1) {
+  for (let seq = 1, hash = ''; seq <= count; seq += 1) {
     const row = {
       ...{
         seq,

@@ -51,7 +51,9 @@ interface AgedJob {
 const { facts } = new PlanBuilder({ add: () => undefined, remove: () => undefined }, () => false);
 
 function addJob(db: Db, { id, cluster, at, items, kept }: AgedJob): void {
-  const [job, root, hasRun] = [`'${id}'`, `'/${id}'`, kept !== undefined];
+  const job = `'${id}'`;
+  const root = `'/${id}'`;
+  const hasRun = kept !== undefined;
   const common = { cluster: `'${cluster}'`, kind: "'deleteTree'", path: root, at, items };
   const head = firstIdAt(at) + 1;
   const path = `printf('/%s/child-%07d', ${job}, n)`;

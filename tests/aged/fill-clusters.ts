@@ -44,7 +44,8 @@ function fillClients(db: Db, age: Age): void {
 }
 
 function fillSchedules(db: Db, age: Age): void {
-  const [name, runs] = ["'hourly'", scaled(age, backupRunsKept)];
+  const name = "'hourly'";
+  const runs = scaled(age, backupRunsKept);
   // It is next due in half a day.
   const schedule = {
     name: 'hourly',

@@ -20,10 +20,8 @@ const encodingOf = ({ headers }: Response): string | null => headers.get('conten
 const cluster = '/api/clusters/local';
 
 test.each(['children?path=/long', 'node?path=/long'])('%s is compressed only on request', async (route) => {
-  const [zipped, plain] = [
-    await get(`${cluster}/${route}`, 'gzip'),
-    await get(`${cluster}/${route}`, 'identity'),
-  ];
+  const zipped = await get(`${cluster}/${route}`, 'gzip');
+  const plain = await get(`${cluster}/${route}`, 'identity');
   expect([encodingOf(zipped), encodingOf(plain)]).toEqual(['gzip', null]);
   expect(zipped.headers.get('vary')).toContain('accept-encoding');
   expect(Object.keys(await zipped.json())).toEqual(Object.keys(await plain.json()));

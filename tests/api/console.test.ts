@@ -75,7 +75,8 @@ test('each GET route of the OpenAPI document succeeds or returns a 4xx error bod
 test.each(Object.entries(changeKinds))(
   'a change (%s) reaches the ensemble, is in the history, and can be undone',
   async (name, kind) => {
-    const [root, client] = [`/${name}`, connectTo(running.serverPort)];
+    const root = `/${name}`;
+    const client = connectTo(running.serverPort);
     const tree = () => client.sync(root).then(() => treeOf(client, root));
     try {
       await ask('POST', 'node', { path: root, data: null, acl: null, mode: 'persistent' });

@@ -66,7 +66,8 @@ clusters:
     };
   };
   const clusters = async () => (await ann.get<ClustersResponse>('/clusters')).clusters;
-  const [annEvents, bobEvents] = [await watch('ann'), await watch('bob')];
+  const annEvents = await watch('ann');
+  const bobEvents = await watch('bob');
   await expect.poll(bobEvents.unread, { timeout: 60_000 }).toContain('"/secret"');
   const { sessionId } = (await clusters())[0]!.session;
   const { id } = await ann.send<JobView>('POST', '/clusters/steady/jobs', {

@@ -96,7 +96,8 @@ async function requests(running: RunningConsole, aged: AgedFolder, stalls: Stall
 /** Each of these makes a full table drop old rows, and together they fill the write-ahead logs several times. */
 async function writes(running: RunningConsole, aged: AgedFolder): Promise<void> {
   const api = new ConsoleApi(running.url).withToken(aged.tokens.admin);
-  const [znode, data] = [`/written-${Date.now()}`, Buffer.alloc(40_000, 'x').toString('base64')];
+  const znode = `/written-${Date.now()}`;
+  const data = Buffer.alloc(40_000, 'x').toString('base64');
   await api.send('POST', '/clusters/c0/node', { path: znode, data, mode: 'persistent', acl: null });
   for (let version = 0; version < 200; version += 1)
     await api.send('PUT', '/clusters/c0/data', { path: znode, data, version });

@@ -49,7 +49,8 @@ export async function benchChildren(
     const { names, paths } = request.postDataJSON() as { names?: string[]; paths?: string[] };
     rowReads += (names ?? paths ?? []).length;
   });
-  const [before, began] = [await received(), performance.now()];
+  const before = await received();
+  const began = performance.now();
   const { frames, blank } = await blankFrames(grid, 'row');
   const stopped = performance.now();
   await value.waitFor();

@@ -117,7 +117,8 @@ async function measure(browser: Browser, company: Company, checkout?: string): P
 
 /** Returns a Markdown table. `baseline` is a built checkout. */
 export async function benchFeel(baseline?: string): Promise<string> {
-  const [company, browser] = [await startCompany(), await launchBrowser()];
+  const company = await startCompany();
+  const browser = await launchBrowser();
   try {
     await addValues(company);
     const before = baseline === undefined ? null : await measure(browser, company, baseline);

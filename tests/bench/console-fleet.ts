@@ -140,7 +140,8 @@ async function withTabs(running: RunningConsole): Promise<Line> {
     Array.from({ length: tabs }, (_, index) => tab(running, (index * tabEveryMs) / tabs)),
   );
   const share = (cpuMs(running.child.pid) - before) / (performance.now() - startedAt);
-  const [p50, p95] = [percentile(took.flat(), 0.5), percentile(took.flat(), 0.95)];
+  const p50 = percentile(took.flat(), 0.5);
+  const p95 = percentile(took.flat(), 0.95);
   return {
     what: `the fleet request with ${tabs} tabs, p95`,
     value: `${p95.toFixed(0)} ms (p50 ${p50.toFixed(0)} ms, ${(100 * share).toFixed(0)} % of a core)`,

@@ -26,7 +26,8 @@ async function work(page: Page): Promise<number> {
     'ArrowDown',
     'Enter',
   ];
-  const { tree, rest } = { tree: page.getByRole('tree'), rest: 60 };
+  const tree = page.getByRole('tree');
+  const rest = 60;
   let count = 0;
   for (let round = 0; round < 6; round += 1) {
     await tree.focus();

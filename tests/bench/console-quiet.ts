@@ -106,7 +106,8 @@ async function received(ports: readonly number[]): Promise<number> {
 }
 
 async function measure({ ports, running }: Scene, send: () => Promise<unknown>) {
-  const [before, { requests }] = [await received(ports), await clusterOf(running)];
+  const before = await received(ports);
+  const { requests } = await clusterOf(running);
   const began = performance.now();
   let sent = ports.length;
   for (; performance.now() - began < measuredMs; sent += 1) await Promise.all([send(), sleep(200)]);

@@ -29,10 +29,8 @@ export async function benchWatchNight(): Promise<Line[]> {
   });
   const running = await startConsole({ config: configOf(ensemble, true) });
   try {
-    const [writer, user] = [
-      ensemble.client(),
-      new WatchingUser(`${running.url}/api/clusters/${cluster}`, 'owner'),
-    ];
+    const writer = ensemble.client();
+    const user = new WatchingUser(`${running.url}/api/clusters/${cluster}`, 'owner');
     await plant(writer, { '/order/pool': '20', '/order/locks': null });
     await until(
       'the recorder follows the leader',

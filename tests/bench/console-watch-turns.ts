@@ -29,7 +29,9 @@ export async function benchWatchTurns(changes: number): Promise<Line[]> {
   const running = await startConsole({ config: configOf(ensemble, false) });
   const userOf = (name: string) => new WatchingUser(`${running.url}/api/clusters/${cluster}`, name);
   try {
-    const [writer, quiet, other] = [ensemble.client(), userOf('quiet'), userOf('other')];
+    const writer = ensemble.client();
+    const quiet = userOf('quiet');
+    const other = userOf('other');
     await plant(writer, { '/flag': '', '/large': null });
     const load = await LoadConnection.open(ensemble.member(1).port);
     await sendAll(load, createTemplate('/large/n', Buffer.from('x')), largeCount);

@@ -104,7 +104,8 @@ async function totalOf({ members }: MixedEnsemble, key: string): Promise<number>
 
 /** Returns the members' requests per second during the work, without the writes that it returns. */
 async function requestsDuring({ ensemble }: Scene, work: () => Promise<number>): Promise<number> {
-  const [before, beganMs] = [await totalOf(ensemble, 'packets_received'), performance.now()];
+  const before = await totalOf(ensemble, 'packets_received');
+  const beganMs = performance.now();
   const own = (await work()) + ensemble.members.length;
   const count = (await totalOf(ensemble, 'packets_received')) - before - own;
   return count / ((performance.now() - beganMs) / 1_000);
@@ -136,7 +137,8 @@ async function benchUsers(scene: Scene): Promise<Line[]> {
     }
     return costOf(scene, users);
   };
-  const [one, many] = [await costWith(1), await costWith(usersCount)];
+  const one = await costWith(1);
+  const many = await costWith(usersCount);
   for (const user of users) user.close();
   return [
     {
@@ -171,7 +173,8 @@ async function benchBusy(scene: Scene, page: Page): Promise<Line[]> {
   await other.watch('/busy');
   await other.openPage();
   const load = await LoadConnection.open(scene.ensemble.member(1).port);
-  const [stop, beganMs] = [new AbortController(), performance.now()];
+  const stop = new AbortController();
+  const beganMs = performance.now();
   const health = healthDelays(scene, stop.signal);
   const took: number[][] = [];
   let writes = 0;

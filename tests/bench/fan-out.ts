@@ -73,7 +73,8 @@ export async function prepareWatched({ ports }: Target): Promise<void> {
 
 /** Writes repeatedly for `measureMs`. Each write waits until all watches are set. */
 export async function fanOut({ ports, pids }: Target, measureMs: number): Promise<FanOut> {
-  const [port, pid] = [ports[0]!, pids[0]!];
+  const port = ports[0]!;
+  const pid = pids[0]!;
   const writer = await session(port);
   const sessions = await Promise.all(Array.from({ length: watchers }, () => session(port)));
   const samples: number[] = [];

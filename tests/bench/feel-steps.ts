@@ -67,7 +67,8 @@ async function timeAll(page: Page, steps: readonly Step[], roundTrip = 0): Promi
   await setRoundTrip(roundTrip);
   let requests = 0;
   page.on('request', (request) => void (requests += /\/(clusters\?|recorder$)/.test(request.url()) ? 0 : 1));
-  const [times, before] = [[] as number[], await workMs()];
+  const times = [] as number[];
+  const before = await workMs();
   for (const [press, sign, aim] of steps) {
     await aim?.();
     times.push(await pressMs(page, press, sign));

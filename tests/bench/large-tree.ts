@@ -39,7 +39,8 @@ function* entries({ nodes, parents = 1_000, variant = 'a' }: LargeTree): Generat
   yield ['/m', none, parents];
   const each = Math.ceil(nodes / parents);
   for (let parent = 0; parent < parents; parent += 1) {
-    const [from, to] = [Math.min(nodes, parent * each), Math.min(nodes, (parent + 1) * each)];
+    const from = Math.min(nodes, parent * each);
+    const to = Math.min(nodes, (parent + 1) * each);
     yield [`/m/p${parent}`, none, to - from];
     for (let index = from; index < to; index += 1)
       yield [`/m/p${parent}/${leafName(index)}`, valueOf(index, variant), 0];

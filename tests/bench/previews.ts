@@ -37,7 +37,8 @@ export async function previewRows(checkout: string, dir: string, rounds: number)
   ];
   return Object.entries(formats).flatMap(([format, write]) =>
     [3, 200].map((count) => {
-      const [before, after] = [Buffer.from(write(count, '10')), Buffer.from(write(count, '20'))];
+      const before = Buffer.from(write(count, '10'));
+      const after = Buffer.from(write(count, '20'));
       const calls = Math.round(30_000 / count);
       const times: number[][] = [[], []];
       for (let round = 0; round < 3 * rounds; round += 1)

@@ -41,7 +41,8 @@ export async function benchRecover(options: { rounds: number; nodes: number }): 
   } finally {
     await removeDir(folder);
   }
-  const [build, start] = [median(builds), median(starts)];
+  const build = median(builds);
+  const start = median(starts);
   const ratio = `${(build / start).toFixed(2)}${build <= 3 * start ? '' : ' ✗'}`;
   return [
     '| znodes | recover build, 3 members (s) | server start (s) | ratio (at most 3) |',

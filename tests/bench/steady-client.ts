@@ -21,7 +21,8 @@ export class SteadyClient {
     };
     this.timer = setInterval(() => {
       const now = performance.now();
-      const [from, due] = [sentAt.length, Math.floor(((now - startedAt) * perSecond) / 1_000)];
+      const from = sentAt.length;
+      const due = Math.floor(((now - startedAt) * perSecond) / 1_000);
       while (sentAt.length < due) sentAt.push(now);
       connection.start(() => request, due - from, from, due);
     }, 1);

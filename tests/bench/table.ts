@@ -23,7 +23,8 @@ export class Results {
   /** Returns a Markdown table: the medians, their ratio, and whether the ratio meets the target (not worse than Apache). */
   markdown(): string {
     const rows = [...this.measures.values()].map((measure) => {
-      const [apache, ours] = [measure.rounds.apache, measure.rounds.zoodeck];
+      const apache = measure.rounds.apache;
+      const ours = measure.rounds.zoodeck;
       if (apache.length === 0 || ours.length === 0) {
         const only = apache.length > 0 ? apache : ours;
         return `| ${measure.what} | ${format(median(only))} ${measure.unit} | | |`;

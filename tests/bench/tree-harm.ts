@@ -44,7 +44,8 @@ async function search({ ask }: TreeConsole, path: string, forMs = Infinity) {
 
 /** Returns a table cell with the other client's p99 during the work, and its target. */
 function p99Cells(withMs: readonly number[], withoutMs: readonly number[]): [string, string] {
-  const [beside, alone] = [median(withMs), median(withoutMs)];
+  const beside = median(withMs);
+  const alone = median(withoutMs);
   const mark = beside > allowedMs(alone) ? ' ✗' : '';
   return [
     `${beside.toFixed(1)} ms, and ${alone.toFixed(1)} ms without${mark}`,
@@ -59,7 +60,9 @@ export async function scanHarm(running: TreeConsole, member: Member) {
   const load = await OfferedLoad.start(target, 'mix', offeredPerSecond);
   const other = await SteadyClient.start(member.port, chooser('get', 0)(0), readsPerSecond);
   await sleep(warmMs);
-  const [without, beside, rates]: [number[], number[], number[]] = [[], [], []];
+  const without: number[] = [];
+  const beside: number[] = [];
+  const rates: number[] = [];
   for (let pair = 0; pair < pairs; pair += 1) {
     without.push(await other.p99During(() => sleep(windowMs)));
     const scan = () => search(running, '/', windowMs).then(({ read, ms }) => rates.push((read * 1_000) / ms));
@@ -129,7 +132,8 @@ async function besideClient(member: Member, rounds: number, work: () => Promise<
         .join(', '),
     );
   }
-  const [ms, idleMs] = [median(all.ms), median(all.idleMs)];
+  const ms = median(all.ms);
+  const idleMs = median(all.idleMs);
   const times = `${(ms / 1_000).toFixed(1)} s, ${(ms / idleMs).toFixed(1)} times the ${(idleMs / 1_000).toFixed(1)} s on an idle member`;
   return { times, ratio: ms / idleMs, p99: p99Cells(all.beside, all.without) };
 }

@@ -138,7 +138,8 @@ class TreesBench {
       times.sizes.push(await tree.sizes(this.nodes));
       times.acls.push(await tree.acls(this.nodes));
     }
-    const [sizesMs, aclsMs] = [median(times.sizes), median(times.acls)];
+    const sizesMs = median(times.sizes);
+    const aclsMs = median(times.acls);
     const ratio = aclsMs / sizesMs;
     const what = `summary of the ACLs of \`/\` (${aclsMs.toFixed(0)} ms) to its sizes (${sizesMs.toFixed(0)} ms), from the copy`;
     console.error(what);

@@ -84,14 +84,16 @@ export class Activity {
   }
 
   private async edit(client: ZooKeeperClient, cluster: string, round: number): Promise<void> {
-    const [path, base] = [`/edits/setting-${round}`, `/clusters/${cluster}`];
+    const path = `/edits/setting-${round}`;
+    const base = `/clusters/${cluster}`;
     await this.api.send('POST', `${base}/node`, { path, data: base64('old'), mode: 'persistent', acl: null });
     await this.api.send('PUT', `${base}/data`, { path, data: base64(`new ${round}`), version: 0 });
     await client.delete(path, 1);
   }
 
   private async runJob(client: ZooKeeperClient, cluster: string, round: number): Promise<void> {
-    const [name, jobs] = [`batch-${round}`, `/clusters/${cluster}/jobs`];
+    const name = `batch-${round}`;
+    const jobs = `/clusters/${cluster}/jobs`;
     await client.create(`/${name}`, null, openAcl, 'persistent');
     const children = Array.from({ length: 300 }, (_, index) => `n${index}`);
     await createChildren(client, `/${name}`, children, Buffer.alloc(100, 'x'));

@@ -42,7 +42,8 @@ Memory rises at first without a leak, and resident memory varies from minute to 
   .parse()
   .opts<{ minutes: number; collectEvery: number }>();
 
-const [probes, sink] = [await tempDir('churn'), await startAlertSink()];
+const probes = await tempDir('churn');
+const sink = await startAlertSink();
 const ensemble = await MixedEnsemble.start({ kinds: ['zoodeck', 'zoodeck', 'zoodeck'], tickMs: 2_000 });
 const singles = [await startMember('zoodeck'), await startMember('zoodeck')];
 const spare = await startMember('zoodeck');

@@ -41,7 +41,8 @@ function chartOf({
   rowEveryMs,
   stalls,
 }: typeof story extends fc.Arbitrary<infer Story> ? Story : never) {
-  const [log, cursor] = [new EpisodeLog(), new StallCursor('zk1', 0)];
+  const log = new EpisodeLog();
+  const cursor = new StallCursor('zk1', 0);
   const rows: SampleRow[] = [];
   for (let at = 0; at <= endMs; at += sampleEveryMs) {
     for (const { from, ms, member, isSeenAfterwards } of stalls)

@@ -66,7 +66,8 @@ test('sums session values per host, and keeps unknown values unknown', () => {
 });
 
 test('the watches of a host are unknown if those of one of its sessions are', () => {
-  const [known, unknown] = [row('0x1', { watches: 2 }), row('0x2')];
+  const known = row('0x1', { watches: 2 });
+  const unknown = row('0x2');
   const sums = [
     [known, known],
     [known, unknown],

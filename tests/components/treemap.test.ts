@@ -24,7 +24,8 @@ test.each([1, 2, 3, 4, 5])(
     const values = Array.from({ length: random.int(1, 60) }, () => random.int(1, 30) ** 2).sort(
       (a, b) => b - a,
     );
-    const [width, height] = [random.int(300, 1_200), 400];
+    const width = random.int(300, 1_200);
+    const height = 400;
     const boxes = squarify(values, { x: 0, y: 0, width, height });
     const total = values.reduce((sum, value) => sum + value);
     const overlap = (from: number, length: number, other: number, otherLength: number) =>

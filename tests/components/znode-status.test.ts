@@ -66,11 +66,9 @@ describe('the approval requests shown on a znode', () => {
   });
 
   test('shows pending requests, or else the latest decision for a day, but never a withdrawn one', () => {
-    const [waiting, approved, rejected] = [
-      job('waiting'),
-      job('done', 'approved', 5),
-      job('refused', 'refused', 9),
-    ];
+    const waiting = job('waiting');
+    const approved = job('done', 'approved', 5);
+    const rejected = job('refused', 'refused', 9);
     expect(shownRequests([approved, waiting], 10)).toEqual([waiting]);
     expect(shownRequests([job('cancelled'), approved, rejected], 10)).toEqual([rejected]);
     expect(shownRequests([job('cancelled'), approved], 5 + dayMs)).toEqual([]);

@@ -94,8 +94,10 @@ test('a value changes only after another user approves the request', async () =>
 
 test('request, approve, undo, and read the audit log', async () => {
   const path = '/live/limit';
-  const [ann, bob] = [await openPageAs(browser, running, 'ann'), await openPageAs(browser, running, 'bob')];
-  const [annSees, bobSees] = [ann.page.getByRole('dialog'), bob.page.getByRole('dialog')];
+  const ann = await openPageAs(browser, running, 'ann');
+  const bob = await openPageAs(browser, running, 'bob');
+  const annSees = ann.page.getByRole('dialog');
+  const bobSees = bob.page.getByRole('dialog');
   await requestValue(ann.page, path, '900', 'more traffic');
   await openRequest(bob.page, `Update: ${path}`);
   await bobSees.getByRole('button', { name: 'Reject' }).click();

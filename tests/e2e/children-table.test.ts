@@ -22,12 +22,10 @@ const focused = (page: Page, name: string) =>
   page.getByRole('button', { name, exact: true }).and(page.locator(':focus')).waitFor();
 const set = (path: string, text: string) => stage.dev.setData(path, Buffer.from(text), -1);
 
-const [level, port, timeout, pool] = [
-  'logging.level.root',
-  'server.port',
-  'spring.datasource.hikari.connection-timeout',
-  'spring.datasource.hikari.maximum-pool-size',
-] as const;
+const level = 'logging.level.root';
+const port = 'server.port';
+const timeout = 'spring.datasource.hikari.connection-timeout';
+const pool = 'spring.datasource.hikari.maximum-pool-size';
 
 /** Creates an application's settings, and opens them. */
 async function openSettings(root: string, options?: Parameters<typeof open>[1]) {
@@ -254,12 +252,10 @@ test('providers show their hosts and weights, with the rules that may override t
   const rule = encodeURIComponent('override://10.20.1.12:20880/x?category=configurators&weight=5');
   await create({ [`${service}/providers/README`]: 'Do not edit' });
   const page = await open(`${service}/providers`);
-  const [gray, first, second, third] = [
-    '10.20.1.11:20880|mall-order|gray|1.1.0|10',
-    '10.20.1.11:20880|mall-order|prod|1.0.0|100',
-    '10.20.1.12:20880|mall-order|prod|1.0.0|50',
-    '10.20.1.13:20880|mall-order|prod|1.0.0|100 (default)',
-  ];
+  const gray = '10.20.1.11:20880|mall-order|gray|1.1.0|10';
+  const first = '10.20.1.11:20880|mall-order|prod|1.0.0|100';
+  const second = '10.20.1.12:20880|mall-order|prod|1.0.0|50';
+  const third = '10.20.1.13:20880|mall-order|prod|1.0.0|100 (default)';
   await expectCells(page, gray, first, second, third, 'README|not an instance');
   await table(page).getByRole('button', { name: 'Weight' }).click();
   await expectCells(page, gray, second, first, third, 'README|not an instance');

@@ -76,7 +76,8 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await page.getByText('Both sides are equal').waitFor();
 
   // The ignored differences are unchanged, and so is everything else.
-  const [source, after] = [await treeOf(clients[0]!, '/config'), await treeOf(clients[1]!, '/')];
+  const source = await treeOf(clients[0]!, '/config');
+  const after = await treeOf(clients[1]!, '/');
   for (const path of onPurpose) {
     expect(after[path], path).toBe(before[path]);
     delete source[path];

@@ -269,7 +269,8 @@ test('members whose folder is in use, or whose file is the user’s own, do not 
   await api(url, 'settings/bundled/stop', 'POST');
   const free = await occupy(2182);
   const failure = async () => (await api(url, 'settings/bundled/start', 'POST')).error?.details;
-  const [folder, config] = [path.join(data, 'zk2'), path.join(data, 'zk2/zoo.cfg')];
+  const folder = path.join(data, 'zk2');
+  const config = path.join(data, 'zk2/zoo.cfg');
   writeFileSync(path.join(folder, 'zookeeper_server.pid'), String(process.pid));
   expect(await failure()).toEqual({ reason: 'folderInUse', folder, pid: process.pid });
 

@@ -269,7 +269,8 @@ test.each([1280, 390])(
     await form().waitFor();
     await expect.poll(coveredButtons).toEqual([]);
     const toasts = page.locator('[data-toasts]');
-    const [dialog, area] = [(await form().boundingBox())!, (await toasts.boundingBox())!];
+    const dialog = (await form().boundingBox())!;
+    const area = (await toasts.boundingBox())!;
     expect(area.y + area.height).toBe(720);
     expect(dialog.y + dialog.height).toBeLessThanOrEqual(area.y);
     expect(await toasts.innerText()).toContain('Undo');

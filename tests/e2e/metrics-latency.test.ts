@@ -96,7 +96,8 @@ const plotOf = (page: Page, name: string) =>
       const lines = [...svg.querySelectorAll('line[shape-rendering]')].map((line) =>
         line.getBoundingClientRect(),
       );
-      const [{ left, right, width, bottom }, { top }] = [lines[0]!, lines.at(-1)!];
+      const { left, right, width, bottom } = lines[0]!;
+      const { top } = lines.at(-1)!;
       return { left, right, width, top, bottom, height: bottom - top };
     });
 
@@ -147,7 +148,8 @@ test('a typed range is in the chosen time zone and is checked, and the menu retu
   const picker = page.getByRole('button', { name: /^Range/ });
   expect((await picker.boundingBox())!.y).toBeGreaterThan(0);
   await picker.click();
-  const [from, to] = [page.getByLabel('From', { exact: true }), page.getByLabel('To', { exact: true })];
+  const from = page.getByLabel('From', { exact: true });
+  const to = page.getByLabel('To', { exact: true });
   await from.fill('2026-01-02T10:30');
   await to.fill('2026-01-02T09:00');
   await to.press('Enter');

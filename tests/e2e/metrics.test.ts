@@ -126,7 +126,8 @@ test('any mntr key is charted, a counter as a rate or as its value, and survives
 });
 
 test('a user who may read one subtree sees no key that names a znode', async () => {
-  const [sam, ann] = [await open('sam'), await open('ann')];
+  const sam = await open('sam');
+  const ann = await open('ann');
   const query = `series=&keys=true&key=${namedKey}`;
   await expect.poll(async () => (await ask(sam.page, query)).key?.since, patient).toBeTypeOf('number');
   const { key, keys } = await ask(ann.page, query);

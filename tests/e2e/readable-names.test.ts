@@ -134,7 +134,8 @@ test('the path is edited as text from the empty space of its bar, and an invalid
 });
 
 test('the value toolbar copies the stored text, and view choices last across znodes and reloads', async () => {
-  const [orders, payments] = ['/kafka/config/topics/orders', '/kafka/config/topics/payments'] as const;
+  const orders = '/kafka/config/topics/orders';
+  const payments = '/kafka/config/topics/payments';
   const page = await open(orders);
   await allowClipboard(page);
   await button(page, 'Copy').click();

@@ -17,7 +17,8 @@ async function startTunnel() {
   let epoch = 0;
   let isStalled = false;
   const relay = await startRelay(Number(new URL(running.url).port), (browser, open) => {
-    const [server, born] = [open(), epoch];
+    const server = open();
+    const born = epoch;
     const carries = (): boolean => !isStalled && born === epoch;
     browser.on('data', (bytes) => carries() && server.write(bytes));
     server.on('data', (bytes) => carries() && browser.write(bytes));
@@ -34,7 +35,8 @@ async function startTunnel() {
 }
 
 test('a page stops saying Live, and shows the present value once new connections work', async () => {
-  const [writer, tunnel] = [new Writer(running.serverPort), await startTunnel()];
+  const writer = new Writer(running.serverPort);
+  const tunnel = await startTunnel();
   await writer.create('/silent', 'first');
   const { page } = await openPage(await sharedBrowser());
   await page.clock.install();
@@ -58,7 +60,8 @@ test('a page stops saying Live, and shows the present value once new connections
 
 test('only a stream that asks for heartbeat events gets them', async () => {
   const url = `${running.url}/api/clusters/local/events`;
-  const [plain, asking] = [await openEvents(url), await openEvents(`${url}?heartbeat=true`)];
+  const plain = await openEvents(url);
+  const asking = await openEvents(`${url}?heartbeat=true`);
   await expect.poll(asking.unread, { timeout: 30_000 }).toContain('event: heartbeat\ndata: {}\n\n');
   await expect.poll(plain.unread).toContain('\n: heartbeat\n');
   expect(plain.unread()).not.toContain('event: heartbeat');

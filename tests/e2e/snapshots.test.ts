@@ -28,7 +28,8 @@ beforeAll(async () => {
   home = await tempDir('snapshots');
   fs.mkdirSync(path.join(home, 'tmp'));
   member = new MemberFolder(path.join(home, 'zk1'));
-  const [holder, waiter] = [member.openSession(), member.openSession()];
+  const holder = member.openSession();
+  const waiter = member.openSession();
   member.create('/shop', 'first', holder, false, annAcl);
   member.create('/locks', '', holder);
   await member.snapshot(0, 'gz');
@@ -130,7 +131,8 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
 });
 
 test('marks the changes that a former leader may never have committed, and names dropped ones', async () => {
-  const [unknown, dropped] = [await lostWrite(true), await lostWrite(false)];
+  const unknown = await lostWrite(true);
+  const dropped = await lostWrite(false);
   const { child, url } = await open(unknown.dataDir, '--at', '0x100000004');
   expect(child.output()).toContain('Warning: The tree is uncertain');
   const { page, faults } = await openPage(await sharedBrowser());

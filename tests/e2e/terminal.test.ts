@@ -44,7 +44,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('on %s', (kind) => {
     const writer = scene.writers[kind];
     const { page, faults, close } = await scene.open({}, [/status of 404.*shop%2Fnew/]);
     await page.goto(scene.console.url + pagePaths.commands(kind));
-    const [line, log] = [lineOf(page), page.getByRole('log')];
+    const line = lineOf(page);
+    const log = page.getByRole('log');
     await enter(
       page,
       '# it\'s a runbook\r\nhelp\r\n\r\nzkCli.sh create /shop\ncreate /shop/cart "<b>two</b> apples"\nruok',

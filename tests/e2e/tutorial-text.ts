@@ -21,7 +21,8 @@ export class TutorialText {
 
   constructor(language: TutorialLanguage) {
     const text = read(language);
-    const [english, own] = [matches(read('en'), bold), matches(text, bold)];
+    const english = matches(read('en'), bold);
+    const own = matches(text, bold);
     if (own.length !== english.length)
       throw new Error(`${files[language]} has ${own.length} labels instead of ${english.length}`);
     for (const [index, label] of english.entries()) {

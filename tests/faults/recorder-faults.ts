@@ -82,7 +82,8 @@ export const recorderFaultNames = Object.keys(faults) as RecorderFaultName[];
 /** Returns the acknowledged writes per second. Skips writes that are due while too many are pending. */
 async function load(client: ZooKeeperClient): Promise<number> {
   const beganMs = performance.now();
-  let [waiting, acknowledged] = [0, 0];
+  let waiting = 0;
+  let acknowledged = 0;
   for (let index = 0; index < loadSeconds * writesPerSecond; index += 1) {
     const earlyMs = beganMs + (index * 1000) / writesPerSecond - performance.now();
     if (earlyMs > 0) await sleep(earlyMs);

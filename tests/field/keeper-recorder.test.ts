@@ -32,7 +32,8 @@ describe('all clients’ changes on ClickHouse Keeper', () => {
   });
 
   test.each(['old', 'new'])('are reported to a watch of a subtree on the %s release', async (id) => {
-    const [me, client] = [watchesOf(id), connectTo(keepers.get(id)!.port)];
+    const me = watchesOf(id);
+    const client = connectTo(keepers.get(id)!.port);
     onTestFinished(() => client.close());
     const at = '/clickhouse/tables';
     await me.add({ path: '/clickhouse' });

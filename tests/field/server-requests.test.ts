@@ -55,7 +55,8 @@ const startScript = (name: string, ...args: readonly number[]): Child =>
 
 test('nullmulti.py: followers continue after their leader skips a zxid, and restart from that log', async () => {
   const ensemble = await ensembleOf(['zoodeck', 'zoodeck', 'apache']);
-  const [one, two] = [ensemble.member(1), ensemble.member(2)];
+  const one = ensemble.member(1);
+  const two = ensemble.member(2);
   // Apache 3.8.0 never replies to this request.
   const asking = startScript('nullmulti.py', ensemble.member(3).port, 1);
   const client = ensemble.client([1]);
@@ -79,7 +80,8 @@ test.each<[string, readonly MemberKind[]]>([
   ['Apache’s, with followers of ours', ['zoodeck', 'zoodeck', 'apache']],
 ])('eph.py: the leader survives closing a session with 2.4 MiB of ephemeral paths: %s', async (_, kinds) => {
   const ensemble = await ensembleOf(kinds);
-  const [own, leader] = [ensemble.member(2), ensemble.member(3)];
+  const own = ensemble.member(2);
+  const leader = ensemble.member(3);
   const asking = startScript('eph.py', leader.port, 5_000, 500);
   expect(await asking.exited, asking.output()).toBe(0);
   expect(asking.output()).toMatch(/^ephemerals 5000 errors 0 .*\ncloseSession \(\d+, \d+, 0\)$/m);

@@ -51,7 +51,8 @@ test('sources inside another repository do not get its commit', async () => {
 });
 
 test('the commit of a git URL is that of the last one that npm prepares', () => {
-  const [outer, id] = ['a'.repeat(40), 'b'.repeat(40)];
+  const outer = 'a'.repeat(40);
+  const id = 'b'.repeat(40);
   const first = `git+file:///outer.git#${outer}\n`;
   expect(gitUrlCommit(`${first}git+file:///zoodeck.git#${id}`)).toEqual({ id, isModified: false });
   expect(gitUrlCommit(`${first}git+file:///zoodeck.git#main`)).toBeNull();

@@ -39,7 +39,8 @@ beforeAll(async () => {
   packedCommit = workTreeCommit(root);
   await installPacked(folder);
   user = await userOf(path.join(folder, 'home'), path.join(folder, 'bin'));
-  const [port, serverPort] = [await freePort(), await ensemblePorts()];
+  const port = await freePort();
+  const serverPort = await ensemblePorts();
   consoleUrl = `http://127.0.0.1:${port}`;
   members = [0, 1, 2, 3].map((index) => `127.0.0.1:${serverPort + index}`);
   const config = path.join(folder, 'zoodeck.yaml');
@@ -110,7 +111,8 @@ test('zoodeck mcp connects an assistant to the installed console', async () => {
 test('the installed console connects to a jump host over SSH', async () => {
   const network = await HiddenNetwork.start();
   onTestFinished(() => network.stop());
-  const [bastion, port] = [await network.bastion(), await freePort()];
+  const bastion = await network.bastion();
+  const port = await freePort();
   const config = path.join(folder, 'far.yaml');
   await writeFile(
     config,
@@ -222,7 +224,8 @@ describe('the SBOM', () => {
   });
 
   test('lists each package that the bundles, the names of chunks or the sources mention', () => {
-    const [bundled, imported] = [contents.namedInBundles(installed()), contents.importedPackages()];
+    const bundled = contents.namedInBundles(installed());
+    const imported = contents.importedPackages();
     const chunks = contents.namedChunks(installed());
     expect([bundled, imported]).toEqual([
       expect.arrayContaining(['node-rsa']),

@@ -8,7 +8,8 @@ import { until } from '../support/wait';
 
 /** Starts the installed `zoodeck` with new data, and follows the tutorial. `ownEnsemble` is the one that the reader connects. */
 export async function followTutorialAs(user: ChildOptions, ownEnsemble: string): Promise<void> {
-  const [port, serverPort] = [await freePort(), await ensemblePorts()];
+  const port = await freePort();
+  const serverPort = await ensemblePorts();
   const zoodeck = startChild(
     'zoodeck',
     [

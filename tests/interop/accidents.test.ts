@@ -56,7 +56,9 @@ afterAll(() => removeDir(top));
 async function newScene(): Promise<Scene> {
   const home = fs.mkdtempSync(path.join(top, 'scene-'));
   fs.cpSync(path.join(top, 'base'), home, { recursive: true, preserveTimestamps: true });
-  const [dataDir, logDir, config] = [`${home}/data`, `${home}/logs`, `${home}/zoo.cfg`];
+  const dataDir = `${home}/data`;
+  const logDir = `${home}/logs`;
+  const config = `${home}/zoo.cfg`;
   const [port] = await freePorts(1);
   const network = { clientPort: port!, clientPortAddress: '127.0.0.1', 'admin.enableServer': false };
   fs.writeFileSync(config, zooCfg({ tickTime: 2000, dataDir, dataLogDir: logDir, ...network, ...settings }));

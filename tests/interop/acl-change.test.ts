@@ -26,7 +26,8 @@ import { until } from '../support/wait';
 /** After a grant, a revocation or a rotation, and after its undo, real operations show what the plan claimed. */
 
 const seeds = Array.from({ length: Number(process.env.ACL_SEEDS ?? 2) }, (_, index) => index + 1);
-const [anonymous, newAlice] = ['', 'alice:new'];
+const anonymous = '';
+const newAlice = 'alice:new';
 const users = [anonymous, logins.console, logins.alice, logins.bob, newAlice];
 
 /** For one login, or for everyone. With `like`, it is a rotation. */
@@ -89,7 +90,8 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
   const { step, login, permissions, like } = change;
   const isOther = ({ id }: Acl): boolean => id !== identityOf(login).id;
   expect(after.acl.filter(isOther)).toEqual(before.acl.filter(isOther));
-  const [had, has] = [before.can[login]!, after.can[login]!];
+  const had = before.can[login]!;
+  const has = after.can[login]!;
   const isNamed = (name: PermissionName): boolean => permissions.includes(name);
   if (like !== undefined) expect(has).toEqual(before.can[like]);
   else if (step === 'grant')
@@ -103,13 +105,15 @@ function expectApplied(change: Change, before: ZnodeState, after: ZnodeState, is
 
 /** Newer members hide even the Stat of a root that the console may not read, and the summary is then refused. */
 async function expectSummary(world: AclWorld): Promise<void> {
-  const [client, path] = [world.as(logins.console), world.root];
+  const client = world.as(logins.console);
+  const path = world.root;
   if (await isAllowed(client.exists(path))) return void (await world.expectSummary('c'));
   expect((await callRoute(scans.POST, 'POST', 'c', { body: { path } })).body.error!.code).toBe('NO_AUTH');
 }
 
 async function expectChangeAndUndo(world: AclWorld, change: Change): Promise<number> {
-  const [id, login] = ['c', logins.console];
+  const id = 'c';
+  const login = logins.console;
   const before = await stateOf(world);
   const planned = await plan(requestOf(world.root, change), id);
   const { left, lost, refused, lockout, aclChange } = planned;

@@ -113,7 +113,8 @@ function comparable(text: string): Record<string, unknown> {
 
 function compare(apache: Answers, ours: Answers): void {
   for (const command of apache.keys()) {
-    const [theirs, own] = [apache.get(command)!, ours.get(command)!];
+    const theirs = apache.get(command)!;
+    const own = ours.get(command)!;
     expect([own.status, own.type], command).toEqual([theirs.status, theirs.type]);
     if (same.has(command))
       expect(withSortedAddresses(own.text), command).toBe(withSortedAddresses(theirs.text));
@@ -283,13 +284,15 @@ const roles = { observer: 1, follower: 2, leader: 4 };
 test('ensemble members answer like Apache’s in each role, and after losing the quorum', async () => {
   const { apache, ours } = await queryBoth(4);
   for (const [role, id] of Object.entries(roles)) {
-    const [theirs, own] = [apache.answers.get(id)!, ours.answers.get(id)!];
+    const theirs = apache.answers.get(id)!;
+    const own = ours.answers.get(id)!;
     for (const answers of [theirs, own]) expect(parsed(answers.get('monitor')!.text).server_state).toBe(role);
     compare(theirs, own);
     compareMetrics(theirs, own);
   }
   for (const id of [roles.observer, roles.leader]) {
-    const [theirs, own] = [apache.orphaned.get(id)!, ours.orphaned.get(id)!];
+    const theirs = apache.orphaned.get(id)!;
+    const own = ours.orphaned.get(id)!;
     // Apache's AdminServer fails with a Java error page, because it has no running server to query.
     expect(theirs.get('monitor')!.status).toBe(500);
     expect(parsed(own.get('monitor')!.text).error).toContain('not currently serving');

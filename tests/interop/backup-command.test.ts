@@ -156,7 +156,8 @@ test('--keep removes only backups of the same series, and a damaged backup is de
 });
 
 test('--keep keeps the last backup before a rebuild to older data and before a wipe', async () => {
-  const [kept, rebuilt] = [path.join(dir, 'losses'), path.join(dir, 'rebuilt')];
+  const kept = path.join(dir, 'losses');
+  const rebuilt = path.join(dir, 'rebuilt');
   mkdirSync(kept);
   let server = await startMember('apache');
   onTestFinished(() => server.stop());

@@ -192,7 +192,8 @@ test('a container that vanishes just before its children are restored comes back
   );
   const before = Object.keys(await contentsOf(client, '/vanish')).sort();
   const planned = await plan(await cleanupOf('/vanish'));
-  let [transactions, vanished] = [0, 0];
+  let transactions = 0;
+  let vanished = 0;
   proxy.before = async ({ isTransaction, bytes }) => {
     if (!isTransaction || bytes < 1_000) return;
     if ((transactions += 1) === 1) await client.setData('/vanish/t/state', null, -1);

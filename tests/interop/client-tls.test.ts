@@ -93,7 +93,9 @@ test.each(['securePort', 'port'] as const)(
   'a client certificate becomes an x509 identity (%s)',
   async (where) => {
     const reported = await expectSame(where, async (stageOf) => {
-      const [own, nobody, superUser] = [stageOf(memberStore), stageOf(null), stageOf(elsewhereStore)];
+      const own = stageOf(memberStore);
+      const nobody = stageOf(null);
+      const superUser = stageOf(elsewhereStore);
       const of = (name: string): string => `/${where}-${name}`;
       await own.open('own');
       await own.call('own', 'whoAmI', null);
@@ -123,7 +125,8 @@ test.each(['securePort', 'port'] as const)(
 
 test('an x509 auth packet uses the client certificate, and is rejected without one', async () => {
   const reported = await expectSame('securePort', async (stageOf) => {
-    const [own, nobody] = [stageOf(memberStore), stageOf(null)];
+    const own = stageOf(memberStore);
+    const nobody = stageOf(null);
     await own.open('own');
     await own.call('own', 'auth', { type: 0, scheme: 'x509', auth: Buffer.from('CN=else') }, -4);
     await own.call('own', 'whoAmI', null);

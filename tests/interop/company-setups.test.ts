@@ -180,7 +180,8 @@ test('the key scheme accepts multiples of the number in /key, and anything witho
   ];
   const result = await onBoth(async ({ port }) => {
     const all = () => Promise.all(texts.map((text) => authenticate(port, 'key', text)));
-    const [plain, holder] = [open(port), open(port, { key: '5' })];
+    const plain = open(port);
+    const holder = open(port, { key: '5' });
     const codes = [await all()];
     await holder.create('/key', null, [{ perms: 31, scheme: 'auth', id: '' }], 'persistent');
     codes.push(await all());

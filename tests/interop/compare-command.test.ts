@@ -64,7 +64,8 @@ test('a comparison’s plan syncs the differences that no rule ignores, and chan
   expect(made.out).toMatch(
     /^Access changes for 2 znodes:\n( {2}everyone gains .*\n)+15 changes made, 0 left out\n$/,
   );
-  const [source, after] = [await treeOf(clients[0]!, '/config'), await treeOf(clients[1]!, '/config')];
+  const source = await treeOf(clients[0]!, '/config');
+  const after = await treeOf(clients[1]!, '/config');
   for (const at of onPurpose) {
     expect(after[at], at).toBe(before[at]);
     delete source[at];

@@ -167,7 +167,8 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('live events from %s', (k
 
   test('a browser that reconnects gets each missed event once', async () => {
     await create('/resume');
-    const [one, witness] = [await browser(), await browser()];
+    const one = await browser();
+    const witness = await browser();
     await witness.watch([{ path: '/resume', mode: 'subtree' }]);
     await one.watch([{ path: '/resume', mode: 'subtree' }]);
     await create('/resume/seen');

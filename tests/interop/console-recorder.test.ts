@@ -107,7 +107,8 @@ describe.each(memberKinds)('with a recorder that follows %s', (kind) => {
     const { client, ensemble } = recorded;
     const path = '/config';
     await client.create(path, null, openAcl, 'persistent');
-    const [quick, slow] = [ensemble.client(), ensemble.client()];
+    const quick = ensemble.client();
+    const slow = ensemble.client();
     await Promise.all([quick, slow].map((one) => one.getData(path, true)));
     const ask = (at?: number) =>
       callRoute(readers.POST, 'POST', kind, { query: at === undefined ? { path } : { path, at } });

@@ -49,7 +49,8 @@ test('an idle restart accepts a member with duplicate log entries, and stops at 
   onTestFinished(() => ensemble.stop());
   for (const name of ['/a', '/b', '/c'])
     for (const { port } of ensemble.members) await new Writer(port).create(name + port, 'value');
-  const [changes, restarted] = [[loggedTwice, otherValue], [] as EnsembleMember[]];
+  const changes = [loggedTwice, otherValue];
+  const restarted = [] as EnsembleMember[];
   const webhook = restartWebhook(async (id) => {
     const member = ensemble.member(id);
     await member.halt();

@@ -67,11 +67,9 @@ test.each([
     tickMs: 2_000,
   });
   const ports = ensemble.members.map(({ port }) => port);
-  const [all, voters, one] = [
-    cluster('all', ports),
-    cluster('voters', ports.slice(0, 2)),
-    cluster('one', ports.slice(0, 1)),
-  ];
+  const all = cluster('all', ports);
+  const voters = cluster('voters', ports.slice(0, 2));
+  const one = cluster('one', ports.slice(0, 1));
   serve(all, voters, one);
   const session = await holderAt(ports[2]!);
   (await HostClient.open(ports[0]!, '127.0.0.1')).drop();

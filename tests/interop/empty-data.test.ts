@@ -213,7 +213,8 @@ describe('when snapshots are written', () => {
   });
 
   test('after the log grows by between half and all of snapSizeLimitInKb', async () => {
-    const [valueBytes, limitKb] = [10_000, 1_000];
+    const valueBytes = 10_000;
+    const limitKb = 1_000;
     const entries = (limitKb * 1_024) / valueBytes;
     for (const zxids of await Promise.all(
       memberKinds.map((kind) =>

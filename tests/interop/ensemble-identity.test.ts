@@ -157,7 +157,8 @@ describe('another address', () => {
   test.each(['zoodeck', 'apache', 'apache 3.4'] as const)(
     'a standalone %s keeps its schedules and undo behind a port-forward, and another one under its id gets none',
     async (kind) => {
-      const [own, other] = [await filledMember(kind, true), await filledMember(kind)];
+      const own = await filledMember(kind, true);
+      const other = await filledMember(kind);
       await start([cluster('main', [own.port])]);
       await setUp('main');
       await reload({ clusters: [cluster('main', [(await forwardTo(own)).port])] });
@@ -247,7 +248,8 @@ describe('another address', () => {
   );
 
   test('a job can be undone under another id, after its first id has gone to another ensemble', async () => {
-    const [own, other] = [await filledMember(), await filledMember()];
+    const own = await filledMember();
+    const other = await filledMember();
     await start([cluster('main', [own.port])]);
     await recognized('main');
     const job = await run(await plan({ kind: 'deleteTree', paths: ['/app'] }, 'main'), 'app');
@@ -280,7 +282,8 @@ describe('masks and approval rules', () => {
   test.each([false, true])(
     'apply to a second entry with another address and a chroot (closed root: %s)',
     async (isClosed) => {
-      const [own, other] = [await filledMember('zoodeck', isClosed), await filledMember('zoodeck', isClosed)];
+      const own = await filledMember('zoodeck', isClosed);
+      const other = await filledMember('zoodeck', isClosed);
       const second = cluster('second', [(await forwardTo(own)).port], { chroot: '/app' });
       await start(
         [cluster('orders', [own.port]), second, cluster('other', [other.port])],
@@ -358,7 +361,8 @@ describe('masks and approval rules', () => {
   test.each(['its members', 'a person'])(
     'of an entry that has never connected hold until the answer of %s',
     async (who) => {
-      const [own, other] = [await filledMember(), await filledMember()];
+      const own = await filledMember();
+      const other = await filledMember();
       const proxy = await forwardTo(own);
       proxy.refuse(true);
       const second = cluster('second', [own.port], { chroot: '/app' });
@@ -391,7 +395,8 @@ describe('masks and approval rules', () => {
   );
 
   test('of a later entry that cannot connect reach only the entries at its address', async () => {
-    const [own, other] = [await filledMember(), await filledMember()];
+    const own = await filledMember();
+    const other = await filledMember();
     const proxy = await forwardTo(own);
     const earlier = [cluster('first', [proxy.port]), cluster('other', [other.port])];
     await start(earlier, guarding('orders'));

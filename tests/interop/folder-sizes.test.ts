@@ -17,7 +17,8 @@ test.each<ServerKind>([exchanging, 'apache', 'zoodeck'])(
   '%s reports the sizes of separate snapshot and log folders',
   async (kind) => {
     const home = await tempDir('sizes');
-    const [dataDir, dataLogDir] = [path.join(home, 'data'), path.join(home, 'log')];
+    const dataDir = path.join(home, 'data');
+    const dataLogDir = path.join(home, 'log');
     const member = await startMember(kind, { dataDir, config: { dataLogDir } });
     const client = connectTo(member.port);
     try {

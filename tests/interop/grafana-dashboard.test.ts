@@ -163,7 +163,8 @@ test('each query of the Grafana dashboard has data, with the values that the mem
 });
 
 test('values that were not read are absent, and not zero', async () => {
-  const [srvrOnly, down] = [await panelsOf('stock'), await panelsOf('down')];
+  const srvrOnly = await panelsOf('stock');
+  const down = await panelsOf('down');
   expect(withoutData(srvrOnly)).toEqual(['Write latency', 'Data size', 'Watches']);
   expect(Object.keys(srvrOnly['Read latency']![0]!)).toEqual([`${stock.address} (probe)`]);
   expect(srvrOnly['Client connections']![0]).toEqual({ [stock.address]: 0 });

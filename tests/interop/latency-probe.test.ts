@@ -67,7 +67,8 @@ describe.each(['apache 3.4', ...memberKinds] as const)('%s', (kind) => {
     const stop = serve(settings);
     await measured(settings, 'write');
     const leader = await ensemble.leader();
-    const [zxid, before] = [await zxidOf(leader.port), await clusterProber(settings).refresh(0)];
+    const zxid = await zxidOf(leader.port);
+    const before = await clusterProber(settings).refresh(0);
     const writes = () => probesOf(settings).reduce((sum, { zxids }) => sum + zxids.size, 0);
     const written = writes();
     await until(

@@ -45,7 +45,9 @@ test('members of two ensembles, as behind two port-forwards, are never mixed', a
   for (const own of one.members)
     for (const foreign of other.members)
       expect(await offers(own, foreign)).toEqual([own.address, foreign.address]);
-  const [first, second, third] = [one.member(1), other.member(2), one.member(3)];
+  const first = one.member(1);
+  const second = other.member(2);
+  const third = one.member(3);
   expect(await offers(first, second, third)).toEqual([`${first.address},${third.address}`, second.address]);
 });
 

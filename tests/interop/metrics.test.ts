@@ -86,7 +86,8 @@ function movedOf(values: ReadonlyMap<string, string>): Set<string> {
 }
 
 function compare(apache: ReadonlyMap<string, string>, ours: ReadonlyMap<string, string>): void {
-  const [theirs, own] = [movedOf(apache), movedOf(ours)];
+  const theirs = movedOf(apache);
+  const own = movedOf(ours);
   const explained = new Map(missing.flatMap(({ because, keys }) => keys.map((key) => [key, because])));
   const known = (key: string): boolean => apache.has(key) && ours.has(key) && !either.test(key);
   expect(
@@ -155,7 +156,8 @@ async function together(kind: MemberKind): Promise<ReadonlyMap<string, string>[]
 }
 
 test('the same metrics change on a follower and on a leader', async () => {
-  const [apache, ours] = [await together('apache'), await together('zoodeck')];
+  const apache = await together('apache');
+  const ours = await together('zoodeck');
   expect(apache.map((values) => values.get('server_state'))).toEqual(['follower', 'leader']);
   for (const index of [0, 1]) compare(apache[index]!, ours[index]!);
 });
@@ -209,6 +211,7 @@ async function syncs(kind: MemberKind): Promise<string[]> {
 }
 
 test('the leader increments snap_count or diff_count once for each member that it syncs', async () => {
-  const [apache, ours] = [await syncs('apache'), await syncs('zoodeck')];
+  const apache = await syncs('apache');
+  const ours = await syncs('zoodeck');
   expect(ours.slice(1)).toEqual(apache.slice(1));
 });

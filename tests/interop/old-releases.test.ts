@@ -212,7 +212,9 @@ describe('apache 3.5', () => {
       const { path } = (await client.create('/busy-', null, openAcl, 'persistentSequential')).value;
       const { sessionId } = client.status;
       const write = () => Array.from({ length: 20 }, () => client.setData(path, Buffer.from('1'), -1));
-      const [before, asked, behind] = [write(), outcomeOf(client.whoAmI()), write()];
+      const before = write();
+      const asked = outcomeOf(client.whoAmI());
+      const behind = write();
       await Promise.all([...before, ...behind]);
       expect(await asked).toBe('UNIMPLEMENTED');
       expect((await client.getData(path)).value.stat.version).toBe(40);

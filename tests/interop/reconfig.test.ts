@@ -270,7 +270,8 @@ test.each(memberKinds)(
 test('a reconfig in the 3.10 format moves the TLS client port', async () => {
   const [first, second] = await freePorts(2);
   const home = await tempDir('reconfig-tls');
-  const [key, ca] = [path.join(home, 'member.pem'), path.join(home, 'ca.pem')];
+  const key = path.join(home, 'member.pem');
+  const ca = path.join(home, 'ca.pem');
   fs.writeFileSync(key, memberStore);
   fs.writeFileSync(ca, quorumCa);
   const stores = { 'ssl.keyStore.location': key, 'ssl.trustStore.location': ca };

@@ -77,7 +77,8 @@ test.each(Object.keys(installations) as (keyof typeof installations)[])(
     await untilShared(beside);
     for (let round = 0; round < 4; round += 1) {
       expect([await sharedOf(alone), await sharedOf(beside)]).toEqual([[true], [true, false, false, false]]);
-      const [own, listed] = [await overviewOf('alone'), await overviewOf('beside')];
+      const own = await overviewOf('alone');
+      const listed = await overviewOf('beside');
       expect([own.terms, own.problems, own.members[0]!.blindSpots[0]!.what]).toEqual([
         [],
         [],
@@ -181,7 +182,8 @@ test('a name with the addresses of several servers is shared, and a name with se
     ...cluster(id, []),
     members: [{ host: 'zk.test', port: one }],
   });
-  const [several, one] = [named('several', clientPort), named('one', port)];
+  const several = named('several', clientPort);
+  const one = named('one', port);
   await startConsole({}, [several, one]);
   await untilShared(several);
   expect(await sharedOf(one)).toEqual([false]);

@@ -34,7 +34,10 @@ import { until } from '../support/wait';
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, scheme, id });
 const own = (perms: number) => entry(perms, 'digest', digestId('console', 'secret'));
 const other = (perms: number, user = 'other') => entry(perms, 'digest', digestId(user, 'password'));
-const [READ, WRITE, ADMIN, ALL] = [1, 2, 16, 31];
+const READ = 1;
+const WRITE = 2;
+const ADMIN = 16;
+const ALL = 31;
 const acls: readonly (readonly Acl[])[] = [
   [own(ALL)],
   [own(READ), other(ALL)],
@@ -87,7 +90,8 @@ function optionsOf(random: Random, paths: readonly string[]): TreeWalkOptions {
     return accessPattern(random.chance(0.5) && path !== '/' ? `${path}/**` : path);
   });
   const role = { name: 'r', who: ['*'], clusters: null, paths: patterns, can: new Set(['read' as const]) };
-  const [skipped, masked] = [random.pick(names), random.pick(names)];
+  const skipped = random.pick(names);
+  const masked = random.pick(names);
   return {
     data: random.chance(0.6),
     acl: random.chance(0.5),
@@ -174,7 +178,8 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
     'both sources apply ACLs, roles and masks alike (%s)',
     async (name) => {
       const of = clusters[name];
-      const [copy, members] = [await copyOf(of), membersSource(treeReader(of, never))];
+      const copy = await copyOf(of);
+      const members = membersSource(treeReader(of, never));
       const known = ['/', '/absent', ...paths.map((path) => path.slice(of.chroot.length) || '/')];
       const random = new Random(49);
       for (let round = 0; round < 30; round += 1) {

@@ -65,7 +65,9 @@ beforeAll(async () => {
   dir = await tempDir('clickhouse');
   server = await startInProcess(path.join(dir, 'zookeeper'));
   client = connectTo(server.port);
-  const [http, tcp, interserver] = [await freePort(), await freePort(), await freePort()];
+  const http = await freePort();
+  const tcp = await freePort();
+  const interserver = await freePort();
   url = `http://127.0.0.1:${http}/`;
   await mkdir(`${dir}/tmp`);
   await writeFile(`${dir}/config.xml`, configOf(http, tcp, interserver, server.port));

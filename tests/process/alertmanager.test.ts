@@ -57,7 +57,9 @@ async function start(index: number): Promise<void> {
 }
 
 beforeAll(async () => {
-  [home, ports, receiver] = [await tempDir('alertmanager'), await freePorts(2), await startWebhook()];
+  home = await tempDir('alertmanager');
+  ports = await freePorts(2);
+  receiver = await startWebhook();
   const route = { receiver: 'hook', group_by: ['...'], group_wait: '0s', group_interval: '1s' };
   for (const [index, webhook_configs] of [[{ url: receiver.url }], []].entries())
     await writeFile(
@@ -166,7 +168,9 @@ test('a console silence mutes a firing alert in Alertmanager until it ends, also
 });
 
 test('a replaced console leaves the silence that its successor has extended', async () => {
-  const [id, member, before] = ['extended', 'zk1:2181', consoleHost().settings];
+  const id = 'extended';
+  const member = 'zk1:2181';
+  const before = consoleHost().settings;
   const { clusters, round } = consoleFor(id);
   const until = Date.now() + 3_600_000;
   silence(clusters[0]!, { kind: 'memberDown', member, until });
@@ -188,7 +192,9 @@ test('a replaced console leaves the silence that its successor has extended', as
 
 test('a lost silence returns before its alert, but one that a user expired does not', async () => {
   const id = 'lost';
-  const [kept, expired, whileDown] = ['zk1:2181', 'zk2:2181', 'zk3:2181'];
+  const kept = 'zk1:2181';
+  const expired = 'zk2:2181';
+  const whileDown = 'zk3:2181';
   const alerts = [kept, expired, whileDown].map((member) => downIn(id, { member }));
   const until = Date.now() + 3_600_000;
   const mute = (member: string, more = 0) =>

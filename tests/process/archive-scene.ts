@@ -28,7 +28,9 @@ export const at = (...names: string[]): string => path.join(home, ...names);
 /** Gives each test of the calling file an empty location and a new key. */
 export function archiveScene(): void {
   beforeEach(async () => {
-    [home, key, logged] = [await tempDir('archives'), await generateX25519Identity(), []];
+    home = await tempDir('archives');
+    key = await generateX25519Identity();
+    logged = [];
     folder = at('mnt/zoodeck');
     fs.mkdirSync(folder, { recursive: true });
     configure();

@@ -50,7 +50,9 @@ beforeEach(async () => {
   dir = await tempDir('console-failures');
   clock = installTestClock();
   server = await startInProcess(path.join(dir, 'server'));
-  [pager, others, received] = [await startWebhook(), await startWebhook(), []];
+  pager = await startWebhook();
+  others = await startWebhook();
+  received = [];
 });
 afterEach(async () => {
   await host.stop();

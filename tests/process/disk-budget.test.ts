@@ -32,7 +32,8 @@ import { removeDir, tempDir } from '../support/temp';
 /** The volume has 64 MiB, so the default budget is about 44 MiB, and the disk is short below 6.4 MiB. */
 
 const mib = 2 ** 20;
-const [kept, gone] = [cluster('kept', [1]), cluster('gone', [2])];
+const kept = cluster('kept', [1]);
+const gone = cluster('gone', [2]);
 let folder: string;
 let disk: SmallDisk;
 let host: ServicesHost | null;
@@ -193,7 +194,8 @@ test.each([1, 2, 3])(
       addEntries('kept', entries);
       added.changes += entries;
       if (random.chance(0.7)) writeFileSync(segmentFile(changes, added.files++), Buffer.alloc(mib, 1));
-      const [{ freeBytes }, before] = [volumeOf(folder)!, loggedTotal('changes') + loggedTotal('files')];
+      const { freeBytes } = volumeOf(folder)!;
+      const before = loggedTotal('changes') + loggedTotal('files');
       expect(freeBytes).toBeGreaterThan(mib);
       await applyBudget();
       if (freeBytes >= 6.4 * mib) expect(loggedTotal('changes') + loggedTotal('files')).toBe(before);
@@ -357,7 +359,8 @@ test('the data of a removed cluster is listed, and can be deleted even on a full
   });
   const rowsOf = (id: string) =>
     Object.fromEntries(tables.map(([db, name]) => [name, count(db, `${name} WHERE cluster = '${id}'`)]));
-  const [before, samples] = [rowsOf('kept'), count(metricsDatabase(), 'samples')];
+  const before = rowsOf('kept');
+  const samples = count(metricsDatabase(), 'samples');
   const listed = (await clusters()).find(({ key }) => key === 'gone')!;
   expect(listed).toMatchObject({ state: 'removed', members: ['127.0.0.1:2'], recorder: 2 * mib });
   expect(listed.history / mib).toBeCloseTo(5, 0);

@@ -170,7 +170,8 @@ afterEach(async () => {
 });
 
 test('a running console reports a full disk, lets users in, refuses changes and resumes', async () => {
-  const [early, leaving] = [await logIn(), await logIn()];
+  const early = await logIn();
+  const leaving = await logIn();
   disk.fill();
   // The reserve has room for this.
   expect((await ask(leaving, 'POST api/logout')).status).toBe(200);

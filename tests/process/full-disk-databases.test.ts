@@ -152,7 +152,8 @@ describe('accounts on a full disk', () => {
   });
 
   test('a new password is refused, and later ends a login that is only in memory', async () => {
-    const [logins, users] = [new Logins(db), new Users(db)];
+    const logins = new Logins(db);
+    const users = new Users(db);
     disk.fill();
     const id = logins.begin(login);
     await expect(users.update('ann', { password: 'second password' })).rejects.toSatisfy(isDiskFailure);

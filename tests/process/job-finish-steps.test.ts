@@ -65,7 +65,8 @@ test.each([
 ])(
   'a stopped job of %s leaves the parent open only to the console, and finishes when resumed',
   async (cluster, own) => {
-    const [from, to] = [`/stop-${cluster}`, `/stopped-${cluster}`];
+    const from = `/stop-${cluster}`;
+    const to = `/stopped-${cluster}`;
     await makeQueue(scene.client, from, 1_500, 1);
     await scene.client.setACL(from, worldAcl(READ), -1);
     const planned = await plan(copying(from, to), cluster);
@@ -86,7 +87,8 @@ test.each([
 test.each(['multi', 'setACL'] as const)(
   'a lost reply to %s is not a conflict, although the ACL hides the znodes',
   async (op) => {
-    const [from, to] = [`/lose-${op}`, `/lost-${op}`];
+    const from = `/lose-${op}`;
+    const to = `/lost-${op}`;
     const hidden = [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }];
     await makeQueue(scene.client, from, 4, 1);
     for (const path of [from, itemPath(from, 3)]) await scene.client.setACL(path, hidden, -1);
@@ -138,7 +140,8 @@ test('the undo of one deletion advances its own counter, and that of a recreated
 });
 
 test('the undo of one deletion needs a plan if a recreated parent is far behind', async () => {
-  const [far, { client }] = [itemPath('/behind', 5_000_000), scene];
+  const far = itemPath('/behind', 5_000_000);
+  const { client } = scene;
   for (const path of ['/behind', far]) await client.create(path, null, openAcl, 'persistent');
   const params = await deleted(far);
   await client.delete('/behind', -1);

@@ -35,7 +35,8 @@ test('the server bundle computes row CRCs in a worker thread, and a missing bund
     onTestFinished(() => help.stop());
     return help;
   };
-  const [missing, help] = [helpOf('dist/server/missing.js'), helpOf('dist/server/main.js')];
+  const missing = helpOf('dist/server/missing.js');
+  const help = helpOf('dist/server/main.js');
   const database = emptyDatabase();
   await readSnapshot(file, database.beginRestore());
   for (const chunk of [3, Math.floor(nodes / chunkSlots) - 1]) {

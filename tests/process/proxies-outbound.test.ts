@@ -113,7 +113,8 @@ test.each([
   ['https', tlsProxy],
 ])('an %s proxy forwards plain requests, and tunnels the others', async (scheme, port) => {
   setProxy(`${scheme}://${login}@127.0.0.1:${port}`);
-  const [url, body] = [`http://127.0.0.1:${plain}`, randomBytes(3_000_000)];
+  const url = `http://127.0.0.1:${plain}`;
+  const body = randomBytes(3_000_000);
   await alert(url);
   await discover(url);
   expect((await upload(url, body)).body.equals(body)).toBe(true);

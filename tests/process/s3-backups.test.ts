@@ -222,14 +222,16 @@ test('a new console finds the backups in the bucket, compares and restores them,
 
 test('roles and masks apply to backups in a bucket, and a form can only choose a destination', async () => {
   const { schedules, buckets } = await list();
-  const [own, other] = [schedules[0]!, buckets[0]!];
+  const own = schedules[0]!;
+  const other = buckets[0]!;
   const { access } = consoleHost().settings;
   const roles = [
     { name: 'app', who: ['user:ann'], on: { paths: ['/app/**'] }, can: ['backups', 'reveal'] },
     { name: 'operators', who: ['user:olga'], can: ['backups'] },
   ];
   await change({ access: rulesWith(roles, { masked: [{ paths: ['/app/settings'] }] }) });
-  const [ann, olga] = [asUser('ann'), asUser('olga')];
+  const ann = asUser('ann');
+  const olga = asUser('olga');
   expect((await list(ann)).buckets).toEqual([]);
   const statuses = [];
   for (const user of [ann, olga])

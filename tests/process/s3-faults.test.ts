@@ -52,7 +52,8 @@ async function storeWith(faultFor: Parameters<typeof startS3Proxy>[1], entry: ob
   const proxy = await startS3Proxy(s3.port, faultFor);
   proxies.push(proxy);
   const id = randomUUID();
-  const [folder, tokenFile] = [`${id}/`, path.join(dir, id)];
+  const folder = `${id}/`;
+  const tokenFile = path.join(dir, id);
   writeFileSync(tokenFile, `${issuer.token()}\n`);
   const env = {
     AWS_ROLE_ARN: roleArns.writer,
@@ -103,7 +104,8 @@ async function lifeOfFile(
     expect(countOf(store.actions, size === 'large' ? 'create' : 'put')).toBeLessThanOrEqual(3);
     step = 'read';
     // One after the other, so that a request has the same position in every run.
-    const [listed, downloaded] = [await store.list(), await store.download()];
+    const listed = await store.list();
+    const downloaded = await store.download();
     expect([...listed]).toEqual([[nameAt(0), contents[size].length]]);
     expect(downloaded.equals(contents[size])).toBe(true);
     await deleteObject(store.access, store.key);
@@ -232,7 +234,8 @@ test('a reply that never ends fails in a bounded time', async () => {
 
 test('credentials are refreshed during an upload before they expire, with the current token', async () => {
   const clock = installTestClock();
-  const [tokens, keyIds] = [[] as unknown[], new Set<unknown>()];
+  const tokens = [] as unknown[];
+  const keyIds = new Set<unknown>();
   const rotated = issuer.token();
   const store = await storeWith(async ({ action, request, body }) => {
     if (action === 'sts') tokens.push(new URLSearchParams(String(await body())).get('WebIdentityToken'));

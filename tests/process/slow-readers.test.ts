@@ -162,7 +162,8 @@ test('limits the total unread data by disconnecting the clients with the most', 
   reader.write(request(1, ops.addWatch.code, proto.addWatchRequest.encode({ path: '/', mode: 1 })));
   await reader.next();
   const before = peakMiB();
-  const [transactions, times] = [100, 100];
+  const transactions = 100;
+  const times = 100;
   const all = (async () => {
     for (let heard = 0; heard < transactions * times; heard += 1) expect(await reader.next()).not.toBeNull();
   })();

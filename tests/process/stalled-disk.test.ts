@@ -47,7 +47,8 @@ const uptimeMs = async (): Promise<number> =>
 
 /** The leader answers reads and words all the time, keeps its session by pings, and commits with its followers. */
 async function expectServing(): Promise<void> {
-  const [reader, idle] = [ensemble.client([3]), ensemble.client([3], 6_000)];
+  const reader = ensemble.client([3]);
+  const idle = ensemble.client([3], 6_000);
   await idle.create('/lock-', null, openAcl, 'ephemeralSequential');
   const before = leader.output().length;
   const endMs = (await uptimeMs()) + stallMs;

@@ -111,7 +111,8 @@ test('an account may take over exactly if the successor has it unchanged, and wi
 });
 
 test('a console without evidence refuses, says why, and names the command', async () => {
-  const [ann, who] = [kinds.provider('ann'), ['user:ann']];
+  const ann = kinds.provider('ann');
+  const who = ['user:ann'];
   const expectRefusal = async (reason: string): Promise<void> => {
     const error = await takeOverAs(ann);
     expect(error).toMatchObject({ code: 'TAKEOVER_UNVERIFIED', message: expect.stringContaining(reason) });

@@ -40,7 +40,8 @@ const newest = (names: string[]): string =>
 beforeAll(async () => {
   home = await tempDir('toolkits');
   const port = await freePort();
-  const [dataDir, dataLogDir] = [path.join(home, 'data'), path.join(home, 'log')];
+  const dataDir = path.join(home, 'data');
+  const dataLogDir = path.join(home, 'log');
   const config = { dataDir, dataLogDir, clientPort: port, clientPortAddress: '127.0.0.1', snapCount: 4 };
   fs.writeFileSync(path.join(home, 'zoo.cfg'), zooCfg({ ...config, 'db.autocreate': false }));
   expect(run('zkServer-initialize.sh', ['--myid=300'])).toMatchObject({ status: 1 });

@@ -14,7 +14,8 @@ let small: string;
 let entries: number;
 
 beforeAll(async () => {
-  [folder, small] = [await tempDir('big-log'), await tempDir('small-log')];
+  folder = await tempDir('big-log');
+  small = await tempDir('small-log');
   entries = await writeBigDirectory(folder, bytes);
   await writeBigDirectory(small, 1);
 });

@@ -17,7 +17,8 @@ async function writeData(checkout: string, home: string, dataDir: string): Promi
   const has = features.filter((name) =>
     ['app/api', 'app/api/clusters/[cluster]'].some((folder) => existsSync(path.join(checkout, folder, name))),
   );
-  const [port, serverPort] = [await freePort(), await ensemblePorts()];
+  const port = await freePort();
+  const serverPort = await ensemblePorts();
   const args = ['--data', dataDir, '--port', String(port), '--server-port', String(serverPort)];
   // Only the recorder needs a leader, and a single server starts faster.
   if (!has.includes('recorder')) args.push('--single');

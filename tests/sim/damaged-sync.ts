@@ -19,7 +19,8 @@ export async function checkDamagedSync(
   member.crash('to receive a damaged snapshot');
   member.start();
   const database = member.database!;
-  let [isDamaged, isReported] = [false, false];
+  let isDamaged = false;
+  let isReported = false;
   const beginRestore = database.beginRestore.bind(database);
   database.beginRestore = () => {
     const sink = beginRestore();

@@ -137,7 +137,8 @@ export class AclWorld {
 
   /** Tries each of the five operations. */
   async permissionsOf(login: string, path: string): Promise<PermissionName[]> {
-    const [client, superuser] = [this.as(login), this.as(logins.superuser)];
+    const client = this.as(login);
+    const superuser = this.as(logins.superuser);
     const child = joinPath(path, 'attempt');
     const CREATE = await isAllowed(client.create(child, null, openAcl, 'persistent'));
     if (!CREATE) await superuser.create(child, null, openAcl, 'persistent');

@@ -132,7 +132,8 @@ export async function raceCleanup(
   const interfere = async (kinds: readonly string[]): Promise<void> => {
     const { top, parts } = tops[random(2) === 0 ? random(tops.length) : tops.length - 1 - random(2)]!;
     const own = leaves.filter((path) => isWithin(path, top));
-    const [kind, path] = [kinds[random(kinds.length)]!, own[random(own.length)]!];
+    const kind = kinds[random(kinds.length)]!;
+    const path = own[random(own.length)]!;
     if (changed.has(top) || (kind === 'deleted' && parts === 0)) return;
     try {
       await changes[kind]!(client, path, model);

@@ -18,7 +18,8 @@ function describePage(): string {
 
 beforeEach(({ onTestFailed }) => {
   onTestFailed(async ({ task }) => {
-    const [error, page] = [task.result?.errors?.[0], (await openPages()).at(-1)];
+    const error = task.result?.errors?.[0];
+    const page = (await openPages()).at(-1);
     const text = await page?.evaluate(describePage).catch(() => undefined);
     if (error === undefined || text === undefined) return;
     const lines = [0, 1, 2].map((line) => text.slice(line * shownMax, (line + 1) * shownMax));

@@ -12,7 +12,8 @@ export interface KeptConnections {
 
 export async function keptConnections(target: number): Promise<KeptConnections> {
   const sockets = new Set<Socket>();
-  let [opened, ended] = [0, 0];
+  let opened = 0;
+  let ended = 0;
   const server = createServer({ allowHalfOpen: true }, (proxy) => {
     opened += 1;
     const console = connect({ port: target, host: '127.0.0.1', allowHalfOpen: true });

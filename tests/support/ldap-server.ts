@@ -65,7 +65,8 @@ export async function startLdapServer({
 }: LdapServerOptions): Promise<LdapServer> {
   const dir = await tempDir('slapd');
   const [port, tlsPort] = (await freePorts(2)) as [number, number];
-  const [url, tlsUrl] = [`ldap://127.0.0.1:${port}`, `ldaps://127.0.0.1:${tlsPort}`];
+  const url = `ldap://127.0.0.1:${port}`;
+  const tlsUrl = `ldaps://127.0.0.1:${tlsPort}`;
   await writeFile(path.join(dir, 'certificate.pem'), memberPem);
   await writeFile(path.join(dir, 'key.pem'), memberKey);
   const file = path.join(dir, 'slapd.conf');

@@ -141,7 +141,8 @@ class Model {
   }
 
   async writeOutside(part: Part): Promise<void> {
-    const [client, content] = [this.scene.client(), ++this.count];
+    const client = this.scene.client();
+    const content = ++this.count;
     if (part === 'acl') await client.setACL(modelPath, aclNumber(content), -1);
     else await client.setData(modelPath, Buffer.from(String(content)), -1);
     this.apply(part, content);

@@ -16,7 +16,8 @@ type Counting = Window & { rendered: Element[] };
 
 /** Runs in the page. For each component that renders, it notes the element in which that component lies. */
 function install(): void {
-  const [components, performedWork] = [[0, 1, 11, 15], 1];
+  const components = [0, 1, 11, 15];
+  const performedWork = 1;
   const page = window as unknown as Counting;
   page.rendered = [];
   const walk = (first: Fiber | null, host: Element): void => {

@@ -30,7 +30,8 @@ export async function zkDataWrites(
   content: Buffer,
   options: Partial<RestoreOptions> = {},
 ): Promise<{ problems: number; output: string }> {
-  const [file, printed] = [path.join(dir, 'input'), path.join(dir, 'output')];
+  const file = path.join(dir, 'input');
+  const printed = path.join(dir, 'output');
   fs.writeFileSync(file, content);
   const fd = fs.openSync(printed, 'w');
   try {

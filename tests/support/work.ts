@@ -43,7 +43,8 @@ export function workOf(run: () => void): number {
 
 /** Expects ten times the size to cost less than 15 times the work. `prepare` returns the part to count. */
 export function expectLinear(size: number, prepare: (size: number) => () => void): void {
-  const [small, large] = [workOf(prepare(size)), workOf(prepare(10 * size))];
+  const small = workOf(prepare(size));
+  const large = workOf(prepare(10 * size));
   expect(small, 'the counted work').toBeGreaterThan(0);
   expect(large / small, `${small} steps, and ${large} at ten times the size`).toBeLessThan(15);
 }

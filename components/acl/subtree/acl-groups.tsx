@@ -27,7 +27,8 @@ interface AclGroupsProps {
 /** Lists the distinct ACLs of a subtree, with a filter by identity. */
 export function AclGroups({ cluster, view, onScan, onChange }: AclGroupsProps) {
   const t = useTranslations('aclScan.groups');
-  const [heading, suggestions] = [useId(), useId()];
+  const heading = useId();
+  const suggestions = useId();
   const [typed, setFilter] = useIdentityFilter();
   const [count, setCount] = useState(pageSize);
   const filter = typed.trim();

@@ -21,7 +21,9 @@ function Sparkline({
 }) {
   const { width, height, inset } = size;
   const values = points.map(([, value]) => value);
-  const [least, most, first] = [Math.min(...values), Math.max(...values), points[0]![0]];
+  const least = Math.min(...values);
+  const most = Math.max(...values);
+  const first = points[0]![0];
   const placed = points.map(([at, value]) => {
     const x = ((at - first) / (points.at(-1)![0] - first || 1)) * (width - 2 * inset);
     const y = ((most - value) / (most - least || 1)) * (height - 2 * inset);

@@ -172,7 +172,8 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
   const errorLine = useErrorLine();
   const kept = useDraft(cluster, path, 'value', isValueRecord);
   const record = kept.value;
-  const [node, stat] = [listed?.node ?? null, row?.stat ?? null];
+  const node = listed?.node ?? null;
+  const stat = row?.stat ?? null;
   const value = cellValueOf(row, listed, record);
   // The row of a znode that has just moved is about to be replaced.
   const hasMoved = useContext(OwnMovesContext).some(({ from }) => isWithin(path, from));

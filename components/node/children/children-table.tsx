@@ -118,7 +118,8 @@ function useColumns(props: ChildrenTableProps, visible: readonly string[]): Colu
     [...first, ...visible].map((child) => rows.get(child)),
   );
   if (contents !== known) setKnown(contents);
-  const [isMeasured, instances] = [props.sizes !== null, props.instances?.layout];
+  const isMeasured = props.sizes !== null;
+  const instances = props.instances?.layout;
   return useMemo(
     () =>
       instances === undefined

@@ -107,7 +107,8 @@ export function useSaveValues(props: SaveValuesProps) {
   const { mode, reason } = submission;
   const { mutateAsync: run } = useTransaction(cluster.id);
   const { mutateAsync: submit } = useRequestApproval(cluster.id);
-  const [reportSaved, reportSubmitted] = [useSavedToast(cluster.id), useSubmittedToast()];
+  const reportSaved = useSavedToast(cluster.id);
+  const reportSubmitted = useSubmittedToast();
   const [state, setState] = useState({ isBusy: false, wasOutdated: false, error: null as unknown });
   const write = async (request: JobRequest): Promise<void> => {
     if (mode !== 'direct') {

@@ -168,7 +168,8 @@ export function useTableInput(context: TableContext) {
     if (shortcutOf(event, 'value') === 'save' && document.querySelector('[data-action-bar]') === null)
       event.preventDefault();
     if (isIn(event, ownInput)) return;
-    const [key, treeKey] = [shortcutOf(event, 'children'), shortcutOf(event, 'tree')];
+    const key = shortcutOf(event, 'children');
+    const treeKey = shortcutOf(event, 'tree');
     const to = rowAfter(treeKey, context);
     if (to !== null) {
       if (event.shiftKey) selection.extend(to);

@@ -148,7 +148,8 @@ function Review(props: ReviewProps) {
 function useWrite(save: Save, current: Identity | null, acl: AclEntry[] | null): (value: Value) => void {
   const t = useTranslations('node.save');
   const { cluster, path } = save.key;
-  const [setData, create] = [useSetData(cluster), useCreateNode(cluster)];
+  const setData = useSetData(cluster);
+  const create = useCreateNode(cluster);
   const titleOf = (stat: StatView | null): string =>
     t('saved', { version: String(stat?.version ?? (current === null ? 0 : current.version + 1)) });
   return (value) => {

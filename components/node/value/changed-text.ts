@@ -6,7 +6,8 @@ export function changedText(text: string, before: EditorState, changes: ChangeSe
   // Positions count CRLF as one character.
   const offsetOf = (position: number): number =>
     position + (doc.lineAt(position).number - 1) * (lineBreak.length - 1);
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   changes.iterChanges((from, to, _start, _end, inserted) => {
     result += text.slice(done, offsetOf(from)) + inserted.sliceString(0, inserted.length, lineBreak);
     done = offsetOf(to);

@@ -156,9 +156,11 @@ function moveCursorIntoView(view: EditorView): void {
 function replaceText(view: EditorView, text: string, isUndoable: boolean): void {
   const next = view.state.toText(text);
   // These strings have one character for each line break, as CodeMirror's positions do.
-  const [before, after] = [view.state.doc.toString(), next.toString()];
+  const before = view.state.doc.toString();
+  const after = next.toString();
   const limit = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < limit && before[start] === after[start]) start += 1;
   while (end < limit - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end += 1;
   view.dispatch({

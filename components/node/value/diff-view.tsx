@@ -30,7 +30,8 @@ const collapseUnchanged = { margin: 3, minSize: 4 };
 function shownTexts(before: string, after: string, shape: Shape) {
   const indented = shape === 'json' ? indentedPair(before, after) : null;
   if (indented !== null) return { ...indented, isIndented: true, endings: null };
-  const [old, now] = [lineEndings(before), lineEndings(after)];
+  const old = lineEndings(before);
+  const now = lineEndings(after);
   const shown = (text: string): string =>
     old === 'mixed' || now === 'mixed' ? text : text.replace(/\r\n?/g, '\n');
   const differ = old !== now && [before, after].every((text) => /[\r\n]/.test(text));
@@ -54,7 +55,8 @@ function createDiff(
     doc: Text.of(text.split('\n')),
     extensions: [texts, editorExtensions({ text: '', shape, readOnly: true, wrapLines: true, label })],
   });
-  const [a, b] = [side(before, props.beforeLabel), side(after, props.afterLabel)];
+  const a = side(before, props.beforeLabel);
+  const b = side(after, props.afterLabel);
   if (only !== null) return new EditorView({ parent, ...(only === 'before' ? a : b) });
   const changes = preciseDiff(before, after);
   const options = {

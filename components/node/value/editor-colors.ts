@@ -53,7 +53,8 @@ class Colors {
       const start = this.startBefore(state.doc.lineAt(from).from, from);
       const text = state.doc.sliceString(start, to + lookaheadChars);
       for (const token of tokensOf(text, this.shape)) {
-        const [tokenFrom, tokenTo] = [start + token.from, start + token.to];
+        const tokenFrom = start + token.from;
+        const tokenTo = start + token.to;
         this.addCheckpoint(text, token, tokenTo);
         if (tokenFrom >= to) break;
         if (tokenTo <= from || tokenFrom < drawn) continue;

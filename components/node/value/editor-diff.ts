@@ -51,16 +51,16 @@ export function longLineFolds(
   changes: readonly Change[],
   views: () => readonly EditorView[],
 ): [Extension, Extension] | null {
-  const [a, b]: [Range<Decoration>[], Range<Decoration>[]] = [[], []];
+  const a: Range<Decoration>[] = [];
+  const b: Range<Decoration>[] = [];
   const wholeCharacter = (at: number): number => (/[\udc00-\udfff]/.test(before[at]!) ? at - 1 : at);
   for (let index = 0; index <= changes.length; index += 1) {
     const { toA = 0, toB = 0 } = changes[index - 1] ?? {};
     for (const match of before.slice(toA, changes[index]?.fromA).matchAll(foldable)) {
-      const [id, end] = [a.length, toA + match.index + match[0].length];
-      const [from, to] = [
-        wholeCharacter(end - match[1]!.length + contextCharacters),
-        wholeCharacter(end - contextCharacters),
-      ];
+      const id = a.length;
+      const end = toA + match.index + match[0].length;
+      const from = wholeCharacter(end - match[1]!.length + contextCharacters);
+      const to = wholeCharacter(end - contextCharacters);
       const widget = new FoldedCharacters(to - from, () =>
         views().forEach((view) => view.dispatch({ effects: unfold.of(id) })),
       );

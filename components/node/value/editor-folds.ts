@@ -15,7 +15,8 @@ type Fold = ReturnType<typeof foldOf>;
 function changesNesting({ changes, startState, newDoc }: Transaction, shape: Shape): boolean {
   // A quote can hide the brackets in the rest of its line.
   const nestingAround = (doc: Text, from: number, to: number): string | null => {
-    const [start, end] = [doc.lineAt(from).from, doc.lineAt(to).to];
+    const start = doc.lineAt(from).from;
+    const end = doc.lineAt(to).to;
     if (end - start > longLineCharacters || /[[\]{}<>]/.test(doc.sliceString(from, to))) return null;
     const lines = doc.sliceString(start, end);
     // The end of a comment or of CDATA can hide the tags of other lines.

@@ -37,7 +37,8 @@ export function formatXml(text: string, lineSeparator = '\n'): string {
   };
   let at = 0;
   for (const { from, to, kind } of xmlParts(text)) {
-    const [element, part] = [open.at(-1)!, text.slice(from, to)];
+    const element = open.at(-1)!;
+    const part = text.slice(from, to);
     element.hasText ||= kind === 'string' || !isBlank(text.slice(at, from));
     at = to;
     if (kind === 'string') continue;

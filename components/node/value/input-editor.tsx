@@ -28,7 +28,8 @@ export interface InputEditorProps {
 /** A half-typed line can look like another syntax, so the highlighting changes only when typing pauses. */
 const shapePauseMs = 300;
 
-const [syntax, attributes] = [new Compartment(), new Compartment()];
+const syntax = new Compartment();
+const attributes = new Compartment();
 const syntaxOf = (shape: Shape, label: string): Extension =>
   editorExtensions({ text: '', shape, readOnly: false, wrapLines: true, label });
 

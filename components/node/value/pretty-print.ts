@@ -43,7 +43,8 @@ function indentedXml(text: string, lineSeparator = '\n'): string | null {
 /** Reverses `prettyPrintValue` for a text that was edited since. */
 export function inStoredStyle(shape: Shape, stored: string, edited: string): string {
   if (shape === 'xml') {
-    const [before, after] = [xmlLines(stored), xmlLines(edited)];
+    const before = xmlLines(stored);
+    const after = xmlLines(edited);
     return before === null || after === null ? edited : restoreSpacing(stored, before, after);
   }
   const wasIndented = shape === 'json' && isOneLine(stored) && isJson(stored);

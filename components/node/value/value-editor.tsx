@@ -37,7 +37,8 @@ export interface ValueTabProps {
 }
 
 export function ValueEditor({ node, value, readOnly, editing, ...props }: ValueTabProps) {
-  const [onEditing, onSave] = [useSteady(props.onEditing), useSteady(props.onSave)];
+  const onEditing = useSteady(props.onEditing);
+  const onSave = useSteady(props.onSave);
   const message = node.protobuf?.message ?? '';
   return isShown(value) && <DraftEditor {...{ message, value, readOnly, editing, onEditing, onSave }} />;
 }

@@ -54,7 +54,8 @@ export class ValueSession {
   /** Shows a plain value without a draft in the first render. Any other waits for `follow`. */
   begin(node: NodeResponse, choice: ValueViewPreference): void {
     if (node.dataOmitted !== null || this.store.read(this.key) !== null) return;
-    [this.node, this.choice] = [node, choice];
+    this.node = node;
+    this.choice = choice;
     const base = baseOf(node);
     const { bytes, how, draftOf } = this.opening(base, choice);
     const open = openPlainValue(bytes, how);
@@ -64,7 +65,8 @@ export class ValueSession {
   /** Call it whenever the znode, the preferences or the stored draft change. */
   async follow(node: NodeResponse, choice: ValueViewPreference, record: ValueRecord | null): Promise<void> {
     const { shown } = this;
-    [this.node, this.choice] = [node, choice];
+    this.node = node;
+    this.choice = choice;
     const request = (this.requests += 1);
     if (record !== null && record === shown?.record) return;
     if (record === null && node.dataOmitted !== null) return this.show(null);

@@ -37,7 +37,8 @@ export function ClientPage({ cluster, changes, backHref }: ClientPageProps & Bac
   const query = useAddressQuery();
   const isKnown = useCluster(cluster) !== undefined;
   const isAllowed = usePermissions(cluster).has('clients');
-  const [session, address] = [query.get('session'), query.get('address')];
+  const session = query.get('session');
+  const address = query.get('address');
   const client = session ? { session } : address ? { address } : null;
   if (!isAllowed) return <ErrorState error={new ApiError('FORBIDDEN', '', { right: 'clients', cluster })} />;
   return (

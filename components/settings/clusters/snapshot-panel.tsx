@@ -26,7 +26,8 @@ import { snapshotId, useSnapshotClosing, useSnapshotUpload } from '@/lib/queries
 export function SnapshotPanel({ clusters, block }: ManagedClustersResponse) {
   const t = useTranslations('snapshot.upload');
   const { locale } = useDisplay();
-  const [router, client] = [useRouter(), useQueryClient()];
+  const router = useRouter();
+  const client = useQueryClient();
   const isStaying = useIsStaying();
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);

@@ -51,7 +51,8 @@ interface StoppedCardProps {
 function StoppedCard({ bundled, starting }: StoppedCardProps) {
   const { kind, state, mayMove, hasData, connect, cluster } = bundled;
   const t = useTranslations('connect.bundled');
-  const [router, client] = [useRouter(), useQueryClient()];
+  const router = useRouter();
+  const client = useQueryClient();
   const isStaying = useIsStaying();
   const isStarting = starting.isPending || state === 'starting';
   const start = async (): Promise<void> => {

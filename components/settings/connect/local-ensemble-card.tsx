@@ -36,7 +36,8 @@ function useFacts({ product, version, roles, znodes }: LocalEnsemble): string {
 /** Offers a server that answers on this machine. The click stores it as a cluster, and opens its tree. */
 export function LocalEnsembleCard({ ensemble, isPrimary, isOpening, onCheck }: LocalEnsembleCardProps) {
   const t = useTranslations('connect.local');
-  const [router, client] = [useRouter(), useQueryClient()];
+  const router = useRouter();
+  const client = useQueryClient();
   const isStaying = useIsStaying();
   const save = useClusterSave(null);
   const facts = useFacts(ensemble);

@@ -79,7 +79,8 @@ export function DetailFields({ form }: FieldsProps) {
 
 function ProbeFields({ form: { draft, isNew, change } }: FieldsProps) {
   const t = useTranslations('settings.form.probes');
-  const [readsHelp, writesHelp] = [useId(), useId()];
+  const readsHelp = useId();
+  const writesHelp = useId();
   const refusal = draft.readOnly ? 'readOnly' : draft.latencyProbe ? null : 'needsLatencyProbe';
   const helpClass = 'pl-9 text-xs text-ink-3';
   return (

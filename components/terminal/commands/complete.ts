@@ -38,7 +38,8 @@ function commonPrefix([first = '', ...others]: readonly string[]): string {
 
 async function pathsFor(send: ClusterApi, word: string): Promise<Completion> {
   const slash = word.lastIndexOf('/');
-  const [path, filter] = [word.slice(0, slash) || '/', word.slice(slash + 1)];
+  const path = word.slice(0, slash) || '/';
+  const filter = word.slice(slash + 1);
   const { names, matching } = await send('GET clusters/[cluster]/children', {
     query: { path, filter, limit: namesReadMax },
   });

@@ -44,7 +44,8 @@ export const reconfig: Run = async (context, { values, flags }) => {
   const href = pagePaths.members(cluster.id);
   if (values.has('file') || values.has('members')) throw new TerminalRefusal({ note: 'stepwise', href });
   const listed = (option: string): string[] => values.get(option)?.toLowerCase().split(',') ?? [];
-  const [joining, leaving] = [listed('add').map(joiningOf), listed('remove')];
+  const joining = listed('add').map(joiningOf);
+  const leaving = listed('remove');
   if (joining.length + leaving.length === 0) throw new CommandError(usageOf('reconfig'));
   const current = await send('GET clusters/[cluster]/reconfig');
   if (current.version === null) throw new TerminalRefusal({ note: 'standalone' });

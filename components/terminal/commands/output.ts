@@ -67,6 +67,7 @@ const keeperCodes: Readonly<Partial<Record<ApiErrorCode, ErrorName>>> = {
 /** Converts ZooKeeper's common errors to zkCli's wording. */
 export function shownFailure(error: unknown): unknown {
   if (!isApiError(error)) return error;
-  const [code, path] = [keeperCodes[error.code], error.details['path']];
+  const code = keeperCodes[error.code];
+  const path = error.details['path'];
   return code === undefined || typeof path !== 'string' ? error : keeperFailure(code, path);
 }

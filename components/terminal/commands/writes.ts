@@ -84,7 +84,8 @@ async function expectedOf(
 }
 
 const set: Run = async (context, args) => {
-  const [path, wanted] = [pathOf(args), versionOf(args, 2)];
+  const path = pathOf(args);
+  const wanted = versionOf(args, 2);
   const { node, ...expected } = await expectedOf(context, path, 'version', wanted);
   const after = valueToSet(args);
   const body = { path, data: toBase64(after), ...expected };
@@ -99,7 +100,8 @@ const set: Run = async (context, args) => {
 };
 
 const setAcl: Run = async (context, args) => {
-  const [path, acl] = [pathOf(args), aclView(parseAcl(args.operands[1]!))];
+  const path = pathOf(args);
+  const acl = aclView(parseAcl(args.operands[1]!));
   if (args.flags.has('R')) {
     if (args.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
     return runPlan(context, { kind: 'aclTree', paths: [path], acl });
@@ -127,7 +129,8 @@ const setAcl: Run = async (context, args) => {
 };
 
 const remove: Run = async (context, args) => {
-  const [path, version] = [pathOf(args), versionOf(args, 1)];
+  const path = pathOf(args);
+  const version = versionOf(args, 1);
   const checkDeletable = async (planned: number): Promise<StatView> => {
     const { stat } = await nodeAt(context, path);
     if (version !== -1 && stat.version !== version) throw keeperFailure('BADVERSION', path);

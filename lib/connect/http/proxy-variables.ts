@@ -14,7 +14,8 @@ function exempts(entry: string, { hostname, port, protocol }: URL): boolean {
   const [, pattern = entry, onlyPort] = /^(\[.*\]|[^:]+):(\d+)$/.exec(entry) ?? [];
   const ownPort = Number(port || (protocol === 'https:' ? 443 : 80));
   if (onlyPort !== undefined && Number(onlyPort) !== ownPort) return false;
-  const [host, block] = [bare(hostname), parseIpRange(bare(pattern))];
+  const host = bare(hostname);
+  const block = parseIpRange(bare(pattern));
   if (block === null)
     return pattern === '*' || `.${host}`.endsWith(`.${bare(pattern).replace(/^\*?\./, '')}`);
   const address = parseIp(host);
@@ -25,7 +26,8 @@ function exempts(entry: string, { hostname, port, protocol }: URL): boolean {
 export function proxyFor(target: URL, env: Variables = process.env): URL | null {
   const valueOf = (name: string): string => (env[name.toLowerCase()] ?? env[name] ?? '').trim();
   const name = target.protocol === 'https:' && valueOf('HTTPS_PROXY') !== '' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
-  const [value, exceptions] = [valueOf(name), valueOf('NO_PROXY').match(/[^,\s]+/g) ?? []];
+  const value = valueOf(name);
+  const exceptions = valueOf('NO_PROXY').match(/[^,\s]+/g) ?? [];
   if (value === '' || exceptions.some((entry) => exempts(entry, target))) return null;
   const text = value.includes('://') ? value : `http://${value}`;
   const proxy = URL.canParse(text) ? new URL(text) : null;

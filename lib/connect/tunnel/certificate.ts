@@ -34,7 +34,8 @@ export function readCertificate(bytes: Buffer): Certificate {
   reader.string();
   const principals: string[] = [];
   for (const names = new SshReader(reader.string()); !names.isDone;) principals.push(names.text());
-  const [validFrom, validUntil] = [reader.uint64(), reader.uint64()];
+  const validFrom = reader.uint64();
+  const validUntil = reader.uint64();
   const hasCriticalOptions = reader.string().length > 0;
   reader.string();
   reader.string();

@@ -7,7 +7,8 @@ import { hopError, targetError } from './hop-error';
 import type { SshLogin } from './login';
 
 /** Reasons of RFC 4254, section 5.1. */
-const [prohibited, connectFailed] = [1, 2];
+const prohibited = 1;
+const connectFailed = 2;
 
 export class JumpConnection {
   readonly channels = new Set<Duplex>();

@@ -84,7 +84,8 @@ export async function baselineOf(
     ({ path, cversion }) => pathDepth(path) + (cversion === 0 ? leafRank : 0),
   );
   const latest = new BestZnodes(sampleMax, ({ mtime }) => -mtime);
-  let [stored, durable] = [0, 0];
+  let stored = 0;
+  let durable = 0;
   const slice = new TimeSlice();
   const countChild = (path: string): SampledZnode | undefined => {
     const parent = path === '/' ? undefined : parents.byPath.get(parentPath(path));

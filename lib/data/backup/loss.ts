@@ -112,7 +112,8 @@ class LaterTree {
     for (const { path } of gone.filter((znode) => znode.isDurable && znode.path !== '/'))
       counts.set(parentPath(path), (counts.get(parentPath(path)) ?? 0) + 1);
     return [...counts].some(([path, count]) => {
-      const [was, now] = [this.baseline.sample.get(path), this.successors.get(path)];
+      const was = this.baseline.sample.get(path);
+      const now = this.successors.get(path);
       if (was === undefined || was.children === 0 || now?.isSame !== true) return false;
       return count > 2 * (deletesOf(now) - deletesOf(was));
     });
@@ -141,7 +142,8 @@ export interface LossOptions {
 }
 
 function isKnownOlder(earlier: BackupHead, later: BackupHead, replacedAt: number): boolean {
-  const [from, to] = [zxidOf(earlier), zxidOf(later)];
+  const from = zxidOf(earlier);
+  const to = zxidOf(later);
   if (from !== null && to !== null && to < from) return true;
   return Date.parse(earlier.at) < replacedAt && replacedAt <= Date.parse(later.at);
 }

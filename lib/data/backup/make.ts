@@ -47,7 +47,8 @@ export interface CheckedBackup {
 /** Reads a backup to its end. Throws a BackupError if it is truncated or its checksum differs. */
 export async function checkBackup(file: string | Chunks): Promise<CheckedBackup> {
   const { head, batches } = await openBackup(typeof file === 'string' ? createReadStream(file) : file);
-  let [nodes, unread] = [0, 0];
+  let nodes = 0;
+  let unread = 0;
   const slice = new TimeSlice();
   for await (const batch of batches) {
     await slice.yieldIfDue();

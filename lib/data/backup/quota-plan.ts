@@ -32,7 +32,8 @@ interface LiveLimits {
 }
 
 function isNoTighter(wanted: string, current: string): boolean {
-  const [to, from] = [parseLimits(wanted), parseLimits(current)];
+  const to = parseLimits(wanted);
+  const from = parseLimits(current);
   return (['countHard', 'bytesHard'] as const).every(
     (key) => to[key] < 0 || (from[key] >= 0 && to[key] >= from[key]),
   );
@@ -75,7 +76,8 @@ export class QuotaPlanner {
   plan(owner: string, limits: string, overwrite: boolean): QuotaChange | QuotaObstacle {
     if (owner === '/' || isSystem(owner) || !this.isReadable || !this.znodes.has(quotaRoot))
       return 'quotaUnsupported';
-    const [current, data] = [this.live.get(owner), Buffer.from(limits)];
+    const current = this.live.get(owner);
+    const data = Buffer.from(limits);
     if (current !== undefined && !isSameLimits(limits, current.text)) {
       if (!overwrite) return 'quotaDiffers';
       const { version, czxid, text } = current;

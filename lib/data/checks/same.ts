@@ -36,7 +36,8 @@ export async function firstDifference(
   const paths = { path: own.path, other: `${cluster}:${other.path}` };
   const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
   if ((await hashOf(own)) !== (await hashOf(other))) return localize('checks.differentValue', paths);
-  const [ours, theirs] = [await persistentChildren(own), await persistentChildren(other)];
+  const ours = await persistentChildren(own);
+  const theirs = await persistentChildren(other);
   for (const [name, child] of ours) {
     const twin = theirs.get(name);
     const difference =

@@ -50,7 +50,8 @@ export function isSameValue(left: Buffer | null, right: Buffer | null, rules: Va
   if (left === null || right === null) return left === right;
   if (left.equals(right)) return true;
   if (!hasRules(rules) && isPlainlyDifferent(left, right)) return false;
-  const [one, other] = [valueText(left), valueText(right)];
+  const one = valueText(left);
+  const other = valueText(right);
   if (one === null || other === null || one.mark !== other.mark || differInEncoding(one, other)) return false;
   const result = substituted(one.text, rules);
   if (result === null || isSameText(result.text, other.text, rules)) return result !== null;

@@ -123,7 +123,8 @@ export function fieldDifferences(
   right: Buffer | null,
   rules: ValueRules,
 ): FieldDifferenceRow[] | null {
-  const [one, other] = [valueText(left), valueText(right)];
+  const one = valueText(left);
+  const other = valueText(right);
   if (one === null || other === null) return null;
   const first = selectedIn(substituted(one.text, rules)?.text ?? one.text, rules.ignored);
   const second = first && selectedIn(other.text, rules.ignored);

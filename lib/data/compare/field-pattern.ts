@@ -77,7 +77,8 @@ function prefixTree<Pattern extends FieldPattern>(patterns: readonly Pattern[]):
 function step<Pattern>(states: readonly State<Pattern>[], name: string | null): State<Pattern>[] {
   const reached: State<Pattern>[] = [];
   for (const { next } of states) {
-    const [named, any] = [name === null ? undefined : next.get(name), next.get(null)];
+    const named = name === null ? undefined : next.get(name);
+    const any = next.get(null);
     if (named !== undefined) reached.push(named);
     if (any !== undefined) reached.push(any);
   }
@@ -118,7 +119,9 @@ export function select<Pattern extends FieldPattern>(
   root: Field,
   patterns: readonly Pattern[],
 ): Selection<Pattern> {
-  const [fields, opaque, above] = [new Map<Field, Pattern[]>(), new Set<Field>(), new Set<Field>()];
+  const fields = new Map<Field, Pattern[]>();
+  const opaque = new Set<Field>();
+  const above = new Set<Field>();
   const visit = (field: Field, states: readonly State<Pattern>[]): boolean => {
     const continuing = states.filter(({ next }) => next.size > 0);
     if (continuing.length === 0) return false;

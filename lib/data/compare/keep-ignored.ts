@@ -89,7 +89,8 @@ class Merger {
     const { left, right } = this;
     const itemsOf = (field: Field, side: SelectedText): Field[] =>
       field.children.filter((child) => child.kind !== 'scalar' && !side.fields.has(child));
-    const [ours, theirs] = [itemsOf(own, left), itemsOf(other, right)];
+    const ours = itemsOf(own, left);
+    const theirs = itemsOf(other, right);
     const groupOf = (item: Field): string => (own.kind === 'element' ? item.name : '');
     const groups = new Set(
       [...ours, ...theirs].filter((item) => left.above.has(item) || right.above.has(item)).map(groupOf),
@@ -101,7 +102,8 @@ class Merger {
       if (one.length === 1 && another.length === 1) return true;
       const ourTexts = one.map((item) => canonical(item, left.fields));
       const theirTexts = another.map((item) => canonical(item, right.fields));
-      const [ourSet, theirSet] = [new Set(ourTexts), new Set(theirTexts)];
+      const ourSet = new Set(ourTexts);
+      const theirSet = new Set(theirTexts);
       return one.every((item, index) => {
         const twin = another[index];
         if (twin === undefined) return !left.above.has(item);
@@ -117,7 +119,8 @@ class Merger {
   /** The text of a field of the right side, indented for its new parent. */
   private textOf(field: Field, from: Field, into: Field): string {
     const text = field.entry === null ? '' : this.right.text.slice(...field.entry);
-    const [before, after] = [indentOf(from), indentOf(into)];
+    const before = indentOf(from);
+    const after = indentOf(into);
     return before === undefined || after === undefined ? text : text.replaceAll(`\n${before}`, `\n${after}`);
   }
 

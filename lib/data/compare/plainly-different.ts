@@ -5,7 +5,10 @@ import { hasControlCharacter } from './value-text';
  * values with other words differ in every format. Pure.
  */
 
-const [separator, letter, special, control] = [0, 1, 2, 3];
+const separator = 0;
+const letter = 1;
+const special = 2;
+const control = 3;
 /** Unless they are inside a word, these can begin comments, anchors, tags, directives, indentations of YAML, or XML. */
 const specials = '#!&*%|><';
 const classes = Uint8Array.from({ length: 256 }, (_, byte) => {

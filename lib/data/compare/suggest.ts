@@ -11,6 +11,7 @@ export function suggestedWords(left: string, right: string): readonly [left: str
   while (end < most && left.at(-1 - end) === right.at(-1 - end)) end += 1;
   while (start > 0 && wordCharacter.test(left[start - 1]!)) start -= 1;
   while (end > 0 && wordCharacter.test(left[left.length - end]!)) end -= 1;
-  const [one, other] = [left.slice(start, left.length - end), right.slice(start, right.length - end)];
+  const one = left.slice(start, left.length - end);
+  const other = right.slice(start, right.length - end);
   return one === '' || other === '' || one.includes('=') ? null : [one, other];
 }

@@ -46,7 +46,8 @@ function afterEdits(
   edits: readonly Edit[],
   offset: number,
 ): Substitution[] {
-  let [next, shift] = [0, offset];
+  let next = 0;
+  let shift = offset;
   return substitutions.flatMap((one) => {
     for (; next < edits.length && edits[next]!.span[1] <= one.at; next += 1) {
       const { span, text } = edits[next]!;

@@ -24,7 +24,8 @@ function hunksIn(before: Items, after: Items, range: Hunk, splits: number): Hunk
   for (; from < to && start < end && before[from] === after[start]; from += 1) start += 1;
   for (; from < to && start < end && before[to - 1] === after[end - 1]; to -= 1) end -= 1;
   if (from === to || start === end) return from === to && start === end ? [] : [{ from, to, start, end }];
-  const [left, right] = [before.slice(from, to), after.slice(start, end)];
+  const left = before.slice(from, to);
+  const right = after.slice(start, end);
   const shift = (hunk: Hunk): Hunk => ({
     from: from + hunk.from,
     to: from + hunk.to,

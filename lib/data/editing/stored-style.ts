@@ -29,7 +29,8 @@ export function restoreSpacing(
   if (!usual.has('after,')) usual.set('after,', usual.get('after:') ?? '');
   const origins = originsOf(tokens, edited);
   const pieces = edited.map((token, index) => {
-    const [kind, origin] = [index === 0 ? null : kindOf(edited[index - 1]!, token), origins[index]!];
+    const kind = index === 0 ? null : kindOf(edited[index - 1]!, token);
+    const origin = origins[index]!;
     return (kinds[origin] === kind ? gaps[origin]! : (usual.get(kind) ?? '')) + token;
   });
   return pieces.join('') + stored.slice(end);
@@ -54,7 +55,8 @@ export function jsonTokens(text: string): string[] | null {
 
 /** A text that is not made of JSON's tokens stays as it was typed. */
 export function restoreJsonSpacing(stored: string, edited: string): string {
-  const [before, after] = [jsonTokens(stored), jsonTokens(edited)];
+  const before = jsonTokens(stored);
+  const after = jsonTokens(edited);
   return before === null || after === null ? edited : restoreSpacing(stored, before, after, jsonGapKind);
 }
 

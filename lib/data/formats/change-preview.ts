@@ -34,7 +34,8 @@ const commentsOf = (text: string): string[] =>
 
 /** Counts the runs of changed comments. `values` are those of the changed fields, which are counted already. */
 function changedComments(before: string, after: string, values: string): number {
-  const [old, now] = [commentsOf(before), commentsOf(after)];
+  const old = commentsOf(before);
+  const now = commentsOf(after);
   return rowDiff()(old, now).filter(([fromA, toA, fromB, toB]) =>
     [...old.slice(fromA, toA), ...now.slice(fromB, toB)].some((comment) => !values.includes(comment)),
   ).length;
@@ -63,7 +64,8 @@ type Change = readonly [name: string, before: string | undefined, after: string 
 
 /** Lists the leaves that differ: first those that the new text has, in its order. */
 function changedLeaves(before: Field, after: Field, part: 'meaning' | 'text'): Change[] {
-  const [changed, removed]: [Change[], Change[]] = [[], []];
+  const changed: Change[] = [];
+  const removed: Change[] = [];
   // A collection is a leaf if it is empty, or for its YAML anchor or tag.
   const leafOf = (field: Field | undefined): string | undefined => {
     if (field === undefined || field.kind === 'scalar') return field?.[part];
@@ -74,7 +76,8 @@ function changedLeaves(before: Field, after: Field, part: 'meaning' | 'text'): C
     if (from !== to) (to === undefined ? removed : changed).push([name(), from, to]);
     const nameOf = (parent: Field, child: Field) => () =>
       depth === 0 ? '' : childName(name(), parent, child);
-    const [ours, theirs] = [old?.children ?? [], now?.children ?? []];
+    const ours = old?.children ?? [];
+    const theirs = now?.children ?? [];
     const isAligned = ours.length === theirs.length && ours.every(({ id }, at) => id === theirs[at]!.id);
     const twins = isAligned ? null : new Map(ours.map((child) => [child.id, child]));
     theirs.forEach((child, at) => {
@@ -134,7 +137,8 @@ function hexPreview(before: Value, after: Value): ValuePreview {
 }
 
 export function valuePreview(before: Value, after: Value): ValuePreview {
-  const [old, now] = [textOf(before), textOf(after)];
+  const old = textOf(before);
+  const now = textOf(after);
   if (old === null || now === null) return hexPreview(before, after);
   if (old === undefined || now === undefined) return excerpts(old, now);
   return fieldPreview(old, now) ?? firstChange(old, now);

@@ -65,7 +65,11 @@ const query = /^[\w.-]+=[^\s?&]*&[\w.-]+=\S*$/;
 /** Java accepts any text, so most lines must look like entries. The names of variables have no dots or dashes. */
 function formatOfEntries(body: string): KeyValueFormat | 'keyValue' | null {
   if (!/[=\\]/.test(body)) return null;
-  let [equals, colons, others, isEnv, isJava] = [0, 0, 0, false, false];
+  let equals = 0;
+  let colons = 0;
+  let others = 0;
+  let isEnv = false;
+  let isJava = false;
   for (const [, mark, exported, name, separator, quoted, other] of body.matchAll(line)) {
     if (separator === '=') equals += 1;
     else if (separator === ':') colons += 1;

@@ -12,7 +12,8 @@ export const sortEdits = <Some extends Edit>(edits: readonly Some[]): Some[] =>
 
 /** Applies edits, which must be sorted and must not overlap. */
 export function applyEdits(source: string, edits: readonly Edit[]): string {
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   for (const { span, text } of edits) {
     result += source.slice(done, span[0]) + text;
     done = span[1];

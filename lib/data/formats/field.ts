@@ -99,7 +99,8 @@ export const isAttribute = ({ id }: Field): boolean => id.startsWith('@');
 export function canonical(field: Field, skipped: Skipped = nothing): string {
   const { kind, meaning, children } = field;
   if (kind === 'scalar') return `${meaning.length}:${meaning}`;
-  const [unordered, ordered]: [string[], string[]] = [[], []];
+  const unordered: string[] = [];
+  const ordered: string[] = [];
   for (const child of children) {
     if (skipped.has(child)) continue;
     const isUnordered = kind === 'map' || (kind === 'element' && isAttribute(child));

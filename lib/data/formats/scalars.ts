@@ -48,7 +48,8 @@ const jsonScalars = (source: string): Scalar[] =>
 
 const envScalars = (source: string): Scalar[] =>
   envEntries(source).map(({ meaning, value }) => {
-    const [[start, end], quote] = [value!, envQuoteOf(meaning)];
+    const [start, end] = value!;
+    const quote = envQuoteOf(meaning);
     if (quote === undefined)
       return { ...scalarAt('plain', start, end), isBeforeComment: isBeforeComment(source, end) };
     return scalarAt(quote === '"' ? 'double' : 'single', start + 1, end - 1, 1);

@@ -12,7 +12,8 @@ export interface Escape extends Range {
 
 /** The number of leading items that pass the test. The others must all fail it. */
 export function countWhile<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (test(items[middle]!)) low = middle + 1;
@@ -31,7 +32,8 @@ export class TextView {
     source: string,
     readonly escapes: readonly Escape[],
   ) {
-    let [text, done] = ['', 0];
+    let text = '';
+    let done = 0;
     for (const escape of escapes) {
       text += source.slice(done, escape.start) + escape.text;
       this.ends.push(text.length);

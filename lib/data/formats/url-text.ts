@@ -46,6 +46,7 @@ const partEnd = new RegExp(`${inPart}{0,${partCharsMax}}`, 'y');
 
 /** The range with the text around it, up to the next delimiters of a URL. */
 export function urlPartAround(source: string, { start, end }: Range): string {
-  [partStart.lastIndex, partEnd.lastIndex] = [start, end];
+  partStart.lastIndex = start;
+  partEnd.lastIndex = end;
   return partStart.exec(source)![1]! + source.slice(start, end) + partEnd.exec(source)![0];
 }

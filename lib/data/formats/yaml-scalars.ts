@@ -14,17 +14,23 @@ export interface YamlScalar {
 }
 
 export function* yamlScalars(source: string): Generator<YamlScalar> {
-  let [end, depth, header, isUnquoted] = [0, 0, 0, false];
+  let end = 0;
+  let depth = 0;
+  let header = 0;
+  let isUnquoted = false;
   let style: YamlScalar['style'] = 'plain';
   for (const token of new Lexer().lex(source)) {
     if (token === CST.SCALAR) isUnquoted = true;
     if (token === CST.FLOW_END) depth = 0;
     if (token === CST.SCALAR || token === CST.FLOW_END || token === CST.DOCUMENT) continue;
-    const [start, first, isInBrackets] = [end, token[0], depth > 0];
+    const start = end;
+    const first = token[0];
+    const isInBrackets = depth > 0;
     end += token.length;
     if (isUnquoted) {
       yield { style, start, end, outer: [style === 'plain' ? start : header, end], isInBrackets };
-      [isUnquoted, style] = [false, 'plain'];
+      isUnquoted = false;
+      style = 'plain';
     } else if (first === '"' || first === "'")
       yield {
         style: first === '"' ? 'double' : 'single',
@@ -33,8 +39,10 @@ export function* yamlScalars(source: string): Generator<YamlScalar> {
         outer: [start, end],
         isInBrackets,
       };
-    else if (first === '|' || first === '>') [style, header] = [first === '|' ? 'literal' : 'folded', start];
-    else if (first === '[' || first === '{') depth += 1;
+    else if (first === '|' || first === '>') {
+      style = first === '|' ? 'literal' : 'folded';
+      header = start;
+    } else if (first === '[' || first === '{') depth += 1;
     else if (first === ']' || first === '}') depth -= 1;
   }
 }

@@ -177,7 +177,8 @@ export function readBody(bytes: Buffer, packed: boolean): BlockBody {
 
 /** Throws DamagedBlockError. */
 export function imageOf({ stat: known, value, acl }: StoredImage, body: BlockBody): ZnodeImage {
-  const [data, list] = [body.values[value], body.acls[acl]];
+  const data = body.values[value];
+  const list = body.acls[acl];
   if (data === undefined || list === undefined) throw new DamagedBlockError('a value or an ACL is missing');
   return { stat: known, data, acl: list };
 }

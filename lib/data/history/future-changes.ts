@@ -74,7 +74,8 @@ export function correctedPeriods(
   { limitMs, fromMs, nowMs }: Correction,
 ): Period[] {
   return periods.flatMap((period) => {
-    const [startsAhead, endsAhead] = [(period.fromMs ?? 0) > limitMs, (period.toMs ?? 0) > limitMs];
+    const startsAhead = (period.fromMs ?? 0) > limitMs;
+    const endsAhead = (period.toMs ?? 0) > limitMs;
     if (period.kind === 'clock' && (startsAhead || endsAhead)) return [];
     return { ...period, ...(startsAhead && { fromMs }), ...(endsAhead && { toMs: nowMs }) };
   });

@@ -181,7 +181,8 @@ export class JoinedHistory {
     if (this.shifts.length === 0) return own;
     const { fromMs, toMs } = this.recorded;
     const outside = this.watches.periods(kind, keys).flatMap((one) => {
-      const [from, to] = [one.fromMs ?? 0, one.toMs ?? Infinity];
+      const from = one.fromMs ?? 0;
+      const to = one.toMs ?? Infinity;
       const before =
         from < fromMs ? [to < fromMs || fromMs === Infinity ? one : { ...one, toMs: fromMs - 1 }] : [];
       const isAfter = this.shift !== null && to > toMs;

@@ -152,7 +152,8 @@ export class HistoryReader {
   *find(query: HistoryQuery): Generator<FoundChanges> {
     const { before = farFuture, after = -1, kinds = recordedKinds, fromMs = 0, untilMs = farFuture } = query;
     // A client that keeps reconnecting has too many sessions to search their list for each change.
-    const [sessions, others] = [query.sessions && new Set(query.sessions), { ...query, sessions: undefined }];
+    const sessions = query.sessions && new Set(query.sessions);
+    const others = { ...query, sessions: undefined };
     const isMatch = (change: StoredChange): boolean =>
       change.id > after && sessions?.has(change.session) !== false && matches(others, change);
     const isWanted = (path: string): boolean => matchesPath(query, path);

@@ -43,7 +43,8 @@ function busyRuns(changes: readonly DraftWithId[]): DraftWithId[][] {
 }
 
 function keptOf(run: readonly DraftWithId[]): Set<DraftWithId> {
-  const [first, last] = [new Map<bigint, DraftWithId>(), new Map<bigint, DraftWithId>()];
+  const first = new Map<bigint, DraftWithId>();
+  const last = new Map<bigint, DraftWithId>();
   let takeover = run[0]!;
   for (const write of run) {
     if (!first.has(write.session)) first.set(write.session, write);

@@ -82,7 +82,8 @@ export const tasks = {
         const text = data && (await readValue(data, { ...options, schema: schemaOf(message) })).text;
         return typeof text === 'string' ? Buffer.from(text) : data;
       };
-      const [old, now] = [await textOf(before), await textOf(after)];
+      const old = await textOf(before);
+      const now = await textOf(after);
       // Only the packing or the encoding has changed.
       const isSame = old && now && Buffer.compare(old, now) === 0;
       return isSame ? valuePreview(before, after) : valuePreview(old, now);

@@ -194,7 +194,8 @@ function firstBroken(files: readonly FileDescriptorProto[]): { name: string; rea
     }
   };
   if (reasonOf(files.length) === null) return null;
-  let [works, fails] = [0, files.length];
+  let works = 0;
+  let fails = files.length;
   while (fails - works > 1) {
     const middle = Math.floor((works + fails) / 2);
     if (reasonOf(middle) === null) works = middle;

@@ -99,7 +99,8 @@ function firstLineWith(text: string, message: string): number | null {
     }
   };
   if (text.length > 200_000 || !fails(lines.length)) return null;
-  let [good, bad] = [0, lines.length];
+  let good = 0;
+  let bad = lines.length;
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
     if (fails(middle)) bad = middle;

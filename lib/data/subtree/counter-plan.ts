@@ -156,7 +156,8 @@ export interface CounterStep {
 
 /** Returns the step that a counter needs regardless of its cost, or null. `existing` is the counter before the plan. */
 export function wantedStep(parent: ParentCounter, existing: number): CounterStep | null {
-  const [next, reached] = [wantedOf(parent), existing + parent.created];
+  const next = wantedOf(parent);
+  const reached = existing + parent.created;
   if (next <= reached) return null;
   const { path, source } = parent;
   const wasBehind = source !== null && source <= reached;

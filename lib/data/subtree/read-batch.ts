@@ -93,13 +93,15 @@ export function multiReadGroups<Read extends Pick<ZnodeRead, 'path' | 'stat'>>(
   const requestMax = Math.min(requestBytesMax, juteMaxBuffer / 2);
   const around = requestPartBytes + Buffer.byteLength(client.chroot);
   const groups: Read[][] = [];
-  let [requestBytes, replyBytes] = [Infinity, Infinity];
+  let requestBytes = Infinity;
+  let replyBytes = Infinity;
   for (const read of reads) {
     const asked = around + Buffer.byteLength(read.path);
     const answered = replyPartBytes + (read.stat?.dataLength ?? 0);
     if (requestBytes + asked > requestMax || replyBytes + answered > replyMax) {
       groups.push([]);
-      [requestBytes, replyBytes] = [0, 0];
+      requestBytes = 0;
+      replyBytes = 0;
     }
     groups.at(-1)!.push(read);
     requestBytes += asked;
@@ -150,7 +152,8 @@ export class BatchReader {
     wantsValues: boolean,
     wantsList: (at: number) => boolean,
   ): number {
-    let [bytes, names] = [0, 0];
+    let bytes = 0;
+    let names = 0;
     const over = reads.findIndex(({ stat }, at) => {
       if (wantsValues) bytes += stat?.dataLength ?? 0;
       if (wantsList(at)) names += stat?.numChildren ?? 0;

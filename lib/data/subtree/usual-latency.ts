@@ -88,7 +88,8 @@ export class UsualLatency {
   private noteWait(atMs: number, ms: number): void {
     const share = Math.min(1, (atMs - (this.waits.at(-1)?.atMs ?? atMs)) / riseMs);
     this.waits.push({ atMs, ms });
-    const [beforeMs, tailMs] = [this.readMs, this.keepWaits(atMs)];
+    const beforeMs = this.readMs;
+    const tailMs = this.keepWaits(atMs);
     if (tailMs > beforeMs) this.tailMs = beforeMs + (tailMs - beforeMs) * share;
   }
 

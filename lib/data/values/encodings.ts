@@ -97,7 +97,8 @@ export function guessEncoding(bytes: Uint8Array): Encoding | null {
 
 /** A quick check: false only if `guessEncoding` finds none. Only in UTF-16 can text have the bytes of control characters. */
 export function mayHaveEncoding(bytes: Uint8Array): boolean {
-  let [zeros, hasControl] = [0, false];
+  let zeros = 0;
+  let hasControl = false;
   for (let at = 0; at < bytes.length; at += 1) {
     const byte = bytes[at]!;
     if (byte === 0) zeros += 1;

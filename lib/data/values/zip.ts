@@ -44,7 +44,8 @@ function oneFile(bytes: Uint8Array): Entry | null {
   if (end === null || shortAt(bytes, end + 10) !== 1) return null;
   const list = uint32LeAt(bytes, end + 16);
   if (!startsWith(bytes.subarray(list), listMagic) || uint32LeAt(bytes, list + 42) !== 0) return null;
-  const [flags, method] = [shortAt(bytes, list + 8), shortAt(bytes, list + 10)];
+  const flags = shortAt(bytes, list + 8);
+  const method = shortAt(bytes, list + 10);
   const dataAt = 30 + shortAt(bytes, 26) + shortAt(bytes, 28);
   const packedBytes = uint32LeAt(bytes, list + 20);
   const isPlain = (flags & 1) === 0 && (method === 0 || method === 8);

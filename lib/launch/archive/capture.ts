@@ -125,7 +125,8 @@ class Capture {
 
   /** Leaves out a file that was deleted since it was listed. */
   file(name: string, isFinished = false): void {
-    const [from, to] = [path.join(this.dataDir, name), path.join(this.staging, name)];
+    const from = path.join(this.dataDir, name);
+    const to = path.join(this.staging, name);
     mkdirSync(path.dirname(to), { recursive: true });
     try {
       if (isFinished && link(from, to)) return;

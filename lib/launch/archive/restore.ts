@@ -130,7 +130,9 @@ async function unpack(
   const scratch = path.join(staging, scratchName);
   const scratchBytes = statSync(scratch, { throwIfNoEntry: false })?.size ?? 0;
   const lastFirst = files.toSorted((one, other) => archive.offsetOf(other) - archive.offsetOf(one));
-  let [needed, unpacked, freed] = [0, 0, 0];
+  let needed = 0;
+  let unpacked = 0;
+  let freed = 0;
   for (const file of lastFirst) {
     unpacked += file.bytes;
     needed = Math.max(needed, unpacked - freed);

@@ -83,7 +83,8 @@ async function restore(
   let openArchive: Parameters<typeof restoreArchive>[0];
   const isEncrypted = await beginsWith(file, encryptedStart);
   if (isEncrypted) {
-    const [keys, source] = [keysOf(context, file, options), await open(file)];
+    const keys = keysOf(context, file, options);
+    const source = await open(file);
     openArchive = async (copy) => {
       await decryptTo(copy, source.createReadStream(), { label: file, keys, signal });
       return Archive.open(copy, file);

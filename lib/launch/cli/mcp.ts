@@ -17,7 +17,8 @@ export function mcpCommand(context: CliContext): Command {
     )
     .option('--token-file <file>', 'a file with the token, instead of ZOODECK_TOKEN')
     .action(async ({ url, tokenFile }: { url: string; tokenFile?: string }) => {
-      const [endpoint, token] = [endpointOf(url), tokenOf(context, tokenFile)];
+      const endpoint = endpointOf(url);
+      const token = tokenOf(context, tokenFile);
       // Loading the SDK would delay every other start.
       const { relay } = await import('./mcp-relay');
       await relay(endpoint, token);

@@ -40,7 +40,8 @@ const unused = [
  * @param {string} file
  */
 function isOnlyForBuild(file) {
-  const [folder, name] = [path.basename(path.dirname(file)), path.basename(file)];
+  const folder = path.basename(path.dirname(file));
+  const name = path.basename(file);
   if (name.endsWith('.nft.json') || name.endsWith('.map')) return true;
   if (name === 'route') return existsSync(`${file}.js`);
   return folder === 'page' && name.endsWith('-manifest.json') && name !== 'react-loadable-manifest.json';

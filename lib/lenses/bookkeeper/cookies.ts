@@ -23,7 +23,8 @@ export async function cookieFindings(
     .filter((znode) => id !== '' && (/^instanceId: "(.*)"$/m.exec(utf8Text(znode))?.[1] ?? id) !== id);
   const known = new Set(cookies.names);
   const without = cookies.isAll && known.size > 0 ? registered.filter((name) => !known.has(name)) : [];
-  const [others, names] = [listSome(foreign.map(({ path }) => nodeName(path))), listSome(without)];
+  const others = listSome(foreign.map(({ path }) => nodeName(path)));
+  const names = listSome(without);
   const findings: Finding[] = [];
   if (foreign.length > 0)
     findings.push({

@@ -37,7 +37,8 @@ async function nextEntry(reader: LensReader, path: string, stat: Stat | null): P
 function nameOf(root: string, replicas: readonly Replica[]): Pick<Table, 'name' | 'sqlName' | 'where'> {
   const host = replicas.find(({ database, table }) => database !== null && table !== null);
   if (host === undefined) return { name: root, sqlName: null, where: `zookeeper_path = ${quoted(root)}` };
-  const [database, table] = [host.database!, host.table!];
+  const database = host.database!;
+  const table = host.table!;
   return {
     name: shorten(`${database}.${table}`),
     sqlName: tableName(database, table),

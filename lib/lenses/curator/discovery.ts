@@ -73,7 +73,8 @@ const statusOf = (fields: Fields): string | null =>
 
 export function discoveredInstanceOf(path: string, fields: Fields): RegisteredInstance | null {
   if (!isInstanceAt(path, fields)) return null;
-  const [address, metadata] = [addressOf(fields), metadataOf(fields)];
+  const address = addressOf(fields);
+  const metadata = metadataOf(fields);
   return registeredInstance('discovery', address, numberOf(fields['registrationTimeUTC']), {
     id: nodeName(path) === address ? null : nodeName(path),
     sslPort: textOf(fields['sslPort']),

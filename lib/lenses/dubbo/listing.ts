@@ -44,7 +44,8 @@ function groupsOf(
   const consumed = groupBy(consumers, (one) => one[field]);
   const names = [...new Set([...provided.keys(), ...consumed.keys()])].sort(compare);
   return names.slice(0, listedMax).map((name) => {
-    const [provides, consumes] = [provided.get(name) ?? [], consumed.get(name) ?? []];
+    const provides = provided.get(name) ?? [];
+    const consumes = consumed.get(name) ?? [];
     const related = [...distinct(field === 'host' ? 'application' : 'host', provides, consumes)].filter(
       Boolean,
     );

@@ -24,7 +24,8 @@ const addressesOf = (entries: readonly Entry[]) =>
   listSome([...new Set(entries.map(({ address }) => address))]);
 
 function persistentFinding(persistent: readonly Entry[], old: readonly Entry[]): Finding {
-  const [names, oldNames] = [addressesOf(persistent), addressesOf(old)];
+  const names = addressesOf(persistent);
+  const oldNames = addressesOf(old);
   return {
     kind: 'persistent',
     tone: 'warn',

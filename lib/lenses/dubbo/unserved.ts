@@ -107,7 +107,9 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
 /** `demands` have the same reason. */
 function unmatched({ name, path, sources }: Interface, demands: readonly Demand[]): Finding {
   const { reason } = demands[0]!.verdict;
-  const [shown, count, asked] = [shorten(name, 200), consumersIn(demands), askedIn(demands)];
+  const shown = shorten(name, 200);
+  const count = consumersIn(demands);
+  const asked = askedIn(demands);
   const isMatching = reason === 'mismatch' || reason === 'disabled';
   return {
     ...common,
@@ -131,7 +133,8 @@ function unmatched({ name, path, sources }: Interface, demands: readonly Demand[
 function blocked({ name, demands, sources }: Interface): Finding[] {
   const rule = demands.find(({ verdict }) => verdict.route !== null)?.verdict.route;
   if (!rule) return [];
-  const [shown, text] = [shorten(name, 200), shorten(conditionOf(rule))];
+  const shown = shorten(name, 200);
+  const text = shorten(conditionOf(rule));
   return [
     {
       ...common,

@@ -101,7 +101,8 @@ async function ownerFindings(
     const owner = serverIn(fields['server_name']);
     const fate = owner === null || owner.text === master?.text ? null : fateOf(owner, live);
     if (owner === null || fate === null) return [];
-    const [name, host] = [shorten(nodeName(path)), shorten(owner.text)];
+    const name = shorten(nodeName(path));
+    const host = shorten(owner.text);
     const is =
       index < splits.length
         ? say(

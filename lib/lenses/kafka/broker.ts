@@ -7,7 +7,8 @@ import { listOf, numberOf, textOf, type Fields } from '../values';
 /** Without a PLAINTEXT listener, `host` is null and `port` is -1. Before Kafka 0.9, there are no endpoints. */
 export function listenersOf(fields: Fields): { endpoints: string[]; address: string | null } {
   const endpoints = listOf(fields['endpoints']).flatMap((one) => textOf(one) ?? []);
-  const [host, port] = [textOf(fields['host']), numberOf(fields['port'])];
+  const host = textOf(fields['host']);
+  const port = numberOf(fields['port']);
   const plain = host === null || port === null || port < 0 ? null : hostWithPort(host, port);
   return { endpoints, address: endpoints[0]?.replace(/^[^:]*:\/\//, '') ?? plain };
 }

@@ -83,7 +83,8 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
   const common = { since: null, path: member.path, from, isBrief: true } as const;
   const findings: Finding[] = [];
   const timeline = leader?.timeline ?? null;
-  const [lag, lagMax] = [lagOf(cluster, member), lagMaxOf(cluster)];
+  const lag = lagOf(cluster, member);
+  const lagMax = lagMaxOf(cluster);
   const rebuild = destructive(
     shell`patronictl reinit ${scope} ${member.name}`,
     say(

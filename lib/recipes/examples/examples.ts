@@ -38,7 +38,8 @@ function awaited<Value>(matches: (value: Value) => boolean): {
 }
 
 async function configuration({ open, say, root }: ExampleContext): Promise<void> {
-  const [operator, service] = [await open(), await open()];
+  const operator = await open();
+  const service = await open();
   const path = `${root}/config`;
   const { notify, seen } = awaited((text: string) => text === 'limit=20');
   const subscription = new Configuration(service, path).subscribe((published) => {
@@ -55,7 +56,9 @@ async function configuration({ open, say, root }: ExampleContext): Promise<void>
 }
 
 async function discovery({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two, caller] = [await open(), await open(), await open()];
+  const one = await open();
+  const two = await open();
+  const caller = await open();
   const path = `${root}/services/web`;
   await registerInstance(one, path, { id: 'one', address: '10.0.0.1:80', weight: 2 });
   const second = await registerInstance(two, path, { id: 'two', address: '10.0.0.2:80', weight: 1 });
@@ -67,7 +70,8 @@ async function discovery({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function ids({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two] = [await open(), await open()];
+  const one = await open();
+  const two = await open();
   const path = `${root}/ids`;
   say(`the first takes ten ids from ${await new OrderedIds(one, path).take(10)}`);
   say(`the second takes one: ${await new OrderedIds(two, path).take()}`);
@@ -77,7 +81,8 @@ async function ids({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function lock({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two] = [await open(), await open()];
+  const one = await open();
+  const two = await open();
   const held = await new Lock(one, `${root}/lock`).acquire();
   say('the first has the lock');
   const next = new Lock(two, `${root}/lock`).acquire();
@@ -88,7 +93,9 @@ async function lock({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function sharedLock({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two, writer] = [await open(), await open(), await open()];
+  const one = await open();
+  const two = await open();
+  const writer = await open();
   const path = `${root}/shared`;
   const readers = [
     await new Lock(one, path).acquire({ mode: 'shared' }),
@@ -112,7 +119,8 @@ async function reentrantLock({ open, say, root }: ExampleContext): Promise<void>
 }
 
 async function lockOfSeveral({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two] = [await open(), await open()];
+  const one = await open();
+  const two = await open();
   const both = (client: ZooKeeperClient, ...names: string[]): LockOfSeveral =>
     new LockOfSeveral(names.map((name) => new Lock(client, `${root}/accounts/${name}`)));
   await Promise.all([
@@ -123,7 +131,8 @@ async function lockOfSeveral({ open, say, root }: ExampleContext): Promise<void>
 
 async function semaphore({ open, say, root }: ExampleContext): Promise<void> {
   const seats = new Semaphore(await open(), `${root}/seats`, 2);
-  const [first] = [await seats.acquire(), await seats.acquire()];
+  const first = await seats.acquire();
+  await seats.acquire();
   say(`a third finds no seat: ${(await seats.tryAcquire()) === null}`);
   const third = seats.acquire();
   await first.release();
@@ -132,7 +141,8 @@ async function semaphore({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function cache({ open, say, root }: ExampleContext): Promise<void> {
-  const [reader, writer] = [await open(), await open()];
+  const reader = await open();
+  const writer = await open();
   const path = `${root}/settings`;
   const settings = new Cache(reader, path);
   const { notify, seen } = awaited((text: string) => text === 'dark');
@@ -152,7 +162,8 @@ async function election({ open, say, root }: ExampleContext): Promise<void> {
     taken();
     return new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
   };
-  const [first, second] = [awaited<null>(() => true), awaited<null>(() => true)];
+  const first = awaited<null>(() => true);
+  const second = awaited<null>(() => true);
   const one = new LeaderElection(await open(), `${root}/election`, 'one').stand(
     leads('one', () => first.notify(null)),
   );
@@ -166,7 +177,8 @@ async function election({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function group({ open, say, root }: ExampleContext): Promise<void> {
-  const [one, two] = [await open(), await open()];
+  const one = await open();
+  const two = await open();
   const members = new Group(one, `${root}/group`);
   const { notify, seen } = awaited((text: string) => text === 'one, two');
   const subscription = members.follow((all) => notify(all.map(({ id }) => id).join(', ')));
@@ -193,7 +205,8 @@ async function barrier({ open, say, root }: ExampleContext): Promise<void> {
 }
 
 async function queue({ open, say, root }: ExampleContext): Promise<void> {
-  const [producer, worker] = [await open(), await open()];
+  const producer = await open();
+  const worker = await open();
   for (const item of ['wash', 'rinse']) await new Queue(producer, `${root}/queue`).put(bytes(item));
   for (let count = 0; count < 2; count += 1) {
     const item = await new Queue(worker, `${root}/queue`).take();

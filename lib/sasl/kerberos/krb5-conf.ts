@@ -59,7 +59,8 @@ export function kdcAddressOf(text: string): KdcAddress | null {
   const [, kind = '', rest = ''] = /^(?:(tcp|udp)\/)?(.*)$/i.exec(text) ?? [];
   const form = /^(?:\[([^\]]+)\]|([^:/\s]+|[0-9a-f:]*:[0-9a-f:]*:[0-9a-f:]*))(?::(\d*)|:kerberos)?$/i;
   const [, address, name, digits] = form.exec(rest) ?? [];
-  const [host, port] = [address ?? name, Number(digits) || 88];
+  const host = address ?? name;
+  const port = Number(digits) || 88;
   return host === undefined || port > 65_535 ? null : { host, port, isTcpOnly: kind.toLowerCase() === 'tcp' };
 }
 
@@ -163,7 +164,8 @@ export function realmsBetween(
   if (listed !== undefined) return listed;
   const ancestry = (realm: string): string[] =>
     realm.split('.').map((_, at, parts) => parts.slice(at).join('.'));
-  const [up, down] = [ancestry(from), ancestry(to)];
+  const up = ancestry(from);
+  const down = ancestry(to);
   const common = up.find((realm) => down.includes(realm));
   const path = [
     ...up.filter((realm) => realm === common || !down.includes(realm)),

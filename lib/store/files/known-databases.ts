@@ -30,7 +30,8 @@ export function readKnownDatabases(dataDir: string): KnownDatabases {
 
 /** Compares the folder with the record, and updates that. Call it before a database is opened, and after one was created. */
 export function recordDatabases(dataDir: string, now: number): void {
-  const [file, before] = [fileOf(dataDir), readKnownDatabases(dataDir)];
+  const file = fileOf(dataDir);
+  const before = readKnownDatabases(dataDir);
   const sizeOf = (name: string): number =>
     statSync(path.join(dataDir, 'console', name), { throwIfNoEntry: false })?.size ?? 0;
   try {

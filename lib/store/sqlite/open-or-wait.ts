@@ -132,7 +132,8 @@ class WaitingDatabase implements Db {
       all: (...parameters) => get().all(...parameters),
       iterate: (...parameters) => get().iterate(...parameters),
       raw() {
-        [isRaw, prepared] = [true, null];
+        isRaw = true;
+        prepared = null;
         return statement;
       },
     };

@@ -9,7 +9,8 @@ function pragma(db: Db, name: 'page_size' | 'page_count' | 'freelist_count' | 'a
 
 /** Reads only the file's header. */
 export function pagesOf(db: Db): { readonly usedBytes: number; readonly freeBytes: number } {
-  const [size, free] = [pragma(db, 'page_size'), pragma(db, 'freelist_count')];
+  const size = pragma(db, 'page_size');
+  const free = pragma(db, 'freelist_count');
   return { usedBytes: (pragma(db, 'page_count') - free) * size, freeBytes: free * size };
 }
 

@@ -23,7 +23,8 @@ const exclusive = 'PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY';
  */
 function readOnlyUri(file: string): string {
   const { href } = pathToFileURL(file);
-  const [immutable, withLog] = [`${href}?immutable=1`, `${href}?mode=ro&vfs=unix-none`];
+  const immutable = `${href}?immutable=1`;
+  const withLog = `${href}?mode=ro&vfs=unix-none`;
   if (!hasBytes(`${file}-wal`)) return immutable;
   if (process.platform === 'win32') return `${href}?mode=ro`;
   const db = connectDatabase(withLog);

@@ -52,7 +52,8 @@ async function write(
     await pipeline(gzipText(backupText(source, totals)), process.stdout, { end: false });
     return null;
   }
-  const [into, name] = [path.dirname(path.resolve(file!)), path.basename(file!)];
+  const into = path.dirname(path.resolve(file!));
+  const name = path.basename(file!);
   await writeBackupFile(into, () => name, source, totals);
   return file!;
 }

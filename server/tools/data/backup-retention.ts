@@ -52,7 +52,8 @@ export async function dropSurplus(
     out.line(`removed ${at(name)}`);
   };
   try {
-    const [files, losses] = [await listBackups(folder, mark), await readNotes(folder, mark)];
+    const files = await listBackups(folder, mark);
+    const losses = await readNotes(folder, mark);
     const open = (name: string) => createReadStream(at(name));
     const kept = await applyRetention({ files, losses, storeLoss, open, remove }, keep);
     for (const [name, loss] of kept)

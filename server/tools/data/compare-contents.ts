@@ -243,7 +243,8 @@ const sideContentOf = (node: StoredNode | null): SideContent | null =>
 
 function differenceIn({ path, left, right }: Pair, rules: CompareRules): ContentDifference | null {
   if (left === null || right === null) return { path, is: left === null ? 'right' : 'left', in: [] };
-  const [hasSameData, hasSameAcl] = [left.hasSameData(right), left.hasIdenticalAcl(right)];
+  const hasSameData = left.hasSameData(right);
+  const hasSameAcl = left.hasIdenticalAcl(right);
   if (hasSameData && hasSameAcl && isSameKind(left, right)) return null;
   // The parts that are known to be equal are not decoded.
   const partsOf = (node: StoredNode) => {

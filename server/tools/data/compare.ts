@@ -75,7 +75,8 @@ function fieldsOf(a: NodeRecord, b: NodeRecord): FieldDifference[] {
     if (a[field] !== b[field]) fields.push({ field, a: String(a[field]), b: String(b[field]) });
   for (const field of zxids)
     if (a[field] !== b[field]) fields.push({ field, a: formatZxid(a[field]), b: formatZxid(b[field]) });
-  const [ownerA, ownerB] = [a.ephemeralOwner, b.ephemeralOwner];
+  const ownerA = a.ephemeralOwner;
+  const ownerB = b.ephemeralOwner;
   if (ownerA !== null && ownerB !== null && ownerA !== ownerB)
     fields.push({ field: 'ephemeralOwner', a: formatSessionId(ownerA), b: formatSessionId(ownerB) });
   if (a.acl !== null && b.acl !== null && aclText(a.acl) !== aclText(b.acl))

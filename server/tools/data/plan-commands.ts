@@ -274,7 +274,9 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   const root = options.to ?? head.root;
   const cluster = openClusterClient(options, isDry);
   const dry: DryRun | null = isDry ? { existing: new Set(), deletedChildren: new Map() } : null;
-  let [done, skipped, broken] = [0, 0, 0];
+  let done = 0;
+  let skipped = 0;
+  let broken = 0;
   try {
     const access = await accessOf(file, root, cluster);
     const parents = await parentsOf(file, root, cluster, access);

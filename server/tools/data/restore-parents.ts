@@ -84,7 +84,8 @@ export class RestoredParents {
         ? counterLimits
         : { needed: raised(needed.total), optional: raised(optional.total) },
     );
-    const [missed, unchecked]: [MissedCounter[], string[]] = [[], []];
+    const missed: MissedCounter[] = [];
+    const unchecked: string[] = [];
     for (const parent of this.counters.behind()) {
       await this.cluster.pace.wait(2);
       const now = await this.stateOf(parent);

@@ -9,7 +9,9 @@ import type { Findings } from './inspect-volume';
 
 /** Checks that the server's user can use its files. It reads the modes, because root could open any file. */
 
-const [read, write, enter] = [fs.constants.R_OK, fs.constants.W_OK, fs.constants.X_OK];
+const read = fs.constants.R_OK;
+const write = fs.constants.W_OK;
+const enter = fs.constants.X_OK;
 const listedMax = 3;
 
 function statOf(file: string): fs.Stats | null {

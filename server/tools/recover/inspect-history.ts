@@ -69,7 +69,9 @@ class LogScan {
 function scanLogs(logs: readonly DataFile[], lastZxid: bigint): { scans: LogScan[]; runs: Run[] } {
   const scans: LogScan[] = [];
   const runs: Run[] = [];
-  let [bytes, epochs, nextEpoch] = [0, 0, Infinity];
+  let bytes = 0;
+  let epochs = 0;
+  let nextEpoch = Infinity;
   for (const log of logs.filter(({ zxid }) => zxid <= lastZxid).reverse()) {
     const endsEpoch = epochOf(log.zxid) < nextEpoch;
     nextEpoch = epochOf(log.zxid);

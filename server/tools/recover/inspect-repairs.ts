@@ -192,7 +192,8 @@ class Repairs {
     }
     const unpacker = unpackerOf(file);
     if (unpacker === null) return [];
-    const [aside, target] = [this.asideIn(home), path.join(home, unpackedNameOf(file))];
+    const aside = this.asideIn(home);
+    const target = path.join(home, unpackedNameOf(file));
     const draft = path.join(aside, `unpacked-${path.basename(target)}`);
     const moves = [
       shellLine(['mv', '-n', draft, target]),
@@ -273,7 +274,8 @@ export async function layoutFindings(
   lastZxid: bigint,
 ): Promise<Findings> {
   const inPlace = (all: readonly FoundFile[]) => all.filter((file) => isInPlace(file, layout));
-  const [snapshots, logs] = [inPlace(layout.snapshots), inPlace(layout.logs)];
+  const snapshots = inPlace(layout.snapshots);
+  const logs = inPlace(layout.logs);
   const isWhole = snapshots.length + logs.length === layout.snapshots.length + layout.logs.length;
   const now = isWhole ? null : await loadFolder({ snapDir: layout.snapDir, snapshots, logs });
   const losesData = now !== null && (now.isPartial || (now.loaded?.database.lastApplied ?? 0n) < lastZxid);

@@ -34,7 +34,8 @@ export function checkEpochs({ epochDir }: MemberFiles, lastZxid: bigint, { fault
       fault(`${path.join(epochDir, name)} holds ${JSON.stringify(text.slice(0, 40))}, not an epoch.`, []);
     return epoch;
   };
-  const [currentEpoch, acceptedEpoch] = [read('currentEpoch'), read('acceptedEpoch')];
+  const currentEpoch = read('currentEpoch');
+  const acceptedEpoch = read('acceptedEpoch');
   const ofLast = epochOf(lastZxid);
   const current = currentEpoch ?? ofLast;
   const pending =

@@ -27,7 +27,9 @@ interface TreeStamps {
 
 export function treeStamps({ nodes }: DataTree): TreeStamps {
   const byEpoch = new Map<number, bigint>();
-  let [lastWrite, lastChildChange, floor] = [0n, 0n, 0n];
+  let lastWrite = 0n;
+  let lastChildChange = 0n;
+  let floor = 0n;
   let newest: [bigint, number][] = [];
   const trim = (): void => {
     newest = newest.sort(([a], [b]) => (a < b ? 1 : a > b ? -1 : 0)).slice(0, changedMax);
@@ -35,7 +37,8 @@ export function treeStamps({ nodes }: DataTree): TreeStamps {
   };
   const config = nodes.find(specialPaths.config);
   for (const slot of nodes.walk()) {
-    const [written, children] = [nodes.getLong(slot, column.mzxid), nodes.getLong(slot, column.pzxid)];
+    const written = nodes.getLong(slot, column.mzxid);
+    const children = nodes.getLong(slot, column.pzxid);
     if (slot === config) continue;
     for (const zxid of [written, children])
       if (zxid > (byEpoch.get(epochOf(zxid)) ?? 0n)) byEpoch.set(epochOf(zxid), zxid);

@@ -54,7 +54,8 @@ export const namesOf = (members: readonly MemberStatus[]): string =>
 
 export function roleProblems(serving: readonly MemberStatus[]): string[] {
   const withMode = (mode: string): MemberStatus[] => serving.filter((one) => one.mode === mode);
-  const [leaders, standalone] = [withMode('leader'), withMode('standalone')];
+  const leaders = withMode('leader');
+  const standalone = withMode('standalone');
   const suffix = 'so the members are not one ensemble.';
   return [
     ...(leaders.length > 1 ? [`There are several leaders (${namesOf(leaders)}), ${suffix}`] : []),
@@ -67,7 +68,8 @@ export function roleProblems(serving: readonly MemberStatus[]): string[] {
 /** Counts include hidden znodes. A count belongs to a zxid only if a second reading has the same two numbers. */
 export async function countProblems(members: readonly Member[], keys: Keys): Promise<string[]> {
   const readAll = (): Promise<MemberStatus[]> => Promise.all(members.map((one) => statusOf(one, keys)));
-  const [before, after] = [await readAll(), await readAll()];
+  const before = await readAll();
+  const after = await readAll();
   const steady = after.filter(
     ({ zxid, znodes }, at) => zxid !== null && zxid === before[at]!.zxid && znodes === before[at]!.znodes,
   );

@@ -238,7 +238,8 @@ class TreeWalk {
       await catchUp(this.readers);
       rounds.push(await this.readAll(paths));
     }
-    const [proven, doubtful]: [TreeDifference[], string[]] = [[], []];
+    const proven: TreeDifference[] = [];
+    const doubtful: string[] = [];
     for (const [at, path] of paths.entries()) {
       const own = rounds.map((round) => round[at]!);
       const aspect = provenAspect(path, own, since);

@@ -216,7 +216,8 @@ function membersIn(given: string): readonly Member[] {
 }
 
 export async function verifyMembers(given: string, options: VerifyOptions): Promise<Verification> {
-  const [all, keys] = [membersIn(given), keysOf(options)];
+  const all = membersIn(given);
+  const keys = keysOf(options);
   const stopped = await stoppedMembers(options);
   const members = await Promise.all(all.map((member) => statusOf(member, keys)));
   const serving = all.filter((_, at) => members[at]!.serves);

@@ -15,7 +15,8 @@ const usage = `USAGE: zkSnapShotToolkit.sh [-d|-json] snapshot_file
 export const snapshot: Toolkit = async (words, out, complain) => {
   const options = words.slice(0, -1);
   const file = words.at(-1);
-  const [isJson, hasData] = [options.includes('-json'), options.includes('-d')];
+  const isJson = options.includes('-json');
+  const hasData = options.includes('-d');
   const isKnown = options.every((word) => word === '-d' || word === '-json');
   if (file === undefined || file.startsWith('-') || !isKnown || (isJson && hasData)) {
     complain(usage);

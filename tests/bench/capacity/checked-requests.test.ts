@@ -24,7 +24,10 @@ const script: readonly (readonly [Operation, number])[] = [
   ['get', 0],
   ['delete', 1],
 ];
-const [create, lastSet, get, remove] = [1, 4, 5, 6];
+const create = 1;
+const lastSet = 4;
+const get = 5;
+const remove = 6;
 
 function statOf(version: number, dataLength: number): Stat {
   const zxids = { czxid: 1n, mzxid: 2n, pzxid: 1n };

@@ -73,7 +73,8 @@ export async function allRecover(what: string, clients: readonly Promise<unknown
 }
 
 async function tlsLines(home: string): Promise<Record<string, string>> {
-  const [keyStore, trustStore] = [path.join(home, 'member.pem'), path.join(home, 'ca.pem')];
+  const keyStore = path.join(home, 'member.pem');
+  const trustStore = path.join(home, 'ca.pem');
   await writeFile(keyStore, pem.memberPem + pem.memberKey);
   await writeFile(trustStore, pem.caPem);
   return {

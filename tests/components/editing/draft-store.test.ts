@@ -44,7 +44,8 @@ test.each([
 
 test('the copy of a request is not listed, and is evicted to make room for a draft', () => {
   const { tab, other } = twoTabs();
-  const [copy, text] = [{ ...key, part: 'requests' } as const, 'x'.repeat(draftCharactersMax * 0.6)];
+  const copy = { ...key, part: 'requests' } as const;
+  const text = 'x'.repeat(draftCharactersMax * 0.6);
   tab.keep(copy, { text }, false);
   expect([tab.flush(), other.list(), other.read(copy) !== null]).toEqual([true, [], true]);
   tab.keep(key, { text }, false);

@@ -20,7 +20,8 @@ test('the incrementally updated text equals the document, with any line endings'
       let state = EditorState.create({ doc: text, extensions: EditorState.lineSeparator.of(separator) });
       for (const all of transactions) {
         const next = state.update({ changes: all.map((edit) => changeIn(state, edit)) });
-        [text, state] = [changedText(text, state, next.changes), next.state];
+        text = changedText(text, state, next.changes);
+        state = next.state;
         expect(text).toBe(state.sliceDoc());
       }
     }),

@@ -193,9 +193,7 @@ test('a choice does not apply to a later change, and an unreadable change is not
 
 test('a merge that moves an unquoted question mark into brackets is a conflict', () => {
   const base = 'a:\n  first\n  second\n  third\n  fourth\nb: 1\n';
-  const [mine, theirs] = [
-    base.replace('second', 'x?y'),
-    base.replace('a:', 'a: [').replace('fourth', 'fourth]'),
-  ];
+  const mine = base.replace('second', 'x?y');
+  const theirs = base.replace('a:', 'a: [').replace('fourth', 'fourth]');
   expect(merged(base, mine, theirs).text).toBe(mine);
 });

@@ -81,7 +81,8 @@ class World {
     const { place } = this;
     const { znode, typed } = place;
     if (action === 'type') {
-      const [base, mine] = [typed?.base ?? znode.settings, this.changed(this.editor.shown(), random)];
+      const base = typed?.base ?? znode.settings;
+      const mine = this.changed(this.editor.shown(), random);
       this.editor.type(mine);
       place.typed = isDeepStrictEqual(base, mine) ? undefined : { base, mine };
     } else if (action === 'write')
@@ -133,7 +134,9 @@ class World {
   /** Adds, removes or changes one setting. */
   private changed(settings: Settings, random: number): Settings {
     const entries = Object.entries(settings);
-    const [kind, at, value] = [random % 4, (random >> 2) % (entries.length + 1), 1 + ((random >> 8) % 31)];
+    const kind = random % 4;
+    const at = (random >> 2) % (entries.length + 1);
+    const value = 1 + ((random >> 8) % 31);
     if (kind === 0 || at === entries.length) entries.splice(at, 0, [`k${(this.counter += 1)}x`, value]);
     else if (kind === 1) entries.splice(at, 1);
     else entries[at]![1] = value;

@@ -99,7 +99,8 @@ async function arrange(name: string) {
   } = warnings[name]!;
   const { client } = scene;
   const parent = `${root}/p${(places += 1)}`;
-  const [old, added] = [`${parent}/old`, `${parent}/added`];
+  const old = `${parent}/old`;
+  const added = `${parent}/added`;
   await plant(client, { [parent]: '' });
   await client.create(old, Buffer.from(warning.oldValue ?? oldValue), oldAcl, 'persistent');
   const stateOf = () => Promise.all([old, added].map(async (path) => (await client.exists(path)).value));

@@ -80,7 +80,8 @@ function startAsInspected(ensemble: Ensemble, reported: ReadonlySet<Server>, ran
 
 /** Runs the commands in the order of the page. Returns false if one of them says to rebuild instead. */
 function follow(steps: readonly Step[], ensemble: Ensemble, random: Random): boolean {
-  const [copied, reported] = [new Set<Server>(), new Set<Server>()];
+  const copied = new Set<Server>();
+  const reported = new Set<Server>();
   for (const { on, text } of steps.flatMap(({ commands }) => commands)) {
     if (on === 'ordered') {
       expect(copied.size).toBe(ensemble.servers.length);

@@ -110,7 +110,8 @@ export class ModelConsole {
     if (server.process === null) return { ...idle, up: false, role: 'down', silence: 'refused' } as const;
     if (leader === null) return { ...idle, role: 'looking' } as const;
     const { elections, servesSince } = server.process;
-    const [last, first] = [voteOf(server).zxid, makeZxid(BigInt(server.epoch), 0n)];
+    const last = voteOf(server).zxid;
+    const first = makeZxid(BigInt(server.epoch), 0n);
     return {
       ...idle,
       role: server === leader ? 'leader' : 'follower',

@@ -109,7 +109,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const nameOf = (start: string) => start + Array.from({ length: 5 }, () => random.pick(pieces)).join('');
     const dataDir = path.join(home, nameOf('data'));
     const dataLogDir = seed % 2 === 0 ? dataDir : path.join(home, nameOf('logs'));
-    const [id, out] = [random.int(4, 255), path.join(home, 'out')];
+    const id = random.int(4, 255);
+    const out = path.join(home, 'out');
     const members = [member(id, { dataDir, dataLogDir }), member(1), member(2, { isObserver: true })];
     const { texts } = planOf(viewWith({ members }), { out });
     const run = (text: string) => spawnSync('sh', ['-c', text], { cwd: home }).status;
@@ -149,7 +150,8 @@ test.each(['page', 'docs'])(
   'installing keeps a linked myid, and moves nothing if the id differs or the copy fails (%s)',
   async (where) => {
     const home = await scratch();
-    const [data, out] = [path.join(home, 'data'), path.join(home, 'out')];
+    const data = path.join(home, 'data');
+    const out = path.join(home, 'out');
     const members = [member(1, { dataDir: data, dataLogDir: data })];
     const text =
       where === 'docs' ? commandOf('install') : planOf(viewWith({ members }), { out }).texts('install')[0]!;
@@ -200,10 +202,8 @@ test('the build starts from the newest source, with an epoch if the source may n
     [1, 5].map((id) => `ssh -- zk${id} mkdir -p /out && scp -r -- /out/${id} zk${id}:/out/`),
   );
   expect(planOf(view, { source: 'zk1:2181' }).texts('build')[1]).toBe(`${build} --epoch 10002`);
-  const [from, to] = [
-    { at: 0, zxid: '0x100000001' },
-    { at: 9_000, zxid: '0x200000005' },
-  ];
+  const from = { at: 0, zxid: '0x100000001' };
+  const to = { at: 9_000, zxid: '0x200000005' };
   const span = { from, to, znodes: 50, ending: null, folder: '/recorder/main' };
   expect(planOf(view, { plan: 'time', at: 5_000 }, [span]).texts('build')[1]).toBe(
     'zkData recover build /recorder/main --out /out --ids 1,2,5 --at 1970-01-01T00:00:05Z --epoch 10002',

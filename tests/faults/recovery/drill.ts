@@ -57,7 +57,8 @@ export class Drill {
   ) {}
 
   static async prepare(kinds: readonly ServerKind[], setup: Setup): Promise<Drill> {
-    const [home, adminPort] = [await tempDir('recovery'), await freePort()];
+    const home = await tempDir('recovery');
+    const adminPort = await freePort();
     const flags = [...properties, ...(kinds.includes('zoodeck') ? [] : apacheErrors)];
     const admin = {
       'admin.enableServer': true,

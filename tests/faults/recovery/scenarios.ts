@@ -73,7 +73,8 @@ async function goBack(drill: Drill, name: (zxid: bigint, timeMs: number) => stri
   const { zxid } = drill.workload.model;
   await until('the clock has advanced', () => Date.now() > timeMs + 1 || undefined);
   for (let round = 0; round < 3; round += 1) await drill.write();
-  const [source, AT] = [drill.ensemble.member(2), name(zxid, timeMs)];
+  const source = drill.ensemble.member(2);
+  const AT = name(zxid, timeMs);
   assert.match(
     await drill.run('history', source, { ZNODE: '/app/config' }),
     new RegExp(`${formatZxid(zxid)} `),

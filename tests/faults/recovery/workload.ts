@@ -77,7 +77,8 @@ export class Workload {
     // Without the newest child, the next sequence number cannot be guessed from the children.
     await this.delete(this.model.childrenOf('/app/queue').at(-1)!);
     const fields = { data: Buffer.alloc(0), acl: [...openAcl] };
-    const [box, ttl] = [`/app/held/box-${name}`, `/app/held/ttl-${name}`];
+    const box = `/app/held/box-${name}`;
+    const ttl = `/app/held/ttl-${name}`;
     const operations = [
       { op: 'createContainer', path: box, flags: createFlags.container, ...fields },
       { op: 'createTTL', path: ttl, flags: createFlags.persistentWithTtl, ttl: 1n, ...fields },

@@ -155,7 +155,8 @@ export class Input {
       return [JSON.stringify(text), text];
     }
     const unit = schema.contentEncoding === 'base64' ? 'AAAA' : random.pick(repeated);
-    const [start, end] = [random.pick(['', '/', '$', String(value)]), random.pick(['', '', '/', '!'])];
+    const start = random.pick(['', '/', '$', String(value)]);
+    const end = random.pick(['', '', '/', '!']);
     const count = Math.max(
       0,
       Math.floor((size(schema.maxLength, 1) - start.length - end.length) / unit.length),

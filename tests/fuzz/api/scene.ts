@@ -130,7 +130,8 @@ export class Scene {
     const options = { host: '127.0.0.1', port: this.running.port, method, path: target, headers };
     return new Promise<{ status: number; bytes: number; text: string }>((resolve) => {
       const chunks: Buffer[] = [];
-      let [status, bytes] = [0, 0];
+      let status = 0;
+      let bytes = 0;
       const sent = request({ ...options, agent: false, timeout: replyMs }, (response) => {
         status = response.statusCode!;
         response.on('data', (chunk: Buffer) => (bytes += chunk.length) <= keptBytesMax && chunks.push(chunk));

@@ -98,7 +98,8 @@ function withoutMalformed(text: string, expected: string): string {
   const taken: number[] = [];
   const known = (zxid: number): number => zxid - taken.filter((one) => one <= zxid).length;
   for (const [index, line] of text.split('\n').entries()) {
-    const [own, other] = [zxidOf(line), zxidOf(theirs[index])];
+    const own = zxidOf(line);
+    const other = zxidOf(theirs[index]);
     if (own !== null && other !== null && known(own) === other + 1) taken.push(own);
   }
   return text.replaceAll(/(?<=zxid=)\+(\d+)/g, (_, digits) => {

@@ -147,7 +147,8 @@ async function countPackets(s: Stage): Promise<void> {
     const line = await until('the server has counted its answers', async () => {
       const [receivedNow, sentNow] = await count();
       words += 1;
-      const [requests, answers] = [receivedNow - received - words, sentNow - sent - words];
+      const requests = receivedNow - received - words;
+      const answers = sentNow - sent - words;
       return answers >= s.framesReceived ? `${requests} received, ${answers} sent` : undefined;
     });
     s.say(`after ${after}: ${line}`);

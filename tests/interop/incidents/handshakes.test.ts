@@ -18,7 +18,8 @@ let host: ServicesHost;
 const loops: ReturnType<typeof loop>[] = [];
 beforeAll(async () => {
   home = await tempDir('handshakes');
-  const [keyStore, trustStore] = [path.join(home, 'member.pem'), path.join(home, 'ca.pem')];
+  const keyStore = path.join(home, 'member.pem');
+  const trustStore = path.join(home, 'ca.pem');
   await writeFile(keyStore, certificates.memberPem + certificates.memberKey);
   await writeFile(trustStore, certificates.caPem);
   const ports = await freePorts(memberKinds.length);

@@ -46,7 +46,8 @@ test('reports a mismatched setting and a slow network, each with its member', as
   const found = await until('both are reported', async () => {
     const lines = await linesOf('shop');
     const line = (kind: string) => lines.find(({ problem }) => problem.kind === kind);
-    const [settings, network] = [line('settingsDiffer'), line('slowNetwork')];
+    const settings = line('settingsDiffer');
+    const network = line('slowNetwork');
     return settings && network && { settings, network, count: lines.length };
   });
   const { settings, network, count } = found;

@@ -114,7 +114,8 @@ test('reports a deadlock between two clients until one releases its lock', async
   // Use new clients, because the others are still queued from the previous test.
   const [one, other] = ensemble.members.slice(0, 2).map(({ port }) => connectTo(port));
   clients.push(one!, other!);
-  const [left, right] = [new Lock(one!, '/accounts/a'), new Lock(other!, '/accounts/b')];
+  const left = new Lock(one!, '/accounts/a');
+  const right = new Lock(other!, '/accounts/b');
   const taken = await left.acquire();
   await right.acquire();
   new Lock(one!, '/accounts/b').acquire().catch(() => undefined);

@@ -33,10 +33,8 @@ export function placesFor(java: Parser, python: Parser): Place[] {
     const known = new Map<string, unknown>();
     return (text) => known.get(text) ?? known.set(text, parser.ask(command, text)).get(text);
   };
-  const [properties, env] = [
-    [by(java, 'readProperties'), by(java, 'readLatin1Properties')],
-    [by(python, 'readEnv')],
-  ];
+  const properties = [by(java, 'readProperties'), by(java, 'readLatin1Properties')];
+  const env = [by(python, 'readEnv')];
   const either = ['K=OLD\nZ=1\n', 'http_proxy=x\nK=a-OLD-b\nZ=1', 'k=OLD\r\nz=1\r\n'];
   const quoted = ['K="OLD"\nZ="1"\n', "K='a OLD'\nZ='1'\n", 'K=OLD # note\nZ=1\n'];
   return [
@@ -152,13 +150,17 @@ export async function checkWriters(place: Place): Promise<void> {
     }),
   ];
   const misread: string[] = [];
-  let [warned, written] = [0, 0];
+  let warned = 0;
+  let written = 0;
   for (const [value, typed, seed] of inputs)
     for (const escapes of ['auto', 'always', 'never'] as const)
       for (const [way, text] of Object.entries(
         await writersFor(place, value, typed, { ...place.options, escapes }),
       )) {
-        if (escapes === 'always') [warned, written] = [warned + Number(text === null), written + 1];
+        if (escapes === 'always') {
+          warned = warned + Number(text === null);
+          written = written + 1;
+        }
         if (text === null) continue;
         const isRight = (read: Judge): boolean => {
           try {

@@ -128,7 +128,8 @@ class PathCheck {
     }
     this.verdict.own.add(source);
     this.checkUpTo(at, row);
-    [this.at, this.deletions] = [at, []];
+    this.at = at;
+    this.deletions = [];
   }
 
   /** Checks the rows since the last known position. */

@@ -25,7 +25,8 @@ export interface Shown {
 }
 
 export function shownByRows(rows: readonly WatchedChange[]): Shown {
-  const [changes, gaps] = [[] as ShownChange[], [] as ShownGap[]];
+  const changes = [] as ShownChange[];
+  const gaps = [] as ShownGap[];
   for (const { kind, path, at, zxid = null, preview, recorded } of rows) {
     const { since, thinned, compared = false } = recorded!;
     if (kind === 'gap') gaps.push({ path, from: since, to: at, compared, missed: thinned });

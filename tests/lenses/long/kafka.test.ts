@@ -30,7 +30,8 @@ const topics = 'kafka-topics.sh --bootstrap-server 127.0.0.1:9092';
 
 test('reports a leaderless partition, and the suggested command elects a new leader', async () => {
   const stage = await Stage.set('kafka');
-  const [first, second] = [await broker(stage, 1), await broker(stage, 2)];
+  const first = await broker(stage, 1);
+  const second = await broker(stage, 2);
   await stage.shows(root, [], { brokers: '2 of 2' });
   await run(
     stage,

@@ -47,7 +47,8 @@ test('BookKeeper: reports a killed bookie, and the suggested command enables aut
 
 test('Pulsar: shows the size of stored messages, and reports that the only broker was killed', async () => {
   const stage = await Stage.set('pulsar');
-  const [store, web] = [`zk:${stage.connect}`, 'http://127.0.0.1:8080'];
+  const store = `zk:${stage.connect}`;
+  const web = 'http://127.0.0.1:8080';
   await stage.run(
     'org.apache.pulsar.PulsarClusterMetadataSetup',
     '-c',

@@ -3,7 +3,9 @@ import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { jobPage, problemPage } from '@/lib/api/problem-page';
 import { pagePaths } from '@/lib/queries/paths';
 
-const [cluster, member, path] = ['a b', '[::1]:2181', '/a&b'];
+const cluster = 'a b';
+const member = '[::1]:2181';
+const path = '/a&b';
 
 test.each<[ProblemKind, string | null, string]>([
   ['memberDown', member, pagePaths.member(cluster, member)],

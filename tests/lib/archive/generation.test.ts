@@ -12,7 +12,8 @@ import { removeDir, tempDir } from '../../support/temp';
 
 /** Races between consoles, request by request. tests/process/takeovers.test.ts has whole consoles on real stores. */
 
-const [installation, key] = ['0000abcd', new Secret('key')];
+const installation = '0000abcd';
+const key = new Secret('key');
 const outage = new Error('outage');
 const inColdStorage = refusalError({ name: 'offsite', credentials: {} } as never, 'GET', {
   status: 403,
@@ -117,10 +118,13 @@ async function currentAmong(machines: readonly Machine[]): Promise<Machine[]> {
 }
 
 test('whatever the order of requests, one console at most is current, and no restore revives an archived removal', async () => {
-  let [removals, takeovers] = [0, 0];
+  let removals = 0;
+  let takeovers = 0;
   for (let seed = 1; seed <= 300; seed += 1) {
     const random = new Random(seed);
-    const [store, contents, archived] = [new Store(random), new Map<string, number[]>(), [] as number[]];
+    const store = new Store(random);
+    const contents = new Map<string, number[]>();
+    const archived = [] as number[];
     const machines = [new Machine(store)];
     await machines[0]!.save(contents);
     store.lossRate = random.pick([0, 0.1]);
@@ -197,7 +201,8 @@ test.each([null, '', '{"claim":'])(
 
 test.each([inColdStorage, outage])('an unreadable record stops no check: %s', async (error) => {
   const store = new Store();
-  const [old, informed] = [new Machine(store), new Machine(store)];
+  const old = new Machine(store);
+  const informed = new Machine(store);
   await old.save();
   const next = await restore(store);
   await next.save();
@@ -244,7 +249,8 @@ test('a console that 0.6.0 restored gets a generation after the upgrade, and the
     writeFileSync(path.join(home, 'console/archive.json'), JSON.stringify(state));
     return new Machine(store, readArchiveState(home));
   };
-  const [old, next] = [await upgraded(1), await upgraded(2)];
+  const old = await upgraded(1);
+  const next = await upgraded(2);
   expect([await old.isCurrent(), await next.isCurrent()]).toEqual([false, true]);
   expect(next.state).toMatchObject({ generation: 1, pinned: [], confirmedSchedules: null });
 });

@@ -14,7 +14,9 @@ test('retention keeps the last good archives that were saved, whatever the clock
     const random = new Random(seed);
     const keep = random.int(1, 4);
     const sizes = new Map([['notes.txt', 1]]);
-    const [good, unusable, pinned] = [[], [], []] as [string[], string[], string[]];
+    const good: string[] = [];
+    const unusable: string[] = [];
+    const pinned: string[] = [];
     for (let sequence = 1; sequence <= 15; sequence += 1) {
       const name = archiveName(sequence, random.int(0, 2_000_000) * 2_000_000, '0000abcd', new Secret(key));
       sizes.set(name, 1);

@@ -48,7 +48,8 @@ const columns = fc.integer({ min: 10, max: 80 });
 test('a path is whole if it fits, and otherwise has its own names in order', () => {
   const property = fc.property(paths, columns, (list, room) => {
     for (const names of list) {
-      const [whole, shown] = [`/${names.join('/')}`, fitted(names, list, room)];
+      const whole = `/${names.join('/')}`;
+      const shown = fitted(names, list, room);
       if (whole.length <= room) expect(shown).toBe(whole);
       else expect(whole).toMatch(new RegExp(`^${shown.replaceAll('…', '.+')}$`));
       // Only names that are already cut to four characters can overflow.

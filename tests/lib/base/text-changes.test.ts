@@ -85,7 +85,8 @@ test('applying the differences of any texts gives the new one, also when the bud
         random.pick(['a', '-', '1.', ' ', '\n', '\r\n', '😀', '机', `${random.int(0, 99)}`]),
       ).join('');
     const start = text();
-    const [before, after] = [start + text(), start + text()];
+    const before = start + text();
+    const after = start + text();
     const all = differences(before, after, rowDiff());
     expect(applied(before, after, all), `seed ${seed}`).toBe(after);
     for (const [fromA, toA, fromB, toB] of all)

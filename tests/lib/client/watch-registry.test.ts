@@ -67,7 +67,9 @@ test('many watches are sent in frames far below jute.maxbuffer, none twice and n
 
 test('removes a watch when its last owner releases it', async () => {
   const registry = new WatchRegistry();
-  const [one, other, late] = [{}, {}, {}];
+  const one = {};
+  const other = {};
+  const late = {};
   registry.add('data', '/a', one);
   registry.add('data', '/a', other);
   registry.add('data', '/b', one);

@@ -37,7 +37,8 @@ test('the secret of Alertmanager is its URL, a bearer token or a password', () =
     if (target?.type !== 'alertmanager') return error;
     return [...target.urls.map((url) => url.reveal()), target.authorization?.reveal()];
   };
-  const [url, secretEnv] = ['http://am:9093', 'AM'];
+  const url = 'http://am:9093';
+  const secretEnv = 'AM';
   expect(read({ urls: [url, url, 'http://b'] })).toEqual([url, 'http://b', undefined]);
   expect(read({ secretEnv })).toEqual(['http://am/x', undefined]);
   expect(read({ url, secretEnv }, 'token')).toEqual([url, 'Bearer token']);

@@ -74,7 +74,8 @@ test('each local time of a cron line occurs once across a DST change', () => {
     }
     return times;
   };
-  const [spring, autumn] = ['2026-03-28T20:00Z', '2026-10-24T20:00Z'];
+  const spring = '2026-03-28T20:00Z';
+  const autumn = '2026-10-24T20:00Z';
   expect(timesFrom('30 2,14 * * *', 'Europe/Berlin', spring, 3)).toEqual([
     '03-29T01:00',
     '03-29T12:30',

@@ -41,7 +41,8 @@ test('a secret is kept only by a running cluster with the same addresses and ref
       const kept = new Set<string>();
       const expected = clusters.flatMap(({ label, auth: [auth], sasl, ...place }) => {
         const reads = [auth, sasl].map((reference) => {
-          const [key, file] = [JSON.stringify([place, reference]), reference.secretFile];
+          const key = JSON.stringify([place, reference]);
+          const file = reference.secretFile;
           const isThere = stateOf(file) === 'new';
           return { key, file, isThere, secret: isThere ? readText(file) : running.get(key) };
         });

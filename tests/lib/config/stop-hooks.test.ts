@@ -31,7 +31,8 @@ test('runs the hooks of a phase concurrently, and ends the phase before the next
 
 test('logs hooks that throw or reject, and still calls the others', async () => {
   const { hooks, logged, calls, record } = setUp();
-  const [thrown, rejected] = [new Error('thrown'), new Error('rejected')];
+  const thrown = new Error('thrown');
+  const rejected = new Error('rejected');
   hooks.add('work', () => {
     throw thrown;
   });

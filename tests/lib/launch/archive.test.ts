@@ -51,7 +51,9 @@ function archiveOf(entries: Record<string, string>, changes = {}, unlisted = {})
 
 beforeEach(async () => {
   home = await tempDir('archive');
-  [source, target, file] = [path.join(home, "it's #1?"), path.join(home, 'target'), path.join(home, 'a.zip')];
+  source = path.join(home, "it's #1?");
+  target = path.join(home, 'target');
+  file = path.join(home, 'a.zip');
   put(source, { 'console/guide-value.json': 'saved', 'backups/one.jsonl.gz': 'backup' });
 });
 afterEach(() => removeDir(home));

@@ -65,7 +65,8 @@ test('a slow upload has no time limit, and a stalled upload gets 408', async () 
     await arrived;
   };
   const head = 'POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 100\r\n\r\n';
-  const [slow, stalled] = [await open(), await open()];
+  const slow = await open();
+  const stalled = await open();
   await send(slow, `${head}x`);
   for (let sent = 1; sent < 99; sent += 1) {
     vi.advanceTimersByTime(stalledMs / 2);
@@ -110,7 +111,9 @@ test('shutdown closes idle and unused connections at once, and others after thei
     finish = () => response.end('done');
     asked();
   });
-  const [unused, idle, busy] = [await open(), await open(), await open()];
+  const unused = await open();
+  const idle = await open();
+  const busy = await open();
   idle.write('GET /quick HTTP/1.1\r\nHost: a\r\n\r\n');
   await answerOn(idle);
   busy.write('GET /slow HTTP/1.1\r\nHost: a\r\n\r\n');

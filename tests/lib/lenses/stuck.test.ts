@@ -156,7 +156,8 @@ test('Solr: the findings add up to the count of shards without a leader', async 
 });
 
 describe('a service whose znode disappears', () => {
-  const [billing, search] = [instanceOf('billing', 'a'), instanceOf('search', 'b')];
+  const billing = instanceOf('billing', 'a');
+  const search = instanceOf('search', 'b');
 
   /** Returns the sentences of the last round. Each round has a tree and its time in minutes. */
   async function after(...rounds: (readonly [Tree, number])[]): Promise<string[] | null> {

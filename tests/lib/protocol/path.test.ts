@@ -78,7 +78,8 @@ test('the parts of a path agree with its list of names', () => {
 test('isWithin and isDescendant compare whole names from the left', () => {
   fc.assert(
     fc.property(nameLists, nameLists, (names, rootNames) => {
-      const [path, root] = [pathOf(names), pathOf(rootNames)];
+      const path = pathOf(names);
+      const root = pathOf(rootNames);
       const isPrefix = rootNames.every((name, at) => names[at] === name);
       expect(isWithin(path, root)).toBe(isPrefix);
       expect(isDescendant(path, root)).toBe(isPrefix && names.length > rootNames.length);
@@ -91,7 +92,8 @@ test('isWithin and isDescendant compare whole names from the left', () => {
 test('relative and absolute paths convert in both directions', () => {
   fc.assert(
     fc.property(nameLists, nameLists, (rootNames, names) => {
-      const [root, path] = [pathOf(rootNames), pathOf([...rootNames, ...names])];
+      const root = pathOf(rootNames);
+      const path = pathOf([...rootNames, ...names]);
       const suffix = names.map((name) => `/${name}`).join('');
       expect(relativePath(root, path)).toBe(pathOf(names));
       expect(pathSuffix(root, path)).toBe(suffix);

@@ -15,7 +15,8 @@ const statOf = (zxid: number) =>
   ({ czxid: '0x1', pzxid: '0x1', mzxid: `0x${zxid.toString(16)}`, aversion: 0, dataLength: 1 }) as StatView;
 
 function rowOf(name: string, zxid: number, details = true): ChildRow {
-  const [stat, address] = [statOf(zxid), `host:${zxid}`];
+  const stat = statOf(zxid);
+  const address = `host:${zxid}`;
   const node = { stat, data: btoa(address), dataOmitted: null } as NodeResponse;
   const instance = { kind: 'discovery', address, since: null, fields: {} } as const;
   return { name, stat, fault: null, system: false, ...(details && { node, instance, label: address }) };

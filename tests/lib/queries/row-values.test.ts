@@ -19,7 +19,9 @@ test.each([1, 2, 3, 4, 5])(
     const random = new Random(seed);
     const rows = new RowStats('c', () => undefined);
     const versions = new Map(paths.map((path) => [path, [statOf(1)]]));
-    let [zxid, inFlight, isCalm] = [1, 0, false];
+    let zxid = 1;
+    let inFlight = 0;
+    let isCalm = false;
     let shown: string[] = [];
     const problems: string[] = [];
     const values = new RowValues(rows, async (asked) => {

@@ -114,10 +114,8 @@ test('persistent znodes do not count as participants and are not replaced', asyn
   await expect(new DoubleBarrier(a.client, '/both', 'a', 2).enter()).rejects.toThrow(IdTaken);
   await expect(new Group(a.client, '/both').join('a', text(''))).rejects.toThrow('it is not ephemeral');
   expect((await a.client.getData('/both/a')).value.data?.toString()).toBe('kept');
-  const [one, two] = [
-    new DoubleBarrier(a.client, '/both', 'one', 2),
-    new DoubleBarrier(b.client, '/both', 'two', 2),
-  ];
+  const one = new DoubleBarrier(a.client, '/both', 'one', 2);
+  const two = new DoubleBarrier(b.client, '/both', 'two', 2);
   await Promise.all([one.enter(), two.enter()]);
   await Promise.all([one.leave(), two.leave()]);
 });
@@ -163,7 +161,8 @@ test('following a group creates it, and reports it again only after a change', a
 test('reports a deleted group as empty, even if one of its members was unreadable', async () => {
   const stage = await openStage();
   const [watcher, a] = await Promise.all([stage.client(), stage.client()]);
-  const [seen, faults]: [string[], unknown[]] = [[], []];
+  const seen: string[] = [];
+  const faults: unknown[] = [];
   await a.client.create('/g', null, openAcl, 'persistent');
   await a.client.create('/g/a', text(''), openAcl, 'ephemeral');
   const closed = [{ perms: 31, scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' }];

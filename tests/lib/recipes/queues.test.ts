@@ -11,7 +11,8 @@ const text = (value: string): Buffer => Buffer.from(value);
 test('a returned item cannot be finished, and a finished item cannot be returned', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
-  const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];
+  const ours = new Queue(a.client, '/queue');
+  const theirs = new Queue(b.client, '/queue');
   await ours.put(text('1'));
   const first = await ours.take();
   await first.giveBack();
@@ -27,7 +28,8 @@ test('a returned item cannot be finished, and a finished item cannot be returned
 test('a worker is notified when its claim is removed, and the next worker gets the item', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
-  const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];
+  const ours = new Queue(a.client, '/queue');
+  const theirs = new Queue(b.client, '/queue');
   await ours.put(text('1'));
   const first = await ours.take();
   const [claim] = (await b.client.getChildren('/queue/claims')).value.children;

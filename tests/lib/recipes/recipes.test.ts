@@ -22,12 +22,10 @@ const aborted = (signal: AbortSignal): Promise<void> =>
   });
 
 describe('lock', () => {
-  const [read1, write2, read3, read4] = [
-    'b-shared-0000000001',
-    'z-exclusive-0000000002',
-    'a-shared-0000000003',
-    'c-shared-0000000004',
-  ] as const;
+  const read1 = 'b-shared-0000000001';
+  const write2 = 'z-exclusive-0000000002';
+  const read3 = 'a-shared-0000000003';
+  const read4 = 'c-shared-0000000004';
 
   test('blockerOf returns the nearest conflicting predecessor', () => {
     const names = [read4, read3, write2, read1, 'no number'];
@@ -279,7 +277,8 @@ test('a barrier blocks until it opens, and a dead participant does not block a d
 test('queue: delivers items in order and once, and redelivers if a worker dies', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
-  const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];
+  const ours = new Queue(a.client, '/queue');
+  const theirs = new Queue(b.client, '/queue');
   const waiting = theirs.take();
   for (const item of ['1', '2', '3']) await ours.put(text(item));
   const one = await waiting;

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { perCluster } from '@/lib/config/per-cluster';
 import { cluster, startServices } from '../../support/console-host';
 
-const [a, b] = [cluster('a', []), cluster('b', [])];
+const a = cluster('a', []);
+const b = cluster('b', []);
 
 test('creates one object per cluster on first use, and disposes of it when the console stops', async () => {
   const host = startServices([a, b]);

@@ -36,7 +36,9 @@ const typing =
   (user: string, id: string) =>
   (text: string, ...answers: Answer[]) =>
     typeInto(id, text, answers, asUser(user));
-const [ann, pat, prod] = [typing('ann', 'main'), typing('pat', 'main'), typing('ann', 'prod')];
+const ann = typing('ann', 'main');
+const pat = typing('pat', 'main');
+const prod = typing('ann', 'prod');
 const send = sendTo('main', asUser('ann'));
 const newest = async (id: string) =>
   (await sendTo(id, asUser('ann'))<ChangesResponse>('changes')).changes[0]!;

@@ -51,8 +51,10 @@ test.each([1, 2])(
   async (seed) => {
     const random = new Random(seed);
     const machine = started();
-    const [db, began] = [metricsDatabase(), Date.now()];
-    const [samples, events] = [new SampleStore(db), new EventStore(db)];
+    const db = metricsDatabase();
+    const began = Date.now();
+    const samples = new SampleStore(db);
+    const events = new EventStore(db);
     const sampler = new Sampler(minuteMs, samples, [events]);
     onTestFinished(() => sampler.stop());
     retentionNow();
@@ -191,7 +193,8 @@ test('alerts fire and resolve after the clock was set back', () => {
     since: 0,
     text: '',
   });
-  const [ending, beginning] = [problem('slowDisk'), problem('slowReads')];
+  const ending = problem('slowDisk');
+  const beginning = problem('slowReads');
   const rounds = new AlertRounds([ending], ahead);
   rounds.update([ending, beginning], ahead, () => false);
   for (const at of [now, now + minuteMs]) rounds.update([beginning], at, () => false);
@@ -205,7 +208,8 @@ test('rate limits and login delays do not last until a wrong time', () => {
   const limit = new RateLimit(10_000);
   limit.reserve('main', ahead);
   expect([limit.reserve('main', now), limit.reserve('main', now)]).toEqual([0, 10_000]);
-  const [throttle, attempter] = [new LoginThrottle(), { name: 'ann', address: '127.0.0.1', browser: null }];
+  const throttle = new LoginThrottle();
+  const attempter = { name: 'ann', address: '127.0.0.1', browser: null };
   while (throttle.take(attempter, ahead) === 0);
   expect(throttle.take(attempter, now)).toBe(0);
 });

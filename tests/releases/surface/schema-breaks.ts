@@ -75,10 +75,12 @@ function formBreaks(was: Schema, now: Schema, direction: Direction, at: string):
     }),
   );
   const unnamed = ['items', 'additionalProperties', 'propertyNames'].flatMap((key) => {
-    const [before = {}, after = {}] = [was[key], now[key]];
+    const before = was[key] ?? {};
+    const after = now[key] ?? {};
     return isRecord(before) && isRecord(after) ? schemaBreaks(before, after, direction, `${at}[]`) : [];
   });
-  const [before = [], after = []] = [was.required, now.required];
+  const before = was.required ?? [];
+  const after = now.required ?? [];
   const own =
     direction === 'input'
       ? [
@@ -93,7 +95,8 @@ function formBreaks(was: Schema, now: Schema, direction: Direction, at: string):
 
 export function schemaBreaks(was: Schema, now: Schema, direction: Direction, at: string): string[] {
   if (isDeepStrictEqual(was, now) || (direction === 'output' && Object.keys(was).length === 0)) return [];
-  const [before, after] = [formsOf(was), formsOf(now)];
+  const before = formsOf(was);
+  const after = formsOf(now);
   const lost = before.flatMap((form) => {
     const tag = before.length > 1 ? tagOf(form) : undefined;
     const place = tag ? `${at}(${String(tag[1].const)})` : at;

@@ -67,7 +67,8 @@ function apiBreaks(was: OpenApi, now: OpenApi): string[] {
       operationBreaks(operation, now.paths[path]?.[method], `${method.toUpperCase()} ${path}`),
     ),
   );
-  const [before, after] = [was.components.responses.failure, now.components.responses.failure];
+  const before = was.components.responses.failure;
+  const after = now.components.responses.failure;
   return [...routes, ...contentBreaks(before, after, 'output', 'failure')];
 }
 

@@ -24,7 +24,8 @@ function memberOf(serverId: ServerId, members: string) {
 }
 
 test('two servers that are not voters for each other do not reply to each other forever', () => {
-  const [one, two] = [memberOf(1, '1 3'), memberOf(2, '2 4')];
+  const one = memberOf(1, '1 3');
+  const two = memberOf(2, '2 4');
   one.election.receive(2, readOf(two), 0);
   let said = 0;
   while (said < 100 && (one.sent.length > 0 || two.sent.length > 0)) {

@@ -103,7 +103,8 @@ test('a paused socket dates its input when it reads it', async () => {
 
 test('Node counts the turns of its loop, and no idle time while it has work', async () => {
   await nextTurn();
-  const [turns, idleMs] = [nodeLoop.turns(), nodeLoop.idleMs()];
+  const turns = nodeLoop.turns();
+  const idleMs = nodeLoop.idleMs();
   for (let turn = 0; turn < 3; turn += 1) await nextTurn();
   expect([nodeLoop.turns(), nodeLoop.idleMs()]).toEqual([turns + 3, idleMs]);
 });

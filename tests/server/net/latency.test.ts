@@ -92,7 +92,8 @@ test('an idle member counts every ping, and reports no wait and no outstanding r
 
 test('requests that wait for their turn are outstanding, and a ping that overtakes them is not in the mean', async () => {
   const { view, session, word } = await start(10);
-  const [busy, idle] = [await session(), await session()];
+  const busy = await session();
+  const idle = await session();
   busy.write(times(1_000, get));
   await busy.next();
   const [queued] = [...view.connections('plain')].map((one) => one.outstandingRequests);
@@ -108,7 +109,8 @@ test('requests that wait for their turn are outstanding, and a ping that overtak
 
 test('waiting requests do not count towards globalOutstandingLimit', async () => {
   const { view, session } = await start(10, { globalOutstandingLimit: 5, request_throttle_max_requests: 5 });
-  const [busy, writer] = [await session(), await session()];
+  const busy = await session();
+  const writer = await session();
   busy.write(times(1_000, get));
   await busy.next();
   writer.write(times(3, set()));

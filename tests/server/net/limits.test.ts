@@ -57,7 +57,8 @@ const closedWith = (text: string) =>
 
 test('a frame above jute.maxbuffer closes its connection and logs one line', async () => {
   await start();
-  const [bad, good] = [await session(), await session()];
+  const bad = await session();
+  const good = await session();
   bad.write(Buffer.from('00100000', 'hex'));
   expect(await bad.next()).toBeNull();
   const line = await closedWith('a frame of 1048576 bytes is outside 0 to 1048575');
@@ -125,7 +126,8 @@ test('maxClientCnxns rejects the next connection, and accepts one after another 
 
 test('closes a connection that does not request a session within the timeout', async () => {
   await start({ 'nio.sessionlessCnxnTimeout': 300 });
-  const [silent, client] = [await open(), await session()];
+  const silent = await open();
+  const client = await session();
   expect(await silent.next()).toBeNull();
   await closedWith('the client did not request a session in time');
   expect(client.closed).toBe(false);
@@ -133,7 +135,8 @@ test('closes a connection that does not request a session within the timeout', a
 
 test('a client that does not read blocks only itself, and its requests wait in its socket', async () => {
   await start();
-  const [slow, other] = [await session(), await session()];
+  const slow = await session();
+  const other = await session();
   slow.send(request(1, ops.create.code, createOf('/big', Buffer.alloc(1_000_000, 1))));
   await slow.next();
   slow.socket.pause();

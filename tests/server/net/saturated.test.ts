@@ -57,7 +57,8 @@ test.each([
   { seed: 2, settings: { globalOutstandingLimit: 5 } },
   { seed: 3, settings: { request_throttle_max_requests: 3 } },
 ])('each read shows the last write of its session, in order, with $settings', async ({ seed, settings }) => {
-  const [random, steps] = [new Random(seed), new Random(seed)];
+  const random = new Random(seed);
+  const steps = new Random(seed);
   const { session } = await saturated(settings, () => (steps.chance(0.2) ? 11 : 0));
   const work = range(6).map(async (at) => {
     const writes = range(150).map(() => random.chance(0.3));

@@ -26,11 +26,9 @@ function receive(writes: 'values' | 'deletes') {
   const names = ['/a', '/b', '/c'];
   for (const name of [...names, '/kept']) client.create(name);
   stage.log.sync();
-  const [cursor, writer, logged] = [
-    stage.database.beginSnapshot(),
-    new JuteWriter(),
-    stage.log.entries.length,
-  ];
+  const cursor = stage.database.beginSnapshot();
+  const writer = new JuteWriter();
+  const logged = stage.log.entries.length;
   cursor.writeNodes(writer, 1);
   for (const name of names)
     if (writes === 'values') client.setData(name, 'later', -1);
@@ -108,11 +106,9 @@ describe.each(['values', 'deletes'] as const)('a snapshot that is ahead by %s', 
 
   test('shows its damage when the sync ends, and in verify', async () => {
     const { database, entries } = receive(writes);
-    const [folder, mismatches, slot] = [
-      newFolder(),
-      mismatchesOf(database),
-      database.tree.nodes.find('/kept'),
-    ];
+    const folder = newFolder();
+    const mismatches = mismatchesOf(database);
+    const slot = database.tree.nodes.find('/kept');
     database.tree.nodes.setData(slot, Buffer.from('damaged'));
     database.tree.recountCrc(slot);
     await store(database, folder);

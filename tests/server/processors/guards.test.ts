@@ -47,7 +47,8 @@ test.each(['setWatches', 'setWatches2'] as const)(
 
 test('a recursive watch omits the znodes that its client may not read', () => {
   const stage = new Stage();
-  const [owner, other] = [ann(stage), stage.session()];
+  const owner = ann(stage);
+  const other = stage.session();
   other.send(
     'addWatch',
     proto.addWatchRequest.encode({ path: '/', mode: proto.watchModes.persistentRecursive }),
@@ -62,7 +63,8 @@ test('a recursive watch omits the znodes that its client may not read', () => {
 
 test('a new ACL applies to writes as soon as its change is accepted', () => {
   const stage = new Stage();
-  const [owner, other] = [ann(stage), stage.session()];
+  const owner = ann(stage);
+  const other = stage.session();
   owner.create('/a');
   owner.answer();
   owner.send('setACL', proto.setAclRequest.encode({ path: '/a', acl: annOnly, version: -1 }));

@@ -6,7 +6,8 @@ import { Stage } from './stage';
 
 test('a write is not answered or visible until it is on disk', () => {
   const stage = new Stage();
-  const [writer, reader] = [stage.session(), stage.session()];
+  const writer = stage.session();
+  const reader = stage.session();
   writer.create('/a');
   reader.read('exists', '/a');
   expect(writer.takeOrder()).toEqual([]);
@@ -37,7 +38,8 @@ test('a session’s reads wait for its earlier writes, see them, and do not see 
 
 test("a session's reads do not wait for other sessions' writes", () => {
   const stage = new Stage();
-  const [writer, reader] = [stage.session(), stage.session()];
+  const writer = stage.session();
+  const reader = stage.session();
   writer.create('/a');
   reader.read('exists', '/');
   expect(reader.takeOrder()).toEqual(['1']);
@@ -86,7 +88,8 @@ test('an event comes before the reply of its write, and after the reply that set
 
 test('an event reaches another session before that session can read the change', () => {
   const stage = new Stage();
-  const [writer, watcher] = [stage.session(), stage.session()];
+  const writer = stage.session();
+  const watcher = stage.session();
   watcher.read('getChildren', '/', true);
   watcher.takeRaw();
   writer.create('/a');

@@ -53,7 +53,8 @@ test('the sequence counter stays at its maximum, and goes negative for concurren
 
 test('closeSession lists only as many ephemerals as every member can read, one per parent first', () => {
   const stage = new Stage({ znodesMax: 10_000 });
-  const [client, other] = [stage.session(), stage.session()];
+  const client = stage.session();
+  const other = stage.session();
   for (const parent of ['/many', '/few']) client.create(parent);
   const create = (path: string): number => client.create(path, { flags: createFlags.ephemeral });
   for (let index = 0; index < 3_000; index += 1) create(`/many/${index}`.padEnd(500, 'x'));

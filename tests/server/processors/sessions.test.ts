@@ -77,7 +77,8 @@ test('drops a client that saw a later zxid than this server, without a reply', (
 
 test('an idle session expires after its timeout, deleting its ephemerals and closing its connection', () => {
   const stage = new Stage();
-  const [owner, watcher] = [stage.session({ timeoutMs: 6_000 }), stage.session({ timeoutMs: 40_000 })];
+  const owner = stage.session({ timeoutMs: 6_000 });
+  const watcher = stage.session({ timeoutMs: 40_000 });
   owner.create('/e', { flags: 1 });
   stage.log.sync();
   watcher.read('exists', '/e', true);

@@ -130,7 +130,8 @@ test.each([1, 2, 3])(
     const owners = new Map(clients.map((client, at) => [`/instance-${at}`, client]));
     stage.database.onDigestMismatch = () => expect.unreachable('the digests differ');
     while (clients.length > 3) {
-      const [at, path] = [random.int(0, 2), `/lock-${random.int(0, 5)}`];
+      const at = random.int(0, 2);
+      const path = `/lock-${random.int(0, 5)}`;
       const client = clients[at]!;
       if (random.chance(0.1)) {
         clients.splice(at, 1)[0]!.send('closeSession');
@@ -155,7 +156,8 @@ test.each([1, 2, 3])(
 
 test('the watches of a closed connection go in steps, while changes still fire those of others', () => {
   const stage = new Stage();
-  const [gone, other] = [stage.session(), stage.session()];
+  const gone = stage.session();
+  const other = stage.session();
   const cleanups: IterableIterator<void>[] = [];
   stage.pipeline.runCleanup = (steps) => void cleanups.push(steps);
   for (const at of range(1_000)) gone.read('exists', `/${at}`, true);

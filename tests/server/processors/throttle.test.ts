@@ -16,7 +16,9 @@ const throttle = (changes: Partial<typeof noThrottle>): { throttle: typeof noThr
 
 test('at the request limit every connection waits, even one without requests in flight', () => {
   const stage = new Stage(throttle({ requestsMax: 2 }));
-  const [busy, idle, fresh] = [stage.session(), stage.session(), stage.client()];
+  const busy = stage.session();
+  const idle = stage.session();
+  const fresh = stage.client();
   busy.create('/a');
   expect(stage.pipeline.isHeld(idle.client)).toBe(false);
   busy.create('/b');
@@ -79,7 +81,8 @@ test.each([[true], [false]])(
 
 test('divides globalOutstandingLimit among the members that share it', () => {
   const stage = new Stage({ globalOutstandingLimit: 6, limitShares: () => 2 });
-  const [busy, other] = [stage.session(), stage.session()];
+  const busy = stage.session();
+  const other = stage.session();
   busy.create('/a');
   busy.create('/b');
   expect(stage.pipeline.isHeld(busy.client)).toBe(false);
@@ -91,7 +94,9 @@ test('divides globalOutstandingLimit among the members that share it', () => {
 
 test('large requests share a budget while they are in flight; small ones do not count', () => {
   const stage = new Stage(throttle({ largeRequestBytes: 100, largeRequestsBytesMax: 1_000 }));
-  const [one, two, three] = [stage.session(), stage.session(), stage.session()];
+  const one = stage.session();
+  const two = stage.session();
+  const three = stage.session();
   one.create('/one', { data: Buffer.alloc(500) });
   one.read('getData', '/');
   for (let index = 0; index < 20; index += 1) two.create(`/small${index}`, { data: Buffer.alloc(20) });

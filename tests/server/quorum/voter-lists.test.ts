@@ -15,7 +15,9 @@ test.each([1, 2, 3, 4, 5, 6, 7])(
 );
 
 test('the list that is known to have served stays first, and repeated attempts add nothing', () => {
-  const [one, two, three] = [[1], [1, 2], [1, 2, 3]];
+  const one = [1];
+  const two = [1, 2];
+  const three = [1, 2, 3];
   expect(withList([], two)).toEqual([two]);
   expect(withList([two], two)).toEqual([two]);
   expect(withList([two, three], two)).toEqual([two, three, two]);

@@ -117,7 +117,8 @@ class Stage {
 async function missed(
   meanwhile: (ensemble: Ensemble) => void,
 ): Promise<{ stage: Stage; ensemble: Ensemble }> {
-  const [stage, ensemble] = [await Stage.start(), new Ensemble()];
+  const stage = await Stage.start();
+  const ensemble = new Ensemble();
   for (const name of ['a', 'b', 'c']) stage.notes.push(ensemble.apply(create(`/${name}`, name)));
   await stage.level();
   meanwhile(ensemble);
@@ -185,7 +186,8 @@ describe('a gap', () => {
   });
 
   test('is not recorded for the first snapshot', async () => {
-    const [stage, ensemble] = [await Stage.start(), new Ensemble()];
+    const stage = await Stage.start();
+    const ensemble = new Ensemble();
     ensemble.apply(create('/a', 'a'));
     await stage.takeTree(ensemble);
     await stage.level();

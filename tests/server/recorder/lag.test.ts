@@ -18,7 +18,10 @@ function follow({ writes, carries, isStalled = () => false }: Link, seconds: num
   const lag = new LeaderLag(0);
   lag.synced();
   const answersAt: number[] = [];
-  let [queued, delivered, longestQueueSeconds, longestUnnoticedSeconds] = [0, 0, 0, 0];
+  let queued = 0;
+  let delivered = 0;
+  let longestQueueSeconds = 0;
+  let longestUnnoticedSeconds = 0;
   for (let nowMs = 100; nowMs <= seconds * 1000; nowMs += 100) {
     queued += writes / 10;
     longestQueueSeconds = Math.max(longestQueueSeconds, (queued - delivered) / writes);

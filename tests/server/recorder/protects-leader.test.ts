@@ -28,7 +28,8 @@ let nowMs = Date.UTC(2026, 0, 1);
 beforeAll(async () => {
   home = await tempDir('protects-leader');
   const [clientPort, quorum, election, dead] = (await freePorts(4)) as [number, number, number, number];
-  [quorumPort, deadPort] = [quorum, dead];
+  quorumPort = quorum;
+  deadPort = dead;
   writeFileSync(path.join(home, 'myid'), '1\n');
   const ensemble = { standaloneEnabled: 'false', 'server.1': `127.0.0.1:${quorum}:${election}` };
   server = await startInProcess(
@@ -59,7 +60,9 @@ async function forwarder(target: number, pass: (chunk: Buffer, to: Socket) => vo
 async function startRecorder(name: string, ports: readonly number[]): Promise<Recorder> {
   const folder = path.join(home, name);
   mkdirSync(folder, { recursive: true });
-  const [clock, quiet, bounds] = [() => nowMs, () => undefined, { days: 30, bytes: 1e9 }];
+  const clock = () => nowMs;
+  const quiet = () => undefined;
+  const bounds = { days: 30, bytes: 1e9 };
   const retention = { hours: 24, bytes: 1e9 };
   const failed = (error: Error): never => {
     throw error;

@@ -11,7 +11,8 @@ test.each([
   { leader: 'is in an earlier epoch', asked: 0x100000004n, mayWait: true, kept: zxidNone, waits: false },
 ])('handles a truncation request from a leader that $leader', async ({ asked, mayWait, kept, waits }) => {
   let hasLeft = false;
-  const [notes, history] = [{ hasTree: true }, { lastLogged, uncommitted: [] }];
+  const notes = { hasTree: true };
+  const history = { lastLogged, uncommitted: [] };
   const tree = new ReplacedTree(
     null as never,
     notes as never,

@@ -100,7 +100,8 @@ export class History extends MemberFolder {
   private change(session: bigint, isPart: boolean): Change {
     const { tree, zxid, now } = this;
     const paths = [...tree.keys()].filter((znode) => !isSystem(znode));
-    const [znode, kind] = [paths[this.random(paths.length)]!, this.random(10)];
+    const znode = paths[this.random(paths.length)]!;
+    const kind = this.random(10);
     const old = tree.get(znode)!;
     const value = `é${'v'.repeat(this.random(40))}`;
     if (znode === '/' || (kind < 5 && old.ephemeralOwner <= 0n)) {
@@ -139,7 +140,8 @@ export class History extends MemberFolder {
   protected override writeOne(): void {
     const { open, tree } = this;
     const zxid = (this.zxid += 1n);
-    const [session, kind] = [open[this.random(open.length || 1)], this.random(18)];
+    const session = open[this.random(open.length || 1)];
+    const kind = this.random(18);
     const failure: Change = [ops.error.code, { err: -101 }];
     if (session === undefined || (kind < 2 && tree.size > 1)) {
       open.push(2n ** 56n + zxid);

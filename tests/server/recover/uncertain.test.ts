@@ -27,7 +27,8 @@ const plan = (source: string, request: Partial<BuildRequest>) =>
 const lostZxid = 0x1_0000_0004n;
 
 async function history(dataDir: string, isJson: boolean, znode = '/') {
-  const [out, complaints] = [new Lines(1), [] as string[]];
+  const out = new Lines(1);
+  const complaints = [] as string[];
   const options = { path: znode, isJson, from: 0n, to: noLimit };
   await printHistory(dataLocationOf(dataDir), options, out, (line) => complaints.push(line));
   return { lines: out.all, complaints };

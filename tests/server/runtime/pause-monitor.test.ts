@@ -48,7 +48,8 @@ test('a host that slept for a night gets one line', () => {
 });
 
 test('does nothing if it is disabled or stopped', () => {
-  const [disabled, stopped] = [monitor({ isEnabled: false }), monitor()];
+  const disabled = monitor({ isEnabled: false });
+  const stopped = monitor();
   stopped.stop();
   for (const { lines, delays, pause } of [disabled, stopped]) {
     pause(20_000);

@@ -30,7 +30,8 @@ test('a task within the budget runs at once, and needs no further turn', () => {
 });
 
 test.each([1, 2, 3])('every task runs once and in order, in short turns (seed %i)', (seed) => {
-  const [loop, random] = [new Loop(), new Random(seed)];
+  const loop = new Loop();
+  const random = new Random(seed);
   const lane = loop.scheduler.lane();
   let count = 0;
   while (count < 5_000 || loop.due.length > 0) {
@@ -45,7 +46,8 @@ test.each([1, 2, 3])('every task runs once and in order, in short turns (seed %i
 
 test('a full lane does not delay another one', () => {
   const loop = new Loop();
-  const [full, other] = [loop.scheduler.lane(), loop.scheduler.lane()];
+  const full = loop.scheduler.lane();
+  const other = loop.scheduler.lane();
   for (let at = 0; at < 1_000; at += 1) full.run(loop.task(0, 1));
   other.queue(loop.task(1, 1));
   loop.turn();

@@ -16,14 +16,16 @@ import { Random } from '../../sim/random';
 
 type Tree = Map<string, LaterStat>;
 
-const [first, second] = [0x1_0000_0000n, 0x2_0000_0000n];
+const first = 0x1_0000_0000n;
+const second = 0x2_0000_0000n;
 const paths = ['/a', '/b', '/a/x', '/a/y', '/b/x'];
 const born = (zxid: bigint): LaterStat => ({ czxid: zxid, mzxid: zxid, pzxid: zxid, aversion: 0 });
 
 /** Applies a random valid change. */
 function change(tree: Tree, zxid: bigint, random: Random): LoggedChange {
   const path = random.pick(paths.filter((one) => tree.has(parentPath(one))));
-  const [old, parent] = [tree.get(path), parentPath(path)];
+  const old = tree.get(path);
+  const parent = parentPath(path);
   const isLeaf = ![...tree.keys()].some((other) => other.startsWith(`${path}/`));
   const kind = old ? random.pick(['set', 'acl', isLeaf ? 'delete' : 'set'] as const) : 'create';
   if (kind === 'create' || kind === 'delete') tree.set(parent, { ...tree.get(parent)!, pzxid: zxid });
@@ -43,7 +45,8 @@ function laterTree(tree: Tree): LaterTree {
 /** The leader has a quorum for the first `committed` entries. After that it may be paused once, and soon resigns. */
 function lead(random: Random, committed: number, count: number) {
   const tree: Tree = new Map([['/', born(0n)]]);
-  const [entries, trees] = [[] as LoggedEntry[], [new Map(tree)]];
+  const entries = [] as LoggedEntry[];
+  const trees = [new Map(tree)];
   const pausedAt = random.int(committed, count);
   let timeMs = 0;
   while (entries.length < count) {

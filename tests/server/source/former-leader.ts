@@ -49,7 +49,8 @@ export async function formerLeader(
   const folder = path.join(dataDir, 'version-2');
   const copy = (file: string): void => fs.cpSync(file, path.join(folder, path.basename(file)));
   const ensemble = new MemberFolder(temporaryFolder(), seed, hasDigests);
-  const [lost, received] = [[] as Step[], [] as string[]];
+  const lost = [] as Step[];
+  const received = [] as string[];
   copy(await ensemble.snapshot());
   for (const [index, term] of terms.entries()) {
     // The same seed and the same steps give the same history up to the fork.

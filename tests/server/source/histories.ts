@@ -151,7 +151,8 @@ export class MemberFolder {
   protected writeOne(): void {
     const session = [...this.sessions][this.random(this.sessions.size || 1)];
     const paths = [...this.state.keys()];
-    const [kind, znode] = [this.random(12), paths[this.random(paths.length || 1)]];
+    const kind = this.random(12);
+    const znode = paths[this.random(paths.length || 1)];
     const value = `value ${this.steps.length}`;
     if (session === undefined || kind === 0) return void this.openSession();
     if (kind === 1) return this.closeSession(session);

@@ -10,7 +10,8 @@ import { appendTxn, MemoryState } from './memory-state';
 /** The order of the storage's work while one of its calls waits for the disk. */
 
 function gate() {
-  let [open, reach] = [(): void => {}, (): void => {}];
+  let open = (): void => {};
+  let reach = (): void => {};
   const opened = new Promise<void>((resolve) => (open = resolve));
   const reached = new Promise<void>((resolve) => (reach = resolve));
   const pass = (): Promise<void> => {
@@ -42,7 +43,8 @@ async function opened(changes: Partial<Disk> = {}, snapCount = 100_000) {
 }
 
 test('neither a transaction nor a snapshot reaches the disk before an earlier save', async () => {
-  const [save, closing] = [gate(), gate()];
+  const save = gate();
+  const closing = gate();
   closing.open();
   const { storage, write, files } = await opened({
     async open(file, mode) {

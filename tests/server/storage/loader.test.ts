@@ -72,7 +72,8 @@ const compared = (dataDir: string) => directoryDatabase(dataLocationOf(dataDir),
 test.each(seeds)('the server and the tools load the same tree from folder %i', async (seed) => {
   const random = new Random(seed);
   const { dataDir, steps, snapshots } = await generatedFolder(seed, random);
-  const [damagedSnapshots, isTorn] = [seed % 3, seed % 2 === 0];
+  const damagedSnapshots = seed % 3;
+  const isTorn = seed % 2 === 0;
   for (const file of snapshots.toReversed().slice(0, damagedSnapshots))
     fs.truncateSync(file, random.int(0, fs.statSync(file).size >> 1));
   if (isTorn) fs.truncateSync(steps.at(-1)!.log, steps.at(-1)!.offset + random.int(12, 40));

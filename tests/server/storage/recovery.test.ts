@@ -183,8 +183,10 @@ test('replays transactions that an Apache follower logged twice only once, and t
   const dataDir = await written(20);
   const bytes = fs.readFileSync(logOf(dataDir));
   const offsets = entryOffsets(bytes);
-  const [from, behind] = [offsets[0]!, offsets.at(-1)!];
-  const [fifth, tenth] = [offsets[5]!, offsets[10]!];
+  const from = offsets[0]!;
+  const behind = offsets.at(-1)!;
+  const fifth = offsets[5]!;
+  const tenth = offsets[10]!;
   // 1 to 10, again 1 to 10, then 11 to 20.
   const twice = [bytes.subarray(0, tenth), bytes.subarray(from, tenth), bytes.subarray(tenth, behind)];
   fs.writeFileSync(logOf(dataDir), Buffer.concat(twice));

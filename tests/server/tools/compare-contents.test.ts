@@ -100,7 +100,8 @@ test('a missing left znode is an error, a missing right one a difference, and a 
 
 /** Plans the sync of a missing znode with /dev, and applies it in a dry run and then really. */
 async function firstSync(root: string) {
-  const [left, right] = [`127.0.0.1:${server.port}/dev`, `127.0.0.1:${server.port}${root}`];
+  const left = `127.0.0.1:${server.port}/dev`;
+  const right = `127.0.0.1:${server.port}${root}`;
   const file = path.join(folder, `${path.basename(root)}.jsonl`);
   const complain = () => undefined;
   const plan = new ComparePlan(

@@ -35,11 +35,9 @@ const reportOn = async (given: string, logDir?: string) =>
 
 async function staged(seed = 1): Promise<Volumes & { root: string; config: string; member: MemberFolder }> {
   const root = path.join(temporaryFolder(), "it's $HOME");
-  const [dataDir, logDir, config] = [
-    path.join(root, 'data'),
-    path.join(root, 'logs'),
-    path.join(root, 'zoo.cfg'),
-  ];
+  const dataDir = path.join(root, 'data');
+  const logDir = path.join(root, 'logs');
+  const config = path.join(root, 'zoo.cfg');
   const member = new MemberFolder(dataDir, seed);
   await member.write(6).snapshot();
   await member.write(6).snapshot();
@@ -93,7 +91,8 @@ describe('files of two histories are never mixed', () => {
   });
 
   test("if --log-dir names another member's dataDir", async () => {
-    const [scene, other] = [await staged(), await staged()];
+    const scene = await staged();
+    const other = await staged();
     fs.writeFileSync(path.join(other.dataDir, 'myid'), '6');
     const { faults, faultDetails } = await reportOn(scene.dataDir, other.dataDir);
     expect(faults.join()).toContain('the folders of two members');
@@ -133,7 +132,8 @@ test.each([
   ['.xz', () => Buffer.from('fd377a585a000102', 'hex')],
   ['.enc', () => Buffer.of(1, 2, 3)],
 ])('nothing is decided if the newest log is a %s file that cannot be unpacked', async (suffix, damage) => {
-  const [scene, other] = [await staged(), await staged()];
+  const scene = await staged();
+  const other = await staged();
   const file = logsOf(scene).at(-1)! + suffix;
   gzip(logsOf(scene).at(-1)!, file);
   fs.writeFileSync(file, damage(fs.readFileSync(file)));
@@ -258,7 +258,9 @@ describe('a tree that was replaced', () => {
   );
 
   test('is found behind later elections and a second replacement', async () => {
-    const [member, second, third] = [treeIn(1, '/app', 20), treeIn(2, '/b', 3), treeIn(3, '/c', 3)];
+    const member = treeIn(1, '/app', 20);
+    const second = treeIn(2, '/b', 3);
+    const third = treeIn(3, '/c', 3);
     await join(member, second);
     await join(member, third);
     for (let count = 0; count < 20; count += 1) await join(member, third.newEpoch().write(3));
@@ -267,7 +269,8 @@ describe('a tree that was replaced', () => {
   });
 
   test('is found if the server went on with lower zxids', async () => {
-    const [member, later] = [treeIn(5, '/app', 20), treeIn(1, '/other', 0, 100)];
+    const member = treeIn(5, '/app', 20);
+    const later = treeIn(1, '/other', 0, 100);
     await member.snapshot();
     moveInto([later.steps.at(-1)!.log], member.folder);
     await expectEarlier(member, [

@@ -44,7 +44,8 @@ describe('the next step', () => {
     const members = await ensemble([5, 5, 5]);
     for (const lost of members.slice(1)) fs.rmSync(lost.folder, { recursive: true });
     const result = await inspectAll(members);
-    const [[command], installs] = [commandsOf(result, 'build'), commandsOf(result, 'install')];
+    const [command] = commandsOf(result, 'build');
+    const installs = commandsOf(result, 'install');
     const [out] = /recovered-\d{8}T\d{6}Z/.exec(command!)!;
     expect(command).toBe(`zkData recover build ${members[0]!.folder} --out ${out} --ids 1,2,3`);
     expect(result.warnings.join()).toContain('Two empty members');

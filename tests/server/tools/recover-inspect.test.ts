@@ -179,13 +179,11 @@ describe('the newest data', () => {
     'is not taken from members that restarted empty, in history %i',
     async (seed) => {
       const history = (writes: number) => new MemberFolder(temporaryFolder(), seed).write(writes);
-      const [survivor, later, emptied] = [
-        history(40),
-        history(40)
-          .newEpoch()
-          .write(seed * 5),
-        history(0),
-      ];
+      const survivor = history(40);
+      const later = history(40)
+        .newEpoch()
+        .write(seed * 5);
+      const emptied = history(0);
       emptied.newEpoch().write(seed * 5);
       for (const member of [survivor, later, emptied]) await member.snapshot();
       expect(await actionWithoutMarks([survivor, later])).not.toBe('check');

@@ -27,7 +27,8 @@ const fixed = ['/', '/a', '/a/x', '/b', '/b/y'];
 function busyMembers(random: Random, corrupt: (tree: Map<string, Znode>) => void): TreeReader[] {
   const states: Tree[] = [new Map(fixed.map((path) => [path, { value: path, czxid: 0n, mzxid: 0n }]))];
   const write = (): void => {
-    const [tree, zxid] = [new Map(states.at(-1)), BigInt(states.length)];
+    const tree = new Map(states.at(-1));
+    const zxid = BigInt(states.length);
     const path = random.pick(['/a/x', '/a/1', '/a/2', '/b/1']);
     const old = tree.get(path);
     if (old !== undefined && path !== '/a/x' && random.chance(0.7)) tree.delete(path);
@@ -177,7 +178,8 @@ describe('running members', () => {
   });
 
   test("finds out whether a server has a stopped member's data", async () => {
-    const [{ port, dataDir }, other] = [await startServer(), await startServer()];
+    const { port, dataDir } = await startServer();
+    const other = await startServer();
     const client = connectTo(port);
     onTestFinished(() => void client.close());
     const against = (server: number, folder: string) =>

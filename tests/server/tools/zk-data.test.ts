@@ -407,7 +407,8 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   expect(complaints[0]).toMatch(/snapshot\.\w+ is damaged: .*; it does not count as one that is kept\.$/);
   const { findings } = await verified(folder);
   expect(findings).toEqual([expect.stringMatching(/^error: .* is damaged: .*uses an older one\.$/)]);
-  const [before, server] = [await verified(source), await startInProcess(folder)];
+  const before = await verified(source);
+  const server = await startInProcess(folder);
   expect(server.database.tree.digest.value).toBe(before.digest);
   await server.close();
   expect(await printed((out) => runPurge(dataLocationOf(folder), 9, false, out, complain))).toEqual([
@@ -417,7 +418,8 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
 
 test('accepts a dataDir, its version-2 folder or a zoo.cfg, with or without a separate log folder', () => {
   const root = temporaryFolder();
-  const [data, logs] = [path.join(root, 'data'), path.join(root, 'logs')];
+  const data = path.join(root, 'data');
+  const logs = path.join(root, 'logs');
   for (const folder of [data, logs]) fs.mkdirSync(path.join(folder, 'version-2'), { recursive: true });
   const apart = {
     snapDir: path.join(data, 'version-2'),

@@ -17,7 +17,8 @@ let sessions: { ann: string; bob: string };
 beforeAll(async () => {
   folder = await tempDir('znode-history');
   const server = await startInProcess(folder, { forceSync: 'no' });
-  const [ann, bob] = [connectTo(server.port), connectTo(server.port)];
+  const ann = connectTo(server.port);
+  const bob = connectTo(server.port);
   await ann.create('/config', null, openAcl, 'persistent');
   await ann.create('/config/db', Buffer.from('host=a'), openAcl, 'persistent');
   await ann.create('/configuration', Buffer.from('another'), openAcl, 'persistent');

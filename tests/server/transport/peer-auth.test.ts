@@ -160,7 +160,8 @@ test.each([
 
 test('a response cannot be replayed on another connection', () => {
   const users = new Map([['bob', 'secret']]);
-  const [first, second] = [new DigestServer(users, quorumService), new DigestServer(users, quorumService)];
+  const first = new DigestServer(users, quorumService);
+  const second = new DigestServer(users, quorumService);
   const response = new DigestClient({ username: 'bob', password: 'secret' }, quorumService).respond(
     first.challenge(),
   )!;

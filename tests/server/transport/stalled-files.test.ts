@@ -46,7 +46,8 @@ test('a reload needs tls.key only if tls.crt lacks the key', async () => {
 });
 
 test('a login does not block on a file that krb5.conf includes', async () => {
-  const [krb5Conf, included] = [path.join(home, 'krb5.conf'), stalled('realm.conf')];
+  const krb5Conf = path.join(home, 'krb5.conf');
+  const included = stalled('realm.conf');
   fs.writeFileSync(krb5Conf, `include ${included}\n`);
   const secret = { kind: 'keytab', path: path.join(home, 'none.keytab') } as const;
   const login = new Tickets({ principal: 'zk', secret, krb5Conf }).granting();

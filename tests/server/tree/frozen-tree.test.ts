@@ -127,7 +127,8 @@ test('a walk during concurrent writes returns the tree at the zxid when it was f
 test('a frozen tree fails when it would retain too much, or when the tree is replaced', () => {
   const stage = new Stage(new Random(1));
   stage.apply(create('/large', 'x'.repeat(2 << 20)));
-  const [small, other] = [new FrozenTree(stage.tree, 1 << 20), new FrozenTree(stage.tree)];
+  const small = new FrozenTree(stage.tree, 1 << 20);
+  const other = new FrozenTree(stage.tree);
   stage.apply(set('/large', ''));
   expect([small.failure, other.failure]).toEqual(['more than 1 MiB of znodes changed meanwhile', null]);
   expect(other.image(other.find('/large'))?.data).toHaveLength(2 << 20);

@@ -28,7 +28,9 @@ test('a standard watch fires once, however often it was set', () => {
 
 test('notifies every watcher of a path, and no watchers of other paths', () => {
   const table = new WatchTable();
-  const [one, two, other] = [new Recorder(), new Recorder(), new Recorder()];
+  const one = new Recorder();
+  const two = new Recorder();
+  const other = new Recorder();
   table.add('/a', one);
   table.add('/a', two);
   table.add('/ab', other);
@@ -48,7 +50,8 @@ test('a persistent watch keeps firing, only for its own path', () => {
 
 test('a recursive watch fires for every descendant, also when set on the root', () => {
   const table = new WatchTable();
-  const [below, all] = [new Recorder(), new Recorder()];
+  const below = new Recorder();
+  const all = new Recorder();
   table.add('/a', below, 'persistentRecursive');
   table.add('/', all, 'persistentRecursive');
   table.trigger('/a', NodeCreated, openAcl, change);
@@ -91,7 +94,8 @@ test('skips a notified watcher and removes its one-time watch', () => {
 
 test('removing a watcher removes all its watches', () => {
   const table = new WatchTable();
-  const [gone, stays] = [new Recorder(), new Recorder()];
+  const gone = new Recorder();
+  const stays = new Recorder();
   for (const path of ['/a', '/b', '/c'])
     table.add(path, gone, path === '/b' ? 'persistentRecursive' : 'standard');
   table.add('/a', stays);
@@ -104,7 +108,8 @@ test('removing a watcher removes all its watches', () => {
 
 test('only its own watcher can find and remove a watch', () => {
   const table = new WatchTable();
-  const [owner, other] = [new Recorder(), new Recorder()];
+  const owner = new Recorder();
+  const other = new Recorder();
   table.add('/a', owner);
   expect([table.has('/a', owner), table.has('/a', other)]).toEqual([true, false]);
   expect(table.remove('/a', other)).toBe(false);
@@ -118,7 +123,9 @@ test.each(['none', 'persistent', 'persistentRecursive'] as const)(
     const table = new WatchTable();
     const fired: number[] = [];
     table.onFired = (_, watches) => fired.push(watches);
-    const [one, two, elsewhere] = [new Recorder(), new Recorder(), new Recorder()];
+    const one = new Recorder();
+    const two = new Recorder();
+    const elsewhere = new Recorder();
     if (lasting !== 'none') table.add('/z', elsewhere, lasting);
     const lastingSize = table.size;
     for (const watcher of [one, two]) table.add('/a', watcher);

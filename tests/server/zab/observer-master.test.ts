@@ -206,7 +206,8 @@ function request(type: number, body: string): Buffer {
 
 test('forwards requests unchanged, and returns each sync to its sender after earlier commits', () => {
   const stage = new MasterStage();
-  const [first, second] = [stage.served(8), stage.served(9)];
+  const first = stage.served(8);
+  const second = stage.served(9);
   const write = request(ops.setData.code, 'body');
   first.say(REQUEST, -1n, write);
   expect(stage.leader.take()).toEqual([{ type: REQUEST, zxid: -1n, data: write, authInfo: [] }]);
@@ -226,7 +227,8 @@ test('forwards requests unchanged, and returns each sync to its sender after ear
 
 test('forwards a session revalidation to the leader and returns the result to the right observer', () => {
   const stage = new MasterStage();
-  const [first, second] = [stage.served(8), stage.served(9)];
+  const first = stage.served(8);
+  const second = stage.served(9);
   const asked = Buffer.concat([longBytes(7n), intBytes(4_000)]);
   second.say(REVALIDATE, -1n, asked);
   expect(stage.leader.take()).toEqual([{ type: REVALIDATE, zxid: -1n, data: asked, authInfo: null }]);

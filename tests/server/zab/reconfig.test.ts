@@ -15,7 +15,8 @@ const version = at(0);
 /** Server 1 is the established leader of 2 and 3, and no packets are left unread. */
 function established(members = '1 2 3', lastSeen: QuorumConfig | null = null) {
   const stage = new LeaderStage(configOf(members, 1n), 1, lastSeen);
-  const [two, three] = [stage.learner(2), stage.learner(3)];
+  const two = stage.learner(2);
+  const three = stage.learner(3);
   for (const learner of [two, three]) {
     learner.join();
     if (learner.handler.phase === 'synchronization') learner.ack(version);
@@ -39,7 +40,8 @@ test('the first leader assigns a version to an unversioned config, and sends it 
 
 test('a reconfig and later proposals wait for quorums of both configs', () => {
   const { stage, two, three } = established();
-  const [four, five] = [stage.learner(4), stage.learner(5)];
+  const four = stage.learner(4);
+  const five = stage.learner(5);
   stage.propose();
   stage.propose(configOf('1 4 5'));
   stage.propose();
@@ -157,7 +159,8 @@ test('a leader that is not in the config that it completes hands over at once', 
 
 test('a leader steps down when it loses the quorum of the pending config', () => {
   const { stage, two, three } = established();
-  const [four, five] = [stage.learner(4), stage.learner(5)];
+  const four = stage.learner(4);
+  const five = stage.learner(5);
   const all = [two, three, four, five];
   stage.propose(configOf('1 4 5'));
   stage.tick(all, 4);

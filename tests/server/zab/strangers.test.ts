@@ -10,7 +10,8 @@ const { REQUEST } = packetTypes;
 
 function established(): { stage: LeaderStage; two: TestLearner; three: TestLearner } {
   const stage = new LeaderStage(configOf('1 2 3', 1n));
-  const [two, three] = [stage.learner(2), stage.learner(3)];
+  const two = stage.learner(2);
+  const three = stage.learner(3);
   for (const learner of [two, three])
     if (learner.handler.phase === 'synchronization') learner.ack(makeZxid(1n, 0n));
   expect([two, three].map(({ handler }) => handler.phase)).toEqual(['synced', 'synced']);

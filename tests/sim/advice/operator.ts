@@ -72,7 +72,8 @@ export class Operator {
 
   private async build({ commands }: Step): Promise<string> {
     const words = commands[0]!.split(' ');
-    const [at, epoch] = [optionOf(words, '--at'), optionOf(words, '--epoch')];
+    const at = optionOf(words, '--at');
+    const epoch = optionOf(words, '--epoch');
     const out = path.join(this.stage.home, optionOf(words, '--out')!);
     await build({
       source: words[3]!,
@@ -145,7 +146,9 @@ export class Operator {
       offered,
       unseen,
     };
-    let [isCompared, isVerified, out] = [false, false, ''];
+    let isCompared = false;
+    let isVerified = false;
+    let out = '';
     for (const step of steps) {
       const { kind, when } = step;
       const isChosen = kind === 'build' ? step === choice : choice !== undefined;

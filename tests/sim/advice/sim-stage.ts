@@ -155,7 +155,8 @@ export class SimStage implements Stage {
   }
 
   async crashDuring(write: Write): Promise<void> {
-    const [writer, leader] = [await this.connect(), await this.leader()];
+    const writer = await this.connect();
+    const leader = await this.leader();
     for (const { serverId } of this.members) this.world.network.cut(leader, serverId);
     await writer.write(write);
     await this.stop(this.running.map(({ serverId }) => serverId));

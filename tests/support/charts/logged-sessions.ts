@@ -12,7 +12,8 @@ export interface LoggedSession {
 }
 
 const fileHeaderBytes = 16;
-const [createSession, closeSession] = [-10, -11];
+const createSession = -10;
+const closeSession = -11;
 
 /** An entry is a checksum, a length, the transaction and one more byte. Zeros follow the last entry. */
 function* transactionsOf(log: Buffer): Generator<Buffer> {
@@ -33,7 +34,8 @@ export function loggedSessions(dataDir: string): LoggedSession[] {
   for (const name of logs) {
     for (const header of transactionsOf(readFileSync(path.join(folder, name)))) {
       const id = `0x${header.readBigUInt64BE(0).toString(16)}`;
-      const [xid, type] = [header.readInt32BE(8), header.readInt32BE(28)];
+      const xid = header.readInt32BE(8);
+      const type = header.readInt32BE(28);
       const session = sessions.get(id);
       if (type === createSession)
         sessions.set(id, { id, timeoutMs: header.readInt32BE(32), state: 'open', writes: 0 });

@@ -37,7 +37,8 @@ export class PlainSession {
 
   static async open(port: number): Promise<PlainSession> {
     const connection = await RawConnection.open(port);
-    const [zero, password] = [Buffer.alloc(8), Buffer.alloc(16)];
+    const zero = Buffer.alloc(8);
+    const password = Buffer.alloc(16);
     connection.send(Buffer.concat([int(0), zero, int(sessionTimeoutMs), zero, int(16), password]));
     const reply = await connection.next(replyWithinMs);
     if (reply === null) throw new Error(`The member on port ${port} refused a session.`);

@@ -33,7 +33,9 @@ export class Requests {
     this.requireKnown(op);
     if (op === ops.ping) return { error: errors.ok };
     if (op === ops.auth) {
-      const [, scheme, credentials] = [request.int(), request.text(), request.text()];
+      request.int(); // type
+      const scheme = request.text();
+      const credentials = request.text();
       return {
         error: scheme === 'digest' && credentials.split(':').length === 2 ? errors.ok : errors.authFailed,
       };
@@ -56,7 +58,9 @@ export class Requests {
     const restore = this.tree.checkpoint();
     const results: (Outcome & { readonly op: number })[] = [];
     for (;;) {
-      const [op, isDone] = [request.int(), request.bool(), request.int()];
+      const op = request.int();
+      const isDone = request.bool();
+      request.int(); // error
       if (isDone) break;
       try {
         this.requireKnown(op);

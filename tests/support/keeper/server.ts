@@ -70,7 +70,9 @@ class KeeperServer implements KeeperState {
 
   /** Keeper never resumes a session. Without a leader, it rejects the handshake with the protocol version 42. */
   private handshake(frame: Reader, connection: Connection, socket: Socket): void {
-    const [, , askedMs] = [frame.int(), frame.long(), frame.int()];
+    frame.int(); // protocol version
+    frame.long(); // last zxid seen
+    const askedMs = frame.int();
     if (this.hasLeader) connection.id = ++this.lastSessionId;
     const timeoutMs = Math.min(30_000, Math.max(10_000, askedMs));
     const reply = new Writer().int(this.hasLeader ? 0 : 42).int(timeoutMs);
@@ -79,7 +81,8 @@ class KeeperServer implements KeeperState {
   }
 
   private request(frame: Reader, connection: Connection, socket: Socket): void {
-    const [xid, op] = [frame.int(), frame.int()];
+    const xid = frame.int();
+    const op = frame.int();
     if (op === ops.close) return void socket.end();
     try {
       const { error, body, notify } = this.requests.handle(op, frame, connection);

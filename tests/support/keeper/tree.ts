@@ -166,7 +166,9 @@ export class KeeperTree {
   }
 
   private create(prefix: string, request: Reader, session: Session, hasStat: boolean): Outcome {
-    const [data, acl, flags] = [request.buffer(), readAcl(request), request.int()];
+    const data = request.buffer();
+    const acl = readAcl(request);
+    const flags = request.int();
     if (isSystem(prefix)) return { error: errors.badArguments };
     const parent = this.nodes.get(parentOf(prefix));
     if (parent === undefined) return { error: errors.noNode };

@@ -48,7 +48,8 @@ export const FieldRow = memo(function FieldRow(props: FieldRowProps) {
     row.parent.field.kind === 'map'
       ? row.name.slice(0, row.name.length - row.field.name.length) + input.writtenKey
       : row.name;
-  const [noteId, commentId] = [useId(), useId()];
+  const noteId = useId();
+  const commentId = useId();
   const describedBy = row.comment === '' ? noteId : `${noteId} ${commentId}`;
   const cell = { ...props, input, name, noteId, describedBy };
   return (

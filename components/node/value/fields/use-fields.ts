@@ -75,7 +75,8 @@ function showingRefused(state: FieldsState): FieldsState {
 /** Moves the view to the fields of a changed tree. New fields are shown whatever the filter is. */
 function restructured(state: FieldsState, form: FieldForm, changed: Field): FieldsState {
   const { filter, matches, chosen } = state;
-  const [rows, collapsed] = [rowsOf(form.document), new Set<Field>()];
+  const rows = rowsOf(form.document);
+  const collapsed = new Set<Field>();
   const fields = new Set(matches && rows.map(({ field }) => field));
   let focused: Field | undefined;
   eachTwin(state.form.document.root, form.document.root, changed, (old, now) => {

@@ -146,8 +146,10 @@ export interface Pair {
 
 /** Yields each path of either side once, in batches. A znode comes directly before its descendants. */
 export function* pairsOf(leftSide: SortedSide, rightSide: SortedSide): Generator<readonly Pair[]> {
-  const [lefts, rights] = [leftSide.merge(), rightSide.merge()];
-  let [one, other] = [lefts.next(), rights.next()];
+  const lefts = leftSide.merge();
+  const rights = rightSide.merge();
+  let one = lefts.next();
+  let other = rights.next();
   while (one !== null || other !== null) {
     const batch: Pair[] = [];
     for (

@@ -65,7 +65,8 @@ export function valueEdit(
   style?: string,
 ): Edit | null {
   if (lockOf(document, node) !== null) return null;
-  const [field, parent] = [node.field, node.parent!.field];
+  const field = node.field;
+  const parent = node.parent!.field;
   const span = field.value!;
   const source = document.text.slice(...span);
   if (text === field.text && type === typeOf(document, field)) return { span, text: source };

@@ -20,7 +20,8 @@ const insertion = (at: number, text: string): Edit => ({ span: [at, at], text })
 const emptyOf = (kind: Field['kind']): string => (kind === 'map' ? '{}' : '[]');
 
 function lineAround(text: string, offset: number): Span {
-  let [start, end] = [offset, offset];
+  let start = offset;
+  let end = offset;
   while (start > 0 && !'\r\n'.includes(text[start - 1]!)) start -= 1;
   while (end < text.length && !'\r\n'.includes(text[end]!)) end += 1;
   return [start, end];
@@ -59,7 +60,8 @@ function verified(
 
 /** Removes whole lines. A text without a final line break does not gain one. */
 function lineRemoval(text: string, from: number, to: number): Edit {
-  const [[start], [, end]] = [lineAround(text, from), lineAround(text, to)];
+  const [start] = lineAround(text, from);
+  const [, end] = lineAround(text, to);
   if (end < text.length) return deletion(start, end + (text.startsWith('\r\n', end) ? 2 : 1));
   return deletion(Math.max(0, start - (text.endsWith('\r\n', start) ? 2 : 1)), end);
 }
@@ -101,7 +103,8 @@ function blockStart(text: string, { kind, children, value }: Field, index: numbe
 
 function blockRemoval({ text, format }: FieldDocument, parent: Field, index: number): Edit {
   const { children, keyEnd, kind } = parent;
-  const [start, end] = [blockStart(text, parent, index), children[index]!.entry![1]];
+  const start = blockStart(text, parent, index);
+  const end = children[index]!.entry![1];
   if (format.shape === 'yaml' && children.length === 1) {
     // Without brackets, the parent would become null.
     const [, lineEnd] = lineAround(text, end);
@@ -115,7 +118,8 @@ function blockRemoval({ text, format }: FieldDocument, parent: Field, index: num
   if (index > 0 || format.shape === 'properties' || indentAt(text, start) !== null)
     return lineRemoval(text, start, end);
   // The line begins with the parent's dash, which the next child takes over.
-  const [next, [, lineEnd]] = [blockStart(text, parent, 1), lineAround(text, end)];
+  const next = blockStart(text, parent, 1);
+  const [, lineEnd] = lineAround(text, end);
   return deletion(start, isBareGap(text.slice(lineEnd, next)) ? next : lineEnd);
 }
 
@@ -139,7 +143,8 @@ function firstEntry({ text, format }: FieldDocument, parent: Field, entry: strin
   if (parent.value === null)
     return insertion(text.length, /[^\r\n]$/.test(text) ? lineEnd + entry : entry + lineEnd);
   const [start, end] = parent.value;
-  const [indent, step] = [indentAt(text, parent.entry![0]), /[\r\n]([ \t]+)\S/.exec(text)?.[1]];
+  const indent = indentAt(text, parent.entry![0]);
+  const step = /[\r\n]([ \t]+)\S/.exec(text)?.[1];
   if (
     format.shape !== 'json' ||
     indent === null ||
@@ -151,7 +156,8 @@ function firstEntry({ text, format }: FieldDocument, parent: Field, entry: strin
 }
 
 function separatorOf({ text, format }: FieldDocument, parent: Field): string {
-  const [previous, last] = [parent.children.at(-2), parent.children.at(-1)!];
+  const previous = parent.children.at(-2);
+  const last = parent.children.at(-1)!;
   const indent = indentAt(text, last.entry![0]);
   if (format.shape === 'properties') return parent.separator + (indent ?? '');
   if (!isBracketed(parent)) {

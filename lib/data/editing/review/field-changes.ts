@@ -62,10 +62,8 @@ function pairsByLikeness(before: readonly Field[], after: readonly Field[]): Pai
 }
 
 function pairsOfItems(before: Field, after: Field, diff: SequenceDiff): Pair[] {
-  const [old, now] = [
-    before.children.map((item) => canonical(item)),
-    after.children.map((item) => canonical(item)),
-  ];
+  const old = before.children.map((item) => canonical(item));
+  const now = after.children.map((item) => canonical(item));
   const aligned = diff(old, now).flatMap(([fromA, toA, fromB, toB]) =>
     pairsByLikeness(before.children.slice(fromA, toA), after.children.slice(fromB, toB)),
   );
@@ -91,7 +89,8 @@ export async function fieldChanges(
 ): Promise<ChangedText[] | null> {
   const format = formatFor(await loadFormat(shape), before);
   const read = (text: string) => readDocument(format, text.replace(/^\uFEFF/, ''));
-  const [one, other] = [read(before), read(after)];
+  const one = read(before);
+  const other = read(after);
   if ('reason' in one || 'reason' in other) return null;
   const diff = boundedDiff();
   const changes: ChangedText[] = [];

@@ -27,7 +27,8 @@ function gapsOf(text: string): { role: string; gap: string }[] {
 }
 
 function hasSameSpacing(before: string, after: string): boolean {
-  const [old, now] = [gapsOf(before), gapsOf(after)];
+  const old = gapsOf(before);
+  const now = gapsOf(after);
   if (old.length === now.length && old.every(({ gap }, index) => gap === now[index]!.gap)) return true;
   const style = new Map<string, string>();
   return old.concat(now).every(({ role, gap }) => {
@@ -41,6 +42,7 @@ export function indentedPair(before: string, after: string): { before: string; a
   const texts = [before, after].filter((text) => text !== '');
   if (texts.length === 0 || !texts.every(isCompactJson)) return null;
   if (texts.length === 2 && !hasSameSpacing(before, after)) return null;
-  const [old, now] = [layOutJson(before), layOutJson(after)];
+  const old = layOutJson(before);
+  const now = layOutJson(after);
   return old === null || now === null ? null : { before: old, after: now };
 }

@@ -62,7 +62,8 @@ export async function reviewStored({
   after,
 }: StoredChange): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
   const [old, now] = await readBoth({ path, before, after });
-  const [from, to] = [old?.text ?? null, now?.text ?? null];
+  const from = old?.text ?? null;
+  const to = now?.text ?? null;
   const isText = to !== null && textOf(now) !== null;
   const problem = isText ? await checkSyntax(syntaxOf(path, from, to), to) : null;
   const recoding = recodingOf(old, now);

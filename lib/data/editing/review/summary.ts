@@ -23,7 +23,8 @@ function changedLines(before: string, after: string): ChangedText[] {
   const old = before.split(lineEnd);
   const now = after.split(lineEnd);
   return boundedDiff()(old, now).flatMap(([fromA, toA, fromB, toB]) => {
-    const [removed, added] = [old.slice(fromA, toA), now.slice(fromB, toB)];
+    const removed = old.slice(fromA, toA);
+    const added = now.slice(fromB, toB);
     return (removed.length > added.length ? removed : added).map((_, at) => ({
       before: removed[at],
       after: added[at],

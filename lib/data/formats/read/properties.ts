@@ -28,12 +28,14 @@ function readEntries(source: string, parsed: string): Documents | null {
   }
   const children: Field[] = [];
   for (const { key, value: text, line } of propertyLines(parsed)) {
-    const [head, offset] = [lines[line - 1]!, starts[line - 1]!];
+    const head = lines[line - 1]!;
+    const offset = starts[line - 1]!;
     if (!hasEditableKey(head)) return null;
     const { keyStart, keyEnd, valueStart } = entryOffsets(head);
     let last = line - 1;
     while (isContinued(lines[last]!) && last + 1 < lines.length) last += 1;
-    const [start, end] = [offset + valueStart, starts[last]! + lines[last]!.length];
+    const start = offset + valueStart;
+    const end = starts[last]! + lines[last]!.length;
     const stored = source.slice(start, end);
     children.push({
       name: key,

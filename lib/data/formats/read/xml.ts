@@ -58,7 +58,8 @@ interface OpenElement {
 function attributesOf(text: string, offset: number): readonly Field[] {
   return withUniqueNames(
     [...text.matchAll(attribute)].map(({ 0: whole, 1: name, 2: double, 3: single, index }) => {
-      const [written, end] = [double ?? single!, offset + index + whole.length];
+      const written = double ?? single!;
+      const end = offset + index + whole.length;
       const value = unescaped(written.replace(/\r\n|[\t\r\n]/g, ' '));
       return scalar(`@${name}`, value, [offset + index, end], [end - 1 - written.length, end - 1]);
     }),
@@ -103,7 +104,8 @@ export function readXml(source: string): Documents | null {
   const open = [top];
   for (const { 0: whole, index, groups } of source.matchAll(token)) {
     const { comment, instruction, data, closed, opened, attributes = '', empty, words } = groups!;
-    const [parent, end] = [open.at(-1)!, index + whole.length];
+    const parent = open.at(-1)!;
+    const end = index + whole.length;
     if (whole === '<' || /--|-$/.test(comment ?? '') || words?.includes(']]>') === true) return null;
     if (index > 0 && /^<\?xml\s/i.test(whole)) return null;
     if (instruction !== undefined) parent.content.push(scalar('?', instruction, [index, end]));

@@ -72,7 +72,8 @@ class OutlineReader {
 
   /** A line can open several entries, as in `- - name: a`. */
   private readEntries(line: string, start: number): boolean {
-    let [text, column] = [line, start];
+    let text = line;
+    let column = start;
     for (let dash; (dash = /^-(?: +|$)/.exec(text)?.[0]) !== undefined; column += dash.length) {
       if (!this.add(column, null)) return false;
       text = text.slice(dash.length);

@@ -25,7 +25,8 @@ export interface Misread {
   readonly dotenv?: string | null;
 }
 
-const [contextChars, shownChars] = [24, 200];
+const contextChars = 24;
+const shownChars = 200;
 
 /** Cuts long texts around their first difference, because a plan stores them. */
 export function shortened({ typed, reads, dotenv, ...rest }: Misread): Misread {

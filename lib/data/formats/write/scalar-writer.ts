@@ -99,7 +99,8 @@ export class ScalarWriter {
         )
       : this.sourceWith((part) => asTyped(this.context, part));
     const [reads, dotenv] = [java, env].map((habits) => readBack(habits, this.scalar, source)?.text ?? null);
-    const [forJava, forEnv] = [this.wantedText(java), this.wantedText(env)];
+    const forJava = this.wantedText(java);
+    const forEnv = this.wantedText(env);
     const isRight = (forJava === null || reads === forJava) && (forEnv === null || dotenv === forEnv);
     const typed = forEnv ?? forJava ?? '';
     return { edits, misread: isRight ? null : { typed, reads: reads!, type: 'text', dotenv } };
@@ -157,7 +158,8 @@ export class ScalarWriter {
     const { habits, escapes } = this.context;
     if (readBack(habits, this.scalar, source)?.text !== wanted) return false;
     if (habits.format !== 'yaml' || /^["'|>]/.test(source)) return true;
-    const [type, oldType] = [plainTypeOf(wanted), plainTypeOf(this.old)];
+    const type = plainTypeOf(wanted);
+    const oldType = plainTypeOf(this.old);
     if (type === 'text') return isPlainText(wanted, this.old, this.scalar.isInBrackets === true);
     // `auto=5` may make a number, but `latest=1.10` must not lose its zero.
     if (oldType === 'text') return escapes !== 'always' && printsAgain.test(wanted);
@@ -167,7 +169,8 @@ export class ScalarWriter {
 
   private misreadOf(source: string): Misread | null {
     const { habits } = this.context;
-    const [wanted, read] = [this.wantedText(habits), readBack(habits, this.scalar, source)];
+    const wanted = this.wantedText(habits);
+    const read = readBack(habits, this.scalar, source);
     if (wanted === null && this.parts.every(isWord)) return null;
     const typed = wanted ?? this.parts[0]!.text;
     if (read === null || wanted === null) return { typed, reads: null, type: 'text' };

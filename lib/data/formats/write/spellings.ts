@@ -83,7 +83,8 @@ export const blockCommentOf = (source: string): string => blockHeader.exec(sourc
 
 function blockScalar(old: Spelled, text: string): string[] {
   const [header, style, comment] = blockHeader.exec(old.source)!;
-  const [source, lineEnd] = [old.source.slice(header.length), lineEndOf(old.source)];
+  const source = old.source.slice(header.length);
+  const lineEnd = lineEndOf(old.source);
   const indent = /\n( +)\S/.exec(source)?.[1];
   if (indent === undefined || text.trim() === '') return [];
   const lines = text

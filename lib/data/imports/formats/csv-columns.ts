@@ -62,7 +62,9 @@ export function columnsOf(cells: readonly string[]): Columns | null {
   const names = cells.map((cell) => cell.trim().toLowerCase());
   const find = (wanted: readonly string[]) =>
     wanted.map((name) => names.indexOf(name)).find((at) => at >= 0) ?? -1;
-  const [named, key, value] = [find(pathNames), find(keyNames), find(valueNames)];
+  const named = find(pathNames);
+  const key = find(keyNames);
+  const value = find(valueNames);
   const path = named < 0 ? key : named;
   if (path < 0 || value < 0) return null;
   const root = cells.map((cell) => /^\s*root (\/.*)$/is.exec(cell)?.[1]).find((text) => text !== undefined);

@@ -38,7 +38,8 @@ export function socketText(written: Written): string {
 }
 
 export function urlText(written: Written): string {
-  const [authority, anchor] = [text(written, 'authority'), text(written, 'ref')];
+  const authority = text(written, 'authority');
+  const anchor = text(written, 'ref');
   const rest = `${authority === '' ? '' : `//${authority}`}${text(written, 'file')}`;
   return `${text(written, 'protocol')}:${rest}${anchor === '' ? '' : `#${anchor}`}`;
 }

@@ -146,7 +146,8 @@ const properties: Render = (written) => {
 };
 
 const traceElement: Render = ({ fields }) => {
-  const [file, line] = [fields.get('fileName'), fields.get('lineNumber')];
+  const file = fields.get('fileName');
+  const line = fields.get('lineNumber');
   const place =
     line === -2
       ? 'Native Method'
@@ -159,13 +160,15 @@ const traceElement: Render = ({ fields }) => {
 };
 
 const oneEntry: Render = ({ fields }) => {
-  const [key, value] = [fields.get('key') ?? fields.get('k'), fields.get('value') ?? fields.get('v')];
+  const key = fields.get('key') ?? fields.get('k');
+  const value = fields.get('value') ?? fields.get('v');
   return entriesOf([[key ?? null, value ?? null]]);
 };
 
 /** The serialized form of Guava's immutable maps. */
 const guavaMap: Render = (written) => {
-  const [keys, values] = [listField(written, 'keys'), listField(written, 'values')];
+  const keys = listField(written, 'keys');
+  const values = listField(written, 'values');
   return entriesOf(keys.map((key, index) => [key, values[index] ?? null] as const));
 };
 

@@ -12,7 +12,8 @@ const kinds: Readonly<Record<number, (reader: ByteReader) => Plain>> = {
   4: time,
   5: dateTime,
   6: (reader) => {
-    const [local, offset] = [dateTime(reader), zoneOffset(reader)];
+    const local = dateTime(reader);
+    const offset = zoneOffset(reader);
     const zone = readTime(reader);
     return `${local}${offset}${zone === offset ? '' : `[${String(zone)}]`}`;
   },
@@ -93,7 +94,9 @@ function instant(seconds: bigint, nanos: number): string {
   const rest = Number(((seconds % 86_400n) + 86_400n) % 86_400n);
   const days = Number((seconds - BigInt(rest)) / 86_400n);
   if (Math.abs(days) > 366_000_000_000 || nanos < 0) throw new ValueFormatError('no time');
-  const [hour, minute, second] = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60];
+  const hour = Math.floor(rest / 3600);
+  const minute = Math.floor(rest / 60) % 60;
+  const second = rest % 60;
   return `${dateOfDay(days)}T${pad2(hour)}:${pad2(minute)}:${pad2(second)}${fraction(nanos)}Z`;
 }
 
@@ -102,7 +105,8 @@ function dateOfDay(days: number): string {
   const cycleDays = 146_097;
   const cycles = Math.floor(days / cycleDays);
   const inCycle = new Date((days - cycles * cycleDays) * daySeconds * 1000);
-  const [month, day] = [inCycle.getUTCMonth() + 1, inCycle.getUTCDate()];
+  const month = inCycle.getUTCMonth() + 1;
+  const day = inCycle.getUTCDate();
   return `${year(inCycle.getUTCFullYear() + 400 * cycles)}-${pad2(month)}-${pad2(day)}`;
 }
 
@@ -124,7 +128,8 @@ function duration(seconds: bigint, nanos: number): string {
   const part = String(size % 1_000_000_000n)
     .padStart(9, '0')
     .replace(/0+$/, '');
-  const [hours, minutes] = [whole / 3600n, (whole / 60n) % 60n];
+  const hours = whole / 3600n;
+  const minutes = (whole / 60n) % 60n;
   const rest = `${whole % 60n}${part === '' ? '' : `.${part}`}`;
   const shown = [
     hours === 0n ? '' : `${sign}${hours}H`,

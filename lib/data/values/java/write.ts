@@ -54,7 +54,8 @@ interface Difference {
 
 function differences(now: Plain, wanted: Plain): Difference[] {
   if (isScalar(now) || isScalar(wanted)) return isSame(now, wanted) ? [] : [{ from: now, to: wanted }];
-  const [parts, others] = [partsOf(now), partsOf(wanted)];
+  const parts = partsOf(now);
+  const others = partsOf(wanted);
   const isAlike =
     Array.isArray(now) === Array.isArray(wanted) &&
     parts.length === others.length &&

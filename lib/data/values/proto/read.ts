@@ -45,7 +45,8 @@ class Decoder {
     const found: Found = new Map();
     while (reader.left > 0) {
       const tag = reader.count();
-      const [number, wire] = [Math.floor(tag / 8), tag % 8];
+      const number = Math.floor(tag / 8);
+      const wire = tag % 8;
       if (number < 1 || number > 536_870_911) throw new ValueFormatError('no protobuf');
       if (wire === wires.groupEnd) {
         if (number === group) return found;
@@ -132,7 +133,8 @@ class Decoder {
 
   /** Expands a google.protobuf.Any if its type is known. */
   private any(read: Found, depth: number): Plain {
-    const [url, packed = ''] = [read.get('type_url'), read.get('value')];
+    const url = read.get('type_url');
+    const packed = read.get('value') ?? '';
     if (typeof url !== 'string' || typeof packed !== 'string' || read.size > 2) return read;
     const type = this.registry.getMessage(url.slice(url.lastIndexOf('/') + 1));
     const inner = type === undefined ? null : attempt(() => this.inner(type, fromBase64(packed), depth + 1));

@@ -85,7 +85,8 @@ class Decoder {
   }
 
   private map(type: Type | null): Plain {
-    const [keyWire, valueWire] = [this.reader.u8(), this.reader.u8()];
+    const keyWire = this.reader.u8();
+    const valueWire = this.reader.u8();
     const [key = null, value = null] = this.elements(type, [keyWire, valueWire]);
     return entriesOf(
       Array.from(

@@ -91,7 +91,9 @@ class AclScan extends Run {
     const { cluster, fold } = this;
     const { seen, limit } = this.setup;
     const cancelled = (): boolean => this.isStopRequested;
-    const [slice, gate, test] = [new TimeSlice(), new ValueGate(cluster), new EnforcementTest(cluster)];
+    const slice = new TimeSlice();
+    const gate = new ValueGate(cluster);
+    const test = new EnforcementTest(cluster);
     const expect = (path: string, children: number): void => {
       if (this.stopAbove(children))
         throw new ApiError('TOO_MANY', `${path} has more children than the limit of ${limit} znodes.`);

@@ -119,7 +119,8 @@ class Archiver {
   }
 
   private startDue(): void {
-    const [settings, { tasks }] = [configured(), this];
+    const settings = configured();
+    const { tasks } = this;
     if (settings === undefined || tasks === null || this.saving !== null) return;
     this.measureSpace();
     if ((this.dueAt(settings) ?? Infinity) > clock.now()) return;
@@ -166,7 +167,8 @@ class Archiver {
 
   /** Not during an archive, whose copies take up space. */
   private measureSpace(): void {
-    const [{ last }, volume] = [this.holder.state, volumeOf(consoleFolder())];
+    const { last } = this.holder.state;
+    const volume = volumeOf(consoleFolder());
     const found = last?.content && volume && shortageOf(last.bytes, last.content, volume);
     this.shortage = found ? { ...found, since: this.shortage?.since ?? clock.now() } : null;
   }
@@ -217,7 +219,9 @@ class Archiver {
   }
 
   status(): ArchiveStatus {
-    const [settings, summary, { listing }] = [configured(), this.summary(), this.holder];
+    const settings = configured();
+    const summary = this.summary();
+    const { listing } = this.holder;
     const isListed = settings !== undefined && listing?.location === summary.location;
     return archiveStatus.parse({
       ...summary,

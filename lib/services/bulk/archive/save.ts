@@ -23,14 +23,17 @@ export interface SaveOptions {
 }
 
 export async function saveArchive(settings: ArchiveSettings, { signal, cause }: SaveOptions): Promise<void> {
-  const [store, holder] = [storeOf(settings), succession()];
+  const store = storeOf(settings);
+  const holder = succession();
   const { location } = store;
   const { log } = consoleHost();
   const archives = await holder.requireCurrent(settings, cause === 'request');
   const isStored = (name: string): boolean => archives.some((one) => one.name === name);
   const { installation, generation, last, attempts, extras } = holder.state;
   const key = settings.keys[0]!;
-  const [at, marks, { checksum, entries }] = [clock.now(), dataMarks(), accounts().marks()];
+  const at = clock.now();
+  const marks = dataMarks();
+  const { checksum, entries } = accounts().marks();
   const access = { administrators: administrators(), accounts: [...entries] };
   const sequence = archives.reduce((max, one) => Math.max(max, one.sequence), last?.sequence ?? 0) + 1;
   const name = archiveName(sequence, at, installation, key, generation);

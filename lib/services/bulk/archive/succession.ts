@@ -111,7 +111,8 @@ class Succession implements StateHolder {
     return this.enqueue(async () => {
       try {
         const listing = await step(new Generations(store, this, self));
-        [this.listing, this.failure] = [{ ...listing, location: store.location }, null];
+        this.listing = { ...listing, location: store.location };
+        this.failure = null;
         return listing;
       } catch (error) {
         if (isRefusal(error)) throw error;

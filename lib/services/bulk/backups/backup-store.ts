@@ -145,7 +145,8 @@ export class BackupStore {
           `SELECT at, ended, file, nodes, unread, bytes, fault, paths FROM backupRuns WHERE cluster = ? AND name = ? ${which} ORDER BY id DESC LIMIT 1`,
         )
         .get(cluster, name);
-    const [last, good] = [newest(''), newest('AND fault IS NULL')];
+    const last = newest('');
+    const good = newest('AND fault IS NULL');
     const { failures } = this.db
       .prepare<{ failures: number }>(
         `SELECT count(*) AS failures FROM backupRuns WHERE cluster = ? AND name = ? AND id > coalesce(

@@ -92,7 +92,9 @@ export function lastFolderListing(set: BackupSet): FolderListing {
   if (set.destination === null) return local;
   const bucket = bucketFolderOf(set.cluster.id, set.destination);
   const fault = bucket === null ? missingDestination(set.destination).message : bucket.fault;
-  const [listed, waiting, owns] = [bucket?.files ?? null, local.files ?? [], ownerOf(set)];
+  const listed = bucket?.files ?? null;
+  const waiting = local.files ?? [];
+  const owns = ownerOf(set);
   // An object whose file is still on the disk was not verified.
   const uploaded = (listed ?? [])
     .filter(({ name, mark }) => owns(mark) && !waiting.some((file) => file.name === name))

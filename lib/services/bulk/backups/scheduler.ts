@@ -167,7 +167,8 @@ class Scheduler {
   }
 
   private report(schedule: Schedule, run: StoredBackupRun): void {
-    const [{ cluster }, { fault }] = [schedule, run];
+    const { cluster } = schedule;
+    const { fault } = run;
     if (this.isStopped) return;
     runCount().ended! += 1;
     this.retries.noteRun(schedule, clock.now(), outageBehind(schedule, run));

@@ -182,7 +182,8 @@ export function addSchedule(cluster: ClusterSettings, settings: BackupSettings):
     );
   if (all.length >= schedulesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${schedulesMax} schedules; remove one first.`);
-  const [store, now] = [backupStore(), clock.now()];
+  const store = backupStore();
+  const now = clock.now();
   store.put(cluster.id, validated(cluster, settings), now);
   const { mark, since } = store.markOf(cluster.id, settings.name, now);
   // No other console can have written files with a new mark.

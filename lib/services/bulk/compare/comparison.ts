@@ -67,7 +67,8 @@ export class Comparison extends Run {
 
   private get reading(): WorkProgress {
     const sides = Object.values(this.sides);
-    const [left, right] = [this.sides.left.state, this.sides.right.state];
+    const left = this.sides.left.state;
+    const right = this.sides.right.state;
     return {
       done: left.read + right.read,
       total: left.expected === null || right.expected === null ? null : left.expected + right.expected,

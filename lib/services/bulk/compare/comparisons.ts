@@ -40,7 +40,8 @@ export async function openComparison(
   cluster: ClusterSettings,
   { left, right, ...rules }: ComparisonRequest,
 ): Promise<Comparison> {
-  const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
+  const one = await openSide(cluster, left);
+  const other = await openSide(cluster, right);
   const store = new ComparisonStore(path.join(comparisonFolder(), randomUUID()));
   return new Comparison(cluster, one, other, rules, store).openTrees();
 }

@@ -113,7 +113,8 @@ export async function readDifference(
   if (difference === null)
     throw new ApiError('NO_NODE', `${path} is not in the lists of this comparison.`, { path });
   const { left, right } = run.pairs.found.pair(difference);
-  const [one, other] = [left?.content(), right?.content()];
+  const one = left?.content();
+  const other = right?.content();
   const images = { left: imageFor(left), right: imageFor(right) };
   const fields =
     one === undefined || other === undefined || !hasValues(one, other) || !difference.in.includes('value')

@@ -129,7 +129,8 @@ export class FoundList {
 
   /** A binary search. Returns -1 if no block passes. */
   private lastIndexWhere(passes: (block: Block) => boolean): number {
-    let [low, high] = [0, this.blocks.length];
+    let low = 0;
+    let high = this.blocks.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (passes(this.blocks[middle]!)) low = middle + 1;

@@ -159,7 +159,8 @@ export async function openTreeSide(side: ComparedSide & { kind: 'tree' }): Promi
         const { side: asked } = other.state;
         const otherAt = asked.kind === 'tree' ? (asked.at ?? null) : null;
         const tree = pastTree(root, into);
-        const [known, otherKnown] = [recordedOnly(tree, at), recordedOnly(tree, otherAt)];
+        const known = recordedOnly(tree, at);
+        const otherKnown = recordedOnly(tree, otherAt);
         for await (const { nodes } of walkSide(root, into, {})) {
           await into.add(known(nodes));
           await otherInto.add(otherKnown(nodes));

@@ -53,7 +53,8 @@ async function stage(
     missing: [] as StagedImport['missing'],
     guessedEncoding: undefined as string | undefined,
   };
-  let [hasNodes, hasAcls] = [false, false];
+  let hasNodes = false;
+  let hasAcls = false;
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
     const nodes = part.nodes.flatMap((one) =>
       subtree.take(one.node).map((node) => ({ node, line: one.line })),

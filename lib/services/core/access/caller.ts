@@ -65,7 +65,8 @@ export function callerValidator(
 ): () => boolean {
   if (!needsLogin()) return () => true;
   const key = keyOf(currentActor(), readerOf);
-  const [beganAt, lastsMs] = [clock.now(), personOf(request)?.way === 'proxy' ? proxyMs : Infinity];
+  const beganAt = clock.now();
+  const lastsMs = personOf(request)?.way === 'proxy' ? proxyMs : Infinity;
   return () => {
     if (Math.abs(clock.now() - beganAt) > lastsMs) return false;
     try {

@@ -262,7 +262,9 @@ class Planner {
 
   /** Returns null if there is nothing to learn. */
   private compare(record: Draft, other: Draft, isNew: boolean): Verdict | null {
-    const [now, before, timing] = [record.evidence!, other.evidence, this.timingOf(other)];
+    const now = record.evidence!;
+    const before = other.evidence;
+    const timing = this.timingOf(other);
     if (other === record || before === null) return null;
     if (isProvenSame(before, now)) return 'same';
     if (record.distinct.includes(other.identity) || other.distinct.includes(record.identity)) return null;
@@ -359,7 +361,8 @@ class Planner {
   }
 
   private accept({ id, identity, isSame }: Answer): void {
-    const [record, other] = [this.chosen.get(id), this.records.find((one) => one.identity === identity)];
+    const record = this.chosen.get(id);
+    const other = this.records.find((one) => one.identity === identity);
     if (record === undefined || other === undefined) return;
     // The answer is about the ensembles, so it holds for all their entries.
     const kinOf = ({ family }: Draft): Draft[] =>

@@ -123,7 +123,8 @@ export function haveOtherZxids(
   other: string,
 ): boolean {
   const isBehind = (id: string, ahead: string): boolean => {
-    const [earlier, later] = [evidence?.get(ahead)?.zxid, laterZxids?.get(id)];
+    const earlier = evidence?.get(ahead)?.zxid;
+    const later = laterZxids?.get(id);
     return earlier !== undefined && later !== undefined && later < earlier;
   };
   return isBehind(one, other) || isBehind(other, one);

@@ -15,7 +15,8 @@ const wholeTree: PathPattern = { text: '/**', names: [], isDeep: true };
 
 /** Returns the pattern of the same znodes below another chroot, or null if none of them is below it. */
 function rebased({ names, isDeep }: PathPattern, from: string, to: string): PathPattern | null {
-  const [whole, above] = [[...namesIn(from), ...names], namesIn(to)];
+  const whole = [...namesIn(from), ...names];
+  const above = namesIn(to);
   if (whole.length < above.length && !isDeep) return null;
   if (above.some((name, at) => !matchesName(whole[at] ?? null, name))) return null;
   return patternOfNames(whole.slice(above.length), isDeep);

@@ -19,7 +19,8 @@ const wordsSince: Readonly<Partial<Record<FourLetterWord, Release>>> = { dirs: [
 
 /** Returns the first release that has the word if this version is older, and otherwise null. */
 export function releaseNeededFor(word: FourLetterWord, version: string | null): string | null {
-  const [kind, since] = [kindOfVersion(version), wordsSince[word]];
+  const kind = kindOfVersion(version);
+  const since = wordsSince[word];
   if (since === undefined || kind?.product !== 'zookeeper') return null;
   return isAtLeast(kind.release, since) ? null : since.join('.');
 }

@@ -84,7 +84,9 @@ const jsonNames: Readonly<Record<FieldName, string>> = {
 function factsOf(address: string, field: (name: FieldName) => unknown, secure: boolean): ConnectionFacts {
   const count = (name: FieldName) => countOf(field(name));
   const sessionId = sessionIdOf(field('session'));
-  const [last, avg, max] = [count('lastLatency'), count('avgLatency'), count('maxLatency')];
+  const last = count('lastLatency');
+  const avg = count('avgLatency');
+  const max = count('maxLatency');
   const operation = field('lastOp');
   return {
     address,

@@ -68,7 +68,8 @@ function lineageEvidence(db: Db, { key, chroot }: Pick<Ensemble, 'key' | 'chroot
 
 /** Evidence is read when a session opens, so the last zxid that the session saw is newer. */
 export function withLineage(db: Db, ensemble: Ensemble): Ensemble {
-  const [own, last] = [ensemble.evidence, lineageEvidence(db, ensemble)];
+  const own = ensemble.evidence;
+  const last = lineageEvidence(db, ensemble);
   if (last === null || (own !== null && own.zxid >= last.zxid)) return ensemble;
   return { ...ensemble, evidence: own === null ? last : { ...own, zxid: last.zxid } };
 }
@@ -77,7 +78,8 @@ export function readEnsembles(db: Db): Ensemble[] {
   return rowsOf(db).map(({ key, members, chroot, identity, state }) => {
     if (identity !== null && state !== null)
       return { identity, key, members, chroot, ...parseStored(ensembleState, state, 'ensemble') };
-    const [id, own] = [idInKey(key), randomUUID()];
+    const id = idInKey(key);
+    const own = randomUUID();
     return {
       identity: own,
       key,

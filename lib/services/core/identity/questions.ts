@@ -39,7 +39,8 @@ function findQuestions(
   { clusters, access, disabledClusters = [] }: ConsoleSettings,
   ensembles: readonly Ensemble[],
 ): IdentityQuestion[] {
-  const [ids, rules] = [new Set(clusters.map(({ id }) => id)), protectionsOf(access)];
+  const ids = new Set(clusters.map(({ id }) => id));
+  const rules = protectionsOf(access);
   const byIdentity = new Map(ensembles.map((one) => [one.identity, one]));
   const families = groupBy(ensembles, ({ family }) => family);
   const inherits = (heir: Ensemble, { family }: Ensemble): boolean =>
@@ -94,7 +95,8 @@ const found = new WeakMap<
 >();
 
 export function identityQuestions(only?: string): IdentityQuestion[] {
-  const [{ ensembles }, { settings }] = [ensembleRegistry(), consoleHost()];
+  const { ensembles } = ensembleRegistry();
+  const { settings } = consoleHost();
   if (found.get(ensembles)?.settings !== settings)
     found.set(ensembles, { settings, questions: findQuestions(settings, ensembles) });
   return found.get(ensembles)!.questions.filter(({ cluster }) => cluster === (only ?? cluster));
@@ -108,7 +110,8 @@ const firstAsked = perCluster('identityAsked', (_: string) => ({ at: null as num
 
 /** Leaves out the other cluster, because not every viewer may know it. */
 export function openIdentityOf({ id }: ClusterSettings, now: number): OpenIdentity | null {
-  const [questions, asked] = [identityQuestions(id), firstAsked(id)];
+  const questions = identityQuestions(id);
+  const asked = firstAsked(id);
   const first = questions.find(({ pausesWork }) => pausesWork) ?? questions[0];
   asked.at = first === undefined ? null : (asked.at ?? now);
   return first === undefined

@@ -100,7 +100,8 @@ async function withLookalikes(
 
 /** Returns the ids of the clusters that change to another record, so that their work must start again. */
 function switching({ ensembles }: Assignment, { clusters }: ConsoleSettings): string[] {
-  const [before, after] = [byKey(), new Map(ensembles.map((one) => [one.key, one.identity]))];
+  const before = byKey();
+  const after = new Map(ensembles.map((one) => [one.key, one.identity]));
   return clusters.flatMap((cluster) => {
     const record = recordOf(cluster, before);
     return record === undefined || record.identity === after.get(cluster.id) ? [] : [cluster.id];
@@ -209,7 +210,8 @@ const readSessions = perCluster(
 async function recognizeSession(id: string, client: ZooKeeperClient): Promise<void> {
   const cluster = clusterSession.made(id)?.settings;
   if (cluster === undefined || cluster.snapshot !== undefined || hasEnded(cluster)) return;
-  const [last, { sessionId }] = [readSessions(cluster), client.status];
+  const last = readSessions(cluster);
+  const { sessionId } = client.status;
   if (last.id === sessionId) return;
   await recognize(cluster, await evidenceOfSession(cluster, client));
   last.id = sessionId;
@@ -218,7 +220,8 @@ async function recognizeSession(id: string, client: ZooKeeperClient): Promise<vo
 /** Returns the clusters that have not answered yet, if that pauses something or gives them the rules of all others. */
 function awaited(): ClusterSettings[] {
   const { clusters, access } = consoleHost().settings;
-  const [records, hasRules] = [byKey(), protectionsOf(access).length > 0];
+  const records = byKey();
+  const hasRules = protectionsOf(access).length > 0;
   return clusters.filter(
     ({ id }) => records.get(id)?.isChecked === false && (hasRules || records.get(id)!.doubts.length > 0),
   );

@@ -73,7 +73,8 @@ export async function readTogether(clusters: readonly ClusterSettings[]): Promis
 /** Whether the members show right now that these are two ensembles. */
 export async function serveSideBySide(one: ClusterSettings, other: ClusterSettings): Promise<boolean> {
   const readings = await readTogether([one, other]);
-  const [own, theirs] = [readings.evidence.get(one.id), readings.evidence.get(other.id)];
+  const own = readings.evidence.get(one.id);
+  const theirs = readings.evidence.get(other.id);
   if (own === undefined || theirs === undefined) return false;
   return (
     compareEvidence(own, theirs, 'concurrent') === 'different' || haveOtherZxids(readings, one.id, other.id)

@@ -94,7 +94,8 @@ export class EntryWriter {
     const growths: Growth[] = [];
     const rows = changes.map((change, index) => {
       const { at, path, kind, actor, job = null, copy = null, intended } = change;
-      const [before, after] = [storedImage(change.before), storedImage(change.after)];
+      const before = storedImage(change.before);
+      const after = storedImage(change.after);
       const bytes = rowBytes + path.length + (before?.length ?? 0) + (after?.length ?? 0);
       const head = job === null || change.isJobHead === true ? 1 : 0;
       growths.push({ head, bytes, entries: 1 });

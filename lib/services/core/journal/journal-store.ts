@@ -347,7 +347,8 @@ export class JournalStore {
       bytes: this.heads.bytes - this.bounds.bytes * pruneTo,
       entries: this.heads.entries - this.bounds.entries * pruneTo,
     });
-    const [count, last] = [rows.length, rows.at(-1)?.id ?? 0];
+    const count = rows.length;
+    const last = rows.at(-1)?.id ?? 0;
     const freed = rows.reduce((sum, { bytes }) => sum + bytes, 0);
     this.db.transaction(() => {
       this.db.prepare('DELETE FROM changes WHERE head = 1 AND id <= ?').run(last);

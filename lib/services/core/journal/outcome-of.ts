@@ -177,7 +177,8 @@ function ofWrite<Node extends ObservedNode>(change: SentChange, node: Node | nul
   if (node === null) return { found: 'unclear', why: 'gone', node };
   const { image } = node;
   const field = kind === 'acl' ? 'aversion' : 'version';
-  const [was, is] = [before?.[field] ?? null, image[field]];
+  const was = before?.[field] ?? null;
+  const is = image[field];
   if (was === null || is === null) return { found: 'unclear', why: 'hidden', node };
   if (image.czxid !== before?.czxid) return { found: 'unclear', why: 'replaced', node };
   if (is === was) return { found: 'notApplied', why: 'notSaved', node };

@@ -38,7 +38,8 @@ export function findChangeWithoutZxid(
   path: string,
   atMs: number,
 ): MatchedChange | null {
-  const [from, to] = [firstIdAt(atMs - clockSkewMs), firstIdAt(atMs + clockSkewMs)];
+  const from = firstIdAt(atMs - clockSkewMs);
+  const to = firstIdAt(atMs + clockSkewMs);
   const near = 'c.id BETWEEN ? AND ? ORDER BY c.id DESC LIMIT 1';
   const lost = `c.cluster = ? AND c.path = ? AND c.zxid IS NULL AND c.kind = ? AND c.outcome <> 'failed'`;
   return select(`${lost} AND ${near}`, cluster, path, kind, from, to)[0] ?? null;
@@ -51,7 +52,8 @@ export function ownChangesBetween(
   path: string,
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
 ): MatchedChange[] {
-  const [from, to] = [firstIdAt(fromMs - clockSkewMs), firstIdAt(toMs + clockSkewMs)];
+  const from = firstIdAt(fromMs - clockSkewMs);
+  const to = firstIdAt(toMs + clockSkewMs);
   const where = `c.cluster = ? AND c.path = ? AND c.kind = ? AND c.outcome = 'done' AND c.id BETWEEN ? AND ?`;
   return select(`${where} ORDER BY c.id DESC LIMIT 20`, cluster, path, kind, from, to);
 }

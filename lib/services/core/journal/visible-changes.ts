@@ -19,7 +19,8 @@ function visibleSide(
   row: ChangeRow,
   { from, to }: NonNullable<ChangeRow['copy']>,
 ): ChangeRow | null {
-  const [isTo, isFrom] = [seesBelow(cluster, to), seesBelow(from.cluster, from.path)];
+  const isTo = seesBelow(cluster, to);
+  const isFrom = seesBelow(from.cluster, from.path);
   if (isTo && isFrom) return row;
   const path = isTo ? to : isFrom && from.cluster === cluster ? from.path : null;
   return path === null ? null : { ...row, path, copy: null, message: null };

@@ -98,7 +98,8 @@ class ClusterProbe {
     const traffic = !isSpread ? 'unknown' : zxids === this.zxids ? 'reads' : 'writes';
     // The sync between two samples may not have been sent yet.
     const isEarly = turn.at - this.sampleAt < turn.everyMs;
-    [this.zxids, this.sampleAt] = [zxids, turn.at];
+    this.zxids = zxids;
+    this.sampleAt = turn.at;
     const timed = this.timeAll(targets, turn, traffic, isEarly);
     this.sampling = waitAtMost(Math.min(turn.everyMs / 2, 5 * stepWaitMs), timed);
     await this.sampling;

@@ -72,7 +72,8 @@ export class MemberProbe implements SessionLedger {
 
   /** Like `measurements`, but a later result of `timeExtra` replaces them. */
   newest(kind: ProbeKind): readonly Measurement[] {
-    const [all, extra] = [this.measurements(kind), this.extras[kind]];
+    const all = this.measurements(kind);
+    const extra = this.extras[kind];
     const isOverdue = all !== this.results[kind];
     return extra !== undefined && this.endedLast[kind] === extra && !isOverdue ? [extra] : all;
   }

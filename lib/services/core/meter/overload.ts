@@ -69,7 +69,8 @@ class OverloadMonitor {
     const now = performance.now();
     if (now - this.startedAt > startupMs) this.detector.noteTurn(now, now - this.beatAt);
     this.beatAt = now;
-    const [before, found] = [this.current, this.detector.read(now)];
+    const before = this.current;
+    const found = this.detector.read(now);
     this.current = found && { ...found, since: before?.since ?? Math.round(clock.now() - now + found.since) };
     if ((before === null) === (found === null)) return;
     const { log } = consoleHost();

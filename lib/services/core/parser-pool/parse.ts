@@ -99,7 +99,8 @@ export async function* parseEach<Task extends keyof Tasks, Item>(
       yield [item, input === null ? null : (await outcomes.next()).value!] as const;
       await slice.yieldIfDue();
     }
-    [batch, bytes] = [[], 0];
+    batch = [];
+    bytes = 0;
   }
   for await (const item of items) {
     await slice.yieldIfDue();

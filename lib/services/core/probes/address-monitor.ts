@@ -38,7 +38,8 @@ const lacksOwnConnections = ({ srvr, open }: Sighting): boolean => isLower(open.
 
 /** A restart or an election resets the uptime, but never to a time before the previous reading. */
 function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
-  const [was, is] = [startOf(before), startOf(after)];
+  const was = startOf(before);
+  const is = startOf(after);
   if (was === null || is === null || after.at < before.at) return false;
   // The wait for an endpoint that does not answer is not part of the probe's time.
   const latest = is.latest + uptimeSlackMs + ((after.countedAt ?? after.at) - after.at);
@@ -48,7 +49,8 @@ function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
 
 /** A new leader reports a new epoch. A former one reports the old epoch until a write, but has closed all connections. */
 function hasOtherRoleWithoutElection(before: Sighting, after: Sighting): boolean {
-  const [was, is] = [before.srvr, after.srvr];
+  const was = before.srvr;
+  const is = after.srvr;
   if (was.zxid === null || is.zxid === null || isZxidLower(was.zxid, is.zxid)) return false;
   const epoch = epochOf(BigInt(is.zxid));
   // ClickHouse Keeper has no epochs.
@@ -124,9 +126,10 @@ export class AddressMonitor {
     this.last = sighting ?? this.last;
     this.wasInterrupted = sighting === null;
     // While no member serves, nothing can renew the proof.
-    if (sighting !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs)
-      [this.sharedAt, this.hasAlternated] = [null, false];
-    else if (this.sharedAt !== null) this.switchedAt = at;
+    if (sighting !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) {
+      this.sharedAt = null;
+      this.hasAlternated = false;
+    } else if (this.sharedAt !== null) this.switchedAt = at;
     if (this.switchedAt !== null && Math.abs(at - this.switchedAt) > switchKeptMs) this.switchedAt = null;
     return { sharedAt: this.sharedAt, switchedAt: this.switchedAt };
   }
@@ -152,8 +155,10 @@ export class AddressMonitor {
   private async check({ reading: { at }, srvr }: Sighting, ask: AskSrvr, length: number): Promise<void> {
     this.checkedAt = at;
     const answerers = await answerersAt(srvr, ask, length);
-    if (answerers === 'several') [this.sharedAt, this.hasAlternated] = [at, true];
-    else if (answerers === 'unsure') this.switchedAt = at;
+    if (answerers === 'several') {
+      this.sharedAt = at;
+      this.hasAlternated = true;
+    } else if (answerers === 'unsure') this.switchedAt = at;
   }
 
   private isOtherMember(last: Sighting, next: Sighting): boolean {

@@ -97,7 +97,8 @@ export class DataLossMonitor {
       reading.at - suspected.at >= confirmedAfterMs;
     this.suspected = isConfirmed ? null : suspected;
     if (!isConfirmed) return;
-    [this.loss, this.newest] = [suspected, head];
+    this.loss = suspected;
+    this.newest = head;
     this.intact.clear();
     this.intact.set(member, head);
   }

@@ -33,7 +33,8 @@ const receivedOf = (figures: Figures): number | null => numberOf(figures?.get('p
 
 /** A Prometheus endpoint reports neither role nor version. */
 function contradicts(figures: NonNullable<Figures>, srvr: SrvrAnswer): boolean {
-  const [state, version] = [figures.get('server_state'), figures.get('version')];
+  const state = figures.get('server_state');
+  const version = figures.get('version');
   return (
     (state !== undefined && roleOf(state) !== roleOf(srvr.mode)) ||
     (version !== undefined && version !== srvr.version) ||

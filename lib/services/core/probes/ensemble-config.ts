@@ -35,7 +35,8 @@ export function parseEnsembleConfig(text: string): EnsembleConfig | null {
   const weights = new Map<string, number>();
   let version = '0';
   for (const line of text.split('\n').map((raw) => raw.trim())) {
-    const [key = '', value = ''] = [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)];
+    const key = line.slice(0, line.indexOf('='));
+    const value = line.slice(line.indexOf('=') + 1);
     const server = serverPattern.exec(line);
     if (server !== null) servers.push(serverOf(server));
     else if (/^group\.\d+$/.test(key)) groups.set(key.slice(6), value.split(':'));
@@ -90,7 +91,8 @@ export function areDisjoint(one: EnsembleConfig, other: EnsembleConfig): boolean
     servers.flatMap(({ id, quorumAddresses }) =>
       quorumAddresses.flatMap((address) => (wildcards.has(address.host) ? [] : [{ id, ...address }])),
     );
-  const [left, right] = [named(one), named(other)];
+  const left = named(one);
+  const right = named(other);
   const isShared = left.some(({ host, port }) =>
     right.some((address) => address.port === port && isSameHost(address.host, host)),
   );

@@ -11,7 +11,8 @@ export interface Interval {
 
 /** Returns a counter's increase, or null after a restart or reset, or if the member does not report it. */
 function growth(before: ProbeReading, after: ProbeReading, counter: CounterName): number | null {
-  const [was, is] = [before[counter], after[counter]];
+  const was = before[counter];
+  const is = after[counter];
   return was === null || is === null || is < was ? null : is - was;
 }
 
@@ -25,7 +26,8 @@ export function intervalsBetween(
 ): Interval[] {
   const found: Interval[] = [];
   for (let index = 1; index < readings.length; index += 1) {
-    const [before, after] = [readings[index - 1]!, readings[index]!];
+    const before = readings[index - 1]!;
+    const after = readings[index]!;
     const value = isSwitchBetween(before, after) ? null : valueOf(before, after);
     if (value !== null) found.push({ from: before.at, to: after.at, value });
   }

@@ -71,7 +71,8 @@ export function latencyOf(
   };
   // A member counts a request when it ends, so its mean does not show those that hang.
   const best = (kind: ProbeKind, span: 'read' | 'update'): LatencyFigure | null => {
-    const [mean, probe] = [meanOf(readings, span, timing), probed(kind)];
+    const mean = meanOf(readings, span, timing);
+    const probe = probed(kind);
     if (mean === null || probe === null) return mean ?? probe;
     const isWorse = probe.atLeast
       ? probe.ms > mean.ms

@@ -255,7 +255,8 @@ const sameStartMs = 2_000;
 export function mayBeSameProcess(one: ObservedMember, other: ObservedMember): boolean {
   if (one.id === null || one.report === undefined || one.report.fingerprint !== other.report?.fingerprint)
     return false;
-  const [left, right] = [one.row.reading!, other.row.reading!];
+  const left = one.row.reading!;
+  const right = other.row.reading!;
   if (left.role !== right.role) return false;
   if (left.uptimeMs === null || right.uptimeMs === null) return true;
   const apartMs = Math.abs(left.at - left.uptimeMs - (right.at - right.uptimeMs));
@@ -304,7 +305,8 @@ export function zxidAdvance(
     const first = readings.find((reading) => reading.at >= at && reading.zxid !== null);
     if (contact.kind !== 'serves' || first === undefined || last === undefined || last.zxid === null)
       continue;
-    const [from, to] = [BigInt(first.zxid!), BigInt(last.zxid)];
+    const from = BigInt(first.zxid!);
+    const to = BigInt(last.zxid);
     if (to > from && to >> 32n === from >> 32n)
       return observed('zxidAdvanced', name, 'srvr', last.at, { from: first.zxid!, to: last.zxid });
   }

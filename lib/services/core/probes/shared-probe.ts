@@ -86,7 +86,8 @@ export class SharedProbe {
   }
 
   private async askStates(at: number, first: WordResult, ask: Ask, isSpread: boolean): Promise<WordResult[]> {
-    const [replies, startedAt] = [[first], performance.now()];
+    const replies = [first];
+    const startedAt = performance.now();
     const mayLook = isSpread && Math.abs(at - this.lookedAt) >= extraEveryMs;
     const wanted = (): number => {
       const states = statesOf(replies);
@@ -110,7 +111,8 @@ export class SharedProbe {
     const everyMs = this.missedSearches >= fruitless.searches ? fruitless.everyMs : extraEveryMs;
     const isDue = Math.abs(at - this.soughtAt) >= everyMs || (this.isShort && this.missedSearches === 0);
     if (isRefusal(first) || !isDue) return first;
-    const [replies, startedAt] = [[first], performance.now()];
+    const replies = [first];
+    const startedAt = performance.now();
     const tries = Math.min(triesMax, 2 * (this.last?.quorumSize ?? 3) + 1);
     while (!isLeader(replies.at(-1)!) && replies.length < tries && performance.now() - startedAt < withinMs)
       replies.push(await ask('mntr'));

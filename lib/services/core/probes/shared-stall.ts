@@ -57,7 +57,10 @@ export class SharedStall {
   private async attempt(): Promise<void> {
     this.isTrying = true;
     // After a loss of data, the zxid would otherwise never pass the highest one.
-    if (await this.opensSession()) [this.waiting, this.highest] = [null, -1n];
+    if (await this.opensSession()) {
+      this.waiting = null;
+      this.highest = -1n;
+    }
     this.isTrying = false;
   }
 }

@@ -69,7 +69,8 @@ export function idsWithout(
   voters: Voters,
   members: readonly ObservedMember[],
 ): string[] {
-  const [gone, others] = [idsOf(members), idsOf(voters.listed.filter((one) => !members.includes(one)))];
+  const gone = idsOf(members);
+  const others = idsOf(voters.listed.filter((one) => !members.includes(one)));
   return participantIds(config).filter((id) => !gone.has(id) || others.has(id));
 }
 

@@ -25,7 +25,8 @@ export function shownImage(
   later: readonly KnownAcl[],
 ): NodeImage {
   const acls = [image.acl === null ? null : aclOf(image.acl), ...later];
-  const [reads, administers] = [hasAll(acls, 'READ', identities), hasAll(acls, 'ADMIN', identities)];
+  const reads = hasAll(acls, 'READ', identities);
+  const administers = hasAll(acls, 'ADMIN', identities);
   if (reads && administers) return image;
   const acl = (image.acl ?? []).map((entry) =>
     entry.scheme === 'digest' ? { ...entry, id: `${entry.id.split(':')[0]}:x` } : entry,

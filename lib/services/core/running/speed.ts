@@ -36,7 +36,8 @@ interface Sample {
 const samplesByWork = singleton('speedSamples', () => new WeakMap<object, Sample[]>());
 
 function sampleOf({ done, clusters }: WorkProgress): Sample {
-  let [heldMs, waitedMs] = [0, 0];
+  let heldMs = 0;
+  let waitedMs = 0;
   for (const id of new Set(clusters)) {
     const paces = pacesOf.made(id);
     heldMs += (paces?.scans.heldMs ?? 0) + (paces?.writes.heldMs ?? 0);
@@ -48,7 +49,9 @@ function sampleOf({ done, clusters }: WorkProgress): Sample {
 
 function limitBetween(from: Sample, to: Sample, clusters: readonly string[]): WorkSpeed['limitedBy'] {
   const shareOf = (part: keyof Sample): number => (to[part] - from[part]) / (to.atMs - from.atMs);
-  const [held, waited, active] = [shareOf('heldMs'), shareOf('waitedMs'), shareOf('activeMs')];
+  const held = shareOf('heldMs');
+  const waited = shareOf('waitedMs');
+  const active = shareOf('activeMs');
   const monitors = clusters.flatMap((id) => loadMonitorOf.made(id) ?? []);
   const reasons = monitors.map(({ pace }) => pace.reason);
   if (reasons.includes('overload')) return 'overload';

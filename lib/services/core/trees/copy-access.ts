@@ -141,7 +141,8 @@ export class CopyAccess {
     // Members may see another address than the console's own.
     const own = ownIdentities(this.cluster, client).filter(({ scheme }) => scheme !== 'ip');
     const identities = [...own, ...this.reported];
-    const [canRead, isAdmin] = [aclGrants(acl, READ, identities), aclGrants(acl, ADMIN, identities)];
+    const canRead = aclGrants(acl, READ, identities);
+    const isAdmin = aclGrants(acl, ADMIN, identities);
     const shown = isAdmin ? 'whole' : canRead ? 'withoutDigests' : null;
     return { canRead, showsStat: canRead || (wantsAcl && isAdmin), acl: wantsAcl ? shown : null };
   }

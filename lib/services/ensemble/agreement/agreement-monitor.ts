@@ -104,7 +104,8 @@ class AgreementMonitor {
     const isNew = situation !== this.situation;
     const isDue = isNew || (this.undecided === 0 && this.comparison.isSuspicious);
     if (isDue && this.running === null && Math.abs(now - this.comparedAt) >= gapMinMs) {
-      [this.situation, this.undecided] = [situation, 0];
+      this.situation = situation;
+      this.undecided = 0;
       this.loop.runIn(0);
     }
     return this.comparison.view();

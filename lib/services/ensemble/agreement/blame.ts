@@ -18,7 +18,8 @@ export const isEqual = (pair: Pair): boolean =>
 const differs = (pair: Pair): boolean => checksOf(pair).some(({ difference }) => difference !== null);
 
 function differenceOf(pair: Pair, member: string, isCertain: boolean): DataDifference {
-  const [znodes, ephemerals] = [pair.znodes.difference, pair.ephemerals.difference];
+  const znodes = pair.znodes.difference;
+  const ephemerals = pair.ephemerals.difference;
   const areEphemerals =
     znodes !== null &&
     ephemerals !== null &&

@@ -56,8 +56,13 @@ export class Check {
   /** Transactions can also make different values look equal, so an unsettled result ends a difference only if it repeats. */
   noteEqual(at: number, isSettled: boolean): void {
     const isSure = this.difference === null || isSettled || this.wasEqual;
-    [this.pending, this.isSuspected, this.wasEqual] = [[], false, true];
-    if (isSure) [this.difference, this.equalAt] = [null, at];
+    this.pending = [];
+    this.isSuspected = false;
+    this.wasEqual = true;
+    if (isSure) {
+      this.difference = null;
+      this.equalAt = at;
+    }
   }
 
   noteMismatch(mismatch: Mismatch, isConclusive = false): void {
@@ -72,7 +77,8 @@ export class Check {
 
   /** The values that differed no longer exist, as after a member has loaded new data. */
   withdraw(): void {
-    [this.pending, this.difference] = [[], null];
+    this.pending = [];
+    this.difference = null;
   }
 
   expire(now: number): void {

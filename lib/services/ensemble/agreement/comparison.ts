@@ -70,14 +70,17 @@ export class DataComparison {
 
   /** Takes the regular probes, which can show that members agree, but can only raise a suspicion that they do not. */
   addProbes(serving: ServingMembers, servers: number, now: number): void {
-    [this.serving, this.servers] = [serving, servers];
+    this.serving = serving;
+    this.servers = servers;
     for (const check of [...this.pairs.flatMap(checksOf), ...this.counted.values()]) check.expire(now);
     for (const pair of this.current) {
-      const [left, right] = [serving.get(pair.left)!, serving.get(pair.right)!];
+      const left = serving.get(pair.left)!;
+      const right = serving.get(pair.right)!;
       if (left.zxid !== right.zxid && !followsUnusedEpoch(left, right) && !followsUnusedEpoch(right, left))
         continue;
       for (const figure of figureNames) {
-        const [check, tolerance] = [pair[figure], this.toleranceFor(pair, figure)];
+        const check = pair[figure];
+        const tolerance = this.toleranceFor(pair, figure);
         if (tolerance === null || left[figure] === null || right[figure] === null) continue;
         if (Math.abs(left[figure] - right[figure]) > tolerance) check.isSuspected = true;
         else if (check.difference === null) check.noteEqual(Math.min(left.at, right.at), false);
@@ -98,7 +101,8 @@ export class DataComparison {
         const tolerance = this.toleranceFor(pair, figure);
         pair[figure].isSuspected = false;
         for (const match of matches) {
-          const [left, right] = [match.left[figure], match.right[figure]];
+          const left = match.left[figure];
+          const right = match.right[figure];
           if (tolerance === null || left === null || right === null) continue;
           const isSettled = match.left.isSettled && match.right.isSettled;
           if (Math.abs(left - right) <= tolerance) pair[figure].noteEqual(at, isSettled);
@@ -127,7 +131,8 @@ export class DataComparison {
     }
     this.reporting = new Set([...logs].flatMap(([name, log]) => (log.size > 0 ? [name] : [])));
     for (const { left, right, digest } of this.current) {
-      const [own, other] = [logs.get(left), logs.get(right)];
+      const own = logs.get(left);
+      const other = logs.get(right);
       if (own === undefined || other === undefined) continue;
       const zxid = newestCommonZxid(own, other);
       const passed = [left, right].map((name) => results.get(name)?.hasPassed);

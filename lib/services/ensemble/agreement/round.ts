@@ -81,7 +81,8 @@ async function testDigests(ports: RoundPorts, names: readonly string[]): Promise
   await ports.transact();
   return fromEach([...before.keys()], async (name) => {
     const zxid = (await ports.state(name))?.zxid;
-    const [was, count] = [counts.get(name)!, await countOf(name)];
+    const was = counts.get(name)!;
+    const count = await countOf(name);
     if (zxid === undefined || count === null || count < was) return null;
     return count > was || zxid !== before.get(name)!.zxid ? { hasPassed: count === was, count } : null;
   });

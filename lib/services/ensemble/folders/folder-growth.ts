@@ -44,7 +44,8 @@ function lastRun(rows: readonly FolderRow[]): { run: FolderRow[]; purges: number
   const purges: number[] = [];
   let start = 0;
   for (let index = 1; index < rows.length; index += 1) {
-    const [before, after] = [rows[index - 1]!, rows[index]!];
+    const before = rows[index - 1]!;
+    const after = rows[index]!;
     const isPurge = shrank(before, after);
     if (isPurge) purges.push(after.at);
     if (isPurge || after.at - before.seen > evidenceGapMs || after.isShared !== before.isShared)
@@ -79,7 +80,8 @@ export function folderGrowth(rows: readonly FolderRow[], snapshotBytes: number):
   const firstIncrease = whole.findIndex((row) => totalBytes(row) > totalBytes(whole[0]!));
   if (firstIncrease < 0) return null;
   const run = whole.slice(firstIncrease - 1);
-  const [first, last] = [run[0]!, run.at(-1)!];
+  const first = run[0]!;
+  const last = run.at(-1)!;
   const elapsedMs = last.seen - first.seen;
   if (elapsedMs <= (purges.length > 0 ? growsAfterPurgeMs : growsMs)) return null;
   // A purge keeps this much, so a new ensemble or a growing tree gains it even if purging works.

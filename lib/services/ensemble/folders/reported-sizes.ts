@@ -30,7 +30,8 @@ export function reportedSizes(
 ): FolderSizes | Exclude<FolderState, 'shared' | 'separate'> | null {
   const kind = kindOfVersion(version);
   if (kind?.product === 'keeper') return 'keeper';
-  const [first, second] = [bytesOf(settings.get('dataDirSize')), bytesOf(settings.get('dataLogSize'))];
+  const first = bytesOf(settings.get('dataDirSize'));
+  const second = bytesOf(settings.get('dataLogSize'));
   if (first === null || second === null) {
     if (kind !== null && !isAtLeast(kind.release, [3, 5, 1])) return 'notReported';
     // AdminServer answers in place of a word that is not allowed, but without the sizes.

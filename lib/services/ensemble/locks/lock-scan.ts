@@ -67,7 +67,8 @@ export class LockScan {
     }
     // The walk leaves out the znodes that no longer exist.
     progress.missing = progress.read === 0 && !this.cancelled();
-    [progress.read, progress.left] = [readAtEnd, below.length];
+    progress.read = readAtEnd;
+    progress.left = below.length;
     return below;
   }
 

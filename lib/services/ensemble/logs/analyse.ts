@@ -75,7 +75,8 @@ const endsProcess = ({ entry, known }: Found): boolean =>
 
 /** `all` are the lines of one message, newest first. */
 function isOver(all: readonly Found[], log: ReadLog): boolean {
-  const [{ entry, known }, oldest] = [all[0]!, all.at(-1)!.entry];
+  const { entry, known } = all[0]!;
+  const oldest = all.at(-1)!.entry;
   const { lastStart, lastServing } = log;
   if (known.whileServing !== true && lastServing !== undefined && isLater(lastServing, entry)) return true;
   if (!endsProcess(all[0]!) || lastStart === undefined || !isLater(lastStart, entry)) return false;
@@ -94,11 +95,13 @@ function writtenAt(entry: LogEntry, log: ReadLog): { readonly at: number; readon
 }
 
 function seriesOf(all: readonly Found[], { readAt, timeOf }: ReadLog): LogClue['series'] {
-  let [since, count] = [readAt, 0];
+  let since = readAt;
+  let count = 0;
   for (const { entry } of all) {
     const at = timeOf(entry);
     if (at === null || Math.abs(since - at) > seriesGapMs) break;
-    [since, count] = [at, count + eventsOf(entry)];
+    since = at;
+    count = count + eventsOf(entry);
   }
   return count === 0 ? null : { since, count };
 }
@@ -106,7 +109,8 @@ function seriesOf(all: readonly Found[], { readAt, timeOf }: ReadLog): LogClue['
 function clueOf(all: readonly Found[], log: ReadLog): LogClue | null {
   const { entry, known } = all[0]!;
   const cause = known.proves ?? known.suggests;
-  const [isFatal, isPast] = [endsProcess(all[0]!), isOver(all, log)];
+  const isFatal = endsProcess(all[0]!);
+  const isPast = isOver(all, log);
   if (cause === undefined || (isPast && !isFatal)) return null;
   const { at, isDated } = writtenAt(entry, log);
   const lastAt = (log.lastDated && log.timeOf(log.lastDated)) ?? at;

@@ -21,7 +21,8 @@ const sameTimeMs = 1_000;
 
 /** Timestamps decide if they can, because a journal may be reversed, and two streams may be joined. */
 export function isLater(one: LogEntry, other: LogEntry): boolean {
-  const [left, right] = [one.time, other.time];
+  const left = one.time;
+  const right = other.time;
   const areDated = one.hasOwnTime && other.hasOwnTime && left!.hasZone === right!.hasZone;
   return areDated && Math.abs(left!.ms - right!.ms) >= sameTimeMs
     ? left!.ms > right!.ms

@@ -28,7 +28,8 @@ export function hashFromJson(reply: unknown): DigestLog {
   return new Map(
     listOf(recordOf(reply)['digests']).flatMap((item) => {
       const { zxid, digest } = recordOf(item);
-      const [at, value] = [String(zxid), String(digest)];
+      const at = String(zxid);
+      const value = String(digest);
       return /^-?\d{1,20}$/.test(at) && /^-?\d{1,20}$/.test(value) ? [entry(BigInt(at), value)] : [];
     }),
   );

@@ -34,10 +34,13 @@ const outstandingMany = 100;
 function recentAverage(key: string, now: Monitor, before: Monitor | null): number | null {
   if (before === null) return null;
   const delta = (name: string) => {
-    const [from, to] = [numberOf(before.get(name)), numberOf(now.get(name))];
+    const from = numberOf(before.get(name));
+    const to = numberOf(now.get(name));
     return from === null || to === null ? null : to - from;
   };
-  const [count, sum, uptime] = [delta(`cnt_${key}`), delta(`sum_${key}`), delta('uptime')];
+  const count = delta(`cnt_${key}`);
+  const sum = delta(`sum_${key}`);
+  const uptime = delta('uptime');
   if (count === null || sum === null || count <= 0 || sum < 0 || (uptime ?? 1) < 0) return null;
   return sum / count;
 }

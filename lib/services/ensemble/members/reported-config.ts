@@ -6,7 +6,8 @@ import type { MemberFacts } from './member-facts';
 /** Extracts what the diagnosis needs from a member's settings. Pure. */
 export function reportOf({ settings, membership }: MemberFacts, at: number): ReportedConfig {
   const lines = [...membership].map(([name, value]) => `${name}=${value}`).join('\n');
-  const [tickMs, syncTicks] = [numberOf(settings.get('tickTime')), numberOf(settings.get('syncLimit'))];
+  const tickMs = numberOf(settings.get('tickTime'));
+  const syncTicks = numberOf(settings.get('syncLimit'));
   // The second name is ClickHouse Keeper's.
   const serverId = settings.get('serverId') ?? settings.get('server_id') ?? null;
   const own = ['clientPort', 'dataDir', 'host.name'].map((name) => settings.get(name));

@@ -139,7 +139,8 @@ class SettingsMonitor {
     const isKnown =
       found.length === this.seen.rows.length &&
       found.every((row, index) => isSame(row, this.seen.rows[index]!));
-    [this.before, this.last] = [this.last, round];
+    this.before = this.last;
+    this.last = round;
     this.reporting = members.filter((_, index) => facts[index]?.settings.has('tickTime')).map(memberName);
     if (!isKnown) this.seen = { members: members.map(memberName), rows: found, since: at };
   }

@@ -29,7 +29,8 @@ function averages(
     const before = readings[index]!;
     if (before[sum] === null || before[count] === null) continue;
     if (after !== null) {
-      const [added, times] = [after[sum]! - before[sum], after[count]! - before[count]];
+      const added = after[sum]! - before[sum];
+      const times = after[count]! - before[count];
       if (times > 0 && added >= 0 && isContinuous(before, after)) found.push(added / times);
     }
     if (before.at <= since) break;

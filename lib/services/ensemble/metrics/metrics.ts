@@ -119,7 +119,8 @@ export async function readMetrics(
       ? []
       : await store.read(asSampled ? 'samples' : 'minutes', cluster.id, from - gapMs, to);
   const uneven = asSampled ? withEarlyRounds(stored, early, { from, to }, sampleEveryMs) : null;
-  const [rows, grid] = [uneven?.rows ?? stored, uneven?.points ?? even];
+  const rows = uneven?.rows ?? stored;
+  const grid = uneven?.points ?? even;
   const slice = new TimeSlice();
   const byMember = groupBy(rows, (row) => row.member);
   const sizes = query.series === '' ? [] : new FolderStore(db).list(cluster.id, from - readingGapMs, to);
@@ -176,7 +177,8 @@ const ownFirst: readonly SeriesName[] = ['connections', 'receivedPerSecond'];
 function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   const merged: MemberSeries = { ...own, ...history };
   for (const name of seriesNames) {
-    const [scraped, sampled] = [history[name], own[name]];
+    const scraped = history[name];
+    const sampled = own[name];
     if (scraped === undefined || sampled === undefined) continue;
     const [first, second] = ownFirst.includes(name) ? [sampled, scraped] : [scraped, sampled];
     merged[name] = first.map((value, index) => value ?? second[index] ?? null);

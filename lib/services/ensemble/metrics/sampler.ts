@@ -160,7 +160,8 @@ export class Sampler {
     const isSilent = [...readings.values()].every(({ silence }) => silence !== undefined);
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
-      const [trail, since] = [trailOf(member), sampledTo.get(member) ?? 0];
+      const trail = trailOf(member);
+      const since = sampledTo.get(member) ?? 0;
       if (!writeRates.has(member)) writeRates.set(member, new WriteRate());
       const writes = writeRates.get(member)!.next(reading, this.everyMs);
       const sample = sampleOf(reading, trail, since, { ...(!isSilent && timed?.get(member)), ...writes });
@@ -179,7 +180,8 @@ export class Sampler {
 
   private async housekeeping(now: number): Promise<void> {
     const { samples } = this;
-    const [safeNow, end] = [retentionNow(), retentionEnd()];
+    const safeNow = retentionNow();
+    const end = retentionEnd();
     const steps = [
       () => samples.prune(safeNow, end),
       // The newest samples of a minute may wait for a hanging member, and then for their transaction.

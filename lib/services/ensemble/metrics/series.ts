@@ -68,7 +68,8 @@ function deltasOf(all: readonly SampleRow[], field: CounterName | OwnCounterName
   for (let index = 1; index < rows.length; index += 1) {
     const before = rows[index - 1]!;
     const after = rows[index]!;
-    const [start = 0, end = 0] = [before.sample[field], after.sample[field]];
+    const start = before.sample[field] ?? 0;
+    const end = after.sample[field] ?? 0;
     const elapsedMs = countedAt(after) - countedAt(before);
     if (elapsedMs <= 0 || elapsedMs > gapMs || (after.sample.switchedAt ?? 0) > countedAt(before)) continue;
     const { uptimeMs: is = Infinity } = after.sample;

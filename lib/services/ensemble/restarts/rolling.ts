@@ -130,7 +130,9 @@ export class RollingRestart {
   }
 
   private async snapshot(): Promise<EnsembleSnapshot> {
-    [this.before, this.last] = [this.last, await this.ports.snapshot()];
+    const previous = this.last;
+    this.last = await this.ports.snapshot();
+    this.before = previous;
     this.requireRunning();
     return this.last;
   }

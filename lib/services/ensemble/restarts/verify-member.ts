@@ -5,7 +5,8 @@ import { leaderOf, type EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';
 
 /** Latency is acceptable below `fastMs`, or below `slowFactor` times its value before the restart. */
-const [fastMs, slowFactor] = [100, 3];
+const fastMs = 100;
+const slowFactor = 3;
 const changesShown = 5;
 
 /** Returns the slowest member's average between two snapshots, or its overall average if it reports no sums. */
@@ -26,7 +27,8 @@ export function whySlow(
   before: EnsembleSnapshot,
   snapshot: EnsembleSnapshot,
 ): Reason | null {
-  const [ms, limit] = [latencyMs(before, snapshot), Math.max(fastMs, slowFactor * attempt.latencyMs)];
+  const ms = latencyMs(before, snapshot);
+  const limit = Math.max(fastMs, slowFactor * attempt.latencyMs);
   return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
@@ -72,7 +74,8 @@ export function wrongZnodeCount(
 ): Reason | null {
   const { zxid, version } = snapshot.readings.get(member)!;
   const differs = (one: EnsembleSnapshot): boolean => {
-    const [own, leader] = [one.readings.get(member)!, leaderOf(one)];
+    const own = one.readings.get(member)!;
+    const leader = leaderOf(one);
     if (zxid === null || own.zxid !== zxid || leader?.zxid !== zxid || leader.version !== version)
       return false;
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;

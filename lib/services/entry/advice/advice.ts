@@ -45,7 +45,8 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     writes.map(({ path }) => path),
     { acl: true },
   );
-  const [asWritten, withParent] = [new AccessCheck(), new AccessCheck({ parentAcl: true })];
+  const asWritten = new AccessCheck();
+  const withParent = new AccessCheck({ parentAcl: true });
   const found: Pick<Advice, 'lost' | 'lockout' | 'parentAcl' | 'refused'> = { lost: [], lockout: [] };
   for (const [index, { op, path, acl }] of writes.entries()) {
     const item = { cluster: cluster.id, op, path, args: { acl } };

@@ -125,7 +125,8 @@ export async function answerAssistant(
       'TURNED_OFF',
       'This console does not answer assistants. Add "mcp: true" to its configuration and restart it.',
     );
-  const [request, parsedBody] = [acceptingBoth(sent), lenientMessage(message)];
+  const request = acceptingBoth(sent);
+  const parsedBody = lenientMessage(message);
   if (await isLegacyRequest(request, parsedBody)) return answerLegacy(request, parsedBody);
   const handler = createMcpHandler(() => serverFor(request), { legacy: 'reject' });
   // Closing also ends a subscription, which would outlive the token and never report anything.

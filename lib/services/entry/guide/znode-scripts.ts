@@ -10,10 +10,12 @@ import { SceneError, type Script } from './stage';
 
 const shownMs = 8_000;
 const decisionMs = 180_000;
-const [user, password] = ['alice', 'secret'] as const;
+const user = 'alice';
+const password = 'secret';
 
 const versions: Script<'versions'> = async (stage) => {
-  const [offered, theirs] = ['price = 10\n', 'price = 12\n'];
+  const offered = 'price = 10\n';
+  const theirs = 'price = 12\n';
   await withScratch(stage.cluster, offered, async (client) => {
     stage.report('made', { path: guidePath });
     await stage.cue();

@@ -30,7 +30,8 @@ export type SecretIn = 'usual' | 'other';
 
 function authentication({ secret }: OidcLogin, secretIn: SecretIn): ClientAuth {
   if (secret === null) return None();
-  const [inHeader, inBody] = [ClientSecretBasic(secret.reveal()), ClientSecretPost(secret.reveal())];
+  const inHeader = ClientSecretBasic(secret.reveal());
+  const inBody = ClientSecretPost(secret.reveal());
   return (server, ...rest) => {
     const takesHeader =
       server.token_endpoint_auth_methods_supported?.includes('client_secret_basic') !== false;

@@ -54,7 +54,8 @@ function issuedAt(error: unknown): number | null {
 }
 
 export function clockSkewError(provider: string, issuedSeconds: number): ProviderLoginError {
-  const [issued, now] = [issuedSeconds * 1_000, clock.now()];
+  const issued = issuedSeconds * 1_000;
+  const now = clock.now();
   const [theirs, ours] = [issued, now].map((time) => `${new Date(time).toISOString().slice(0, 19)}Z`) as [
     string,
     string,

@@ -26,7 +26,8 @@ export interface FormClusterState extends FormCluster {
 export function formClusterStates(): FormClusterState[] {
   const clusters = listedClusters(consoleHost().settings);
   const configuredIds = new Set(clusters.flatMap(({ id, source }) => (source === 'form' ? [] : [id])));
-  const [members, bundled] = [configuredMembers(), bundledSwitch()];
+  const members = configuredMembers();
+  const bundled = bundledSwitch();
   const inactiveOf = (settings: ClusterSettings, hasSecrets: boolean): ManagedCluster['inactive'] => {
     if (configuredIds.has(settings.id)) return 'overridden';
     if (bundled?.isListed === false && bundled.isConnection(settings)) return 'bundledStopped';

@@ -26,7 +26,8 @@ function bypasses(form: ClusterSettings, configured: ClusterSettings): boolean {
   const { access } = consoleHost().settings;
   const { login, roles } = access;
   if (login === null || configured.id === form.id) return false;
-  const [one, other] = [`${form.chroot}/`, `${configured.chroot}/`];
+  const one = `${form.chroot}/`;
+  const other = `${configured.chroot}/`;
   if (!one.startsWith(other) && !other.startsWith(one)) return false;
   const differs = (rule: RuleScope, from: ClusterSettings, to: ClusterSettings): boolean =>
     appliesToCluster(rule, from.id) &&

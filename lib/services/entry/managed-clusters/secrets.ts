@@ -70,7 +70,8 @@ function hasSameRecipients(before: FormEntry, after: FormEntry): boolean {
 function storedCredential(before: FormEntry, after: FormEntry, index: number): string | null {
   const { scheme } = after.auth[index]!;
   const indexesIn = ({ auth }: FormEntry) => auth.flatMap((one, at) => (one.scheme === scheme ? [at] : []));
-  const [old, now] = [indexesIn(before), indexesIn(after)];
+  const old = indexesIn(before);
+  const now = indexesIn(after);
   const at = now.length < old.length ? undefined : old[now.indexOf(index)];
   return at === undefined ? null : `auth.${at}.secret`;
 }

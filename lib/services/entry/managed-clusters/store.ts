@@ -18,7 +18,9 @@ import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 /** Stores the clusters from the form. Their secrets are encrypted with AES-256-GCM, and the key has its own file. */
 
 const cipherName = 'aes-256-gcm';
-const [keyBytes, nonceBytes, tagBytes] = [32, 12, 16];
+const keyBytes = 32;
+const nonceBytes = 12;
+const tagBytes = 16;
 const removedIdsMax = 20_000;
 const ownerOnly = 0o600;
 const storedSecrets = z.record(z.string(), z.string());

@@ -91,7 +91,8 @@ class Upload {
   }
 
   private async *checked(body: AsyncIterable<Uint8Array>, at: number, size: number | undefined) {
-    let [bytes, checkedAt] = [at, -Infinity];
+    let bytes = at;
+    let checkedAt = -Infinity;
     for await (const part of body) {
       bytes += part.byteLength;
       requireSize(bytes, size);

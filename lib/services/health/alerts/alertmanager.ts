@@ -137,7 +137,8 @@ export class Alertmanager {
       const existing = groupBy(await this.ownSilences(), ({ key }) => key);
       this.checkedAt = now;
       for (const key of keys) {
-        const [silence, own] = [wanted.get(key), existing.get(key) ?? []];
+        const silence = wanted.get(key);
+        const own = existing.get(key) ?? [];
         if (isChanged(key)) await this.replace(key, silence, own);
         else if (await this.restore(key, silence!, own)) hasChanged = true;
       }

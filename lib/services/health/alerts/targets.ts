@@ -52,7 +52,8 @@ function migrateReceivers(alerts: readonly AlertTarget[]): void {
 
 function follow(before: readonly ActiveTarget[], settings: ConsoleSettings): ActiveTarget[] {
   // The alerts of a disabled cluster stay open, because nothing shows that they are over.
-  const [{ alerts }, clusters] = [settings, listedClusters(settings)];
+  const { alerts } = settings;
+  const clusters = listedClusters(settings);
   const now = clock.now();
   const earlier = before.map(({ target }) => target);
   if (!isSameSetting(earlier, alerts)) migrateReceivers(alerts);

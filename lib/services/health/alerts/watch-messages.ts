@@ -94,7 +94,9 @@ async function noteChanges(
   upTo: number,
 ): Promise<{ readonly since: number; readonly hasGap: boolean } | null> {
   const lastWrites = new Map<string, SentWrite>();
-  let [since, hasGap, hasNews] = [clock.now(), false, false];
+  let since = clock.now();
+  let hasGap = false;
+  let hasNews = false;
   for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
     for (const change of changes) {
       hasNews ||= change.kind !== 'gap';
@@ -153,7 +155,8 @@ async function follow(
   target: ActiveTarget,
   own: Progress,
 ): Promise<void> {
-  const [upTo, now] = [recordedHistoryOf(cluster).newestId, clock.now()];
+  const upTo = recordedHistoryOf(cluster).newestId;
+  const now = clock.now();
   const isBusy = await hasChanges(cluster, watch, { after: Math.max(own.checked, watch.sent), upTo });
   own.checked = upTo;
   if (isBusy) own.foundAt ??= now;
@@ -175,7 +178,8 @@ async function sendDue(cluster: ClusterSettings): Promise<void> {
   const keys = new Set(sending.map(keyOf));
   for (const key of all.keys()) if (!keys.has(key)) all.delete(key);
   const rounds = sending.map(async (watch) => {
-    const [target, actor] = [findTarget(cluster, watch.target), senderOf(cluster, watch)];
+    const target = findTarget(cluster, watch.target);
+    const actor = senderOf(cluster, watch);
     if (target === undefined || actor === null) return watches.pauseIdle([watch]);
     const known = all.get(keyOf(watch));
     const own =

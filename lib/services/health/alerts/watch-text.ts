@@ -51,7 +51,8 @@ function valuesOf({ kind, preview }: ZnodeDifference): string | null {
 function znodeLine(change: ZnodeDifference): string {
   const { id, first, writes, path, kind, recorded } = change;
   // The author of the last change need not have made the others.
-  const [author, values] = [first === id ? authorOf(change) : null, valuesOf(change)];
+  const author = first === id ? authorOf(change) : null;
+  const values = valuesOf(change);
   const verb = recorded?.unreadable === true ? unreadable : (verbs[kind] ?? 'changed');
   const what = `${shortened(shortPath(path), pathCharsMax)} ${verb}`;
   return `${what}${author === null ? '' : ` by ${author}`}${values === null ? '' : `: ${values}`}${writes > 1 ? ` (${writes} writes)` : ''}`;
@@ -99,7 +100,8 @@ function applicationLine(line: ApplicationDifference): string {
 }
 
 function groupText({ kind, path, count }: DifferenceGroup): string {
-  const [znodes, place] = [counted(count, 'znode'), shortened(path, pathCharsMax)];
+  const znodes = counted(count, 'znode');
+  const place = shortened(path, pathCharsMax);
   const texts = {
     created: `${znodes} created in ${place}`,
     deleted: `${znodes} deleted in ${place}`,

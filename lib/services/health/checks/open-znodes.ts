@@ -63,7 +63,8 @@ export async function findOpenZnodes(
   allowed: EveryoneCan,
 ): Promise<CheckVerdict> {
   const tally = new Tally(changePermissions | (allowed === 'nothing' ? permissions.READ : 0));
-  const [slice, test] = [new TimeSlice(), new EnforcementTest(cluster)];
+  const slice = new TimeSlice();
+  const test = new EnforcementTest(cluster);
   const max = tree.origin.source === 'members' ? membersZnodesMax : Infinity;
   const expect = (_: string, children: number): void => {
     if (children > max) throw new OverLimit();

@@ -60,7 +60,9 @@ class ClientMemory {
     if (reading === this.reading && rootsKey === this.rootsKey) return;
     const current = this.currentClients(reading, seen);
     storeClients(cluster.id, this.changesTo(current));
-    [this.known, this.reading, this.rootsKey] = [current, reading, rootsKey];
+    this.known = current;
+    this.reading = reading;
+    this.rootsKey = rootsKey;
   }
 
   async prune(): Promise<void> {

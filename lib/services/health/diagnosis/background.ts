@@ -46,7 +46,9 @@ export class DiagnosisPace {
     this.problems = diagnose();
     const subjects = this.problems.map((problem) => `${problem.kind} ${subjectOf(problem)}`).join();
     if (subjects !== this.subjects) this.changedAt = now;
-    [this.period, this.states, this.subjects] = [period, states, subjects];
+    this.period = period;
+    this.states = states;
+    this.subjects = subjects;
     return this.problems;
   }
 }

@@ -38,7 +38,8 @@ export function countsOf({ connections, isWhole }: ConnectionList): ConnectionCo
 
 /** After `crst`, both the new value and its increase are at most the true number. */
 function requestsOf(before: ConnectionCounts, connection: Connection): number {
-  const [was, is] = [before.received.get(keyOf(connection)), connection.received ?? 0];
+  const was = before.received.get(keyOf(connection));
+  const is = connection.received ?? 0;
   // An old connection that was not listed suggests a load balancer in front of several members.
   if (was === undefined) return (connection.connectedAt ?? 0) >= before.newFrom ? is : 0;
   return is < was ? is : is - was;

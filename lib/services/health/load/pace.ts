@@ -58,7 +58,8 @@ export class RequestLevel {
     const level = this.level ?? perSecond;
     step.isBusy = perSecond > level * spike.factor + spike.perSecond;
     const weight = Math.min(1, Math.abs(at - this.at) / levelOverMs);
-    [this.level, this.at] = [level + (perSecond - level) * weight, at];
+    this.level = level + (perSecond - level) * weight;
+    this.at = at;
     return step;
   }
 }

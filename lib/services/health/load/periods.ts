@@ -57,7 +57,8 @@ function busiestSessions(entries: readonly LoadEntry[]): [string, number][] {
 /** Adds up the entries of each name. The largest comes first. */
 export function mergeEntries(entries: readonly LoadEntry[]): LoadEntry[] {
   const merged = [...groupBy(entries, ({ name }) => name)].map(([name, own]): LoadEntry => {
-    const [writes, sessions] = [sumOf(own, (one) => one.writes ?? 0), busiestSessions(own)];
+    const writes = sumOf(own, (one) => one.writes ?? 0);
+    const sessions = busiestSessions(own);
     const count = sumOf(own, (one) => one.count);
     return { name, count, ...(writes > 0 && { writes }), ...(sessions.length > 0 && { sessions }) };
   });

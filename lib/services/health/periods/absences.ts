@@ -13,7 +13,8 @@ export function absenceStarts(tracked: readonly Period[], now: number, startedAt
   const recent = tracked.filter((one) => one.seen > startedAt || mayContinue(one, now, startedAt));
   const starts: Record<string, number> = {};
   for (const { problem } of recent) {
-    const [name, since] = [problem.member ?? '', problem.words?.['absentSince']];
+    const name = problem.member ?? '';
+    const since = problem.words?.['absentSince'];
     if (since !== undefined) starts[name] = Math.min(starts[name] ?? now, Number(since));
   }
   // A member that the console could not reach was not missing for that time.

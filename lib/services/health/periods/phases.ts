@@ -43,7 +43,8 @@ function stateOf({ kind, value, against, words }: Problem): string {
 
 export function isSameTopic(one: Problem, other: Problem): boolean {
   // The path may be found later than the problem.
-  const [path, otherPath = path] = [pathOf(one), pathOf(other)];
+  const path = pathOf(one);
+  const otherPath = pathOf(other) ?? path;
   const isSamePath = path === undefined || path === otherPath;
   return isSamePath && topicWords.every((name) => one.words?.[name] === other.words?.[name]);
 }

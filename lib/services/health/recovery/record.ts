@@ -101,19 +101,23 @@ const hasJumped = ({ highest }: OutageRecord, zxid: string): boolean =>
 /** Whether the leader had stopped before another member's last writes, and no later term can have synced it. */
 function hasStaleLeader({ before }: Outage, now: ServedByName): boolean {
   const [name, leader] = Object.entries(now).find(([, one]) => isHead(one)) ?? [];
-  const [own, newest] = [before[name ?? ''], newestOf(before)];
+  const own = before[name ?? ''];
+  const newest = newestOf(before);
   if (leader === undefined || own === undefined || newest === undefined) return false;
   const wasBehind = BigInt(own.zxid) < BigInt(newest.zxid) && newest.at - own.at > roundMs;
   return wasBehind && epochIn(leader.zxid) <= epochIn(newest.zxid) + 1;
 }
 
 function endOf(record: OutageRecord, open: Outage, now: ServedByName): OutageEnd {
-  const [was, is] = [newestOf(open.before), newestOf(now)!];
-  const [had, has] = [persistentZnodes(open.before), persistentZnodes(now)];
+  const was = newestOf(open.before);
+  const is = newestOf(now)!;
+  const had = persistentZnodes(open.before);
+  const has = persistentZnodes(now);
   const isRebuilt = hasJumped(record, is.zxid);
   const outcomeOf = (): RecoveryOutcome => {
     if (was === undefined || record.highest === null) return 'unknown';
-    const [earlier, later] = [had ?? was.znodes ?? 0, has ?? is.znodes ?? Infinity];
+    const earlier = had ?? was.znodes ?? 0;
+    const later = has ?? is.znodes ?? Infinity;
     if (earlier > emptyTreeMax && later <= emptyTreeMax) return 'empty';
     const highest = BigInt(record.highest.zxid);
     // Until the first write of a term, only its leader reports the new epoch.

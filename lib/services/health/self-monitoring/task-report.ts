@@ -25,7 +25,8 @@ export function clusterTaskProblems(): Problem[] {
 }
 
 export function backgroundTasks(): BackgroundTask[] {
-  const [troubles, problems] = [taskTroubles(), clusterTaskProblems()];
+  const troubles = taskTroubles();
+  const problems = clusterTaskProblems();
   const stateOf = (name: string): BackgroundTask['state'] => {
     const kind = judgedBy[name];
     if (kind !== undefined) return problems.some((one) => one.kind === kind) ? 'failing' : 'ok';

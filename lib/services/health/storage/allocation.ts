@@ -45,7 +45,8 @@ function levelOf(
   const total = (level: number): number =>
     sum(demands.map(({ bytes, floor }) => Math.min(bytes, Math.max(level, floor))));
   if (total(Infinity) <= budget) return Infinity;
-  let [fits, exceeds] = [0, budget + 1];
+  let fits = 0;
+  let exceeds = budget + 1;
   while (exceeds - fits > 1) {
     const middle = Math.floor((fits + exceeds) / 2);
     if (total(middle) <= budget) fits = middle;

@@ -79,7 +79,8 @@ export async function measureBudget(): Promise<Budget> {
   const inventory = await takeInventory();
   const { metrics, history } = inventory.bytes;
   const recorders = budgeted(inventory).reduce((sum, one) => sum + bytesOf(one), 0);
-  const [volume, configured] = [volumeOf(consoleFolder()), consoleHost().settings.diskBudgetBytes ?? null];
+  const volume = volumeOf(consoleFolder());
+  const configured = consoleHost().settings.diskBudgetBytes ?? null;
   const bytes = budgetOf(volume?.totalBytes ?? Infinity, inventory.keptBytes, configured);
   const inside: StoreName[] = [];
   for (const name of storeNames)
@@ -161,8 +162,10 @@ function allow(budget: Budget): void {
     own[name] = allowanceOf(name, allowed, reaches(consumers[name], allowed, share), budget);
   }
   const at = (index: number): Allowance => {
-    const [one, part] = [folders[Math.floor(index / parts.length)]!, parts[index % parts.length]!];
-    const [consumer, allowedBytes] = [recorders[index]!, forRecorders[index]!];
+    const one = folders[Math.floor(index / parts.length)]!;
+    const part = parts[index % parts.length]!;
+    const consumer = recorders[index]!;
+    const allowedBytes = forRecorders[index]!;
     if (part === 'watched' && consumer.used === 0) return { bytes: Infinity, isLimiting: false };
     const name = `${one.folder} ${part}`;
     const isWritten = part === 'watched' ? isWatched(one) : isRecording(one);

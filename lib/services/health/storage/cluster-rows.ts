@@ -98,6 +98,9 @@ export async function visitRows(
       .all(range.values);
     if (!(await visit(new Map(sums), range, rows === 1))) rows = Math.ceil(rows / 4);
     else if (last === null) return;
-    else [after, rows] = [last, Math.min(2 * rows, rowsMax)];
+    else {
+      after = last;
+      rows = Math.min(2 * rows, rowsMax);
+    }
   }
 }

@@ -69,8 +69,10 @@ export async function recorderFolders(): Promise<RecorderFolder[]> {
   for (const [folder, key] of keys) {
     const others = (await namesIn(folder)).filter((name) => !notRestoreData.includes(name));
     const restore = totalOf(await Promise.all(others.map((name) => usageOf(path.join(folder, name)))));
-    const [changes, device] = [await usageOf(path.join(folder, 'changes')), await deviceOf(folder)];
-    const [cluster, ensemble] = [clusters.get(key) ?? null, ensembles.get(key) ?? null];
+    const changes = await usageOf(path.join(folder, 'changes'));
+    const device = await deviceOf(folder);
+    const cluster = clusters.get(key) ?? null;
+    const ensemble = ensembles.get(key) ?? null;
     const watched = await usageOf(path.join(folder, watchesFolderName));
     found.push({ folder, key, cluster, ensemble, device, changes, restore, watched });
   }
@@ -133,7 +135,8 @@ export async function expireWatched(
   { history }: ClusterSettings,
   isWritten: () => boolean,
 ): Promise<void> {
-  const [part, keptFrom] = [watchedPart(one), retentionNow() - history.days * dayMs];
+  const part = watchedPart(one);
+  const keptFrom = retentionNow() - history.days * dayMs;
   if (one.watched.writtenAt >= keptFrom) await trimChanges(part, { bytes: Infinity, keptFrom });
   else if (one.watched.bytes > 0 && !isWritten()) rmSync(part.folder, { recursive: true, force: true });
 }

@@ -104,7 +104,8 @@ function measureRows(): Promise<Measurement> {
   const own = shared();
   const keys = JSON.stringify(ensembleRegistry().ensembles.map(({ identity, key }) => [identity, key]));
   if (own.result !== null && own.keys === keys && performance.now() < own.until) return own.result;
-  const [at, startedAt] = [clock.now(), performance.now()];
+  const at = clock.now();
+  const startedAt = performance.now();
   const measure = async (): Promise<Measurement> => {
     let reuseMs = 0;
     try {

@@ -49,7 +49,8 @@ function* oldestMetrics(db: Db, deleted: { samples: number; minutes: number }): 
 }
 
 export function trimMetrics(allowedBytes: number): Promise<boolean> {
-  const [db, deleted] = [metricsDatabase(), { samples: 0, minutes: 0 }];
+  const db = metricsDatabase();
+  const deleted = { samples: 0, minutes: 0 };
   return trim(db, allowedBytes, oldestMetrics(db, deleted)).finally(() => {
     if (deleted.samples + deleted.minutes > 0) logDeletion('metrics', { ...deleted, allowedBytes });
   });

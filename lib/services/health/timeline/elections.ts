@@ -36,7 +36,8 @@ const hasEndedOutage = (from: number, leader: string, events: readonly ClusterEv
 /** `terms` must be newest first, so that the next one in the list has the previous leader. */
 export function electionsOf(terms: readonly StoredTerm[], events: readonly ClusterEvent[]): TimelineEntry[] {
   return terms.flatMap((stored, index): TimelineEntry[] => {
-    const [{ term }, previous] = [stored, terms[index + 1]];
+    const { term } = stored;
+    const previous = terms[index + 1];
     if (!isObserved(stored, previous, events)) return [];
     const before = previous?.term.leader ?? null;
     return [{ kind: 'leader', at: term.from, until: null, lasts: false, term, before }];

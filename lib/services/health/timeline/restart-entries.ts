@@ -15,7 +15,8 @@ function isCausedBy(entry: TimelineEntry, step: Step, plan: Plan, now: number): 
   // A step that did not finish is an incident, and its entries stay visible.
   if (doneAt === null && plan.state !== 'running') return false;
   const { at, until, lasts } = entry;
-  const [stepEnd, end] = [doneAt ?? now, lasts ? now : (until ?? at)];
+  const stepEnd = doneAt ?? now;
+  const end = lasts ? now : (until ?? at);
   if (at < attempt.beganAt - slackMs || at > stepEnd) return false;
   switch (entry.kind) {
     case 'member':

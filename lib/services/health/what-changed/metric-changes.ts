@@ -60,7 +60,8 @@ export async function metricChanges(
   }));
   // Members name the top-level znodes of the whole tree, which a chroot hides.
   const showsZnodes = cluster.chroot === '' && currentPermissions(cluster.id).hasAll('read');
-  const [comparing, slice] = [compareMembers(members, range, showsZnodes), new TimeSlice()];
+  const comparing = compareMembers(members, range, showsZnodes);
+  const slice = new TimeSlice();
   for (let step = comparing.next(); ; step = comparing.next()) {
     if (step.done === true) return { ...range, ...step.value };
     await slice.yieldIfDue();

@@ -54,7 +54,8 @@ export function shiftOf(
   const before = median(baseline.map(([, value]) => value))!;
   const usual = smoothed(baseline, before).sort((left, right) => left - right);
   const tail = Math.floor(usual.length * tailShare);
-  const [low, high] = [Math.min(before, usual[tail]!), Math.max(before, usual.at(-1 - tail)!)];
+  const low = Math.min(before, usual[tail]!);
+  const high = Math.max(before, usual.at(-1 - tail)!);
   // A level that drifts moves further in a longer time.
   const drift = (high - low) * steady.ranges * Math.max(1, spanOf(range) / Math.max(1, spanOf(baseline)));
   const factorOf = (value: number) => (Math.abs(value) + floor) / (Math.abs(before) + floor);

@@ -45,15 +45,21 @@ async function startOf(
   const author = seesSession ? { sessions: [last.session] } : {};
   const query = { ...place, ...author, kinds: [last.kind], before: last.id };
   const { sees } = currentVisibility(cluster.id);
-  const [slice, deadline] = [new TimeSlice(), performance.now() + workMs[kind]];
-  let [first, count, blocks] = [last, 1, 0];
+  const slice = new TimeSlice();
+  const deadline = performance.now() + workMs[kind];
+  let first = last;
+  let count = 1;
+  let blocks = 0;
   search: for (const batch of recordedHistoryOf(cluster).find(query)) {
     for (const change of batch) {
       if (change.id < gapId || first.atMs - change.atMs > pauseMaxMs[kind]) break search;
       // An earlier deletion of the root belongs to an earlier subtree.
       if (kind === 'subtree' && change.path === last.path) break search;
       if (place.scope === 'children' && patternOf(change.path) !== pattern) continue;
-      if (sees(belowChroot(cluster, change.path) ?? '/')) [first, count] = [change, count + 1];
+      if (sees(belowChroot(cluster, change.path) ?? '/')) {
+        first = change;
+        count = count + 1;
+      }
     }
     if (batch.isDamaged) return { kind, first: null };
     if (batch.from <= Math.max(gapId, firstIdAt(first.atMs - pauseMaxMs[kind]))) break;

@@ -88,8 +88,10 @@ function permissionChanges(before: AclEntry[], after: AclEntry[]): Preview['acl'
 /** `before` and `after` are the first removed and the first added entry. */
 function aclPreview(before: NodeImage, after: NodeImage): Preview {
   if (before.acl === null || after.acl === null) return { omitted: 'noAuth' };
-  const [old, now] = [aclLines(before), aclLines(after)];
-  const [removed, added] = [old.filter((one) => !now.includes(one)), now.filter((one) => !old.includes(one))];
+  const old = aclLines(before);
+  const now = aclLines(after);
+  const removed = old.filter((one) => !now.includes(one));
+  const added = now.filter((one) => !old.includes(one));
   const more = Math.max(removed.length, added.length) - 1;
   // Entries whose digests are hidden look equal, although they may differ.
   if (more < 0) return before.aclHash === null ? { omitted: 'noAuth' } : { omitted: 'same' };

@@ -81,7 +81,8 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   };
   if (after === null || !hasAnswer(after)) return response;
   const connected = clusterConnections(cluster).current();
-  const [old, now] = [watchersIn(before), watchersIn(after)];
+  const old = watchersIn(before);
+  const now = watchersIn(after);
   const readers = [...new Set([...old.sessions, ...now.sessions])].map((id) => {
     const state = readerState(old, now, id, isGone(connected, id, changedAt));
     counts[state] += 1;

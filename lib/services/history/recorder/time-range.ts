@@ -98,7 +98,8 @@ export async function requirePointInTime(
     const gaps = batch.filter(({ path, before }) => path === '/' || before === null);
     const gap = gaps.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
     if (gap === undefined) continue;
-    const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
+    const from = gap.sinceMs ?? gap.atMs;
+    const to = gap.atMs;
     const times = `${timeText(from)} to ${timeText(to)}`;
     throw unknownTimeError(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
   }

@@ -18,7 +18,9 @@ function blockBelow(history: History, before: number): readonly ReadChange[] {
  * increase, so a binary search finds it.
  */
 export function idAfter(history: History, zxid: bigint): number {
-  let [low, high, next] = [0, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
+  let low = 0;
+  let high = Number.MAX_SAFE_INTEGER;
+  let next = Number.MAX_SAFE_INTEGER;
   while (high - low > idsPerSecond) {
     const later = blockBelow(history, next).filter((change) => change.zxid > zxid);
     const block = later.at(-1);

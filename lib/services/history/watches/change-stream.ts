@@ -38,7 +38,8 @@ const message = (name: string, data: unknown, id: number | null): string =>
   `event: ${name}\n${id === null ? '' : `id: ${id}\n`}data: ${JSON.stringify(data)}\n\n`;
 
 function filtersOf(cluster: ClusterSettings, query: URLSearchParams): WatchFilter[] {
-  const [paths, text] = [[...new Set(query.getAll('path'))], query.get('mode') ?? 'subtree'];
+  const paths = [...new Set(query.getAll('path'))];
+  const text = query.get('mode') ?? 'subtree';
   const mode = watchScopes.find((one) => one === text);
   if (mode === undefined)
     throw new ApiError(
@@ -82,7 +83,8 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
       'TOO_MANY',
       `${streams} streams of changes are open on ${cluster.id}, which is the limit.`,
     );
-  const [caller, reader] = [currentCaller(), currentReader(true)];
+  const caller = currentCaller();
+  const reader = currentReader(true);
   const stale = ({ path, mode }: WatchFilter): boolean =>
     watches.find(scriptOwner(mode, caller), path)?.reader !== reader;
   if (!filters.some(stale)) return;
@@ -151,7 +153,8 @@ class ChangeStream {
   /** Returns what may be missing after an id: it has expired, or nothing recorded the path then. */
   private gapsAfter(id: number): StreamedGap[] {
     const history = recordedHistoryOf(this.cluster);
-    const [from, to] = [id === 0 ? null : timeOfId(id), clock.now()];
+    const from = id === 0 ? null : timeOfId(id);
+    const to = clock.now();
     if (id > history.newestId) return [{ path: '/', from: null, to, compared: false }];
     if (history.hasExpiredAfter(id)) return [{ path: '/', from, to: history.sinceMs ?? to, compared: false }];
     const coverage = Coverage.of(history);
@@ -229,7 +232,9 @@ class ChangeStream {
 
 export function changeStream(cluster: ClusterSettings, request: Request): Response {
   const query = new URL(request.url).searchParams;
-  const [filters, lastId, actor] = [filtersOf(cluster, query), lastIdOf(request, query), currentActor()];
+  const filters = filtersOf(cluster, query);
+  const lastId = lastIdOf(request, query);
+  const actor = currentActor();
   const stream = new ChangeStream(cluster, filters, callerValidator(request, proxyMs));
   const texts = stream.texts(lastId);
   const encoder = new TextEncoder();

@@ -16,7 +16,9 @@ import { isPaused, type StoredWatch } from './watch-store';
  * that only its user may see.
  */
 export function ownWatches(cluster: ClusterSettings): StoredWatch[] {
-  const [owner, { person }, { showsName }] = [userKey(), currentActor(), currentVisibility(cluster.id)];
+  const owner = userKey();
+  const { person } = currentActor();
+  const { showsName } = currentVisibility(cluster.id);
   const isLimited = person !== null && person !== 'console' && person.limits !== null;
   const watches = clusterWatches(cluster);
   const own = (): StoredWatch[] => watches.all.filter((watch) => watch.owner === owner);

@@ -39,7 +39,9 @@ export interface WatchTargets {
 
 /** A watch counts as opened while its user has a page of the cluster open. */
 function noteOpened(cluster: ClusterSettings): void {
-  const [watches, now, { showsName }] = [clusterWatches(cluster), clock.now(), currentVisibility(cluster.id)];
+  const watches = clusterWatches(cluster);
+  const now = clock.now();
+  const { showsName } = currentVisibility(cluster.id);
   watches.pauseIdle(ownWatches(cluster).filter(({ target }) => target === null));
   const due = ownWatches(cluster).filter(
     ({ path, openedAt }) => showsName(path) && Math.abs(now - openedAt) >= hourMs,
@@ -103,7 +105,8 @@ function changedWatch(
   wanted: Wanted,
 ): StoredWatch {
   const { mode = known.mode, isMuted = known.muted === 1, target = known.target } = wanted;
-  const [now, position] = [clock.now(), recordedHistoryOf(cluster).newestId];
+  const now = clock.now();
+  const position = recordedHistoryOf(cluster).newestId;
   const isNewMode = mode !== known.mode;
   const watch: StoredWatch = {
     ...known,
@@ -156,7 +159,8 @@ export async function saveWatches(
   targets: WatchTargets,
   request: SavedWatchesRequest,
 ): Promise<SavedWatchesResponse> {
-  const [watches, owner] = [clusterWatches(cluster), userKey()];
+  const watches = clusterWatches(cluster);
+  const owner = userKey();
   const own = new Set(ownWatches(cluster).map(({ path }) => path));
   if (request.watches.some(({ path }) => !own.has(path))) await recordEarlierChanges(cluster);
   const position = recordedHistoryOf(cluster).newestId;

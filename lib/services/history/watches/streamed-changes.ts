@@ -30,11 +30,13 @@ const writesMax = 100;
 async function* oldestFirst(cluster: ClusterSettings, watches: readonly ScannedWatch[], range: IdRange) {
   const ranges = [range];
   for (let part = ranges.pop(); part !== undefined; part = ranges.pop()) {
-    let [merged, { upTo }] = [new MergedWrites(recordedWrites, writesMax), part];
+    let merged = new MergedWrites(recordedWrites, writesMax);
+    let { upTo } = part;
     for await (const { changes } of scanWatched(cluster, watches, part)) {
       if (changes.length > 0 && merged.kept.length >= partChanges) {
         ranges.push({ after: changes[0]!.id, upTo });
-        [merged, upTo] = [new MergedWrites(recordedWrites, writesMax), changes[0]!.id];
+        merged = new MergedWrites(recordedWrites, writesMax);
+        upTo = changes[0]!.id;
       }
       for (const change of changes) if (!merged.merge(change)) merged.keep(change);
     }
@@ -76,12 +78,14 @@ export async function* streamEvents(
       const row = authoredRow(cluster, change);
       if (row === null) continue;
       const { id, at, path, zxid = null } = row;
-      const [facts, images] = [recordedWrites.factsOf(change), change.images()];
+      const facts = recordedWrites.factsOf(change);
+      const images = change.images();
       if (change.kind === 'set' && images.after === undefined && recordedHistoryOf(cluster).wasThinned(id)) {
         sent.skip(facts);
         continue;
       }
-      const [since, merged] = [change.sinceMs, sent.add(facts)];
+      const since = change.sinceMs;
+      const merged = sent.add(facts);
       if (change.kind === 'gap') {
         yield {
           name: 'gap',

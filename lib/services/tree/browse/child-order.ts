@@ -46,7 +46,8 @@ export async function sortChildren(names: readonly string[]): Promise<string[]> 
     for (let at = from; at < Math.min(length, from + partNames); at += 1) {
       const name = names[at]!;
       const start = numberStart(name);
-      const [prefix, last] = [name.slice(0, start), prefixes.at(-1)];
+      const prefix = name.slice(0, start);
+      const last = prefixes.at(-1);
       prefixes.push(prefix === last ? last : prefix);
       numbers[at] = start === name.length ? -1 : Number(name.slice(start));
       part.push(at);
@@ -56,7 +57,8 @@ export async function sortChildren(names: readonly string[]): Promise<string[]> 
   let merged = new Uint32Array(length);
   for (let width = partNames; width < length; width *= 2) {
     for (let from = 0; from < length; from += 2 * width) {
-      const [middle, end] = [Math.min(length, from + width), Math.min(length, from + 2 * width)];
+      const middle = Math.min(length, from + width);
+      const end = Math.min(length, from + 2 * width);
       for (let at = from, left = from, right = middle; at < end; at += 1) {
         const isLeft = right === end || (left < middle && compare(order[left]!, order[right]!) <= 0);
         merged[at] = order[isLeft ? left++ : right++]!;

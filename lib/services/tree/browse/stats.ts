@@ -63,7 +63,8 @@ export function readStatsOfPaths(
   cluster: ClusterSettings,
   paths: readonly string[],
 ): Promise<(ChildSummary & { path: string })[]> {
-  const [session, visibility] = [clusterSession(cluster), currentVisibility(cluster.id)];
+  const session = clusterSession(cluster);
+  const visibility = currentVisibility(cluster.id);
   const read = async (path: string) => ({
     path,
     ...(await summary(session, visibility, parentPath(path), nodeName(path))),

@@ -4,7 +4,8 @@ import { check, client, kit, member, openAcl, sleep, until, wrong } from './supp
 import { wire } from './support/wire.mjs';
 
 await check('a configuration that did not change is reported once', async () => {
-  const [port, wirePort] = [46345, 46346];
+  const port = 46345;
+  const wirePort = 46346;
   await member(port);
   const line = wire(wirePort, port);
   const a = await client(wirePort);

@@ -5,7 +5,8 @@ import { check, client, kit, member, openAcl, see, until, wrong } from './suppor
 await check('publish fails where the configuration was created again', async () => {
   const port = 46341;
   await member(port);
-  const [a, operator] = [await client(port), await client(port)];
+  const a = await client(port);
+  const operator = await client(port);
   await operator.create('/limits', Buffer.from('100'), openAcl, 'persistent');
   const limits = new kit.Configuration(a, '/limits');
   const read = await limits.read();

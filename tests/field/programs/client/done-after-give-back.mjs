@@ -5,7 +5,8 @@ import { check, client, kit, member, wrong } from './support/check.mjs';
 await check('done is false for an item that was given back', async () => {
   const port = 46343;
   await member(port);
-  const [a, b] = [await client(port), await client(port)];
+  const a = await client(port);
+  const b = await client(port);
   const queue = new kit.Queue(a, '/mails');
   await queue.put(Buffer.from('hello'));
   const first = await queue.take();

@@ -4,10 +4,12 @@ import { check, client, member, openAcl, sleep, until, wrong } from './support/c
 import { wire } from './support/wire.mjs';
 
 await check('the answer to a read comes before the event of its watch', async () => {
-  const [port, wirePort] = [37125, 37127];
+  const port = 37125;
+  const wirePort = 37127;
   await member(port);
   const line = wire(wirePort, port);
-  const [a, b] = [await client(wirePort), await client(port)];
+  const a = await client(wirePort);
+  const b = await client(port);
   const cache = new Map();
   a.onWatch(({ path }) => cache.delete(path));
   const read = async (path) => cache.set(path, String((await a.getData(path, true)).value.data));

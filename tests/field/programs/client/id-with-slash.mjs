@@ -4,7 +4,8 @@ import { check, client, kit, member, see, sleep, until, wrong } from './support/
 import { wire } from './support/wire.mjs';
 
 await check('an id with a slash is taken or refused', async () => {
-  const [port, wirePort] = [46348, 46349];
+  const port = 46348;
+  const wirePort = 46349;
   await member(port);
   const line = wire(wirePort, port);
   const faults = [];

@@ -4,15 +4,14 @@ import { check, client, kit, member, see, sleep, takeTurns, until, wrong } from 
 import { wire } from './support/wire.mjs';
 
 await check('a waiting client gets the lock after an answer that came late', async () => {
-  const [port, wirePort] = [37107, 37109];
+  const port = 37107;
+  const wirePort = 37109;
   await member(port);
   const line = wire(wirePort, port);
   const options = { sessionTimeoutMs: 30_000 };
-  const [a, b, c] = [
-    await client(port, options),
-    await client(wirePort, options),
-    await client(port, options),
-  ];
+  const a = await client(port, options);
+  const b = await client(wirePort, options);
+  const c = await client(port, options);
   const waiting = async (count) => (await a.getChildren('/lock')).value.children.length === count;
 
   const first = await new kit.Lock(a, '/lock').acquire();

@@ -5,7 +5,8 @@ import { check, client, kit, member, openAcl, see, until, wrong } from './suppor
 await check('a lock is free although a sequential znode of another kind has the same parent', async () => {
   const port = 46330;
   await member(port);
-  const [a, other] = [await client(port), await client(port)];
+  const a = await client(port);
+  const other = await client(port);
   await other.create('/invoices', null, openAcl, 'persistent');
   await other.create('/invoices/task-', Buffer.from('print'), openAcl, 'persistentSequential');
   const lock = see(new kit.Lock(a, '/invoices').acquire());

@@ -4,7 +4,8 @@ import { check, kit, member, see, sleep, until, wrong } from './support/check.mj
 import { wire } from './support/wire.mjs';
 
 await check('a lock below a missing chroot keeps its time limit and asks little', async () => {
-  const [port, wirePort] = [37111, 37113];
+  const port = 37111;
+  const wirePort = 37113;
   await member(port);
   const line = wire(wirePort, port);
   const connection = { members: [{ host: '127.0.0.1', port: wirePort }], chroot: '/app' };

@@ -15,12 +15,14 @@ import {
 import { wire } from './support/wire.mjs';
 
 await check('one client at a time holds the lock after an outage while its znode was made', async () => {
-  const [port, wirePort] = [37115, 37117];
+  const port = 37115;
+  const wirePort = 37117;
   const settings = { tickTime: 1000 };
   const sessionTimeoutMs = 4_000;
   const server = await member(port, settings);
   const line = wire(wirePort, port);
-  const [a, eye] = [await client(wirePort, { sessionTimeoutMs }), await client(port)];
+  const a = await client(wirePort, { sessionTimeoutMs });
+  const eye = await client(port);
   await eye.create('/lock', null, openAcl, 'persistent');
 
   line.losesNextWrite = true;

@@ -5,7 +5,8 @@ import { check, client, kit, member, see, sleep, until, wrong } from './support/
 await check('a worker gets its item after the members removed the queue’s containers', async () => {
   const port = 46336;
   await member(port, { flags: '-Dznode.container.checkIntervalMs=500' });
-  const [worker, maker] = [await client(port), await client(port)];
+  const worker = await client(port);
+  const maker = await client(port);
   const options = { parents: 'container' };
   const queue = (of) => new kit.Queue(of, '/jobs/mail', options);
   // The queue was used once, so its containers can be removed.

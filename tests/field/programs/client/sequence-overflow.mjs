@@ -30,7 +30,8 @@ function snapshot() {
   ])
     znode(path, cversion);
   text('/');
-  let [low, high] = [1, 0];
+  let low = 1;
+  let high = 0;
   for (const byte of Buffer.concat(parts))
     [low, high] = [(low + byte) % 65_521, (high + low + byte) % 65_521];
   long(high * 65_536 + low);

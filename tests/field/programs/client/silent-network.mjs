@@ -4,7 +4,8 @@ import { check, client, kit, member, sleep, until, wrong } from './support/check
 import { wire } from './support/wire.mjs';
 
 await check('holders learn that a lock may be lost before others get it', async () => {
-  const [port, wirePort] = [37119, 37121];
+  const port = 37119;
+  const wirePort = 37121;
   await member(port, { tickTime: 500, settings: ['maxSessionTimeout=60000'] });
   const line = wire(wirePort, port);
   line.delayMs = 30; // like a link between two data centres

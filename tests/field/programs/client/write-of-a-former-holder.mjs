@@ -5,7 +5,8 @@ import { check, client, expire, kit, member, openAcl, see, until, wrong } from '
 await check('a write of an expired session is not sent in the next one', async () => {
   const port = 37123;
   await member(port);
-  const [a, b] = [await client(port), await client(port)];
+  const a = await client(port);
+  const b = await client(port);
   await a.create('/protected', null, openAcl, 'persistent');
   const held = await new kit.Lock(a, '/lock').acquire();
   const next = see(new kit.Lock(b, '/lock').acquire());

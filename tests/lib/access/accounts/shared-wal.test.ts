@@ -10,7 +10,8 @@ afterEach(() => removeDir(dir));
 
 test('checkpoints the accounts only when no other writer is active, and keeps the WAL small', () => {
   const file = accountsFile(dir);
-  const [ofConsole, ofCommand] = [openAccounts(dir), openAccounts(dir)];
+  const ofConsole = openAccounts(dir);
+  const ofCommand = openAccounts(dir);
   const wal = new SharedWal(ofConsole, file);
   const bytes = (suffix = '') => statSync(file + suffix).size;
   let rows = 0;

@@ -104,9 +104,12 @@ class Folder {
 
 async function runSeed(seed: number): Promise<void> {
   const random = new Random(seed);
-  const [work, folder, keep] = [new Workload(random), new Folder(random.chance(0.5)), random.int(1, 3)];
+  const work = new Workload(random);
+  const folder = new Folder(random.chance(0.5));
+  const keep = random.int(1, 3);
   const upgradeAt = random.int(0, 5);
-  const [made, expected] = [[] as string[], new Map<string, Kind>()];
+  const made = [] as string[];
+  const expected = new Map<string, Kind>();
   const accidents = random.shuffled<Kind>(['replaced', 'replaced', 'older', 'older', 'deleted', 'deleted']);
   const backUp = async (): Promise<void> => {
     const isOld = made.length < upgradeAt;
@@ -139,12 +142,14 @@ test.each([true, false])(
       string,
       { name: string; at: number; bytes: number; complete: boolean; content: Buffer }
     >();
-    const [written, losses] = [[] as string[], new Map<string, DataLoss | null>()];
+    const written = [] as string[];
+    const losses = new Map<string, DataLoss | null>();
     const today = Date.now() - dayMs;
     const offsets = [0, 0, 30 * dayMs, 3_650 * dayMs, 0, 0, 0, isKnown ? -today : 0, 0, 0, 0];
     for (const [index, offset] of offsets.entries()) {
       work.churn();
-      const [name, at] = [`b${index}`, today + offset + index];
+      const name = `b${index}`;
+      const at = today + offset + index;
       files.set(name, {
         name,
         at,
@@ -198,7 +203,8 @@ test('a lower zxid, a recreated subtree and a loss in a tree beyond the sample a
 
 test('an unread subtree is not a loss, and neither it nor a damaged file hides one', async () => {
   for (const between of ['unread', 'damaged']) {
-    const [tree, folder] = [new ModelTree(), new Folder()];
+    const tree = new ModelTree();
+    const folder = new Folder();
     install(tree);
     const good = folder.add(await tree.backup());
     if (between === 'damaged') folder.add((await tree.backup()).subarray(0, 900));

@@ -5,7 +5,8 @@ import { isPlainlyDifferent, isPlainlyDifferentText } from '@/lib/data/compare/p
 import { exampleOf } from './generated/check-sync';
 
 function isSameForParsers(left: string, right: string): boolean {
-  const [one, other] = [selectedIn(left, []), selectedIn(right, [])];
+  const one = selectedIn(left, []);
+  const other = selectedIn(right, []);
   return one !== null && other !== null && isSameApartFromIgnored(one, other);
 }
 

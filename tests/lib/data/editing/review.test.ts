@@ -42,7 +42,8 @@ test.each([
         null,
         indent,
       );
-    const [before, after] = [routes('a'), routes('b')];
+    const before = routes('a');
+    const after = routes('b');
     expect(
       textDiff(before, after)
         .map(([, , from, to]) => after.slice(from, to))
@@ -59,7 +60,8 @@ test('applying a diff always reproduces the new text', () => {
       Array.from({ length: random.int(0, seed % 100 === 0 ? 8_000 : 12) }, () =>
         random.pick(['a', ' ', '\n', '😀', `${random.int(0, 999)}\n`]),
       ).join('');
-    const [before, after] = [text(), text()];
+    const before = text();
+    const after = text();
     expect(
       applyEdits(
         before,

@@ -69,7 +69,8 @@ test.each(['欢迎语=你好', 'Foo$Bar.timeout=3', '/api/**=anon', 'c: 2', 'a\\
 );
 
 test('binary data is shown in hex, from just before the first difference', () => {
-  const [before, after] = [Uint8Array.of(0, 1, 2, 3), Uint8Array.of(0, 1, 2, 255)];
+  const before = Uint8Array.of(0, 1, 2, 3);
+  const after = Uint8Array.of(0, 1, 2, 255);
   expect(valuePreview(before, after)).toEqual({ before: '…02 03', after: '…02 ff' });
   const padded = (byte: number) => Uint8Array.of(byte, ...Array.from({ length: 20 }, (_, at) => at), byte);
   expect(valuePreview(padded(254), padded(255)).moreInText).toBe(1);

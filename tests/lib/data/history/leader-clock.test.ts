@@ -49,7 +49,8 @@ test.each([180_000, -180_000])(
 
 test('timestamps never decrease and stay within the reported margin', () => {
   for (let seed = 1; seed <= 300; seed += 1) {
-    const [random, stage] = [new Random(seed), new Stage()];
+    const random = new Random(seed);
+    const stage = new Stage();
     for (let leader = 0; leader < 4; leader += 1) {
       const aheadMs = random.pick([0, 0, 300, -300, 4_000, -4_000, 180_000, -180_000]);
       stage.clock.disconnected();

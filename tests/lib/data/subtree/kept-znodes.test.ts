@@ -67,7 +67,8 @@ class ModelMember {
   change(path = this.random.pick(paths), kind = this.random.pick(['set', 'set', 'acl', 'delete'])): void {
     const zxid = (this.zxid += 1n);
     const next = new Map(this.state);
-    const [znode, parent] = [next.get(path), next.get(parentPath(path))];
+    const znode = next.get(path);
+    const parent = next.get(parentPath(path));
     const edit = (at: string, old: Znode, stat: Partial<Stat>, rest: Partial<Znode> = {}) =>
       next.set(at, { ...old, ...rest, stat: { ...old.stat, ...stat } });
     if (znode !== undefined && kind === 'set')
@@ -111,7 +112,8 @@ class ModelMember {
   }
 
   open(kept: KeptZnodes): TreeSource {
-    [this.states, this.requests] = [[this.state], 0];
+    this.states = [this.state];
+    this.requests = 0;
     this.refused.clear();
     return kept.over({
       tree: {
@@ -152,7 +154,8 @@ const oneByOne = reads.map((read) => [read]);
 test('a kept znode never hides a change from before the pass, and an unchanged tree needs no read', async () => {
   for (let seed = 1; seed <= 12; seed += 1) {
     const random = new Random(seed);
-    const [member, kept] = [new ModelMember(random, seed % 2 === 0), new KeptZnodes()];
+    const member = new ModelMember(random, seed % 2 === 0);
+    const kept = new KeptZnodes();
     for (let round = 0; round < 25; round += 1) {
       for (let count = random.pick([0, 0, 1, 5]); count > 0; count -= 1) member.change();
       if (random.chance(0.5)) member.probe();
@@ -172,7 +175,8 @@ test.each([
   { hasMultiRead: true, requests: 1 + 2 },
   { hasMultiRead: false, requests: paths.length + 2 },
 ])('after one change, a pass sends $requests requests (multiRead: $hasMultiRead)', async (row) => {
-  const [member, kept] = [new ModelMember(new Random(1), row.hasMultiRead), new KeptZnodes()];
+  const member = new ModelMember(new Random(1), row.hasMultiRead);
+  const kept = new KeptZnodes();
   for (const path of paths) member.change(path);
   await pass(member, kept, oneByOne);
   member.change('/b/x', 'set');

@@ -70,7 +70,8 @@ export class PaceModel {
   /** Runs bulk work for a while. Changes of the conditions last. */
   run(ms: number, changes: Partial<Conditions> = {}): Outcome {
     this.conditions = { ...this.conditions, ...changes };
-    const [fromMs, { kind }] = [this.nowMs, this.conditions];
+    const fromMs = this.nowMs;
+    const { kind } = this.conditions;
     let done = 0;
     this.latencies = [];
     while (this.nowMs < fromMs + ms) {

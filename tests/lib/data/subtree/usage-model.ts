@@ -22,7 +22,8 @@ export class UsageModel {
   }
 
   private put(path: string, ephemeralOwner: bigint): void {
-    const [zxid, time] = [this.zxid, BigInt(this.now)];
+    const zxid = this.zxid;
+    const time = BigInt(this.now);
     const versions = { version: 0, cversion: 0, aversion: 0 };
     const dataLength = this.below(4) === 0 ? this.below(5_000) : this.below(3) * 10;
     const stat = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, ...versions };

@@ -27,7 +27,8 @@ beforeAll(async () => {
   server = await startInProcess(dir, { 'multiRead.maxOps': 150, forceSync: 'no' });
   relay = await startRelay(server.port, (socket, open) => {
     const member = open();
-    const [requests, replies] = [new FrameReader(1e8, 0), new FrameReader(1e8, 0)];
+    const requests = new FrameReader(1e8, 0);
+    const replies = new FrameReader(1e8, 0);
     socket.on('data', (chunk) => {
       requests.push(chunk, ({ bytes }) => {
         seen.largest = Math.max(seen.largest, bytes.length);

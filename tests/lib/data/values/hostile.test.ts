@@ -16,7 +16,8 @@ const hex = (digits: string): Uint8Array => Uint8Array.from(Buffer.from(digits, 
 /** Repeats the same bytes up to the largest size that ZooKeeper stores. */
 const filled = (start: string, part: string): Uint8Array => {
   const bytes = new Uint8Array(1_000_000);
-  const [first, next] = [hex(start), hex(part)];
+  const first = hex(start);
+  const next = hex(part);
   for (let at = first.length; at < bytes.length; at += next.length)
     bytes.set(next.subarray(0, bytes.length - at), at);
   bytes.set(first);

@@ -20,7 +20,8 @@ test('each run begins one interval after the last one ended, however long runs t
   const durations = fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 8 });
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 200 }), durations, async (interval, runs) => {
-      const [start, began] = [Date.now(), [] as number[]];
+      const start = Date.now();
+      const began = [] as number[];
       const loop = every('test', interval, () => lasting(runs[began.push(Date.now() - start) - 1]!));
       let end = 0;
       const expected = runs.map((ms) => (end += interval + ms) - ms);

@@ -259,7 +259,8 @@ async function allReplies(assistant: Assistant): Promise<string> {
 }
 
 test('no tool shows a masked value or anything outside a token’s paths', async () => {
-  const [whole, partly] = [await allReplies(all), await allReplies(part)];
+  const whole = await allReplies(all);
+  const partly = await allReplies(part);
   expect(whole).toContain('quincunx');
   expect(whole).not.toMatch(/hunter2|aHVudGVyMg|INTERNAL/);
   expect(partly).toContain('"omitted":"masked"');

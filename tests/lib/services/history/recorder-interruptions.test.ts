@@ -18,7 +18,8 @@ test.each<[Partial<RecorderReading>, number, string]>([
   [{ state: 'receiving', fault: 'ended' }, 30, 'other'],
   [{ state: 'waiting' }, 30, 'other'],
 ])('a recorder with %o has stopped after %i minutes, until it is in sync', (more, minutes, why) => {
-  const [interruptions, reading] = [new Interruptions(), { ...level, ...more }];
+  const interruptions = new Interruptions();
+  const reading = { ...level, ...more };
   expect(interruptions.read(0, reading)).toBeNull();
   expect(interruptions.read(minutes * minuteMs - 1, reading)).toBeNull();
   expect(interruptions.read(minutes * minuteMs, reading)).toMatchObject({ since: 0, why });

@@ -97,7 +97,8 @@ describe('a rename over a file that is open for reading', () => {
   });
 
   test('fails at once on other systems, and on Windows for any other error', async () => {
-    const [from, to] = [path.join(folder, 'gone'), path.join(folder, 'one')];
+    const from = path.join(folder, 'gone');
+    const to = path.join(folder, 'one');
     vi.spyOn(fs, 'renameSync').mockImplementationOnce(() => {
       throw answer('EPERM');
     });

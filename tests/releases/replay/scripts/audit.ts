@@ -59,7 +59,8 @@ export const audit: Script = {
         { name: 'readers', who: ['user:bob'], can: ['read'] },
       ],
     });
-    const [ann, bob] = [api.with({ 'x-user': 'ann' }), api.with({ 'x-user': 'bob' })];
+    const ann = api.with({ 'x-user': 'ann' });
+    const bob = api.with({ 'x-user': 'bob' });
     await connected(ann);
     await work(ann, bob, app);
     await advance(2_000);

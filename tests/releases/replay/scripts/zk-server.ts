@@ -13,11 +13,9 @@ export const zkServer: Script = {
         name,
         `tickTime=2000\ndataDir=${path.join(scene.folder, data)}\nclientPort=${port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n${more}`,
       );
-    const [own, copy, other] = [
-      await config('zoo.cfg', 'data'),
-      await config('copy.cfg', 'data'),
-      await config('other.cfg', 'other'),
-    ];
+    const own = await config('zoo.cfg', 'data');
+    const copy = await config('copy.cfg', 'data');
+    const other = await config('other.cfg', 'other');
     const serving = () =>
       until(
         'the server serves',

@@ -189,7 +189,8 @@ export function hbase(pick: Picker): Generated {
 export function hadoop(pick: Picker): Generated {
   const id = `nn${pick(3)}`;
   const node = (host: string) => proto({ 1: 'prod', 2: id, 3: host, 4: 8020, 5: 8019 });
-  const [lock, crumb] = ['/hadoop-ha/prod/ActiveStandbyElectorLock', '/hadoop-ha/prod/ActiveBreadCrumb'];
+  const lock = '/hadoop-ha/prod/ActiveStandbyElectorLock';
+  const crumb = '/hadoop-ha/prod/ActiveBreadCrumb';
   const tree = { [lock]: held(node('new')), [crumb]: node('new') };
   const facts = { active: 'none' };
   return {

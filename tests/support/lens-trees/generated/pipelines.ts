@@ -4,7 +4,8 @@ import { held, merged, persistent, times, type Generated, type Picker } from './
 
 export function pulsar(pick: Picker): Generated {
   const count = 2 + pick(3);
-  const [leader, ledger] = [pick(count), 1 + pick(9_000)];
+  const leader = pick(count);
+  const ledger = 1 + pick(9_000);
   const owner = (leader + 1) % count;
   const brokerAt = (index: number) => `/loadbalance/brokers/b${index}:8080`;
   const bundle = '/namespace/shop/eu/0x00000000_0xffffffff';
@@ -120,7 +121,8 @@ export function flink(pick: Picker): Generated {
   const jobs = times(1 + pick(3)).map((index) => String(index).repeat(32));
   const components = ['dispatcher', 'resource_manager', ...jobs.map((id) => `job-${id}`)];
   const name = components[pick(components.length)]!;
-  const [latch, info] = ['/flink/a/leader/latch/latch-0000000000', `/flink/a/leader/${name}/connection_info`];
+  const latch = '/flink/a/leader/latch/latch-0000000000';
+  const info = `/flink/a/leader/${name}/connection_info`;
   const tree = merged([
     { [latch]: held(null), '/flink/a/leader/latch/latch-0000000001': held(null, 1) },
     ...jobs.map((id) => ({ [`/flink/a/jobgraphs/${id}`]: null })),

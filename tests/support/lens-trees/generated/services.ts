@@ -67,8 +67,10 @@ export function clickhouse(pick: Picker): Generated {
   const root = '/clickhouse/tables/01/hits';
   const names = times(2 + pick(4)).map((index) => `r${index}`);
   const index = pick(names.length);
-  const [name = '', other = ''] = [names[index], names[(index + 1) % names.length]];
-  const [at, otherAt] = [`${root}/replicas/${name}`, `${root}/replicas/${other}`];
+  const name = names[index] ?? '';
+  const other = names[(index + 1) % names.length] ?? '';
+  const at = `${root}/replicas/${name}`;
+  const otherAt = `${root}/replicas/${other}`;
   const part = `${otherAt}/parts/all_1_9_2`;
   const queue = {
     [`${at}/queue/queue-0000000001`]: { data: logEntry(`get\nall_4_4_0`), at: Date.UTC(2026, 0, 15, 12) },
@@ -111,7 +113,8 @@ export const dubboPath = (side: string, name: string, address: string, query: st
 
 export function dubbo(pick: Picker): Generated {
   const names = times(1 + pick(4)).map((index) => `shop.Service${index}`);
-  const [version, group] = [`1.${pick(9)}`, ['', 'eu'][pick(2)]!];
+  const version = `1.${pick(9)}`;
+  const group = ['', 'eu'][pick(2)]!;
   const own = `version=${version}&group=${group}`;
   const accepted = [
     own,

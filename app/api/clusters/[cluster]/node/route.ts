@@ -10,7 +10,9 @@ export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', query: nodeQuery, reply: nodeOrAncestorResponse },
   async (cluster, { query }) => {
     const { path, at } = query;
-    const [full, sync, reveal] = [query.full === '1', query.sync === '1', query.reveal === '1'];
+    const full = query.full === '1';
+    const sync = query.sync === '1';
+    const reveal = query.reveal === '1';
     const options = { path, full, sync, reveal };
     if (at !== undefined) return nodeAt(cluster, options, at);
     const node = await readNode(cluster, options);

@@ -42,7 +42,8 @@ function isPlainlyValid(shape: Shape, text: string): boolean {
 
 /** Most values are plain text, JSON or properties, and need no parser process. */
 function needsParser({ before = null, after }: Written): boolean {
-  const [old, text] = [before && simpleTextOf(before), simpleTextOf(after)];
+  const old = before && simpleTextOf(before);
+  const text = simpleTextOf(after);
   if (text === null || (text === undefined && before === null)) return false;
   if (old === undefined || text === undefined) return true;
   return (
@@ -80,7 +81,8 @@ export class FormatCheck {
 
   async flush(): Promise<void> {
     const { batch, facts } = this;
-    [this.batch, this.bytes] = [[], 0];
+    this.batch = [];
+    this.bytes = 0;
     const unread = batch.filter(({ before }) => before === undefined);
     const nodes = await readZnodes(
       this.checks.tree,

@@ -170,7 +170,9 @@ async function excessesOf(
 function excessOf(path: string, peak: Peak, limits: Limits, usage: Limits): Excess[] {
   const hard = { count: limits.countHard, bytes: limits.bytesHard };
   return (['count', 'bytes'] as const).flatMap((what) => {
-    const [limit, used, added] = [hard[what], Math.max(usage[what], 0), peak[what]];
+    const limit = hard[what];
+    const used = Math.max(usage[what], 0);
+    const added = peak[what];
     return limit >= 0 && added > 0 && used + added > limit ? [{ path, what, used, added, limit }] : [];
   });
 }

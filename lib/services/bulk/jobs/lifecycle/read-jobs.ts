@@ -82,7 +82,8 @@ export async function listItems(
   id: string,
   query: JobItemsQuery,
 ): Promise<JobItemsResponse> {
-  const [job, stored] = [findJob(cluster, id).id, jobs().store.items];
+  const job = findJob(cluster, id).id;
+  const stored = jobs().store.items;
   await trySettlingJob(job);
   const pageOf = async (range: ItemsQuery): Promise<JobItemRow[]> => {
     if (query.rest === 'true') return stored.pageOfRest(job, range);

@@ -21,7 +21,8 @@ async function areDistinct(source: ClusterSettings, target: ClusterSettings): Pr
 }
 
 function statAt(cluster: ClusterSettings, fullPath: string) {
-  const [session, path] = [clusterSession(cluster), belowChroot(cluster, fullPath)!];
+  const session = clusterSession(cluster);
+  const path = belowChroot(cluster, fullPath)!;
   return withApiErrors(session, path, () => shownStat(session.use(), path));
 }
 
@@ -35,7 +36,8 @@ export async function isWithinSource(
   if (source.id === target.id) return true;
   // Both entries can read the source's root, or else the target's chroot, which is then below it.
   const shared = belowChroot(target, from) === null ? target.chroot : from;
-  const [one, other] = [await statAt(source, shared), await statAt(target, shared)];
+  const one = await statAt(source, shared);
+  const other = await statAt(target, shared);
   if (one === null || other === null) return false;
   const isAlike =
     one === 'hidden' || other === 'hidden' || (one.czxid === other.czxid && one.ctime === other.ctime);

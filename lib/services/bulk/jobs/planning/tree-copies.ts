@@ -53,7 +53,9 @@ export class TreeCopies {
   /** Returns false if the plan skips the copy. `more` and `counter` add what the znode itself does not show. */
   async add(node: WalkedZnode, at: string, more: ItemArgs = {}, counter = 0): Promise<boolean> {
     const { source, target, acls, plan } = this;
-    const [path, stat, acl] = [node.path, node.stat!, node.acl!];
+    const path = node.path;
+    const stat = node.stat!;
+    const acl = node.acl!;
     await this.gate.recognise(path);
     const own = nextSequence(stat);
     const isUnmasked = isKnownMasked(source, path) && !isKnownMasked(target, at);

@@ -57,7 +57,8 @@ export async function subtreeClientsOf(
     if (isInside(path)) for (const id of ids) usesOf(id).watches += 1;
   }
   const query = { path: commonAncestorOf([...roots]), scope: 'below', fromMs: clock.now() - dayMs } as const;
-  let [read, hasHistory] = [0, false];
+  let read = 0;
+  let hasHistory = false;
   for (const changes of recordedHistoryOf(cluster).find(query)) {
     await slice.yieldIfDue();
     const written = changes.filter(({ session, path }) => session !== 0n && isInside(path));

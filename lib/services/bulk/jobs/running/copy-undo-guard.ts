@@ -42,7 +42,8 @@ export class CopyUndoGuard {
     const checked: CheckedChunk = { ...chunk, sending: [], decided: [...chunk.decided] };
     const failed = new FailedPaths();
     for (const one of chunk.sending) {
-      const [original, dependency] = [gone.get(one), failed.dependencyOf(one.item)];
+      const original = gone.get(one);
+      const dependency = failed.dependencyOf(one.item);
       if (original !== undefined) {
         failed.add(one.item, 'SOURCE');
         checked.decided.push(notDone(one, sourceGoneFailure(original)));

@@ -7,7 +7,8 @@ import type { JobItem } from '../items/item';
  */
 export function withFirstChildren(chunk: readonly JobItem[], next: readonly JobItem[]): readonly JobItem[] {
   const needsNext = (at: number): boolean => {
-    const [{ op, path, args }, following] = [next[at]!, next[at + 1]];
+    const { op, path, args } = next[at]!;
+    const following = next[at + 1];
     if (op !== 'create' || args.kind === undefined) return false;
     return following === undefined || (following.op === 'create' && parentPath(following.path) === path);
   };

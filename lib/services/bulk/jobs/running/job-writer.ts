@@ -104,7 +104,8 @@ export class JobWriter {
 
     const states = await this.readPaired(args.source!.cluster, doubtful, cluster, 'acls');
     for (const [index, { at }] of doubtful.entries()) {
-      const [read, now] = [values[at]!, states[index] ?? null];
+      const read = values[at]!;
+      const now = states[index] ?? null;
       const isSame = now?.stat?.czxid === read.stat!.czxid && now.stat.aversion === read.stat!.aversion;
       values[at] = now && { ...read, acl: isSame ? now.acl : null };
     }

@@ -61,7 +61,8 @@ export async function settleSent(writer: JobWriter): Promise<void> {
   });
   const birth = isOneTransaction ? commonBirth(sent) : undefined;
   const results = outcomesOf(sent, isOneTransaction).map((outcome, at): AppliedItem => {
-    const [item, one] = [items[at]!, sent[at]!];
+    const item = items[at]!;
+    const one = sent[at]!;
     if (outcome === 'notApplied') return unsent(item);
     if (outcome === 'unknown')
       return { item, how: 'unknown', fault: unknownOutcome, before: null, after: null };

@@ -53,7 +53,8 @@ export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrit
   const { items, done, faults } = store.counts(id);
   // The job lists these as errors, but they did change their znodes.
   const raced = store.items.faults(id, faults).filter(({ code }) => code === lostRace.code).length;
-  const [applied, total] = [done + raced, items + (job.facts.omittedCount ?? 0)];
+  const applied = done + raced;
+  const total = items + (job.facts.omittedCount ?? 0);
   const isDone = state === 'done' || (raced > 0 && applied === items);
   const { children } = store.cleanupOf(id).progress.skipped;
   const skips = children > 0 && state === 'done' ? ` Skipped children: ${children}.` : '';

@@ -269,7 +269,8 @@ export class JobItems {
     const end = this.db.prepare<{ seq: number }>(
       `SELECT seq FROM jobItems WHERE job = ? AND seq > ? ORDER BY seq LIMIT 1 OFFSET ${stepRows}`,
     );
-    let [from, isFound] = [after, false];
+    let from = after;
+    let isFound = false;
     await inSteps(this.db, () => {
       const to = Math.min(last, end.get(job, from)?.seq ?? last);
       isFound = isFoundIn(from, to);

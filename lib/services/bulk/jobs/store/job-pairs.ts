@@ -40,7 +40,8 @@ function pairsOfHead({ row }: JournalEntry): Pairs | null {
 async function pairsOfItems({ items }: JobStore, job: JobRecord): Promise<Pairs> {
   const roots: RootPair[] = [];
   const slice = new TimeSlice();
-  let [from, copyOf] = [job.cluster, copyPaths(roots)];
+  let from = job.cluster;
+  let copyOf = copyPaths(roots);
   for (const { path, args } of items.all(job.id)) {
     await slice.yieldIfDue();
     if (args.source === undefined || copyOf(args.source.path) !== null) continue;
@@ -52,7 +53,8 @@ async function pairsOfItems({ items }: JobStore, job: JobRecord): Promise<Pairs>
 }
 
 async function pairsOfEntries({ cluster, row: { job, copy } }: JournalEntry): Promise<Pairs> {
-  const [created, deleted] = [new Set<string>(), new Set<string>()];
+  const created = new Set<string>();
+  const deleted = new Set<string>();
   let from = copy?.from.cluster ?? cluster;
   for await (const entries of entryPagesOf(job!))
     for (const { row, cluster: at } of entries) {
@@ -78,7 +80,8 @@ export function undoneJobOf(id: string, job: JobRecord | null, head: JournalEntr
 
 /** Returns null if the job moves nothing. */
 export async function pairsOf(store: JobStore, id: string): Promise<Pairs | null> {
-  const [job, head] = [store.get(id), journal().head(id)];
+  const job = store.get(id);
+  const head = journal().head(id);
   const stored = job?.facts.pairs ?? (head && pairsOfHead(head));
   if (stored) return stored;
   const kind = job?.kind ?? head?.row.kind;

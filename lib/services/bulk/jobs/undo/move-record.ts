@@ -128,7 +128,8 @@ function parentOf(path: string, image: NodeImage | null): SavedParent | null {
 async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): Promise<MoveRecord> {
   const pairs = new Map<string, PairRecord>();
   const record: MoveRecord = { pairs, parents: [], deletedParents: new Map(), unpaired: [] };
-  const [copyOf, sourceOf] = [copyPaths(move.roots), copyPaths(reversed(move).roots)];
+  const copyOf = copyPaths(move.roots);
+  const sourceOf = copyPaths(reversed(move).roots);
   const acls = new Map<string | null | undefined, NodeImage['acl']>();
   const at = (copy: string): PairRecord => {
     if (!pairs.has(copy)) pairs.set(copy, {});

@@ -106,7 +106,8 @@ export class ClientSigns {
     const clients = counts.reduce((sum, count) => sum + count, 0);
     const sample = { from: Math.min(from, at), to: at, clients, ...this.counts };
     this.samples = [...this.samples.slice(1 - samplesKept), sample];
-    [this.counts, this.countedFrom] = [noCounts(), at];
+    this.counts = noCounts();
+    this.countedFrom = at;
     this.addFall(sample, listsAllMembers(found));
     const own = at <= this.ownReturnUntil ? serving.length + 1 : 0;
     const waves = [
@@ -119,7 +120,9 @@ export class ClientSigns {
   /** At a shared address, no later count could end a fall. */
   private forgetClients(): void {
     if (this.fall !== null) this.log.close('vanished', null);
-    [this.samples, this.fall, this.residentSince] = [[], null, null];
+    this.samples = [];
+    this.fall = null;
+    this.residentSince = null;
   }
 
   private addWave(kind: 'reconnects' | 'expired', name: keyof Counts, own: number): boolean {

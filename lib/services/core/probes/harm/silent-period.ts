@@ -63,7 +63,8 @@ function keptWriting(run: Run, after: ProbeReading, own: number): boolean {
 
 /** `answers` are the readings since the member's silence, of which the last is the first in which it serves. */
 function hasJustRestarted(run: Run, answers: readonly ProbeReading[], silentAt: number): boolean {
-  const [after, { first, last }] = [answers.at(-1)!, run];
+  const after = answers.at(-1)!;
+  const { first, last } = run;
   const wasStarting = answers.length > 1;
   // A standalone server is without service only while it starts.
   if (wasStarting && last.role === 'standalone') return true;
@@ -92,7 +93,9 @@ function hasJustBegun(run: Run, one: JudgedMember, wasStarting: boolean, silentA
 function endedWithElection(run: Run, { readings }: JudgedMember): boolean {
   const since = readings.filter(({ at }) => at > run.last.at);
   const index = since.findIndex(serves);
-  const [first, last, after] = [since.find(({ role }) => role === 'looking'), since[index - 1], since[index]];
+  const first = since.find(({ role }) => role === 'looking');
+  const last = since[index - 1];
+  const after = since[index];
   if (
     last?.role !== 'looking' ||
     !after?.zxid ||

@@ -94,7 +94,8 @@ export class SlowSigns {
 
   private addMean(what: Timed, before: ProbeReading, after: ProbeReading): void {
     const { member, log, runs } = this;
-    const [kind, mean] = [slowKinds[what], meanBetween(before, after, what)];
+    const kind = slowKinds[what];
+    const mean = meanBetween(before, after, what);
     if (mean === null || mean.ms < slowMs) {
       const run = runs.get(what);
       if (run !== undefined && (mean !== null || run.isOver(after.at))) log.close(kind, member);

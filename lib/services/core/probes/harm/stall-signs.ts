@@ -105,7 +105,8 @@ export class StallSigns {
 
   /** Returns the time in which requests piled up, if this reading shows that they have been served since. */
   add(after: ProbeReading, results: ProbeResults): Span | null {
-    const [before, { queue }] = [this.last, this];
+    const before = this.last;
+    const { queue } = this;
     this.last = after;
     const isComparable = before !== null && before.role === after.role && after.zxid !== null;
     const stepMs = isComparable ? Math.min(gapMaxMs, after.at - before.at) : 0;

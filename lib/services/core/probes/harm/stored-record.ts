@@ -50,7 +50,8 @@ class StoredRecord {
 
   private store(now: number): void {
     const { db, cluster, record } = this;
-    [this.storedAt, this.storedEpisodes] = [now, record.episodes];
+    this.storedAt = now;
+    this.storedEpisodes = record.episodes;
     if (!this.isWritable) return;
     writeLater(db, `harm ${cluster.id}`, () =>
       db.prepare('INSERT OR REPLACE INTO harmRecords VALUES (?, ?)').run(cluster.id, JSON.stringify(record)),

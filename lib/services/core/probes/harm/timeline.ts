@@ -41,8 +41,10 @@ export class Timeline {
   add(at: number, finding: Finding, found: Availability, gapMaxMs: number): void {
     const last = this.last !== null && at >= this.last.at && at - this.last.at <= gapMaxMs ? this.last : null;
     this.last = { at, finding };
-    if (last === null || finding === 'silent' || last.finding === 'silent')
-      [this.watchedSince, this.knownAt] = [at, -Infinity];
+    if (last === null || finding === 'silent' || last.finding === 'silent') {
+      this.watchedSince = at;
+      this.knownAt = -Infinity;
+    }
     if (finding === 'silent' && this.silence?.endedAt !== null)
       this.silence = { period: new SilentPeriod(found), endedAt: null };
     if (last !== null) this.addStep(last, this.last, found);

@@ -86,7 +86,8 @@ export class Uptime {
   /** The window begins at a full hour. */
   figure(episodes: readonly Episode[], now: number): AvailabilityFigure {
     const recent = { from: Math.max(this.summedTo, now - windowMs), to: now };
-    let [observedMs, downMs] = [coveredMs(this.observed, recent), downMsIn(episodes, this.observed, recent)];
+    let observedMs = coveredMs(this.observed, recent);
+    let downMs = downMsIn(episodes, this.observed, recent);
     for (const [hour, sums] of this.hours) {
       if (hour < now - windowMs || hour > now) continue;
       observedMs += sums[0];

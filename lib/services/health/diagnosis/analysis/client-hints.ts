@@ -30,7 +30,8 @@ const shortPerSecond = 5;
 const reconnectMs = 25_000;
 
 function rise(before: ProbeReading, after: ProbeReading, figure: keyof ClientCounts): number | null {
-  const [was, is] = [before[figure], after[figure]];
+  const was = before[figure];
+  const is = after[figure];
   return was === null || is === null || is < was ? null : is - was;
 }
 

@@ -52,7 +52,8 @@ export function shortSessionHost(
 ): string | null {
   const seen = new Map<string, number>();
   snapshots.slice(0, -1).forEach(({ sessions }, index) => {
-    const [before, after] = [snapshots[index - 1], snapshots[index + 1]!];
+    const before = snapshots[index - 1];
+    const after = snapshots[index + 1]!;
     for (const [id, { connection, member: at }] of sessions) {
       if (connection === null || at !== member || id === own) continue;
       const isNew =

@@ -108,7 +108,8 @@ export function expiringSessions({
 }: ExpiryFacts): ProblemOf<'expiringSessions'>[] {
   const expiries = expiriesOf(trails, now, harm.episodes);
   if (expiries.length < occasionsMin || !isStillRecurring(expiries, now)) return [];
-  const [first, last] = [expiries[0]!, expiries.at(-1)!];
+  const first = expiries[0]!;
+  const last = expiries.at(-1)!;
   const readAt = Math.max(...trails.map(({ readings }) => readings.at(-1)?.at ?? 0));
   const suspect = suspectOf(clients.endings, expiries, readAt);
   if (suspect === null && last.from - first.to < unnamedSpanMs) return [];

@@ -115,7 +115,8 @@ export function largeAnswers(trails: readonly MemberTrail[], limit: number): Lar
   return trails.flatMap(({ name, readings }) => {
     const grew = readings.findLast((reading, index) => {
       const before: ProbeReading | undefined = readings[index - 1];
-      const [was, is] = [before?.largestAnswer ?? null, reading.largestAnswer];
+      const was = before?.largestAnswer ?? null;
+      const is = reading.largestAnswer;
       return was !== null && is !== null && is > was && is >= limit * nearShare;
     });
     return grew === undefined ? [] : [{ member: name, at: grew.at, bytes: grew.largestAnswer! }];

@@ -53,11 +53,9 @@ function store(cluster: string, acknowledgement: Acknowledgement | null): void {
 const setBackOf = ({ id, members }: ClusterSettings) => lineageOf(id).lossIn(members);
 
 export function currentLoss(cluster: ClusterSettings): DataLoss | null {
-  const [watch, setBack, known] = [
-    ensembleHistoryOf(cluster).data,
-    setBackOf(cluster),
-    acknowledgements(cluster.id),
-  ];
+  const watch = ensembleHistoryOf(cluster).data;
+  const setBack = setBackOf(cluster);
+  const known = acknowledgements(cluster.id);
   const acknowledgement = acknowledgementAfter(known.last, watch.loss, setBack);
   if (acknowledgement !== known.last) {
     known.last = acknowledgement;

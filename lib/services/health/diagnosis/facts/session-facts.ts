@@ -107,7 +107,8 @@ class SessionMonitor {
   private follow(trails: readonly MemberTrail[], now: number): void {
     const { cluster, followedSince } = this;
     if (followedSince === null) return;
-    const [cost, wholeCost] = [connectionsCost(trails), sessionsBytes(countsOf(trails))];
+    const cost = connectionsCost(trails);
+    const wholeCost = sessionsBytes(countsOf(trails));
     const leastMs = now - followedSince < pace.fastForMs ? pace.fastMs : pace.slowMs;
     if (cost > ownReadBytesMax || Math.abs(now - this.sightedAt) < Math.max(leastMs, cost / pace.bytesPerMs))
       return;

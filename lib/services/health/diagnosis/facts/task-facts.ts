@@ -24,7 +24,8 @@ const soundForMs = 15_000;
 const lastSound = perCluster('soundBackups', (_: ClusterSettings) => ({ at: -Infinity, ended: 0 }), 'forget');
 
 function backupsOf(cluster: ClusterSettings, now: number): FailingBackup[] {
-  const [sound, ended] = [lastSound(cluster), endedBackups()];
+  const sound = lastSound(cluster);
+  const ended = endedBackups();
   if (ended === null || (Math.abs(now - sound.at) < soundForMs && sound.ended === ended)) return [];
   try {
     const failing = failingBackups(cluster);

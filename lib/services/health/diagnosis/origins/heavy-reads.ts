@@ -31,7 +31,8 @@ export function heavyNamespace(
   let top: HeavyNamespace | null = null;
   for (const [name, { count, bytes }] of after.reads) {
     const was = before.reads.get(name) ?? { count: 0, bytes: 0 };
-    const [readsPerSecond, bytesPerSecond] = [(count - was.count) / seconds, (bytes - was.bytes) / seconds];
+    const readsPerSecond = (count - was.count) / seconds;
+    const bytesPerSecond = (bytes - was.bytes) / seconds;
     if (readsPerSecond > 0 && bytesPerSecond > (top?.bytesPerSecond ?? 0))
       top = { name, readsPerSecond, bytesPerSecond };
   }
@@ -88,7 +89,8 @@ export async function largeBelow(
     if (bytes >= largeBytes) znodes.push({ path, what: 'children', bytes });
     const some = names.slice(0, Math.min(siblingsMax, statsLeft));
     if (some.length < names.length) isWhole = false;
-    [statsLeft, namesLeft] = [statsLeft - some.length, namesLeft - names.length];
+    statsLeft = statsLeft - some.length;
+    namesLeft = namesLeft - names.length;
     await visit(some.map((name) => joinPath(path, name)));
   }
   return { top, znodes, isWhole };

@@ -17,7 +17,8 @@ export function stormSource(
   after: ReadonlyMap<string, Version>,
 ): StormSource | null {
   const sources = [...watches].flatMap(([path, count]): StormSource[] => {
-    const [was, is] = [before.get(path), after.get(path)];
+    const was = before.get(path);
+    const is = after.get(path);
     // A lower version means that the znode was created again.
     if (was === undefined || is === undefined || is.at <= was.at || is.version <= was.version) return [];
     const changesPerSecond = (is.version - was.version) / ((is.at - was.at) / 1_000);

@@ -29,7 +29,8 @@ function perSecondOf(snapshots: readonly ConnectionsSnapshot[], session: bigint)
     const received = connection?.received ?? null;
     return connection === null || received === null ? [] : [{ at, connection, received }];
   });
-  const [first, last] = [seen[0], seen.at(-1)];
+  const first = seen[0];
+  const last = seen.at(-1);
   if (first === undefined || last === undefined || last.at <= first.at) return null;
   // The counters of a new connection start at zero.
   if (first.connection.connectedAt !== last.connection.connectedAt) return null;

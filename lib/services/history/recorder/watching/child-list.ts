@@ -54,7 +54,9 @@ export class ChildList {
     this.unexplained += this.isKeeper
       ? differing || (pzxid === this.pzxid ? 0 : 2)
       : cversion - this.cversion;
-    [this.cversion, this.pzxid, this.names] = [cversion, pzxid, names];
+    this.cversion = cversion;
+    this.pzxid = pzxid;
+    this.names = names;
     return {
       added: names.filter((name) => !this.found.has(name)),
       removed: [...this.found.keys()].filter((name) => !listed.has(name)),
@@ -76,7 +78,8 @@ export class ChildList {
 
   /** `czxid` is null if the child does not exist. */
   onRead(name: string, czxid: bigint | 'hidden' | null): void {
-    const [known, wasAnnounced] = [this.found.get(name), this.announced.delete(name)];
+    const known = this.found.get(name);
+    const wasAnnounced = this.announced.delete(name);
     if (czxid !== null) this.reported.delete(name);
     if (czxid === null) {
       this.unexplained -= this.found.delete(name) ? 1 : 2 * Number(wasAnnounced);

@@ -72,7 +72,9 @@ export async function handOver(cluster: ClusterSettings, parts: HandoverParts): 
   const { shift } = history;
   if (shift === null) return true;
   try {
-    let [heldId, upTo, isSettled] = [history.newestId, history.newestId, !hasRun];
+    let heldId = history.newestId;
+    let upTo = history.newestId;
+    let isSettled = !hasRun;
     for (let attempt = 1; !isSettled && attempt <= attemptsMax; attempt += 1) {
       if (!isWanted()) return false;
       if (await settles(history.recorder.newestId)) {

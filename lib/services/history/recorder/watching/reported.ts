@@ -220,7 +220,8 @@ export class ReportedZnodes {
     this.open.set(path, read);
     return (zxid = null) => {
       this.open.delete(path);
-      const [events, count] = [read.events.map(({ event }) => event), includedCount(read, zxid)];
+      const events = read.events.map(({ event }) => event);
+      const count = includedCount(read, zxid);
       const later = events.slice(count).reduce<Reported | undefined>(joined, undefined);
       if (later !== undefined || read.isForced) this.set(path, later ?? null);
       else this.delete(path);

@@ -42,7 +42,8 @@ function hasRoom(before: Stat | null, after: Stat, known: Turnover): boolean {
 function mayHaveMissed(before: Ancestors, after: Ancestors, shown: Turnover): boolean {
   let known = shown;
   for (let level = after.length - 1; level >= 0; level -= 1) {
-    const [was, is] = [before[level], after[level]];
+    const was = before[level];
+    const is = after[level];
     if (was === undefined || is === undefined) return false;
     if (was !== null && was.czxid !== is?.czxid) return true;
     if (is === null ? known.creations > 0 : hasRoom(was, is, known)) return true;

@@ -59,7 +59,8 @@ export class RootScans {
       } else if (root.isLoaded) roots.beginGap(root, knownMs!, history.quietZxid);
       // The console may have stopped before it had read this root.
       else if (!roots.all.some(({ isUnlimited }) => isUnlimited)) root.blindSinceMs ??= knownMs;
-      [root.compared, root.lapse] = [root.gap, null];
+      root.compared = root.gap;
+      root.lapse = null;
     }
     history.noteZxid(this.client.lastZxid);
     if (roots.all.some(({ sizes }) => sizes.size === 0)) await this.recall();
@@ -107,7 +108,8 @@ export class RootScans {
   /** Gives the loaded roots the znodes that they had before a restart, and forgets the others. */
   async recall(): Promise<void> {
     const { roots, history } = this.parts;
-    const [slice, others] = [new TimeSlice(), [] as string[]];
+    const slice = new TimeSlice();
+    const others = [] as string[];
     history.known.beginWalk();
     for (const path of history.known.unseen()) {
       const loaded = roots.covering(path).filter(({ isLoaded }) => isLoaded);
@@ -141,7 +143,8 @@ export class RootScans {
     if (!isOver()) root.excess = null;
     const batches = this.znodesOf(root, reader)[Symbol.asyncIterator]();
     const changed: string[] = [];
-    let [exists, isFull] = [false, false];
+    let exists = false;
+    let isFull = false;
     while (!isFull) {
       const next = await step(() => batches.next());
       if (next === undefined || next.done === true || isOver()) break;

@@ -100,7 +100,8 @@ export class WatchReads {
 
   /** Returns a function that checks whether some of the znodes and lists that wait now are still waiting. */
   mark(): () => boolean {
-    const [node, list] = [this.waiting.lastPlace, this.stale.lastPlace];
+    const node = this.waiting.lastPlace;
+    const list = this.stale.lastPlace;
     return () => this.waiting.firstPlace <= node || this.stale.firstPlace <= list;
   }
 
@@ -146,7 +147,8 @@ export class WatchReads {
 
   private setAside(root: Root): void {
     const { roots, waiting } = this;
-    const [isRecorded, atMs] = [roots.isRecorded(root.path), performance.now()];
+    const isRecorded = roots.isRecorded(root.path);
+    const atMs = performance.now();
     // The limits of a root bound the events of its one-time watches.
     if (!roots.hasRecursiveWatch(root.path) || (isRecorded && waiting.sizeOf(root) <= queueMax.recorded))
       return;
@@ -195,7 +197,8 @@ export class WatchReads {
   async readSome(client: ZooKeeperClient, isUrgent: boolean): Promise<boolean> {
     const atMs = isUrgent ? Infinity : performance.now();
     if (this.spentMs - creditMs > atMs) return false;
-    const [parents, nodes] = [this.stale.next(readBatchSize, atMs), this.waiting.next(readBatchSize, atMs)];
+    const parents = this.stale.next(readBatchSize, atMs);
+    const nodes = this.waiting.next(readBatchSize, atMs);
     const { reads } = pacesOf(this.cluster);
     const limited = nodes.filter((node) => !this.roots.isRecorded(node));
     this.spentMs = Math.max(this.spentMs, performance.now()) + limited.length * readMs;

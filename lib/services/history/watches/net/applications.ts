@@ -93,7 +93,8 @@ function applicationOf(
   own: readonly Registered[],
   { unchanged, departed, isProvided }: Context,
 ): Application {
-  const [before, after] = [sideOf(own, 'before'), sideOf(own, 'after')];
+  const before = sideOf(own, 'before');
+  const after = sideOf(own, 'after');
   const { unit, application, service } =
     [...after, ...before].find(({ parameters }) => parameters !== null) ?? anyOf(own[0]!);
   const lists = foldersToRead(own).map(unchanged);
@@ -101,8 +102,10 @@ function applicationOf(
   const stayed = lists
     .flatMap((list) => list ?? [])
     .filter((one) => service === '' || one.application === application);
-  const [was, is] = [addressesOf([...stayed, ...before]), addressesOf([...stayed, ...after])];
-  const [had, has] = [countsByService([...stayed, ...before]), countsByService([...stayed, ...after])];
+  const was = addressesOf([...stayed, ...before]);
+  const is = addressesOf([...stayed, ...after]);
+  const had = countsByService([...stayed, ...before]);
+  const has = countsByService([...stayed, ...after]);
   const lostServices = [...groupBy(before, (one) => one.service)].flatMap(([name, [first]]) => {
     const counts = { before: had.get(name)!, after: has.get(name) ?? 0 };
     const isLast = counts.after === 0 && !isProvided(first!.folder, name);

@@ -34,7 +34,8 @@ function registryOf(path: string, instances: readonly NetZnode[]): RegistryDiffe
   const byName = groupBy(instances, (one) => JSON.stringify(instanceOf(one)));
   const names = { joined: new Set<string>(), left: new Set<string>(), again: new Set<string>() };
   for (const same of byName.values()) {
-    const [joined, left] = [same.some(({ exists }) => exists), same.some(({ existed }) => existed)];
+    const joined = same.some(({ exists }) => exists);
+    const left = same.some(({ existed }) => existed);
     names[joined && left ? 'again' : joined ? 'joined' : 'left'].add(instanceOf(same[0]!)!.name);
   }
   const last = instances.reduce((one, other) => (other.lastId > one.lastId ? other : one));
@@ -98,7 +99,8 @@ export function arrange(
     count: znodes.length,
     ids: [],
   });
-  const [singles, groups]: [NetZnode[], Group[]] = [[], []];
+  const singles: NetZnode[] = [];
+  const groups: Group[] = [];
   for (const kind of ['deleted', 'created'] as const)
     for (const znodes of byPlace(byKind.get(kind) ?? []))
       if (znodes.length < groupMin) singles.push(...znodes);

@@ -107,7 +107,8 @@ export class Comparison {
   }
 
   private async addNewer(): Promise<void> {
-    const [newer, upTo] = [this.newStretch(), recordedHistoryOf(this.cluster).newestId];
+    const newer = this.newStretch();
+    const upTo = recordedHistoryOf(this.cluster).newestId;
     await this.scan(newer, { after: this.position, upTo }, () => false);
     this.net.addNewer(newer);
     this.position = Math.max(this.position, upTo);
@@ -238,7 +239,8 @@ export const unreadAfter = ({ seen, added }: StoredWatch): number => Math.max(se
 
 /** It starts no comparison in a cache that is half full, which would push out those of open pages. */
 export async function keepUp(cluster: ClusterSettings, watch: StoredWatch): Promise<void> {
-  const [cache, query] = [comparisons(cluster), { after: unreadAfter(watch) }];
+  const cache = comparisons(cluster);
+  const query = { after: unreadAfter(watch) };
   if (cache.has(keyOf(cluster, watch, query)) || cache.calculatedSize < cachedZnodesMax / 2)
     await withComparison(cluster, watch, query, (comparison) => comparison.catchUp());
 }

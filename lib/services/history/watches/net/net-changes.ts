@@ -40,7 +40,8 @@ const startOf = ({ sinceMs, atMs }: StoredChange): number => sinceMs ?? atMs;
 
 function netOf({ id, kind, atMs, before, after, thinned }: StoredChange, path: string): NetZnode {
   const wasDeleted = kind === 'delete' || kind === 'sessionEnd';
-  const [oldVersion, version] = [before?.stat.version, after?.stat.version];
+  const oldVersion = before?.stat.version;
+  const version = after?.stat.version;
   return {
     path,
     firstId: id,
@@ -102,7 +103,8 @@ export class NetChanges {
   /** Takes changes newest first. `path` is relative to the chroot. */
   addOlder(change: StoredChange, path: string): void {
     if (change.kind !== 'gap') {
-      const [own, newer] = [netOf(change, path), this.znodes.get(path)];
+      const own = netOf(change, path);
+      const newer = this.znodes.get(path);
       return this.put(newer === undefined ? own : joined(own, newer));
     }
     // One-time watches count the creations and deletions of children that they never saw.

@@ -50,13 +50,17 @@ function listed(values: Values): string | undefined {
 }
 
 function changeOf(key: string, before: readonly Registration[], after: readonly Registration[]) {
-  const [was, is] = [before.map((one) => valueOf(one, key)), after.map((one) => valueOf(one, key))];
-  const [old, now] = [new Set(was), new Set(is)];
-  const [added, removed] = [is.filter((value) => !old.has(value)), was.filter((value) => !now.has(value))];
+  const was = before.map((one) => valueOf(one, key));
+  const is = after.map((one) => valueOf(one, key));
+  const old = new Set(was);
+  const now = new Set(is);
+  const added = is.filter((value) => !old.has(value));
+  const removed = was.filter((value) => !now.has(value));
   // A value that left with its instance is no change of the others.
   if (added.length === 0 && (removed.length === 0 || is.length < was.length)) return null;
   if (namesInstance(was, is)) return null;
-  const [from, to] = [listed(removed.length > 0 ? removed : was), listed(added.length > 0 ? added : is)];
+  const from = listed(removed.length > 0 ? removed : was);
+  const to = listed(added.length > 0 ? added : is);
   const { moreInText: _more, ...change } = secret.test(key)
     ? { before: from && '…', after: to && '…' }
     : firstChange(from, to);

@@ -27,7 +27,8 @@ const above = (path: string): string => (path === '/' ? path : parentPath(path))
 
 /** Takes a provider or consumer of Dubbo. */
 export function urlRegistration(path: string): Registration | null {
-  const [folder, name] = [above(path), nodeName(path)];
+  const folder = above(path);
+  const name = nodeName(path);
   const instance = dubboInstanceOf(folder, name);
   if (instance === null) return null;
   const { application, group, version, protocol = '' } = instance.fields;

@@ -25,7 +25,9 @@ export async function* statesOf(
   cluster: ClusterSettings,
   znodes: readonly NetZnode[],
 ): AsyncGenerator<States, void> {
-  const [history, gate, slice] = [recordedHistoryOf(cluster), new ValueGate(cluster), new TimeSlice()];
+  const history = recordedHistoryOf(cluster);
+  const gate = new ValueGate(cluster);
+  const slice = new TimeSlice();
   const later = await laterAclsOf(
     cluster,
     znodes.map(({ path }) => path),

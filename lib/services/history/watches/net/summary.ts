@@ -120,7 +120,8 @@ export class Summarizer {
     const all = (await this.decode(judged.net, endMs)) ? await this.applications(judged, endMs) : null;
     if (all === null) return null;
     const { watch } = this;
-    const [different, same] = [judged.judgedAs('different'), judged.judgedAs('same')];
+    const different = judged.judgedAs('different');
+    const same = judged.judgedAs('same');
     const found = new Set(judged.wanted === '' ? [] : [...different, ...same]);
     const shown = all.filter((one) => matches(one, judged.wanted, found));
     const isOther = (znode: NetZnode): boolean => this.decoded.get(znode) === null;
@@ -160,7 +161,8 @@ export class Summarizer {
   }
 
   private async decode(net: NetChanges, endMs: number): Promise<boolean> {
-    const [open, slice] = [[] as NetZnode[], new TimeSlice()];
+    const open = [] as NetZnode[];
+    const slice = new TimeSlice();
     for (const znode of [...net.znodes.values(), ...departedOf(net)]) {
       if (this.decoded.has(znode)) continue;
       await slice.yieldIfDue();

@@ -118,7 +118,8 @@ function checkSynced(example: Example, { data, substitutions }: SyncedValue, sub
     return;
   }
   const read = readers[format][0]!;
-  const [source, after] = [read(left), read(result)];
+  const source = read(left);
+  const after = read(result);
   assert.deepEqual(
     ignoredIn(example, after),
     ignoredIn(example, read(right)),

@@ -18,7 +18,8 @@ function dotted({ entries }: Group): Group {
 }
 
 function json([settings]: readonly Group[], style: Random, layout: Random): string {
-  const [hasComments, hasDots] = [style.chance(0.3), style.chance(0.2)];
+  const hasComments = style.chance(0.3);
+  const hasDots = style.chance(0.2);
   const indent = layout.pick(['', '  ', '\t']);
   const write = (setting: Setting, before: string): string => {
     if (isScalar(setting))
@@ -47,7 +48,8 @@ function yamlFlow(setting: Setting, layout: Random): string {
 }
 
 function yaml(documents: readonly Group[], style: Random, layout: Random): string {
-  const [hasDots, sharing] = [style.chance(0.25), style.pick(['', '', '', '', 'alias', 'merge'])];
+  const hasDots = style.chance(0.25);
+  const sharing = style.pick(['', '', '', '', 'alias', 'merge']);
   const indent = layout.pick(['  ', '    ']);
   const after = (setting: Setting, before: string): string => {
     const comment = layout.chance(0.15) ? ' # see the runbook' : '';
@@ -80,7 +82,8 @@ function yaml(documents: readonly Group[], style: Random, layout: Random): strin
 }
 
 function xml([settings]: readonly Group[], style: Random, layout: Random): string {
-  const [hasAttributes, hasDeclaration] = [style.chance(0.4), style.chance(0.3)];
+  const hasAttributes = style.chance(0.4);
+  const hasDeclaration = style.chance(0.3);
   const gap = layout.pick(['', '\n', '\n  ', '\n<!-- checked -->\n']);
   const escaped = (text: string): string => text.replace(/[<&"\n]/g, (one) => `&#${one.charCodeAt(0)};`);
   const write = (name: string, setting: Setting): string => {

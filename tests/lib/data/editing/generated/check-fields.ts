@@ -57,7 +57,8 @@ const typeValue: Step = (form, row, random) => {
   const { type, wanted, isValueRefused } = next.inputs.get(row.field)!;
   expect(isValueRefused, value).toBe(false);
   if (wanted === 'text') expect(type).toBe('text');
-  const [id, { text }] = [idOf(form, row), form.document];
+  const id = idOf(form, row);
+  const { text } = form.document;
   const alone = setValue(formOf(form.document), row, value).text;
   expect(
     alone.startsWith(text.slice(0, row.field.value![0])) && alone.endsWith(text.slice(row.field.value![1])),
@@ -124,11 +125,9 @@ export async function checkFieldEdits(
         (row) => row.parent.parent !== null && lockOf(form.document, row) === null,
       );
       if (rows.length === 0) break;
-      const [row, step, { text }] = [
-        random.pick(rows),
-        random.pick([typeValue, typeValue, typeKey, remove, add]),
-        form,
-      ];
+      const row = random.pick(rows);
+      const step = random.pick([typeValue, typeValue, typeKey, remove, add]);
+      const { text } = form;
       try {
         const [next, expected] = step(form, row, random);
         form = next;

@@ -35,7 +35,8 @@ export async function checkTypedYaml(judges: readonly Reader[]): Promise<void> {
   let refusals = 0;
   for (const seed of seeds) {
     const random = new Random(seed);
-    const [base, typed] = [`${random.pick(positions)}z: 1\n`, randomText(random)];
+    const base = `${random.pick(positions)}z: 1\n`;
+    const typed = randomText(random);
     const check = (result: string, before = base, mayBeNumber = false): void => {
       const context = `FIELD_SEEDS=${seed}: ${JSON.stringify([typed, result])}`;
       for (const read of judges) {

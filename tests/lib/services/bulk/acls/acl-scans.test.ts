@@ -27,7 +27,8 @@ const scene = serviceScene(
     { name: 'team', who: ['user:team'], on: { paths: ['/app/open', '/app/open/leaf/**'] }, can: ['read'] },
   ]),
 );
-const [ops, team] = [asUser('ops'), asUser('team')];
+const ops = asUser('ops');
+const team = asUser('team');
 const user = (login: string): Acl => ({ scheme: 'digest', id: digestOf(login), perms: 31 });
 const world = (perms: number): Acl => ({ scheme: 'world', id: 'anyone', perms });
 

@@ -151,7 +151,7 @@ test('reports a failed backup with its reason and keeps the good backups', async
     kind: 'failed',
     message: `The folder ${folder} does not exist; create it, or mount its disk.`,
   });
-  const [prod] = [configured(server.port)];
+  const prod = configured(server.port);
   expect(backupProblems(prod)).toEqual([failed.problem]);
   expect(backupFigures(prod)).toMatchObject([{ schedule: 'config', hasProblem: true, nodes: 31 }]);
   // The retry comes soon, not at the next scheduled time.

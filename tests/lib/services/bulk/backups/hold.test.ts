@@ -67,7 +67,9 @@ test('a new schedule needs no confirmation, unless it continues the files of an 
 });
 
 test('a replaced console does not report that a failed backup works again', async () => {
-  const [clock, hook, folder] = [installTestClock(), await startWebhook(), `${defaultBackupFolder()}-disk`];
+  const clock = installTestClock();
+  const hook = await startWebhook();
+  const folder = `${defaultBackupFolder()}-disk`;
   onTestFinished(() => hook.stop());
   const alerts = [alertTargetOf(alertEntry.parse({ type: 'webhook', url: hook.url }), () => '')!];
   await setConfiguredSettings({ ...consoleHost().settings, alerts, backupFolders: [folder] });

@@ -17,7 +17,8 @@ const scene = serviceScene(
     { name: 'operators', who: ['user:olga'], can: ['all'] },
   ]),
 );
-const [ann, olga] = [asUser('ann'), asUser('olga')];
+const ann = asUser('ann');
+const olga = asUser('olga');
 const list = async (headers: typeof ann): Promise<BackupSchedule[]> =>
   (await callRoute(backups.GET, 'GET', 'a', { headers })).body.schedules;
 const withFiles = (count: number) =>

@@ -51,7 +51,8 @@ test.each([1, 2, 3])(
     const sides = [new SortedSide(file), new SortedSide(file)] as const;
     const models = [new Map<string, Buffer | null>(), new Map<string, Buffer | null>()] as const;
     for (let chunks = 0; chunks < 60; chunks += 1) {
-      const [side, builder] = [random(2), new ChunkBuilder()];
+      const side = random(2);
+      const builder = new ChunkBuilder();
       for (let count = random(40); count > 0; count -= 1) {
         const at = `/${Array.from({ length: random(4) }, () => names[random(names.length)]).join('/')}`;
         // Some paths and values are longer than a reader's buffer.
@@ -129,7 +130,8 @@ function backupOf(tree: Tree): Buffer {
 
 function modelOf([left, right]: readonly [Tree, Tree]): Omit<DifferenceRow, 'seq'>[] {
   const rows = [...new Set([...left.keys(), ...right.keys()])].flatMap((at): Omit<DifferenceRow, 'seq'>[] => {
-    const [one, other] = [left.get(at), right.get(at)];
+    const one = left.get(at);
+    const other = right.get(at);
     if (one === undefined || other === undefined) return [{ path: at, is: one ? 'left' : 'right', in: [] }];
     const parts: DifferenceRow['in'] = [];
     if (values[one.value]!.meaning !== values[other.value]!.meaning) parts.push('value');

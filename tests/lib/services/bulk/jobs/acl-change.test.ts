@@ -32,13 +32,13 @@ const entryOf =
     id,
     permissions: names.length > 0 ? names : [...allPermissions],
   });
-const [world, auth, app] = [entryOf('world', 'anyone'), entryOf('auth', ''), entryOf('ip', '10.0.0.1')];
+const world = entryOf('world', 'anyone');
+const auth = entryOf('auth', '');
+const app = entryOf('ip', '10.0.0.1');
 const own = entryOf('digest', digestId('console', 'secret'));
 const markOf = ({ id }: AclEntry): string => `${id.slice(-28, -25)}…`;
-const [alice, newAlice] = [
-  entryOf('digest', digestId('alice', '1')),
-  entryOf('digest', digestId('alice', '2')),
-];
+const alice = entryOf('digest', digestId('alice', '1'));
+const newAlice = entryOf('digest', digestId('alice', '2'));
 
 /** The ACLs are set last, because they may forbid creating children. */
 async function plant(acls: Record<string, AclEntry[]>): Promise<void> {
@@ -257,7 +257,8 @@ test('an ACL that changed after the plan is kept, and an ephemeral that ended is
 
 test('the plan names the clients of the subtree, also in a chroot, with their identities if known', async () => {
   await plant({ '/jail': [world()], '/jail/zookeeper': [world()], '/jailed': [world()] });
-  const [watcher, outsider] = [connectTo(scene.server.port), connectTo(scene.server.port)];
+  const watcher = connectTo(scene.server.port);
+  const outsider = connectTo(scene.server.port);
   for (const client of [watcher, outsider]) onTestFinished(() => client.close());
   await scene.client.create('/jail/lock', null, aclOf([world()]), 'ephemeral');
   await watcher.getData('/jail', true);

@@ -81,8 +81,11 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
   async (seed) => {
     const random = new Random(seed);
     const levels = [0, 1, 31];
-    const [from, to, names] = [`/from${seed}`, `/to${seed}`, ['', '/a', '/a/b', '/c']];
-    const [above, own] = [levels[seed % 3]!, names.map(() => random.pick(levels))];
+    const from = `/from${seed}`;
+    const to = `/to${seed}`;
+    const names = ['', '/a', '/a/b', '/c'];
+    const above = levels[seed % 3]!;
+    const own = names.map(() => random.pick(levels));
     const parent = withPublic(above, '127.0.0.0/8');
     await scene.client.create(to, null, parent, 'persistent');
     for (const [at, name] of names.entries())
@@ -134,7 +137,8 @@ test.each([
   ['protects', 'left'],
   ['opens', 'right'],
 ])('a sync that %s the parent judges its new child by the final ACL', async (name, closed) => {
-  const [left, right] = [`/${name}/left`, `/${name}/right`];
+  const left = `/${name}/left`;
+  const right = `/${name}/right`;
   await plant(scene.client, { [`${left}/new`]: '', [right]: null });
   await scene.client.setACL(`/${name}/${closed}`, withPublic(0), -1);
   const { id } = await compare({ left: tree('c', left), right: tree('c', right) }, asUser('ann'), 'c');
@@ -153,7 +157,8 @@ test.each([
 });
 
 test('long values that only begin alike are not grouped', async () => {
-  const [text, bytes] = ['x'.repeat(200), '\0'.repeat(200)];
+  const text = 'x'.repeat(200);
+  const bytes = '\0'.repeat(200);
   await plant(scene.client, {
     '/alike/a': `${text}a`,
     '/alike/b': `${text}b`,

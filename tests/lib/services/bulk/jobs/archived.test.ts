@@ -25,7 +25,8 @@ test('a job that was unfinished in a restored archive, and its undo, do not clai
     await scene.client.create(path, Buffer.from('x'), openAcl, 'persistent');
   const deletion = (path: string) => plan({ kind: 'deleteTree', paths: [path] });
   const finished = await run(await deletion('/finished'), 'finished');
-  const [planned, cut] = [await deletion('/planned'), await deletion('/cut')];
+  const planned = await deletion('/planned');
+  const cut = await deletion('/cut');
   const { store } = jobs();
   const current = ({ id }: { readonly id: string }) => viewOf(store.get(id)!);
   store.put({ ...store.get(cut.id)!, state: 'interrupted' });

@@ -162,10 +162,8 @@ test.each(['create', 'delete'] as const)(
   async (op) => {
     const ordered = op === 'create' ? paths : paths.toReversed();
     const property = fc.asyncProperty(otherWrites, fc.nat(400), async (others, bytes) => {
-      const [root, twin] = [
-        await newRoot(op === 'create' ? [] : paths),
-        await newRoot(op === 'create' ? [] : paths),
-      ];
+      const root = await newRoot(op === 'create' ? [] : paths);
+      const twin = await newRoot(op === 'create' ? [] : paths);
       for (const [other, path] of others) for (const top of [root, twin]) await write(other, top + path);
       const applied: string[] = [];
       const failed: string[] = [];

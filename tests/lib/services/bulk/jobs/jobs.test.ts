@@ -45,7 +45,8 @@ beforeAll(async () => {
     cluster('strict', [a], { requireReason: true }),
     cluster('lossy', [proxy.port]),
   ]);
-  [client, second] = [connectTo(a), connectTo(b)];
+  client = connectTo(a);
+  second = connectTo(b);
 });
 afterAll(async () => {
   client?.close();

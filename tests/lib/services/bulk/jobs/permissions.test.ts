@@ -86,10 +86,8 @@ test('rejects a job before planning unless the user has permission for every sub
     expect([400, 403], JSON.stringify(body)).toContain(status);
   }
   // The error is the same whether or not the znode exists.
-  const [there, absent] = [
-    await ask(everybody.ann, refused[3]!),
-    await ask(everybody.ann, copy('copyTree', '/none', '/orders/x')),
-  ];
+  const there = await ask(everybody.ann, refused[3]!);
+  const absent = await ask(everybody.ann, copy('copyTree', '/none', '/orders/x'));
   expect(there.body.error!.message.replace('/payroll', '/none')).toBe(absent.body.error!.message);
 });
 

@@ -23,7 +23,8 @@ test.each(Object.keys(restoreMethods).map((name, index) => [name, index] as cons
   async (name, index) => {
     for (let round = 0; round < seeds; round += 1) {
       const seed = 100 * round + index;
-      const [from, to] = [`/from-${seed}`, `/to-${seed}`];
+      const from = `/from-${seed}`;
+      const to = `/to-${seed}`;
       await Promise.all([make(from), make(to)]);
       // The console can only undo the deletion of znodes that it may read and delete. A move reads its copies.
       const granted = name.startsWith('undo')

@@ -38,7 +38,8 @@ class Scene {
     seed: number,
   ) {
     this.random = new Random(seed);
-    [this.left, this.right] = [`${root}/left`, `${root}/right`];
+    this.left = `${root}/left`;
+    this.right = `${root}/right`;
   }
 
   entries(): Acl[] {

@@ -32,7 +32,8 @@ const words: string[] = Object.values(markers);
 /** IDs, such as zxids, that identify hidden znodes and clients without containing a marker. */
 const traces: string[] = [];
 const operator = new Caller(asUser('op', 'sre'), words);
-const [ann, rita] = [new Caller(asUser('ann'), words), new Caller(asUser('rita'), words)];
+const ann = new Caller(asUser('ann'), words);
+const rita = new Caller(asUser('rita'), words);
 const users = [ann, rita, operator];
 
 /** Routes that cannot succeed in this setup, grouped by reason. Their error responses are searched too. */

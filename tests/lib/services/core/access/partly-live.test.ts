@@ -55,8 +55,10 @@ const all: readonly WatchTarget[] = ['/', '/app', '/app/xmark', '/xmark'].flatMa
 ]);
 
 test('a stream has the user’s own events, but no event, zxid or count of hidden changes', async () => {
-  const [own, boss] = [tokenOf('orders'), tokenOf('boss')];
-  const [ann, whole] = [await listen(own), await listen(boss)];
+  const own = tokenOf('orders');
+  const boss = tokenOf('boss');
+  const ann = await listen(own);
+  const whole = await listen(boss);
   const { body } = await watch(own, ann.id, all);
   expect(body.watches.map(({ active }: { active: boolean }) => active)).toEqual([
     ...[true, true, true, true],

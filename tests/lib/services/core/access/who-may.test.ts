@@ -305,7 +305,9 @@ test('rejects expired, revoked and unknown tokens, forged proxy headers and fore
   const { tokens } = accounts();
   const make = (name: string, ends: number | null) =>
     tokens.add({ name, owner: 'operator', groups: [], limits: null, ends })!;
-  const [ended, removed, good] = [make('ended', Date.now() - 1), make('removed', null), make('good', null)];
+  const ended = make('ended', Date.now() - 1);
+  const removed = make('removed', null);
+  const good = make('good', null);
   tokens.remove('removed', 'operator');
   const unknown = `${good.slice(0, -1)}${good.endsWith('a') ? 'b' : 'a'}`;
   const { [trustedProxyHeader]: _, ...forged } = asUser('operator', 'sre');
@@ -321,10 +323,8 @@ test('rejects expired, revoked and unknown tokens, forged proxy headers and fore
 
 test('a cluster that the user may not access responds as if it did not exist', async () => {
   for (const route of routes.filter(({ id }) => id.includes('[cluster]'))) {
-    const [theirs, none] = [
-      await ask(route, asUser('owner'), 'other'),
-      await ask(route, asUser('owner'), 'absent'),
-    ];
+    const theirs = await ask(route, asUser('owner'), 'other');
+    const none = await ask(route, asUser('owner'), 'absent');
     expect(theirs.code, route.id).toBe('UNKNOWN_CLUSTER');
     expect(theirs.text.replaceAll('other', 'absent')).toBe(none.text);
   }

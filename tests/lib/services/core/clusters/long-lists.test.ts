@@ -70,7 +70,8 @@ describe('a child list that broke the connection', () => {
 
 test('a caller that waits for a pending list gets a fresh result afterwards', async () => {
   const { asked, read, settled } = reading({ '/wide': 30_000 });
-  const [first, second] = [read('/wide'), read('/wide')];
+  const first = read('/wide');
+  const second = read('/wide');
   await settled();
   asked.shift()!.answer();
   expect(await first).toBe('names');

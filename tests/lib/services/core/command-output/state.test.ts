@@ -11,7 +11,8 @@ const captured = (name: string) => readFileSync(new URL(`apache-3.8.0/${name}.tx
 
 describe('mntr and srvr', () => {
   test.each(['standalone-mntr', 'follower-mntr'])('the fast path reads the same values from %s', (name) => {
-    const [fast, all] = [mntrReader(monitorKeys)(captured(name)), parseMntr(captured(name))];
+    const fast = mntrReader(monitorKeys)(captured(name));
+    const all = parseMntr(captured(name));
     expect(monitorKeys.map((key) => fast.get(key))).toEqual(monitorKeys.map((key) => all.get(key)));
   });
 

@@ -8,7 +8,8 @@ import { removeDir, tempDir } from '@/tests/support/temp';
 test('steps that write wait while a reader keeps the write-ahead log from being emptied', async () => {
   const folder = await tempDir('steps');
   const file = path.join(folder, 'steps.db');
-  const [db, reader] = [openDatabase(file, ['CREATE TABLE blobs (data BLOB)']), connectDatabase(file)];
+  const db = openDatabase(file, ['CREATE TABLE blobs (data BLOB)']);
+  const reader = connectDatabase(file);
   onTestFinished(async () => {
     for (const one of [reader, db]) one.close();
     await removeDir(folder);

@@ -56,10 +56,8 @@ class Console {
     });
     this.ensembles = ensembles;
     for (const { from, into } of merges) {
-      const [owner, home] = [
-        this.owners.get(from.journalKey),
-        ensembles.find(({ identity }) => identity === into)!,
-      ];
+      const owner = this.owners.get(from.journalKey);
+      const home = ensembles.find(({ identity }) => identity === into)!;
       this.owners.delete(from.journalKey);
       if (owner !== undefined) this.store(home, owner);
     }
@@ -109,7 +107,8 @@ class Console {
     const laterZxids = new Map([...this.visit(asked)].map(([id, { zxid }]) => [id, zxid]));
     this.apply({ parting, evidence, laterZxids });
     for (const entry of entries) {
-      const [old, now] = [before.get(entry.id), this.recordOf(entry.id)];
+      const old = before.get(entry.id);
+      const now = this.recordOf(entry.id);
       if (
         old === undefined ||
         old.chroot !== entry.chroot ||
@@ -248,7 +247,8 @@ test('an inherited rule covers exactly the znodes of the original, whatever the 
   forSeeds(300, (random, seed) => {
     const pathOf = (names: readonly string[], most: number): string =>
       Array.from({ length: random.int(0, most) }, () => `/${random.pick(names)}`).join('');
-    const [from, to] = [pathOf(['a', 'ab'], 2), pathOf(['a', 'ab'], 2)];
+    const from = pathOf(['a', 'ab'], 2);
+    const to = pathOf(['a', 'ab'], 2);
     const pattern = `${pathOf(['a', 'ab', '*'], 3)}${random.pick(['', '/**'])}` || '/';
     const rule = { clusters: ['first'], paths: random.chance(0.15) ? null : [pathPattern(pattern)] };
     const entries = [from, to].map((chroot, at) => ({

@@ -100,7 +100,9 @@ test('an outcome that could not be stored on a full disk is resolved later', asy
 test('writes that find the file locked by another program do not prevent later commits', () => {
   const actor = { address: null, name: null, reason: null };
   const entry = { cluster: 'c', at: 1, path: '/a', kind: 'set', actor, before: null, after: null } as const;
-  const [db, entries, { items }] = [journalDatabase(), journal(), registry().store];
+  const db = journalDatabase();
+  const entries = journal();
+  const { items } = registry().store;
   const other = connectDatabase(path.join(consoleHost().settings.dataDir, 'console', 'changes.db'));
   db.exec('PRAGMA busy_timeout = 0');
   other.exec('BEGIN IMMEDIATE');

@@ -26,7 +26,8 @@ const reading = (at: number, fields: Partial<ProbeReading>): ProbeReading => ({
 
 test('the member is never blamed for the network or for a console that is busy when the reply arrives', () => {
   for (const random of seeds(2_000)) {
-    const [trueMs, networkMs] = [random.pick([0, 2, 10, 300, 2_000]), random.pick([0, 1, 80, 250])];
+    const trueMs = random.pick([0, 2, 10, 300, 2_000]);
+    const networkMs = random.pick([0, 1, 80, 250]);
     const blockedMs = random.pick([0, 5, 29, 60, 400, 5_000]);
     const stalledMs = blockedMs > 30 ? blockedMs - random.int(0, 25) : 0;
     const activeMs = blockedMs + random.int(0, Math.min(trueMs + networkMs, 100));
@@ -72,13 +73,15 @@ test('a slower network is recognised at once, and a slow member is not taken for
 
 test('the number of clients is exact if the console’s connections are steady, and within bounds otherwise', async () => {
   for (const random of seeds(100)) {
-    const [traffic, share] = [new OwnTraffic(), new OwnShare()];
+    const traffic = new OwnTraffic();
+    const share = new OwnShare();
     const open: PassThrough[] = [];
     const connect = () => traffic.dial(() => Promise.resolve(open[open.push(new PassThrough()) - 1]!));
     const change = async () => (random.chance(0.5) ? connect() : open.shift()?.destroy());
     for (let round = 0; round < 20; round += 1) {
       await change();
-      const [clients, isSteady] = [random.int(0, 3), random.chance(0.6)];
+      const clients = random.int(0, 3);
+      const isSteady = random.chance(0.6);
       const counted = traffic.watch(1);
       const word = await traffic.dial(() => Promise.resolve(new PassThrough()));
       if (!isSteady) await change();
@@ -101,7 +104,8 @@ test('a scan whose requests are on their way during a reading is not taken for c
     const share = new OwnShare();
     const totals = { slowSyncs: { count: 0, sumMs: 0 }, lapsedSessions: 0 };
     const isIdle = random.chance(0.5);
-    let [sent, clients] = [0, 0];
+    let sent = 0;
+    let clients = 0;
     const found = Array.from({ length: 20 }, () => {
       const least = (sent += random.int(0, 5_000));
       const most = (sent += random.pick([0, 200]));
@@ -119,11 +123,16 @@ test('a scan whose requests are on their way during a reading is not taken for c
 test('a discounted counter rises by the clients’ part, also after missed readings, and restarts with the member', () => {
   for (const random of seeds(100)) {
     const counter = new DiscountedCounter();
-    let [reported, own, clients] = [1_000, random.int(0, 50), 0];
+    let reported = 1_000;
+    let own = random.int(0, 50);
+    let clients = 0;
     const first = counter.of(reported, own)!;
     for (let round = 0; round < 20; round += 1) {
-      const [ours, theirs] = [random.int(0, 3), random.int(0, 3)];
-      [reported, own, clients] = [reported + ours + theirs, own + ours, clients + theirs];
+      const ours = random.int(0, 3);
+      const theirs = random.int(0, 3);
+      reported = reported + ours + theirs;
+      own = own + ours;
+      clients = clients + theirs;
       if (random.chance(0.2)) expect(counter.of(null, own)).toBeNull();
       else expect(counter.of(reported, own)).toBe(first + clients);
     }
@@ -166,15 +175,15 @@ test('a sparse percentile appears when the member has counted enough requests', 
 
 test('current latency covers the last interval, however long the member has run', () => {
   for (const random of seeds(200)) {
-    let [at, updateCount, updateSumMs] = [0, 1e9, 2e9];
+    let at = 0;
+    let updateCount = 1e9;
+    let updateSumMs = 2e9;
     const readings = [reading(at, { updateCount, updateSumMs })];
     for (const ms of [10, 10, 10, 300, 300, 300]) {
       const count = random.int(1, 500);
-      [at, updateCount, updateSumMs] = [
-        at + random.pick([5_000, 10_000]),
-        updateCount + count,
-        updateSumMs + count * ms,
-      ];
+      at = at + random.pick([5_000, 10_000]);
+      updateCount = updateCount + count;
+      updateSumMs = updateSumMs + count * ms;
       readings.push(reading(at, { updateCount, updateSumMs }));
     }
     const { write, read } = latencyOf(readings, () => [], { now: at + 3_000, everyMs: 10_000 });

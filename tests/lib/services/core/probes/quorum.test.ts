@@ -228,7 +228,9 @@ describe('with the configuration', () => {
 });
 
 describe('a part of an ensemble that does not report its servers', () => {
-  const [leads, follows, observes] = [reading('leader'), reading('follower'), reading('observer')];
+  const leads = reading('leader');
+  const follows = reading('follower');
+  const observes = reading('observer');
   const counts = (syncedFollowers: number) => ({ ...leads, syncedFollowers });
   test.each([
     ['a follower', [follows], 2],
@@ -343,15 +345,21 @@ describe('parsing the configuration', () => {
       'server.2=[fd00::2]:2888:3888:participant;[::]:2182',
       'server.10=zk10a:2888:3888|zk10b:2889:3889:observer;2183',
     );
-    const [one, two, ten] = [
-      { id: '1', role: 'participant', quorumHosts: ['zk1'], client: null },
-      { id: '2', role: 'participant', quorumHosts: ['fd00::2'], client: { host: 'fd00::2', port: 2182 } },
-      { id: '10', role: 'observer', quorumHosts: ['zk10a', 'zk10b'], client: { host: 'zk10a', port: 2183 } },
-    ];
-    const [alone, second] = [
-      { host: 'zk10a', port: 2888 },
-      { host: 'zk10b', port: 2889 },
-    ];
+    const one = { id: '1', role: 'participant', quorumHosts: ['zk1'], client: null };
+    const two = {
+      id: '2',
+      role: 'participant',
+      quorumHosts: ['fd00::2'],
+      client: { host: 'fd00::2', port: 2182 },
+    };
+    const ten = {
+      id: '10',
+      role: 'observer',
+      quorumHosts: ['zk10a', 'zk10b'],
+      client: { host: 'zk10a', port: 2183 },
+    };
+    const alone = { host: 'zk10a', port: 2888 };
+    const second = { host: 'zk10b', port: 2889 };
     expect(read.servers).toEqual([
       { ...one, quorumAddresses: [{ host: 'zk1', port: 2888 }] },
       { ...two, quorumAddresses: [{ host: 'fd00::2', port: 2888 }] },

@@ -28,14 +28,19 @@ class Sample extends Run {
 
 /** Work that finishes or fails when the test decides. */
 function held(): { work: () => Promise<void>; end: () => void; fail: (error: Error) => void } {
-  let [end, fail] = [(): void => undefined, (_: Error): void => undefined];
-  const ended = new Promise<void>((resolve, reject) => ([end, fail] = [resolve, reject]));
+  let end = (): void => undefined;
+  let fail = (_: Error): void => undefined;
+  const ended = new Promise<void>((resolve, reject) => {
+    end = resolve;
+    fail = reject;
+  });
   return { work: () => ended, end, fail };
 }
 
 test('keeps running work and evicts the oldest finished run first', async () => {
   const runner = new Runner<Sample>('test.kept', 2, 'Not known.');
-  const [first, second] = [held(), held()];
+  const first = held();
+  const second = held();
   const long = runner.start(new Sample(one, '/long'), first.work);
   const short = runner.start(new Sample(two, '/short'), second.work);
   expect([runner.running().length, runner.running(one)]).toEqual([2, [long]]);

@@ -34,7 +34,8 @@ function watch(total: number | null) {
 }
 
 test('the rate is unknown at first, and the time left needs a total that is not yet passed', () => {
-  const [known, unknown] = [watch(10_000), watch(null)];
+  const known = watch(10_000);
+  const unknown = watch(null);
   expect([known(0, 0), unknown(0, 0), known(500, 500)]).toEqual([undefined, undefined, undefined]);
   expect(known(1_500, 2_000)).toEqual({ perSecond: 1_000, secondsLeft: 8, limitedBy: null });
   expect(unknown(0, 2_000)).toMatchObject({ perSecond: 1_000, secondsLeft: null });

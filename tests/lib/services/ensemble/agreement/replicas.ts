@@ -81,7 +81,8 @@ export class Replicas {
 
   private znodesOf(name: string): number {
     const index = this.applied.get(name)!;
-    const [done, next = done] = [this.counts[index]!, this.counts[index + 1]];
+    const done = this.counts[index]!;
+    const next = this.counts[index + 1] ?? done;
     const count = this.random.int(Math.min(done, next), Math.max(done, next));
     return count - Number(this.versionOf(name) === '3.4.10') + (this.damages.get(name)?.znodes ?? 0);
   }
@@ -95,7 +96,8 @@ export class Replicas {
 
   private monitor(name: string) {
     this.step(0.7);
-    const [znodes, damage] = [this.znodesOf(name), this.damages.get(name)];
+    const znodes = this.znodesOf(name);
+    const damage = this.damages.get(name);
     const own = znodes - (damage?.znodes ?? 0);
     const serverLines = this.versionOf(name) === '3.4.10' ? 0 : 150 + 9 * this.names.indexOf(name);
     return {

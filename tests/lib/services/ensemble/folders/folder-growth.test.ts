@@ -28,19 +28,23 @@ function simulate(seed: number, days: number, purgesAt: (at: number) => boolean)
   const logPerReading = (random.pick([1, 20, 150]) * mib) / readingsPerSnapshot;
   const treePerReading = random.pick([0, 0, mib]);
   let tree = random.pick([1, 50, 500]) * mib;
-  let [snapshots, logs] = [[tree], [1]];
+  let snapshots = [tree];
+  let logs = [1];
   const rows: FolderRow[] = [];
   const verdicts: Verdict[] = [];
   for (let at = 0; at <= days * dayMs; at += readingMs) {
     tree += treePerReading;
     logs.push(logs.pop()! + logPerReading);
-    if ((at / readingMs + seed) % readingsPerSnapshot === 0)
-      [snapshots, logs] = [
-        [...snapshots, tree],
-        [...logs, 1],
-      ];
-    if (purgesAt(at)) [snapshots, logs] = [snapshots.slice(-3), logs.slice(-4)];
-    const [data, log] = [sum(snapshots), sum(logs.map((bytes) => Math.ceil(bytes / step) * step))];
+    if ((at / readingMs + seed) % readingsPerSnapshot === 0) {
+      snapshots = [...snapshots, tree];
+      logs = [...logs, 1];
+    }
+    if (purgesAt(at)) {
+      snapshots = snapshots.slice(-3);
+      logs = logs.slice(-4);
+    }
+    const data = sum(snapshots);
+    const log = sum(logs.map((bytes) => Math.ceil(bytes / step) * step));
     const [dataDirSize, dataLogSize] = isShared ? [data + log, data + log] : [data, log];
     rows.push({ member: 'zk1', at, seen: at, dataDirSize, dataLogSize, isShared });
     if (at % (2 * hourMs) === 0) verdicts.push({ at, total: data + log, growth: folderGrowth(rows, tree) });
@@ -55,7 +59,8 @@ test('folders without purging are reported after a day, with their size and rate
       if (at <= dayMs) expect(growth, `seed ${seed}`).toBeNull();
       if (at >= dayMs + 6 * hourMs) expect(growth, `seed ${seed}`).toMatchObject({ bytes: total });
     }
-    const [first, last] = [verdicts[0]!, verdicts.at(-1)!];
+    const first = verdicts[0]!;
+    const last = verdicts.at(-1)!;
     expect(last.growth!.needsAction, `seed ${seed}`).toBe(true);
     expect(last.growth!.bytesPerDay / ((last.total - first.total) / 3)).toBeCloseTo(1.04, 1);
   }
@@ -91,7 +96,8 @@ test('a purge clears the report, and purging that stops is reported', () => {
 /** One reading per hour. Null means that the hour has no reading. */
 function hourly(hours: number, steps: (hour: number) => number | null): FolderRow[] {
   return Array.from({ length: hours + 1 }, (_, hour) => hour).flatMap((hour) => {
-    const [count, at] = [steps(hour), hour * hourMs];
+    const count = steps(hour);
+    const at = hour * hourMs;
     if (count === null) return [];
     return [{ member: 'zk1', at, seen: at, dataDirSize: 500, dataLogSize: count * step, isShared: false }];
   });

@@ -69,7 +69,8 @@ describe('on the charts', () => {
 
   test('a point has the mean, median and worst latency, and merged minutes keep the worst', () => {
     const slow = [1, 1, 1, 1, 700, 1, 1, 1, 1, 1, 1, 1, 1];
-    let [sum, count] = [0, 0];
+    let sum = 0;
+    let count = 0;
     const rows = rowsOf(slow.map((ms, index) => writes(index * 10, (sum += ms * 10), (count += 10))));
     const grid = { first: start, stepMs: minuteMs, count: 2 };
     const { updateMean, updateMedian, updateWorst } = seriesOf(rows, grid, 25_000);
@@ -87,10 +88,18 @@ describe('on the charts', () => {
     });
     fc.assert(
       fc.property(fc.array(step, { minLength: 2, maxLength: 40 }), (steps) => {
-        let [sum, count, up] = [0, 0, 0];
+        let sum = 0;
+        let count = 0;
+        let up = 0;
         const readings = steps.map(({ ms, times, restarts }, index) => {
-          if (restarts) [sum, count, up] = [0, 0, 0];
-          [sum, count, up] = [sum + ms * times, count + times, up + (restarts ? 5_000 : 10_000)];
+          if (restarts) {
+            sum = 0;
+            count = 0;
+            up = 0;
+          }
+          sum = sum + ms * times;
+          count = count + times;
+          up = up + (restarts ? 5_000 : 10_000);
           return writes(index * 10, sum, count, { uptimeMs: up });
         });
         const grid = { first: start, stepMs: 10_000, count: steps.length };

@@ -73,7 +73,9 @@ describe('the history', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const history = new KeyHistory(() => plenty);
-        let [count, uptime, wasUp] = [0, hourMs, false];
+        let count = 0;
+        let uptime = hourMs;
+        let wasUp = false;
         const expected = steps.map(({ increase, event }, index) => {
           const before = count;
           count = event === 'reset' ? 0 : count + increase;

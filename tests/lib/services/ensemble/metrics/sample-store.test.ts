@@ -83,7 +83,8 @@ test('a fleet writes less than 25 bytes per value, also when old samples expire'
   );
   Object.assign(sample, { readProbeMs: 0.2, syncProbeMs: 0.4, writeProbeMs: 2.5, networkMs: 0.3 });
   Object.assign(sample, { ownConnections: 2, ownRequests: 1_234_567 });
-  const [fleet, rounds] = [100, 18];
+  const fleet = 100;
+  const rounds = 18;
   const run = (from: number): void => {
     // A console prunes every minute, which also allows new samples to replace expired ones.
     store.prune(from - 10_000);

@@ -33,7 +33,8 @@ test('whichever member answers, a rate is the true one but for their lag, and no
   });
   fc.assert(
     fc.property(fc.array(round, { maxLength: 60, size: 'max' }), (rounds) => {
-      let [epoch, counter] = [wide, 1_000_000];
+      let epoch = wide;
+      let counter = 1_000_000;
       const zxids = rounds.map(({ writes, lag, isElected }) => {
         [epoch, counter] = isElected ? [epoch + 1, writes] : [epoch, counter + writes];
         return [epoch, Math.max(0, counter - lag)] as const;

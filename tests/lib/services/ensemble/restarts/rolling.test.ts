@@ -239,7 +239,8 @@ test.each([
   ['at every transaction', ['b'], Infinity, 'data'],
   ['at every transaction, like the others', ['b', 'o'], Infinity, 'leaderData'],
 ])('a member that counts mismatches %s', async (_, names, times, cause) => {
-  let [count, isRestarted] = [0, false];
+  let count = 0;
+  let isRestarted = false;
   const report = () => names.forEach((name) => (sim.members[name]!.reports = { digestMismatches: count }));
   sim.transact = () => {
     sim.zxid += 2n;

@@ -28,7 +28,8 @@ const as = async <Route extends Handler>(
 ) => (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
 
 test('a user sees only the clients, ephemerals, watches and locks within their paths', async () => {
-  const [both, other] = [connectTo(scene.server.port), connectTo(scene.server.port)];
+  const both = connectTo(scene.server.port);
+  const other = connectTo(scene.server.port);
   try {
     for (const path of ['/orders', '/orders/lock', '/payroll', '/payroll/lock'])
       await scene.client.create(path, null, openAcl, 'persistent');

@@ -164,7 +164,8 @@ describe('with a provider', () => {
       await logIn(browser, account);
       return personOf(browser.request(publicUrl))!;
     };
-    const [ann, bob] = [await loggedIn(consoleWith(provider), 'ann'), await loggedIn(visitor(), 'bob')];
+    const ann = await loggedIn(consoleWith(provider), 'ann');
+    const bob = await loggedIn(visitor(), 'bob');
     await stopHost();
     const renamed = await loggedIn(consoleWith(provider, { userClaim: 'role' }), 'ann');
     const { text } = asActor({ ...backgroundActor, person: renamed }, () =>

@@ -36,7 +36,8 @@ beforeAll(async () => {
     'ssl.trustStore.location': at('ca.pem'),
   };
   server = await startInProcess(at('data'), settings, { 'java.security.auth.login.config': at('jaas.conf') });
-  [connect, secure] = [`127.0.0.1:${server.port}`, `127.0.0.1:${secureClientPort}`];
+  connect = `127.0.0.1:${server.port}`;
+  secure = `127.0.0.1:${secureClientPort}`;
   const client = connectTo(server.port, {
     credentials: [{ scheme: 'digest', auth: Buffer.from('app:right') }],
   });
@@ -166,10 +167,8 @@ test('the TLS step reports the cause of a failure', async () => {
 
 test('a jump host needs a trusted host key, and gets only the pasted key or password', async () => {
   const { generateKeyPairSync, parseKey } = ssh2.utils;
-  const [host, other] = [
-    generateKeyPairSync('ecdsa', { bits: 256 }),
-    generateKeyPairSync('ecdsa', { bits: 256 }),
-  ];
+  const host = generateKeyPairSync('ecdsa', { bits: 256 });
+  const other = generateKeyPairSync('ecdsa', { bits: 256 });
   const user = generateKeyPairSync('ecdsa', {
     bits: 256,
     passphrase: 'phrase',

@@ -125,7 +125,8 @@ test.each([
 });
 
 test('manage.hosts rejects other hosts in any notation before connecting', async () => {
-  const [inside, outside] = [await listen(undefined, '127.0.0.2'), await listen()];
+  const inside = await listen(undefined, '127.0.0.2');
+  const outside = await listen();
   resolveNames({ 'in.test': '127.0.0.2', 'out.test': '127.0.0.1', '2130706433': '127.0.0.1' });
   await startConsole({ manage: { hosts: ['127.0.0.2/32', '*.zk.test'] } });
   const ssh = { jump: `ops@${inside.address}`, secret: 'p', hostKey: 'ssh-ed25519 AAAAC3Nz' };

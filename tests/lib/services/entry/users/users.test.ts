@@ -96,7 +96,8 @@ test.each([
 
 test('a password reset invalidates the logins, and keeps the groups and tokens', async () => {
   await add('bob', ['orders']);
-  const [browser, token] = [browserOf('bob'), tokenOf('bob')];
+  const browser = browserOf('bob');
+  const token = tokenOf('bob');
   expect((await update('bob', { password: second })).code).toBeNull();
   expect([await isLoggedIn(browser), await isLoggedIn(token)]).toEqual([false, true]);
   expect([await logsIn('bob', first), await logsIn('bob', second)]).toEqual([false, true]);
@@ -112,7 +113,8 @@ test('changing the groups invalidates the logins, and keeps the password', async
 
 test('a removed user loses logins and tokens, and a new user of that name does not inherit them', async () => {
   await add('eve');
-  const [browser, token] = [browserOf('eve'), tokenOf('eve')];
+  const browser = browserOf('eve');
+  const token = tokenOf('eve');
   expect((await remove('eve')).code).toBeNull();
   expect([(await remove('eve')).code, (await update('eve', { password: second })).code]).toEqual([
     'UNKNOWN_USER',
@@ -146,7 +148,8 @@ test('a token can list users, but cannot create an account that outlives it', as
 
 test('users change their own password with the old one, and stay logged in only in that browser', async () => {
   await add('finn');
-  const [here, elsewhere] = [browserOf('finn'), browserOf('finn')];
+  const here = browserOf('finn');
+  const elsewhere = browserOf('finn');
   expect((await changePassword(here, 'a wrong guess')).code).toBe('LOGIN_REFUSED');
   expect((await changePassword(asUser('finn'), first)).code).toBe('BAD_REQUEST');
   expect((await changePassword(here, first)).code).toBeNull();

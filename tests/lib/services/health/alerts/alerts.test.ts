@@ -58,8 +58,10 @@ beforeEach(async () => {
   clock = installTestClock();
   // Nothing listens on the members' ports, so each cluster has a problem once it has been read.
   const ports = await freePorts(2);
-  [a, b] = [cluster('a', [ports[0]!]), cluster('b', [ports[1]!])];
-  [good, bad] = [await startWebhook(), await startWebhook(500)];
+  a = cluster('a', [ports[0]!]);
+  b = cluster('b', [ports[1]!]);
+  good = await startWebhook();
+  bad = await startWebhook(500);
   host = startServices([a, b], undefined, access);
   setInvalid(null);
 });
@@ -216,7 +218,8 @@ test('users see and test only the targets of their clusters, and nobody sees a s
   expect([other, twice.sort()]).toEqual([undefined, ['TOO_MANY', undefined]]);
   await rounds(0);
   const seen = async (user: string) => {
-    const [{ targets }, { problems }] = [await pageOf(user), await overviewOf('a', user)];
+    const { targets } = await pageOf(user);
+    const { problems } = await overviewOf('a', user);
     const failing = (problems as AlertsResponse['problems']).flatMap(({ target }) => target ?? []);
     return [targets?.map(({ name, addresses }) => `${name} ${addresses.length}`), failing];
   };

@@ -156,7 +156,8 @@ test('backs off from a failing target, but retries at once for a new alert', asy
 });
 
 test('a warning that becomes critical is sent again once, also after a silence and a restart', async () => {
-  const [warning, critical] = [problem('slowDisk', 'a', 'warn'), problem('slowDisk')];
+  const warning = problem('slowDisk', 'a', 'warn');
+  const critical = problem('slowDisk');
   const before = await started(0, [warning]);
   // The other alert causes a save while the critical reading is silenced.
   for (const now of [40_000, 70_000])
@@ -296,7 +297,8 @@ test('a check that could not run alerts when it fails, also after an upgrade or 
       ...{ isCertain: true, words: { check: 'q', en: '/q', zh: '/q', unread } },
     }),
   ];
-  const [cannotRun, fails] = [checkWith('yes'), checkWith('no')];
+  const cannotRun = checkWith('yes');
+  const fails = checkWith('no');
   await started(0, cannotRun);
   // Earlier releases stored neither flag.
   journalDatabase().exec(

@@ -59,7 +59,8 @@ const isReported = async (user: string): Promise<boolean> =>
   (await page(user)).problems.some(({ kind }) => kind === 'heartbeatFailing');
 
 test('the URL comes from the file, a secret or a variable, and no error quotes it', () => {
-  const [url, other] = [`https://a.example/${secret}`, 'https://b.example/'];
+  const url = `https://a.example/${secret}`;
+  const other = 'https://b.example/';
   const read = (...args: Parameters<typeof resolved>) => {
     const { heartbeat } = resolved(...args);
     return heartbeat && [heartbeat.url.reveal(), heartbeat.hasSecretUrl, heartbeat.everyMs];

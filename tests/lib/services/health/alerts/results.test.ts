@@ -9,7 +9,8 @@ const all = { clusters: null, least: 'warn' } as const;
 const post = (url: string) => send({ ...all, type: 'slack', url: new Secret(url) }, []).catch(failureOf);
 
 test('classifies a delivery failure by cause and code', async () => {
-  const [hook, closed] = [await startWebhook(302), await freePort()];
+  const hook = await startWebhook(302);
+  const closed = await freePort();
   expect(await post(hook.url)).toEqual({ why: 'status', code: '302' });
   expect(await post(hook.url.replace('http:', 'https:'))).toMatchObject({ why: 'tls' });
   await hook.stop();

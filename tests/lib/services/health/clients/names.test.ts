@@ -62,10 +62,8 @@ let payroll: ZooKeeperClient;
 const ids = { broker: '', payroll: '' };
 beforeEach(async () => {
   readings = 0;
-  [broker, payroll] = [
-    connectTo(scene.server.port, { sessionTimeoutMs: 40_000 }),
-    connectTo(scene.server.port, { sessionTimeoutMs: 40_000 }),
-  ];
+  broker = connectTo(scene.server.port, { sessionTimeoutMs: 40_000 });
+  payroll = connectTo(scene.server.port, { sessionTimeoutMs: 40_000 });
   for (const path of [
     '',
     '/orders',

@@ -41,7 +41,13 @@ interface Step {
 }
 
 function readingsOf(steps: readonly Step[], hasMntr: boolean, role: ProbeReading['role'] = 'standalone') {
-  let [zxid, connects, reconnects, updateCount, readCount, received, sent] = [0, 0, 0, 0, 0, 0, 0];
+  let zxid = 0;
+  let connects = 0;
+  let reconnects = 0;
+  let updateCount = 0;
+  let readCount = 0;
+  let received = 0;
+  let sent = 0;
   return [{}, ...steps].map((step: Step, index) => {
     const { refused = 0, brief = 0, local = 0, resumed = 0, reads = 0, writes = 0, unsent = 0 } = step;
     if (step.isReset === true) received = sent = 0;

@@ -116,8 +116,10 @@ describe('clients that vanish', () => {
 
   test('raise no alert if they are batch jobs, even if these are killed, or if they are few', () => {
     forSeeds(12, (random, seed) => {
-      const [usual, size] = [random.pick([0, 0, 1, 3]), random.int(2, 100)];
-      const [period, phase] = [random.int(6, 40) * 10_000, random.int(0, 400_000)];
+      const usual = random.pick([0, 0, 1, 3]);
+      const size = random.int(2, 100);
+      const period = random.int(6, 40) * 10_000;
+      const phase = random.int(0, 400_000);
       const turnAt = (at: number) => Math.floor((2 * (at + phase)) / period);
       const { ever, at } = watch(20, {
         read: (time) => ({
@@ -141,14 +143,16 @@ describe('clients that vanish', () => {
 });
 
 describe('a silence', () => {
-  const [from, to] = [2 * minuteMs, 12 * minuteMs];
+  const from = 2 * minuteMs;
+  const to = 12 * minuteMs;
   const silent = { up: false, role: 'down', silence: 'unreachable', zxid: null } as const;
   const zxid = (epoch: number, counter: number) =>
     `0x${((BigInt(epoch) << 32n) + BigInt(counter)).toString(16)}`;
   const running = (at: number, epoch = 1) => ({ zxid: zxid(epoch, at / 100), packetsReceived: at / 100 });
   const recordAfter = (read: (at: number) => Partial<ProbeReading>) =>
     watch(14, { read: (at) => (at < from ? running(at) : at < to ? silent : read(at)) }).record;
-  const [allMs, knownMs] = [14 * minuteMs, 4 * minuteMs - 10_000];
+  const allMs = 14 * minuteMs;
+  const knownMs = 4 * minuteMs - 10_000;
 
   test.each([
     ['has worked if writes went on', running, allMs, 0],

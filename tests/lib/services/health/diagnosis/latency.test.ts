@@ -11,7 +11,9 @@ test('a leader that keeps pausing is named within a minute, and the network is n
       [1_000, 1_250],
       [1_500, 2_000],
     ] as const);
-    const [from, phase, host] = [random.int(0, 30_000), random.int(0, periodMs), hostOf(random)];
+    const from = random.int(0, 30_000);
+    const phase = random.int(0, periodMs);
+    const host = hostOf(random);
     const noiseMs = host.load > 1 ? 150 : 20;
     const trails = trailsAt(probeTimes(from + 60_000), (at, member) => {
       const leftMs = member === 0 && at >= from ? Math.max(0, pauseMs - ((at + phase) % periodMs)) : 0;
@@ -52,7 +54,9 @@ test('an idle ensemble on a busy machine has no latency problem', () => {
 
 test('slow writes and a slow disk are found within half a minute, with their evidence', () => {
   forSeeds(100, (random, seed) => {
-    const [slowMs, isDisk, host] = [random.int(150, 3_000), random.chance(0.5), hostOf(random)];
+    const slowMs = random.int(150, 3_000);
+    const isDisk = random.chance(0.5);
+    const host = hostOf(random);
     // One client writes as fast as it can.
     const countAt = (at: number) => Math.floor(at / slowMs);
     const trails = trailsAt(probeTimes(31_000), (at, member) => ({
@@ -70,7 +74,8 @@ test('slow writes and a slow disk are found within half a minute, with their evi
 
 test('slow writes confirm the disks only if most of them take seconds', () => {
   forSeeds(60, (random, seed) => {
-    const [slowMs, slowDisks] = [random.int(150, 3_000), random.pick([0, 2, 3])];
+    const slowMs = random.int(150, 3_000);
+    const slowDisks = random.pick([0, 2, 3]);
     const countAt = (at: number) => Math.floor(at / slowMs);
     const trails = trailsAt(probeTimes(31_000), (at, member) => ({
       ...{ updateCount: countAt(at), updateSumMs: countAt(at) * slowMs },

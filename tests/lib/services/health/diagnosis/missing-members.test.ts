@@ -177,6 +177,7 @@ test('a member that keeps exiting before it joins does not change the first line
 });
 
 test('without a leader, both counts are of the members that run', () => {
-  const [stops, waits] = [restarted(Infinity, () => refuses), restarted(0, () => looks)];
+  const stops = restarted(Infinity, () => refuses);
+  const waits = restarted(0, () => looks);
   expect(pageAt(120, waits, stops, stops)).toBe('leaderless, looking, 1 voters, 1 of 3');
 });

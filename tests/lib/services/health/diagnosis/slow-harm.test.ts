@@ -75,7 +75,8 @@ describe('expiring sessions', () => {
 
   test('are attributed to their host, and never with certainty to one that closes its sessions', () => {
     forSeeds(20, (random, seed) => {
-      const [timeoutMs, activeMs] = [random.pick([6_000, 10_000, 30_000]), random.int(6_000, 15_000)];
+      const timeoutMs = random.pick([6_000, 10_000, 30_000]);
+      const activeMs = random.int(6_000, 15_000);
       const end = random.pick(['pauses', 'crashes'] as const);
       const failing = series('billing', activeMs + timeoutMs + random.int(1_500, 5_000), activeMs, {
         timeoutMs,
@@ -114,7 +115,9 @@ describe('expiring sessions', () => {
 describe('watches', () => {
   test('that only grow are found within 75 seconds, and are a warning after minutes', () => {
     forSeeds(60, (random, seed) => {
-      const [usual, from, perSecond] = [random.int(0, 20_000), random.int(0, 60_000), random.int(50, 2_000)];
+      const usual = random.int(0, 20_000);
+      const from = random.int(0, 60_000);
+      const perSecond = random.int(50, 2_000);
       const trails = trailsAt(probeTimes(from + 240_000), (at, member) => ({
         watches:
           usual +
@@ -130,7 +133,9 @@ describe('watches', () => {
 
   test('that fluctuate, or grow with a new client, more clients, more znodes or the console’s own, are not reported', () => {
     forSeeds(80, (random, seed) => {
-      const [usual, from, rampMs] = [random.int(0, 20_000), random.int(0, 60_000), random.int(1_000, 25_000)];
+      const usual = random.int(0, 20_000);
+      const from = random.int(0, 60_000);
+      const rampMs = random.int(1_000, 25_000);
       const grow = random.pick([
         () => ({ watches: random.int(0, usual) }),
         (at: number) => ({ watches: Math.min(1, Math.max(0, at - from) / rampMs) * 50_000 }),

@@ -40,7 +40,8 @@ class Scene {
   }
 
   elect(leader = this.random.int(0, 2)): void {
-    [this.epoch, this.leader] = [this.epoch + 1, leader];
+    this.epoch = this.epoch + 1;
+    this.leader = leader;
     for (const member of this.members)
       Object.assign(member, { elections: member.elections + 1, servesSince: this.now });
   }

@@ -37,7 +37,8 @@ class Model {
   }
 
   private open(host: string, session: bigint): void {
-    const [member, port] = [members[this.random(3)]!, 4_000 + this.random(3)];
+    const member = members[this.random(3)]!;
+    const port = 4_000 + this.random(3);
     const connection = { host, port, session, member, est: this.time, received: 0, sent: 0, isExact: true };
     this.connections.push(connection);
     this.send(connection, 1);
@@ -52,7 +53,8 @@ class Model {
 
   step(): void {
     this.time += 1;
-    const [what, one] = [this.random(40), this.connections[this.random(this.connections.length)]!];
+    const what = this.random(40);
+    const one = this.connections[this.random(this.connections.length)]!;
     if (what < 4) this.open(`10.0.0.${1 + this.random(5)}`, 0x8000000000000000n + BigInt(this.time));
     else if (what < 8 && one.session !== ownSession) {
       this.connections = this.connections.filter((other) => other !== one);
@@ -82,7 +84,8 @@ test('a host gets at most what it sent, and at least what its open connections c
       for (let steps = random(12); steps > 0; steps -= 1) model.step();
       const after = new Map<string, ConnectionList>();
       for (const member of members) {
-        const [text, fate] = [model.cons(member), random(15)];
+        const text = model.cons(member);
+        const fate = random(15);
         const isWhole = fate !== 1;
         const reply = isWhole ? text : text.slice(0, random(text.length));
         if (fate !== 0) after.set(member, { connections: parseCons(reply, !isWhole), isWhole });
@@ -93,7 +96,8 @@ test('a host gets at most what it sent, and at least what its open connections c
       for (const host of new Set([...model.sent.keys(), ...found.map(({ name }) => name)])) {
         const { count = 0, sessions } = found.find(({ name }) => name === host) ?? {};
         const known = model.connections.filter((one) => one.host === host && one.isExact && isRead(one));
-        const [least, most] = [known.reduce((sum, { sent }) => sum + sent, 0), model.sent.get(host) ?? 0];
+        const least = known.reduce((sum, { sent }) => sum + sent, 0);
+        const most = model.sent.get(host) ?? 0;
         expect(count, `seed ${seed}`).toBeGreaterThanOrEqual(least);
         expect(count, `seed ${seed}`).toBeLessThanOrEqual(most);
         if (least !== most || least === 0) continue;
@@ -125,7 +129,8 @@ const namespaces = (
 });
 
 test('reads add up over the members, writes count once, and a member that was reset is named', () => {
-  const [reads, writes] = ['cnt_my_app_read_per_namespace', 'cnt_my_app_write_per_namespace'];
+  const reads = 'cnt_my_app_read_per_namespace';
+  const writes = 'cnt_my_app_write_per_namespace';
   const labelled = 'read_per_namespace_count{key="my_app"}';
   const before = new Map([
     ['follower', namespaces({ [reads]: 10, [writes]: 1 })],

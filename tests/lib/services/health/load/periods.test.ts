@@ -13,7 +13,8 @@ type Tick = Readonly<Record<string, number>>;
 
 /** Ends periods as the collector does for three members, to which the console sends 15 requests per tick. */
 function periodsOf(ticks: readonly Tick[]): LoadPeriod[] {
-  const [level, budget] = [new RequestLevel(), new WordBudget()];
+  const level = new RequestLevel();
+  const budget = new WordBudget();
   const periods: LoadPeriod[] = [];
   let open = new OpenPeriod(0, false);
   let received = 0;

@@ -64,7 +64,8 @@ test('a problem keeps its start time across a console restart, on the timeline a
   const stored = trackPeriods([], [slow(start - 7_200_000)], start);
   const after = (downtimeMs: number, sinceMs = 1_000) => {
     const startedAt = start + downtimeMs;
-    const [found, now] = [slow(startedAt + sinceMs), startedAt + sinceMs + 5_000];
+    const found = slow(startedAt + sinceMs);
+    const now = startedAt + sinceMs + 5_000;
     const [period] = trackPeriods(stored, [found], now, startedAt);
     expect(sinceOf(found, stored, now, startedAt)).toBe(period!.began);
     return period!.began - start;

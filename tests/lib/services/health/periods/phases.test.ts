@@ -29,7 +29,8 @@ const times = (count: number, one: Problem | null): (Problem | null)[] => Array(
 let runs = 0;
 /** Diagnoses every 10 s, and stores the periods as the recorder does. Returns them oldest first. */
 function recorded(found: readonly (Problem | null)[]): Period[] {
-  const [store, id] = [new PeriodStore(metricsDatabase()), `run-${(runs += 1)}`];
+  const store = new PeriodStore(metricsDatabase());
+  const id = `run-${(runs += 1)}`;
   let tracked: Period[] = [];
   [...found, null].forEach((one, index) => {
     const before = tracked;
@@ -45,7 +46,8 @@ const history = (...found: (Problem | null)[][]): string[] =>
   recorded(found.flat()).map(
     (one) => `${(one.began - start) / 1_000}–${(one.ended! - start) / 1_000} ${sentenceOf(one.problem)}`,
   );
-const [electingText, lostText] = [sentenceOf(electing), sentenceOf(lost)];
+const electingText = sentenceOf(electing);
+const lostText = sentenceOf(lost);
 
 test('the election that ends a lost quorum does not replace its text', () => {
   expect(history(times(6, lost), times(1, electing))).toEqual([`0–60 ${lostText}`]);

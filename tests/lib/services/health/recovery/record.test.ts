@@ -137,7 +137,8 @@ test('reports possibly older data if the new leader had stopped before the last 
   world.data = { ...world.data, counter: 150 };
   world.read({ a: 'stopped' });
   world.stopAll();
-  [world.leader, world.data] = ['a', { ...world.data, epoch: 4, counter: 0 }];
+  world.leader = 'a';
+  world.data = { ...world.data, epoch: 4, counter: 0 };
   world.read({ c: 'stopped' });
   expect(world.record.last?.end.outcome).toBe('mayBeOlder');
 });

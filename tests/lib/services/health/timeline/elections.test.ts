@@ -23,7 +23,8 @@ function readingOf([second, epoch, , , ledMs]: Round, role: MemberRole): ProbeRe
 
 /** Each list of rounds is one run of the console. */
 function electionsAfter(runs: readonly (readonly Round[])[]): string[] {
-  const [metrics, journal] = [openDatabase(':memory:'), openDatabase(':memory:', journalMigrations)];
+  const metrics = openDatabase(':memory:');
+  const journal = openDatabase(':memory:', journalMigrations);
   onTestFinished(() => [metrics, journal].forEach((db) => db.close()));
   for (const rounds of runs) {
     const history = new EnsembleHistory('main', new TermStore(metrics));

@@ -4,7 +4,8 @@ import { figuresOf } from '@/lib/services/health/what-changed/figures';
 import type { Random } from '../../../../sim/random';
 import { forSeeds } from '../diagnosis/readings-model';
 
-const [stepMs, count] = [10_000, 120];
+const stepMs = 10_000;
+const count = 120;
 const range = { from: 900_000, to: count * stepMs };
 
 /** The usual level, or increase per interval, of each key. */

@@ -26,7 +26,8 @@ const access = rulesWith(
   { masked: [{ paths: ['/orders/password'] }], approval: [{ paths: ['/guarded'] }] },
 );
 const scene = serviceScenePerTest('list-details', (port) => [cluster('main', [port])], access);
-const [sam, ann] = [asUser('sam', 'sre'), asUser('ann')];
+const sam = asUser('sam', 'sre');
+const ann = asUser('ann');
 const atMs = Date.now() - 60_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const closedAcl = [{ perms: permissions.READ, scheme: 'digest', id: 'alice:hash' }];
@@ -64,7 +65,8 @@ beforeEach(async () => {
   const set = (path: string, before: string, after: string, acl = openAcl): Reported => {
     return { kind: 'set', path, atMs, before: imageWith(before, {}, acl), after: imageWith(after, {}, acl) };
   };
-  const [one, two] = [imageWith('1'), imageWith('2', { version: 1, mzxid: 2n })];
+  const one = imageWith('1');
+  const two = imageWith('2', { version: 1, mzxid: 2n });
   writeHistory('main', atMs - 60_000, [
     { kind: 'create', path: '/orders/gone', atMs, session: 8n, after: one },
     { kind: 'set', path: '/orders/gone', atMs, before: one, after: two },

@@ -19,7 +19,8 @@ const access = rulesWith(
   { masked: [{ paths: ['/orders/password', '/services/masked/**', '/own-secret'] }] },
 );
 const scene = serviceScenePerTest('search', (port) => [cluster('main', [port])], access);
-const [sam, ann] = [asUser('sam', 'sre'), asUser('ann')];
+const sam = asUser('sam', 'sre');
+const ann = asUser('ann');
 const atMs = Date.now() - 60_000;
 const closedAcl = [{ perms: permissions.READ, scheme: 'digest', id: 'alice:hash' }];
 const uuid = '3f2b8c1e-0a4d-4c6b-9e7f-1a2b3c4d5e6f';

@@ -32,7 +32,8 @@ const pauses = 2;
 const patienceMs = 60_000;
 
 async function startScene() {
-  const [home, [clientPort, quorum, election]] = [await tempDir('handover'), await freePorts(3)];
+  const home = await tempDir('handover');
+  const [clientPort, quorum, election] = await freePorts(3);
   mkdirSync(path.join(home, 'member'));
   writeFileSync(path.join(home, 'member', 'myid'), '1\n');
   const server = await startInProcess(path.join(home, 'member'), {
@@ -55,7 +56,9 @@ async function startScene() {
 
 test.each(seeds)('seed %i', { timeout: 4 * patienceMs }, async (seed) => {
   const { client, main } = await startScene();
-  const [random, me, recorder] = [new Random(seed), watchesOf('main'), clusterRecorder(main)];
+  const random = new Random(seed);
+  const me = watchesOf('main');
+  const recorder = clusterRecorder(main);
   const versions = new Map(paths.map((one) => [one, 0]));
   const write = async (one = paths[random.int(0, paths.length - 1)]!): Promise<undefined> => {
     versions.set(one, versions.get(one)! + 1);

@@ -7,7 +7,8 @@ import { removeDir, tempDir } from '../../../../support/temp';
 test('the id survives restarts, and differs for a copy and for another folder at the same path', async () => {
   const home = await tempDir('observer-id');
   onTestFinished(() => removeDir(home));
-  const [data, moved] = [path.join(home, 'data'), path.join(home, 'moved')];
+  const data = path.join(home, 'data');
+  const moved = path.join(home, 'moved');
   mkdirSync(path.join(data, 'console'), { recursive: true });
   const first = observerId(data, 'prod');
   expect(first).toBeGreaterThanOrEqual(1e9);

@@ -152,7 +152,8 @@ test('a rule shows its settings', async () => {
 });
 
 test('without a member, a loss is listed without counts', async () => {
-  const [lost, kept] = [provider('10.0.0.1', 'a.Api'), provider('10.0.0.2', 'a.Api')];
+  const lost = provider('10.0.0.1', 'a.Api');
+  const kept = provider('10.0.0.2', 'a.Api');
   await plant(client, named(lost, kept));
   start();
   await me.add({ path: '/', isMuted: true });
@@ -191,7 +192,8 @@ test('no broker replaces another, and a new address is that of its own broker', 
 });
 
 test('instances that fail after a deployment give the loss its time and their addresses', async () => {
-  const [old, next] = [provider('10.0.0.1', 'a.Api'), provider('10.244.0.1', 'a.Api')];
+  const old = provider('10.0.0.1', 'a.Api');
+  const next = provider('10.244.0.1', 'a.Api');
   await after(named(old), () => Promise.all([register(next), remove(old)]));
   await clock.advance(240_000);
   await remove(next);
@@ -227,10 +229,8 @@ test('a parameter names its one interface, and counts its instances', async () =
         provider(`10.0.0.${host}`, type, `application=pay&pid=${start}&timeout=${timeout(host, type)}`),
       ),
     );
-  const [old, next] = [
-    all(1, () => 3_000),
-    all(2, (host, type) => (host === 1 && type === 'a.Two' ? 300 : 3_000)),
-  ];
+  const old = all(1, () => 3_000);
+  const next = all(2, (host, type) => (host === 1 && type === 'a.Two' ? 300 : 3_000));
   const { applications } = await after(named(...old), () =>
     Promise.all([...old.map(remove), ...next.map((path) => register(path))]),
   );

@@ -137,7 +137,8 @@ test('the watches of 0.7.0 keep their rows, and list what changed during the upg
   await set('/config/a', '2');
   await me.untilLine('set /config/a 1 → 2');
   await restart(async (dataDir) => {
-    const [folder, own] = [folderIn(dataDir), path.join(folderIn(dataDir), 'watched')];
+    const folder = folderIn(dataDir);
+    const own = path.join(folderIn(dataDir), 'watched');
     rmSync(path.join(own, 'shifts.json'));
     for (const name of readdirSync(own)) renameSync(path.join(own, name), path.join(folder, name));
     rmSync(own, { recursive: true });

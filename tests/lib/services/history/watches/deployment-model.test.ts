@@ -20,14 +20,14 @@ const sorted = (texts: Iterable<string>): string => [...texts].sort().join();
 
 function expectedLines(then: Instances, now: Instances): string[] {
   return [...new Set([...then.keys(), ...now.keys()])].flatMap((name) => {
-    const [was = new Map<string, string>(), is = new Map<string, string>()] = [then.get(name), now.get(name)];
-    const [old, present] = [sorted(new Set(was.values())), sorted(new Set(is.values()))];
+    const was = then.get(name) ?? new Map<string, string>();
+    const is = now.get(name) ?? new Map<string, string>();
+    const old = sorted(new Set(was.values()));
+    const present = sorted(new Set(is.values()));
     const timeout = old === present || old === '' || present === '' ? '' : `timeout ${old} ${present}`;
     if (was.size === is.size && timeout === '') return [];
-    const [left, joined] = [
-      [...was.keys()].filter((one) => !is.has(one)),
-      [...is.keys()].filter((one) => !was.has(one)),
-    ];
+    const left = [...was.keys()].filter((one) => !is.has(one));
+    const joined = [...is.keys()].filter((one) => !was.has(one));
     const counts = was.size === is.size ? '' : `${was.size} ${is.size}`;
     return [name, counts, sorted(left), sorted(joined), timeout].join('|');
   });
@@ -52,7 +52,8 @@ const linesOf = async (after?: number) => {
 test.each(seeds)(
   'seed %i: the page, the top bar and the message agree with the real instances',
   async (seed) => {
-    const [random, hook] = [new Random(seed), await startWebhook()];
+    const random = new Random(seed);
+    const hook = await startWebhook();
     onTestFinished(() => hook.stop());
     const world = new DeploymentWorld(client, random);
     await world.fill();
@@ -64,7 +65,8 @@ test.each(seeds)(
     )!;
     await setConfiguredSettings({ ...consoleHost().settings, alerts: [target] });
     let sent = (await me.add({ path: root, target: 'ops' })).seen;
-    let [whenRead, whenSent] = [await realInstances(client), await realInstances(client)];
+    let whenRead = await realInstances(client);
+    let whenSent = await realInstances(client);
     let compared = 0;
     for (let round = 1; round <= 12; round += 1) {
       for (let count = random.int(1, 4); count > 0; count -= 1) {
@@ -99,7 +101,8 @@ test.each(seeds)(
       const names = unsent.applications.map(({ name }) => name);
       expect(lines.map((line) => line.split(' ')[0]!).filter((word) => names.includes(word))).toEqual(names);
       expect(message!.text).not.toMatch(/%3A|[\da-f]{8}-[\da-f]{4}/);
-      [sent, whenSent] = [position, now];
+      sent = position;
+      whenSent = now;
       compared += expected.length;
       if (!random.chance(0.3)) continue;
       await me.markSeen(position, root);

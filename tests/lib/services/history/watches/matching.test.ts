@@ -22,8 +22,10 @@ test('a reader that follows the history from its last id gets each watched chang
       const writer = new HistoryWriter(home, { days: 30, bytes: 1e9, keepsEveryWrite: true }, () => nowMs);
       const reader = new HistoryReader(home);
       const watch = { path: paths[below(random, paths.length)]!, mode: watchScopes[below(random, 4)]! };
-      const [written, found]: [bigint[], bigint[]] = [[], []];
-      let [after, zxid] = [0, 1n];
+      const written: bigint[] = [];
+      const found: bigint[] = [];
+      let after = 0;
+      let zxid = 1n;
       for (let step = 0; step < 12; step += 1) {
         const drafts = someDrafts(random, 1 + below(random, 300), nowMs, zxid);
         nowMs = drafts.at(-1)!.atMs + [0, 4e6, 9e7][below(random, 3)]!;

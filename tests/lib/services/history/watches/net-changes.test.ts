@@ -60,7 +60,8 @@ test('what existed then and exists now does not depend on where the history is d
       if (!now.has(path)) return (now.add(path), [['create', path]]);
       return random.chance(0.5) ? [['set', path]] : (now.delete(path), [['delete', path]]);
     });
-    const [changes, cut] = [changesOf(steps), random.int(0, 12)];
+    const changes = changesOf(steps);
+    const cut = random.int(0, 12);
     const divided = netOf(changes.slice(0, cut));
     divided.addNewer(netOf(changes.slice(cut)));
     const changed = paths.filter(
@@ -83,7 +84,8 @@ test('the old value is unknown if the history has dropped the writes before the 
 
 test('locks with a directory each share one line, however many there are', () => {
   const steps = times<Step>(3_000, (index) => {
-    const [directory, lock] = [`/app/locks/order-${index}`, `/app/locks/order-${index}/lock-0`];
+    const directory = `/app/locks/order-${index}`;
+    const lock = `/app/locks/order-${index}/lock-0`;
     return [
       ['create', directory],
       ['create', lock],

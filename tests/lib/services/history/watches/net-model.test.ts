@@ -60,12 +60,14 @@ describe.each([
   ['one-time watches', [ops.addWatch.code, ops.removeWatches.code]],
 ])('with %s', (_, refused) => {
   test.each([1, 2])('seed %i, across lost connections and restarts', async (seed) => {
-    const [random, writes] = [new Random(seed), new Map<string, number>()];
+    const random = new Random(seed);
+    const writes = new Map<string, number>();
     await Promise.all([set(watch, 'x'), set('/config/b', 'x')]);
     proxy.refuseOps(refused);
     start();
     await me.add({ path: watch });
-    let [then, compared] = [await realTree(), 0];
+    let then = await realTree();
+    let compared = 0;
     for (let round = 0; round < 15; round += 1) {
       if (round % 5 === 2) {
         proxy.refuse(true);

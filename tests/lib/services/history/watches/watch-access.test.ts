@@ -23,7 +23,8 @@ const scene = serviceScenePerTest(
   (_, proxyPort) => [cluster('main', [proxyPort], { sessionTimeoutMs: 40_000 })],
   rulesWith([readers, team('/config/a/**', '/config/b/**')], {}),
 );
-const [ann, rita] = [watchesOf('main', asUser('ann')), watchesOf('main', asUser('rita', 'readers'))];
+const ann = watchesOf('main', asUser('ann'));
+const rita = watchesOf('main', asUser('rita', 'readers'));
 
 const set = (path: string, text: string) => scene.client.setData(path, Buffer.from(text), -1);
 const reload = (roles: readonly unknown[], masked: readonly unknown[] = []) =>
@@ -48,7 +49,8 @@ test('each user has their own watches and read position, and sees only what thei
 
 test('a page is notified only of changes that it may see', async () => {
   await Promise.all([ann, rita].map((user) => user.add({ path: '/config' })));
-  const [annsPage, ritasPage] = [await ann.openEvents(), await rita.openEvents()];
+  const annsPage = await ann.openEvents();
+  const ritasPage = await rita.openEvents();
   await set('/config/hidden', '2');
   await ritasPage.untilCount('watched', 1);
   await set('/config/a', '2');

@@ -33,7 +33,8 @@ const scene = recreationScene(async () => {
   return { port: server.port, stop: () => server.close().then(() => removeDir(dir)) };
 });
 
-const [bob, eve] = [sendTo('c', asUser('bob')), sendTo('c', asUser('eve'))];
+const bob = sendTo('c', asUser('bob'));
+const eve = sendTo('c', asUser('eve'));
 const raced = 'RECREATED_DURING_WRITE';
 const untouched = { value: 'theirs', acl: openAcl };
 const world = (perms: number) => [{ scheme: 'world', id: 'anyone', perms }];
@@ -197,8 +198,10 @@ test('the undo of a creation keeps a znode that another client writes just befor
 });
 
 test('ADMIN is enough to check the czxid', async () => {
-  const [path, acl] = ['/admin', world(permissions.WRITE | permissions.ADMIN)];
-  const [old, czxid] = [await scene.recreate(path, 'old', acl), await scene.recreate(path, 'theirs', acl)];
+  const path = '/admin';
+  const acl = world(permissions.WRITE | permissions.ADMIN);
+  const old = await scene.recreate(path, 'old', acl);
+  const czxid = await scene.recreate(path, 'theirs', acl);
   await expect(put('data', { path, czxid: old, ...fields.set })).rejects.toMatchObject({
     details: { stat: { czxid }, dataOmitted: 'noAuth' },
   });

@@ -61,7 +61,8 @@ test('a heartbeat is an event without an id only for a reader that asks for it',
 
 test('retries a watch that could not be counted when it is requested again', () => {
   const stream = new LiveStream('s', new EventRing(10));
-  const [a, b] = [{ path: '/a', mode: 'node' } as const, { path: '/b', mode: 'node' } as const];
+  const a = { path: '/a', mode: 'node' } as const;
+  const b = { path: '/b', mode: 'node' } as const;
   expect(stream.retarget([a, b]).added).toEqual([a, b]);
   stream.counted.set('node /a', a);
   expect(stream.retarget([a, b])).toEqual({ added: [b], removed: [] });
@@ -92,7 +93,8 @@ test('a brief response closes after the available events, and the next one resum
 
 test('limits a browser to three connections, but not a client without a browser cookie', () => {
   const held = new HeldStreams();
-  const [one, other] = ['theme=dark; zoodeck_browser=one', 'zoodeck_browser=other'];
+  const one = 'theme=dark; zoodeck_browser=one';
+  const other = 'zoodeck_browser=other';
   const releases = [held.hold(one), held.hold(one), held.hold(one)];
   expect([held.hold(one), held.hold(other) === null, held.hold(null) === null]).toEqual([null, false, false]);
   releases[0]!();

@@ -53,7 +53,8 @@ test('watches only the paths that the user’s roles name within a target', () =
 
 test('encrypted event ids round-trip, and foreign or altered ids are rejected', () => {
   const places = encryptedEventIds();
-  const [one, two] = [places.write(1), places.write(2)];
+  const one = places.write(1);
+  const two = places.write(2);
   expect([one, two].map(places.read)).toEqual([1, 2]);
   expect([encryptedEventIds().read(one), places.read('2'), places.read(`${one.slice(1)}0`)]).toEqual([
     null,

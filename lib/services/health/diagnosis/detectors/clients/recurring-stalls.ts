@@ -135,7 +135,8 @@ export const recurringStalls: ProblemDetector<'recurringStalls'> = (facts) => {
   const outages = stalls.filter(isOutage);
   const effects = effectsOf(series, facts);
   const of = (wanted: Effect['values']['what']) => effects.filter(({ values }) => values.what === wanted);
-  const [paused, disks] = [of('paused'), of('fsync')];
+  const paused = of('paused');
+  const disks = of('fsync');
   const isCertain = stalls.some(({ sign }) => sign !== 'unreached');
   const namesOf = (all: readonly { readonly member: string | null }[]) =>
     [...new Set(all.flatMap(({ member }) => member ?? []))].sort().join(', ');

@@ -58,7 +58,8 @@ function farBehind({ trails, rows }: Facts): ProblemOf<'memberBehind'>[] {
     // This is enough for a healthy member, and spares the search through the trails.
     const earlier = newest!.readings.findLast(({ at }) => last.at - at >= behindMs)?.zxid;
     if (last.role === 'leader' || !earlier || zxid >= BigInt(earlier)) return [];
-    const [own, ahead] = [currentRun(readings), currentRun(newest!.readings)];
+    const own = currentRun(readings);
+    const ahead = currentRun(newest!.readings);
     const first = own[own.findLastIndex((reading) => lagOf(reading, ahead) < behindMs) + 1];
     if (first === undefined || last.at - first.at < lastingMs) return [];
     const figures = { since: first.at - behindMs, value: lagOf(last, ahead), against: null };

@@ -42,7 +42,8 @@ function areUnrelated(one: JudgedMember, other: JudgedMember): boolean {
   const [own, others] = [one, other].map(({ reportedId, report }) => reportedId && report?.membership);
   if (!own || !others || !areDisjoint(own, others)) return false;
   if (one.id === other.id) return true;
-  const [left, right] = [zxidRange(one), zxidRange(other)];
+  const left = zxidRange(one);
+  const right = zxidRange(other);
   return left !== null && right !== null && (left[1] < right[0] || right[1] < left[0]);
 }
 

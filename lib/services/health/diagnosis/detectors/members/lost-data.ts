@@ -25,7 +25,8 @@ export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, rows, now, log
     return [withReasoning(note, evidence, [], logs)];
   }
   const find = (wanted: string) => evidence.find(({ kind }) => kind === wanted);
-  const [back, emptied] = [find('zxidBack'), find('emptied')];
+  const back = find('zxidBack');
+  const emptied = find('emptied');
   const isAcknowledged = dataLoss.isAcknowledged === true;
   const words = {
     how: emptied ? 'empty' : back ? 'older' : 'other',

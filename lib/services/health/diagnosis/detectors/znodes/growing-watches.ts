@@ -58,7 +58,8 @@ function growingAt({ name: member, readings }: MemberTrail): ProblemOf<'growingW
   if ((readings.at(-1)?.watches ?? 0) < gainMin) return [];
   const run = risingRun(readings.some(({ ownWatches }) => ownWatches) ? readings.map(ofClients) : readings);
   if (run.length <= parts) return [];
-  const [first, last] = [run[0]!, run.at(-1)!];
+  const first = run[0]!;
+  const last = run.at(-1)!;
   const newZnodes = growsThroughout(run, 'znodes') ? (last.znodes ?? 0) - (first.znodes ?? 0) : 0;
   const unexplained = last.watches - first.watches - newZnodes * watchesPerZnode;
   if (last.at - first.at < noteAfterMs || unexplained < Math.max(gainMin, first.watches * gainShare))

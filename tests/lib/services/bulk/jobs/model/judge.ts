@@ -231,7 +231,8 @@ export class Judge {
   private checkCounters(): void {
     const now = stateOf(this.world);
     for (const item of this.items) {
-      const [copy, { source }] = [now.get(keyOf(item)), item.args];
+      const copy = now.get(keyOf(item));
+      const { source } = item.args;
       if (source === undefined || copy === undefined) continue;
       const isQueue = this.before.get(keyOf(source))!.counter < this.counters.get(keyOf(item))!;
       const isLow = isQueue && copy.counter < this.counters.get(keyOf(item))! && this.view.counterCount === 0;
@@ -264,7 +265,8 @@ export class Judge {
     );
     for (const key of new Set([...job.own, ...emptied].map(keyOf))) {
       if (job.addedParents.has(key)) continue;
-      const [was, is] = [job.before.get(key), now.get(key)];
+      const was = job.before.get(key);
+      const is = now.get(key);
       if (lookOf(was) !== lookOf(is))
         this.findings.push(`the undo left ${key} as ${lookOf(is)}, and not ${lookOf(was)}`);
     }

@@ -71,18 +71,22 @@ export class LoggedTree {
   private apply({ type, path: at, data, acl, clientId, zxid }: Txn): LoggedChange[] {
     const by =
       type === ops.deleteContainer.code ? 'member' : clientId === this.otherSession ? 'other' : 'console';
-    const [before, value] = [this.znodes.get(at), data === null ? null : data.toString()];
-    let [op, after]: [JobOp, Znode | undefined] = ['delete', undefined];
+    const before = this.znodes.get(at);
+    const value = data === null ? null : data.toString();
+    let op: JobOp = 'delete';
+    let after: Znode | undefined = undefined;
     if (isCreateType(type)) {
-      [op, after] = [
-        'create',
-        { value, acl, isContainer: type === ops.createContainer.code, counter: 0, creator: by },
-      ];
+      op = 'create';
+      after = { value, acl, isContainer: type === ops.createContainer.code, counter: 0, creator: by };
       const parent = this.znodes.get(parentPath(at));
       if (parent !== undefined) this.znodes.set(parentPath(at), { ...parent, counter: parent.counter + 1 });
-    } else if (type === ops.setData.code) [op, after] = ['set', { ...(before ?? plain), value }];
-    else if (type === ops.setACL.code) [op, after] = ['acl', { ...(before ?? plain), acl }];
-    else if (type !== ops.delete.code && by !== 'member') return [];
+    } else if (type === ops.setData.code) {
+      op = 'set';
+      after = { ...(before ?? plain), value };
+    } else if (type === ops.setACL.code) {
+      op = 'acl';
+      after = { ...(before ?? plain), acl };
+    } else if (type !== ops.delete.code && by !== 'member') return [];
     if (after === undefined) this.znodes.delete(at);
     else this.znodes.set(at, after);
     return nodeName(at) === placeholderName

@@ -34,7 +34,8 @@ function framed(bytes: Buffer): Buffer {
 }
 
 function serve(client: Socket, member: Socket, listener: WriteListener): void {
-  const [requests, replies] = [new FrameReader(1e8, 0), new FrameReader(1e8, 0)];
+  const requests = new FrameReader(1e8, 0);
+  const replies = new FrameReader(1e8, 0);
   let awaited: { readonly xid: number; readonly resolve: () => void } | null = null;
   let held: Buffer[] | null = null;
   let turn = Promise.resolve();

@@ -57,7 +57,8 @@ export class Balancer {
   }
 
   private open = () => {
-    const [member, isUnlucky] = [this.route(), this.random.chance(0.4)];
+    const member = this.route();
+    const isUnlucky = this.random.chance(0.4);
     this.words += 1;
     if (failureOf(member) === null) this.onWord(member);
     const isClosed = this.isProxy && member.link === 'open' && member.process === 'stopped';
@@ -69,7 +70,8 @@ export class Balancer {
     const { address, shared } = this;
     const real = [clock.now, performance.now] as const;
     // A stall of the test's own process must not make a probe inconclusive, or cut it short.
-    [clock.now, performance.now] = [() => at, () => 0];
+    clock.now = () => at;
+    performance.now = () => 0;
     try {
       const member = { host: 'zk', port: 2181 };
       const target = { member, adminServer: null, metricsProvider: null, holdsSession, address, shared };

@@ -91,7 +91,8 @@ export async function runIncident(seed: number, balancing: Balancing | null = nu
   const errors: string[] = [];
   const lines: string[] = [];
   let observer: Observer | undefined;
-  let [statements, unjudgedAt] = [0, -1];
+  let statements = 0;
+  let unjudgedAt = -1;
   for (; world.now <= lastSecond; world.step()) {
     const { now } = world;
     for (const { at, run } of script) if (at === now) run();

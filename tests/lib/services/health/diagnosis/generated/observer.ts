@@ -128,7 +128,8 @@ export class Observer {
       one.readings = this.balancer === null ? [...one.readings, reading] : this.trail.list();
       one.readAt = world.now;
       if (isShared(reading)) {
-        [one.report, one.list] = [undefined, undefined];
+        one.report = undefined;
+        one.list = undefined;
         continue;
       }
       this.data.add(one.row.name, reading);

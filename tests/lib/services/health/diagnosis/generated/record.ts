@@ -25,7 +25,8 @@ const settleMs = 10 * tickMs;
 
 function ask({ host, port }: EnsembleMember, word: Word): Promise<Answer> {
   return new Promise((resolve) => {
-    let [text, isOpen] = ['', false];
+    let text = '';
+    let isOpen = false;
     const socket = connect({ host, port }, () => ((isOpen = true), socket.write(word)));
     const end = (failure: Answer) => (socket.destroy(), resolve(text === '' ? failure : decisiveLines(text)));
     socket.setTimeout(1_500, () => end(isOpen ? 'hangs' : 'timeout'));

@@ -194,13 +194,19 @@ export class World {
     const { leader, now, setup } = this;
     if (leader === null) {
       this.leader = now - this.leaderlessSince >= electionSeconds ? (this.winner() ?? null) : null;
-      if (this.leader !== null) [this.epoch, this.counter] = [this.epoch + 1, 0];
+      if (this.leader !== null) {
+        this.epoch = this.epoch + 1;
+        this.counter = 0;
+      }
     }
     for (const one of this.members) {
       if (this.leader === null) return;
       const lostAt = this.joined.get(one);
       if (this.reach(one, this.leader)) {
-        if (lostAt === undefined) [one.since, one.elections] = [now, one.elections + 1];
+        if (lostAt === undefined) {
+          one.since = now;
+          one.elections = one.elections + 1;
+        }
         this.joined.set(one, null);
       } else if (lostAt === null) this.joined.set(one, now);
       else if (lostAt !== undefined && (now - lostAt + 1) * 1_000 >= setup.tickMs * setup.syncLimit)

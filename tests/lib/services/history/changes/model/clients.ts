@@ -51,7 +51,8 @@ export class Clients {
     path: string,
     mode: 'persistent' | 'ephemeral' | 'persistentSequential' = 'persistent',
   ) {
-    const [value, acl] = [this.value(), this.random.pick(acls)];
+    const value = this.value();
+    const acl = this.random.pick(acls);
     const made = await client.create(path, bytesOf(value), [...acl], mode);
     this.truth.create(sessionOf(client), made.value.path, value, acl, mode === 'ephemeral');
   }
@@ -75,7 +76,9 @@ export class Clients {
 
   /** Replaces a leaf and writes another znode in one transaction. */
   private async multi(client: ZooKeeperClient, leaf: string, other: string): Promise<void> {
-    const [made, written, acl] = [this.value(), this.value(), this.random.pick(acls)];
+    const made = this.value();
+    const written = this.value();
+    const acl = this.random.pick(acls);
     await client.multi([
       { op: 'delete', path: leaf, version: -1 },
       { op: 'create', path: leaf, data: bytesOf(made), acl, flags: 0 },

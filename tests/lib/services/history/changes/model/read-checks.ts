@@ -40,7 +40,8 @@ async function checkZnode(
   atMs: number,
   tree: Tree,
 ): Promise<void> {
-  const [was, names] = [tree.get(path), childrenIn(tree, path)];
+  const was = tree.get(path);
+  const names = childrenIn(tree, path);
   const node = claimed(await ask.node(path, atMs), findings);
   if (node !== undefined) {
     const reported = node && [textOf(node.data!), node.stat!.version, node.stat!.numChildren];
@@ -81,7 +82,8 @@ export async function checkComparisons({ truth, ask, random, findings }: Checkin
     const reasons = [found.view.left, found.view.right].flatMap(({ certainty }) => certainty?.reasons ?? []);
     const reported = new Map(found.rows.map(({ path, is }) => [path === '/' ? root : root + path, is]));
     for (const path of new Set([...left!.tree.keys(), ...right.tree.keys(), ...reported.keys()])) {
-      const [one, two] = [left!.tree.get(path), right.tree.get(path)];
+      const one = left!.tree.get(path);
+      const two = right.tree.get(path);
       const isSame = content(one) === content(two) && (one?.owner === null) === (two?.owner === null);
       const isAclOpen = reasons.includes('acl') && one !== undefined && one.value === two?.value;
       const isOutside = reasons.includes('notWatched') && !reported.has(path);

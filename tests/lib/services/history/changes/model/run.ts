@@ -52,7 +52,9 @@ export async function runModel(
     historyBytes: has('full') ? 90_000 : 1e9,
     aheadMs: has('ahead') ? skewMs : has('behind') ? -skewMs : 0,
   });
-  const [random, truth, findings] = [new Random(seed), new Truth(), new Findings()];
+  const random = new Random(seed);
+  const truth = new Truth();
+  const findings = new Findings();
   const clients = new Clients(world, truth, random);
   await world.start();
   try {

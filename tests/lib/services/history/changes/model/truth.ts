@@ -71,7 +71,8 @@ export class Truth {
   follow(now: Tree): Tree {
     const before = new Map(this.tree);
     for (const path of new Set([...before.keys(), ...now.keys()])) {
-      const [old, is] = [before.get(path), now.get(path)];
+      const old = before.get(path);
+      const is = now.get(path);
       if (old === undefined || is === undefined) this.note('console', path, old ? 'delete' : 'create', is);
       else if (old.version !== is.version) this.note('console', path, 'set', is);
       if (old && is && old.aversion !== is.aversion) this.note('console', path, 'acl', is);

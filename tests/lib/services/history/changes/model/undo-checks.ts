@@ -26,7 +26,8 @@ function holdTree({ truth, findings }: Undoing, what: string, wanted: Tree, job:
   const left = job === null ? new Set() : named(job);
   const isAclOpen = job?.certainty?.reasons.includes('acl') === true;
   for (const path of new Set([...wanted.keys(), ...truth.tree.keys()])) {
-    const [was, is] = [wanted.get(path), truth.tree.get(path)];
+    const was = wanted.get(path);
+    const is = truth.tree.get(path);
     if (left.has(path) || was?.owner)
       findings.unsure += was?.owner ? 0 : Number(job?.certainty?.level === 'approximate');
     else if (isAclOpen) findings.hold(`${what}, ${path}`, aspects.set(is), aspects.set(was));
@@ -48,7 +49,8 @@ export async function checkSessionUndo(undoing: Undoing, session: string): Promi
   const before = await undoing.follow();
   for (const path of new Set(log.map((change) => change.path))) {
     const own = log.filter((change) => change.path === path);
-    const [old, is] = [before.get(path), truth.tree.get(path)];
+    const old = before.get(path);
+    const is = truth.tree.get(path);
     for (const [kind, aspect] of Object.entries(aspects)) {
       const last = own.findLast((change) => [kind, 'create', 'delete'].includes(change.kind));
       if (last !== undefined && last.who !== session && !job.certainty!.reasons.includes('watch'))

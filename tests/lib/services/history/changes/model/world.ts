@@ -59,7 +59,8 @@ export class World {
       return () => clearTimeout(timer);
     };
     Object.assign(globalThis, { [clockKey]: { now: () => this.nowMs, after } });
-    [this.home, this.ports] = [await tempDir('history-model'), await freePorts(3)];
+    this.home = await tempDir('history-model');
+    this.ports = await freePorts(3);
     mkdirSync(path.join(this.home, 'member'));
     writeFileSync(path.join(this.home, 'member', 'myid'), '1\n');
     await this.startMember();
@@ -120,7 +121,8 @@ export class World {
       ));
     }
     const folder = recorderFolder(this.cluster);
-    const [nowMs, quiet] = [() => this.nowMs, () => undefined];
+    const nowMs = () => this.nowMs;
+    const quiet = () => undefined;
     const bounds = { days: 30, bytes: this.options.historyBytes };
     const writer = new HistoryWriter(path.join(folder, 'changes'), bounds, nowMs);
     const events = {

@@ -63,7 +63,8 @@ export const recursSeconds = 300;
 
 /** Stalls of 5 to 8 s, once or twice a minute. They are shorter than syncLimit, so no member leaves. */
 function recurring(random: Random, begin: () => void, end: () => void): Steps {
-  const [length, period] = [random.int(5, 8), random.pick([30, 60, random.int(31, 59)])];
+  const length = random.int(5, 8);
+  const period = random.pick([30, 60, random.int(31, 59)]);
   return Array.from({ length: recursSeconds / period + 1 }).flatMap((_, turn): Steps => [
     [turn * period, begin],
     [turn * period + length, end],
@@ -264,7 +265,8 @@ export const harmlessEvents = {
   },
   batchJobs: {
     steps: (world, random) => {
-      const [usual, busy] = [world.clients, random.int(10, 50)];
+      const usual = world.clients;
+      const busy = random.int(10, 50);
       return [35, 85].flatMap((second): Steps => [
         [second, () => (world.clients = busy)],
         [second + 35, () => (world.clients = usual)],

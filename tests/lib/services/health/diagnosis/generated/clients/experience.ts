@@ -75,7 +75,9 @@ function alerting(firstSeen: Map<string, number>, problems: readonly Problem[], 
  * second. It returns when the last such pause ended, counting only those before the first that a probe met.
  */
 function missedPauses(world: ServiceWorld): (isProbed: boolean) => number {
-  let [wasPaused, isMet, endedAt] = [false, false, 0];
+  let wasPaused = false;
+  let isMet = false;
+  let endedAt = 0;
   return (isProbed) => {
     const isPaused = world.members.some((one) => one !== world.leader && one.process === 'paused');
     isMet ||= isPaused && isProbed;
@@ -127,11 +129,9 @@ async function judgeByClients(
   const { random, name, world, steps } = stage(seed, balancing);
   const { isVisible = () => true, pauseSeconds = 0, alerts = [] } = events[name]!;
   const { recurs, isQuiet, isDowntime, endsAs } = events[name]!;
-  const [isFault, hasProbe, beginsAt] = [
-    name in serviceFaults,
-    random.chance(0.5) || recurs === true,
-    random.int(21, 40),
-  ];
+  const isFault = name in serviceFaults;
+  const hasProbe = random.chance(0.5) || recurs === true;
+  const beginsAt = random.int(21, 40);
   const startsAt = !needsPast.has(name) && random.chance(0.2) ? 50 : 0;
   const isWhole = balancing === null && world.members.every(({ isListed }) => isListed);
   const story = storyOf(world, { seed, name, hasProbe, beginsAt, startsAt });
@@ -139,7 +139,9 @@ async function judgeByClients(
   let observer: ServiceObserver | undefined;
   let said: Said = { tone: 'neutral', calm: null, text: '', problems: [] };
   const wrong = (what: string) => `${what} at ${world.now} s: ${said.text} ${story}`;
-  const [downSeconds, waitSeconds, alerted] = [[] as number[], [] as number[], new Set<string>()];
+  const downSeconds = [] as number[];
+  const waitSeconds = [] as number[];
+  const alerted = new Set<string>();
   // Members that are all paused look like a stuck port-forward, so that time is unknown.
   const knownDown: number[] = [];
   let syncSecond = 5;
@@ -210,7 +212,8 @@ export async function resultOf(
   count: number,
   balancing: Balancing | null = null,
 ): Promise<{ failures: string[]; shares: Shares }> {
-  const [failures, shares] = [[] as string[], { worked: 0, failed: 0, unknown: 0 }];
+  const failures = [] as string[];
+  const shares = { worked: 0, failed: 0, unknown: 0 };
   for (let seed = first; seed < first + count; seed += 1)
     failures.push(...[(await judgeByClients(seed, shares, balancing)) ?? []].flat());
   return { failures, shares };

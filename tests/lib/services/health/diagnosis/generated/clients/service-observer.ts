@@ -117,7 +117,8 @@ export class ServiceObserver extends Observer {
       )
         continue;
       const isLost = member.link !== 'open' || member.process === 'hostOff';
-      const [from, atLeast] = [waiting?.from ?? now, isLost || service.holdsSync(member)];
+      const from = waiting?.from ?? now;
+      const atLeast = isLost || service.holdsSync(member);
       if (atLeast && !isLost && waiting === undefined) service.serverOf(member).waiting += 1;
       if (isDue || atLeast || now > from) all.push({ sample: from, from, to: now, ms: now - from, atLeast });
     }

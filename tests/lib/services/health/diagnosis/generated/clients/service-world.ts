@@ -114,9 +114,14 @@ export class ServiceWorld extends World {
     if (this.pending > 0 && this.commits) this.commit();
     for (const [member, server] of this.servers) {
       // A member resets these counters for each leader that it joins.
-      if (!this.joined.has(member)) [server.counters.received, server.counters.sent] = [0, 0];
-      if (!this.joined.has(member)) [server.waiting, server.owesSince] = [0, null];
-      else if (server.hang !== 'pipeline' && this.pending === 0 && this.commits) {
+      if (!this.joined.has(member)) {
+        server.counters.received = 0;
+        server.counters.sent = 0;
+      }
+      if (!this.joined.has(member)) {
+        server.waiting = 0;
+        server.owesSince = null;
+      } else if (server.hang !== 'pipeline' && this.pending === 0 && this.commits) {
         server.counters.sent += server.waiting;
         server.waiting = 0;
         const waitedMs = (this.now - (server.waitingSince ?? this.now)) * 1_000;
@@ -157,15 +162,16 @@ export class ServiceWorld extends World {
     if (this.refusal !== null) {
       const { counters } = this.serverOf(serving[this.now % serving.length] ?? this.members[0]!);
       if (this.refusal === 'connectionLimit') counters.rejected += 1;
-      else if (this.refusal !== 'firewall')
-        [counters.received, counters.connects] = [counters.received + 1, counters.connects + 1];
+      else if (this.refusal !== 'firewall') {
+        counters.received = counters.received + 1;
+        counters.connects = counters.connects + 1;
+      }
       // The session is created, and closed after its first request.
-      if (this.refusal === 'loginRequired')
-        [counters.sent, counters.updates, this.counter] = [
-          counters.sent + 1,
-          counters.updates + 1,
-          this.counter + 2,
-        ];
+      if (this.refusal === 'loginRequired') {
+        counters.sent = counters.sent + 1;
+        counters.updates = counters.updates + 1;
+        this.counter = this.counter + 2;
+      }
       return;
     }
     if (!serving.includes(this.writerAt!) || this.now - this.heardAt > patienceSeconds) {
@@ -180,8 +186,10 @@ export class ServiceWorld extends World {
     this.propose();
     if (!this.commits) return;
     server.counters.updates += 1;
-    if (this.hasShortSessions)
-      [server.counters.connects, this.counter] = [server.counters.connects + 1, this.counter + 2];
+    if (this.hasShortSessions) {
+      server.counters.connects = server.counters.connects + 1;
+      this.counter = this.counter + 2;
+    }
     this.wroteAt = this.heardAt = this.now;
   }
 

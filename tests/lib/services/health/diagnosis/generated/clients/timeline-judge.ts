@@ -31,7 +31,8 @@ export function wrongPeriod(
   const outages = unionOf(episodes.filter(isOutage));
   const down = new Set(experience.downSeconds);
   const troubled = new Set([...down, ...experience.waitSeconds]);
-  let [wronglyWorked, wronglyFailed] = [0, 0];
+  let wronglyWorked = 0;
+  let wronglyFailed = 0;
   for (let second = experience.from; second < experience.to; second += 1) {
     const covers = ({ from, to }: (typeof observed)[number]) => from <= at(second) && at(second) < to;
     const state = !observed.some(covers) ? 'unknown' : outages.some(covers) ? 'failed' : 'worked';
