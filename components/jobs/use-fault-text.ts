@@ -4,10 +4,20 @@ import { useTranslations } from 'use-intl';
 import { useErrorLine } from '@/components/ui/server-text';
 
 const explained = [
-  ...(['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const),
-  ...(['NO_COPY', 'SOURCE', 'SOURCE_GONE', 'OUTCOME_UNKNOWN'] as const),
-  ...(['DEPENDS', 'NOTEMPTY', 'NOAUTH', 'QUOTAEXCEEDED'] as const),
-];
+  'CHANGED',
+  'BADVERSION',
+  'NODEEXISTS',
+  'NONODE',
+  'RECREATED_DURING_WRITE',
+  'NO_COPY',
+  'SOURCE',
+  'SOURCE_GONE',
+  'OUTCOME_UNKNOWN',
+  'DEPENDS',
+  'NOTEMPTY',
+  'NOAUTH',
+  'QUOTAEXCEEDED',
+] as const;
 
 /** Says why a job skips a znode. */
 export function useFaultText(): (fault: { readonly code: string; readonly message: string }) => string {

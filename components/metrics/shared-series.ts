@@ -5,8 +5,16 @@ type Samples = Pick<MetricsResponse, 'members' | 'sharedAddresses'>;
 
 /** Facts about the ensemble, and the console's own measurements. */
 const common: ReadonlySet<string> = new Set<SeriesName>([
-  ...(['znodes', 'ephemerals', 'dataBytes', 'writesPerSecond', 'stallMs'] as const),
-  ...(['probeMs', 'readProbeMs', 'syncProbeMs', 'writeProbeMs', 'networkMs'] as const),
+  'znodes',
+  'ephemerals',
+  'dataBytes',
+  'writesPerSecond',
+  'stallMs',
+  'probeMs',
+  'readProbeMs',
+  'syncProbeMs',
+  'writeProbeMs',
+  'networkMs',
 ]);
 
 /** Drops one member's counters from shared addresses. They have some from before the console noticed the others. */

@@ -23,7 +23,17 @@ type Lifetime = keyof typeof lifetimes;
 const lifetimeNames = Object.keys(lifetimes) as Lifetime[];
 
 const permissionNames = [
-  ...['read', 'edit', 'delete', 'acl', 'jobs', 'members', 'clients', 'backups', 'reveal', 'approve', 'audit'],
+  'read',
+  'edit',
+  'delete',
+  'acl',
+  'jobs',
+  'members',
+  'clients',
+  'backups',
+  'reveal',
+  'approve',
+  'audit',
   'metrics',
   'settings',
 ] as const;

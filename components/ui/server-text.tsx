@@ -30,10 +30,24 @@ export function FaultText({ fault, code }: FaultTextProps) {
 
 /** These codes have many causes or a limit, which only the message names. */
 const vagueCodes: readonly ApiErrorCode[] = [
-  ...(['BAD_REQUEST', 'BAD_SNAPSHOT', 'CANNOT_UNDO', 'CLUSTER_EXISTS', 'HOST_NOT_ALLOWED'] as const),
-  ...(['INTERNAL', 'INVALID_ACL', 'NESTED_QUOTA', 'QUOTA_EXCEEDED', 'RECONFIG_REFUSED'] as const),
-  ...(['RESTART_REFUSED', 'SECRET_REQUIRED', 'STORAGE_FAILED', 'TOO_LARGE', 'TOO_MANY'] as const),
-  ...(['TURNED_OFF', 'UNSUPPORTED', 'BUNDLED_NOT_STARTED'] as const),
+  'BAD_REQUEST',
+  'BAD_SNAPSHOT',
+  'CANNOT_UNDO',
+  'CLUSTER_EXISTS',
+  'HOST_NOT_ALLOWED',
+  'INTERNAL',
+  'INVALID_ACL',
+  'NESTED_QUOTA',
+  'QUOTA_EXCEEDED',
+  'RECONFIG_REFUSED',
+  'RESTART_REFUSED',
+  'SECRET_REQUIRED',
+  'STORAGE_FAILED',
+  'TOO_LARGE',
+  'TOO_MANY',
+  'TURNED_OFF',
+  'UNSUPPORTED',
+  'BUNDLED_NOT_STARTED',
 ];
 
 /** An `ApiError`, any other `Error`, or the error of a job, a run or a row. */

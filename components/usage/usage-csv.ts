@@ -10,7 +10,10 @@ const timeOf = (at: number | null): string => (at === null || at === 0 ? '' : ne
 /** One line per child, and one for those that are not listed. Unknown figures are empty. */
 export function usageCsv(path: string, { children, rest, growthSince }: UsageResult): string {
   const head = [
-    ...['path', ...figures, 'unreadable', 'last_write'],
+    'path',
+    ...figures,
+    'unreadable',
+    'last_write',
     ...spans.flatMap((span) => ['since', ...figures].map((name) => `${span}_growth_${name}`)),
   ];
   const lines = children.map((child) => [

@@ -297,7 +297,13 @@ export const undoBlock = z.enum([
 ]);
 export type UndoBlock = z.infer<typeof undoBlock>;
 export const undoLoss = z.enum([
-  ...(['czxid', 'mzxid', 'versions', 'sequence', 'kind', 'children', 'value'] as const),
+  'czxid',
+  'mzxid',
+  'versions',
+  'sequence',
+  'kind',
+  'children',
+  'value',
   /** An application writes the znode all the time, and will soon write it again. */
   'busy',
   /** The change was recorded by watches, so the ACL may have changed after it was last read. */

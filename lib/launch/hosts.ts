@@ -94,8 +94,13 @@ const probes = ['/api/health', '/api/health/ready', '/api/metrics'];
 
 /** Browsers add these headers to requests from scripts, and a page cannot remove them. */
 const browserHeaders = [
-  ...['accept-language', 'cookie', 'origin', 'referer'],
-  ...['sec-fetch-site', 'sec-fetch-mode', 'sec-fetch-dest'],
+  'accept-language',
+  'cookie',
+  'origin',
+  'referer',
+  'sec-fetch-site',
+  'sec-fetch-mode',
+  'sec-fetch-dest',
 ] as const;
 
 function isFromBrowser(headers: IncomingHttpHeaders): boolean {

@@ -42,8 +42,13 @@ export function movablePorts(
   return {
     console: hasNone(options.port, env.ZOODECK_PORT, file?.content.port),
     bundled: hasNone(
-      ...[options.serverPort, env.ZOODECK_SERVER_PORT, options.peerPort, env.ZOODECK_PEER_PORT],
-      ...[options.withServer, options.single, /^(1|true)$/.test(env.ZOODECK_SINGLE ?? '')],
+      options.serverPort,
+      env.ZOODECK_SERVER_PORT,
+      options.peerPort,
+      env.ZOODECK_PEER_PORT,
+      options.withServer,
+      options.single,
+      /^(1|true)$/.test(env.ZOODECK_SINGLE ?? ''),
     ),
   };
 }

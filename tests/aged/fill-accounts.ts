@@ -19,15 +19,16 @@ function fillAudit(db: Db, age: Age): void {
   );
   for (let seq = 1, hash = ''; seq <= count; seq += 1) {
     const row = {
-      ...{
-        seq,
-        at: age.now - (count - seq) * everyMs,
-        who: `user:user-${seq % 20}`,
-        origin: busyAddress,
-        act: 'set',
-      },
-      ...{ cluster: `c${seq % age.clusters.length}`, path: `/app/service-${seq % 97}/key-${seq % 1_009}` },
-      ...({ reason: null, result: 'done', details: `{"change":${seq}}` } as const),
+      seq,
+      at: age.now - (count - seq) * everyMs,
+      who: `user:user-${seq % 20}`,
+      origin: busyAddress,
+      act: 'set',
+      cluster: `c${seq % age.clusters.length}`,
+      path: `/app/service-${seq % 97}/key-${seq % 1_009}`,
+      reason: null,
+      result: 'done' as const,
+      details: `{"change":${seq}}`,
     };
     hash = hashOfRow(hash, row);
     insert.run([
@@ -53,13 +54,13 @@ export async function fillAccounts(db: Db, age: Age): Promise<AgedTokens> {
   const logins = scaled(age, 200 * 90);
   const began = spread(age, logins, 90 * dayMs);
   insertRows(db, 'logins', logins, {
-    ...{
-      hash: 'lower(hex(randomblob(32)))',
-      name: "'user-' || (n % 200)",
-      groups: "'[]'",
-      way: "'password'",
-    },
-    ...{ facts: "'{}'", began, seen: began },
+    hash: 'lower(hex(randomblob(32)))',
+    name: "'user-' || (n % 200)",
+    groups: "'[]'",
+    way: "'password'",
+    facts: "'{}'",
+    began,
+    seen: began,
   });
   const tokenOf = (name: string): string =>
     new Tokens(db).add({ name, owner: null, groups: [], limits: null, ends: null })!;

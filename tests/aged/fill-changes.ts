@@ -32,10 +32,17 @@ function fillSingleChanges(db: Db, age: Age): void {
   const count = scaled(age, Math.min(keptEntriesMax, keptBytesMax / bytesOf(2)));
   const at = `(${spread(age, count, yearMs)} / 10000 * 10000)`;
   insertRows(db, 'changes', count, {
-    ...{ id: `${at} * ${firstIdAt(1)} + 1`, at, kind: "'set'", head: 1, ...author, ...transaction },
+    id: `${at} * ${firstIdAt(1)} + 1`,
+    at,
+    kind: "'set'",
+    head: 1,
+    ...author,
+    ...transaction,
     cluster: `'c' || CASE n % 2 WHEN 0 THEN 0 ELSE n / 2 % ${age.clusters.length} END`,
     path: "CASE WHEN n = 0 THEN '/rare' WHEN n % 4 = 0 THEN '/hot' ELSE printf('/app/service-%d/key-%d', n % 97, n % 1009) END",
-    ...{ before: image, after: image, bytes: bytesOf(2) },
+    before: image,
+    after: image,
+    bytes: bytesOf(2),
   });
 }
 
@@ -58,31 +65,35 @@ function addJob(db: Db, { id, cluster, at, items, kept }: AgedJob): void {
   const head = firstIdAt(at) + 1;
   const path = `printf('/%s/child-%07d', ${job}, n)`;
   insertRows(db, 'jobs', 1, {
-    ...{ ...common, id: job, state: hasRun ? "'done'" : "'planned'", facts: json(facts), ended: at },
+    ...common,
+    id: job,
+    state: hasRun ? "'done'" : "'planned'",
+    facts: json(facts),
+    ended: at,
     ...(hasRun && { head, done: items }),
   });
   insertRows(db, 'jobItems', items, {
-    ...{ job, seq: `${stages.delete * stageSize} + n`, cluster: common.cluster, op: "'delete'", path },
-    ...{
-      args: json({ version: 0, czxid: '0x100000001' }),
-      state: hasRun ? itemStates.done : itemStates.pending,
-    },
+    job,
+    seq: `${stages.delete * stageSize} + n`,
+    cluster: common.cluster,
+    op: "'delete'",
+    path,
+    args: json({ version: 0, czxid: '0x100000001' }),
+    state: hasRun ? itemStates.done : itemStates.pending,
   });
   if (!hasRun) return;
   insertRows(db, 'changes', 1, { ...common, ...author, id: head, head: 1, job, bytes: bytesOf(0) });
   if (kept === 'nothing') return;
   insertRows(db, 'changes', items, {
-    ...{
-      id: `${head + 2} + 2 * n`,
-      cluster: common.cluster,
-      at,
-      path,
-      kind: "'delete'",
-      head: 0,
-      job,
-      ...author,
-      ...transaction,
-    },
+    id: `${head + 2} + 2 * n`,
+    cluster: common.cluster,
+    at,
+    path,
+    kind: "'delete'",
+    head: 0,
+    job,
+    ...author,
+    ...transaction,
     ...(kept === 'images' ? { before: image, bytes: bytesOf(1) } : { bytes: bytesOf(0) }),
   });
 }

@@ -33,7 +33,9 @@ function fillClients(db: Db, age: Age): void {
   // Only the busy cluster has been recorded.
   insertRows(db, 'sessionClients', count, { cluster: "'c0'", ...clientOf('c0') });
   insertPerCluster(db, age, 'clientLabels', scaled(age, clientLabelsMax), () => ({
-    ...{ network: "printf('10.2.%d.%d', n / 250, n % 250)", label: "'Host ' || n", at: age.now },
+    network: "printf('10.2.%d.%d', n / 250, n % 250)",
+    label: "'Host ' || n",
+    at: age.now,
   }));
   // These have no limit: a new session and an unjournaled write in every hour of a year.
   const hours = scaled(age, 365 * 24);
@@ -67,16 +69,14 @@ function fillSchedules(db: Db, age: Age): void {
   }));
   const at = spread(age, runs, runs * hourMs);
   insertPerCluster(db, age, 'backupRuns', runs, () => ({
-    ...{
-      name,
-      at,
-      ended: `${at} + 1000`,
-      nodes: 1_000,
-      unread: 0,
-      bytes: 50_000,
-      paths: json(['/']),
-      missing: "'[]'",
-    },
+    name,
+    at,
+    ended: `${at} + 1000`,
+    nodes: 1_000,
+    unread: 0,
+    bytes: 50_000,
+    paths: json(['/']),
+    missing: "'[]'",
     file: "CASE WHEN n % 10 <> 1 THEN n || '.jsonl.gz' END",
     fault: "CASE WHEN n % 10 = 1 THEN 'The cluster did not answer.' END",
   }));
@@ -92,11 +92,14 @@ function fillSchedules(db: Db, age: Age): void {
   });
   const compared = spread(age, comparisonRunsKept, comparisonRunsKept * dayMs);
   insertPerCluster(db, age, 'comparisonRuns', comparisonRunsKept, () => ({
-    ...{ comparison: "'staging'", at: compared, ended: `${compared} + 1000` },
+    comparison: "'staging'",
+    at: compared,
+    ended: `${compared} + 1000`,
     counts: json({ left: 0, right: 0, different: 0, unread: 0, equal: 100 }),
   }));
   insertPerCluster(db, age, 'checks', 1, () => ({
-    ...{ id: "'root'", settings: json({ name: 'Root', path: '/zookeeper', expect: { exists: true } }) },
+    id: "'root'",
+    settings: json({ name: 'Root', path: '/zookeeper', expect: { exists: true } }),
   }));
 }
 
@@ -107,20 +110,20 @@ function fillOperations(db: Db, age: Age): void {
     text: "'Deployed build ' || n",
   }));
   const plan: Plan = {
-    ...{
-      id: '',
-      by: null,
-      startedAt: age.now - dayMs,
-      way: 'person',
-      state: 'done',
-      isClosed: true,
-      steps: [],
-      reason: null,
-    },
-    ...{ endedAt: age.now - dayMs, options: { version: null, newSettings: false, returnSeconds: 300 } },
+    id: '',
+    by: null,
+    startedAt: age.now - dayMs,
+    way: 'person',
+    state: 'done',
+    isClosed: true,
+    steps: [],
+    reason: null,
+    endedAt: age.now - dayMs,
+    options: { version: null, newSettings: false, returnSeconds: 300 },
   };
   insertPerCluster(db, age, 'restarts', plansKept, (cluster) => ({
-    ...{ id: `'${cluster}-' || n`, plan: `json_set(${json(plan)}, '$.id', '${cluster}-' || n)` },
+    id: `'${cluster}-' || n`,
+    plan: `json_set(${json(plan)}, '$.id', '${cluster}-' || n)`,
   }));
   const alert = { kind: 'slowDisk', tone: 'warn', member: null, since: age.now, text: 'The disk is slow.' };
   const oneEach = {
@@ -136,8 +139,16 @@ function fillOperations(db: Db, age: Age): void {
     silences: { kind: "'slowDisk'", member: "''", until: age.now + dayMs },
   };
   insertPerCluster(db, age, 'watches', 200, () => ({
-    ...{ owner: "'user:u' || (n % 50)", path: "'/apps/a' || n", mode: "'subtree'", muted: 0, since: age.now },
-    ...{ added: 0, seen: 0, sent: 0, openedAt: age.now - 60 * dayMs, pausedAt: age.now - 30 * dayMs },
+    owner: "'user:u' || (n % 50)",
+    path: "'/apps/a' || n",
+    mode: "'subtree'",
+    muted: 0,
+    since: age.now,
+    added: 0,
+    seen: 0,
+    sent: 0,
+    openedAt: age.now - 60 * dayMs,
+    pausedAt: age.now - 30 * dayMs,
   }));
   insertPerCluster(db, age, 'sentWrites', 200, () => ({
     path: "'/apps/a' || n",

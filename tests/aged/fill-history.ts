@@ -15,8 +15,18 @@ const minutesMin = 70;
 export function nodeOf(path: string) {
   const data = randomBytes(100);
   const stat = {
-    ...{ czxid: 1n, mzxid: 1n, pzxid: 1n, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0 },
-    ...{ ephemeralOwner: 0n, dataLength: data.length, numChildren: 0, isReadable: true },
+    czxid: 1n,
+    mzxid: 1n,
+    pzxid: 1n,
+    ctime: 0n,
+    mtime: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: 0n,
+    dataLength: data.length,
+    numChildren: 0,
+    isReadable: true,
   };
   return { path, stat, data, acl: openAcl, readable: true };
 }

@@ -44,7 +44,9 @@ function fillSamples(db: Db, age: Age): void {
           : String(index % 3 === 0 ? 1_000 + index : index),
     );
     insertRows(db, table, scaled(age, (fromMs - toMs) / everyMs) * members.length, {
-      ...{ period: `${at} / ${periodMs}`, source: `n % ${members.length} / 3 + 1`, at },
+      period: `${at} / ${periodMs}`,
+      source: `n % ${members.length} / 3 + 1`,
+      at,
       member: `(SELECT name FROM names WHERE number = n % ${members.length})`,
       fields: `printf('[${fields.join(',')}]', ${at})`,
     });
@@ -77,14 +79,22 @@ function fillIncidents(db: Db, age: Age): void {
   // Events have no limit but their age: a member of each cluster restarts every ten minutes.
   const events = scaled(age, eventRetentionMs / (5 * minuteMs));
   insertPerCluster(db, age, 'events', events, (_, members) => ({
-    ...{ at: spread(age, events, eventRetentionMs), kind: oneOf(['memberDown', 'memberUp']) },
-    ...{ member: oneOf(members, 'n / 2'), after: "CASE n % 2 WHEN 1 THEN 'follower' END" },
+    at: spread(age, events, eventRetentionMs),
+    kind: oneOf(['memberDown', 'memberUp']),
+    member: oneOf(members, 'n / 2'),
+    after: "CASE n % 2 WHEN 1 THEN 'follower' END",
   }));
   const terms = scaled(age, termsKeptMax);
   const started = (number: string): string => spread(age, terms, termRetentionMs, number);
   insertPerCluster(db, age, 'terms', terms, (_, members) => ({
-    ...{ leader: oneOf(members), epoch: 'n + 1', started: started('n'), startedExact: 1 },
-    ...{ ended: started('n + 1'), seen: started('n + 1'), gap: 200, gapExact: 1 },
+    leader: oneOf(members),
+    epoch: 'n + 1',
+    started: started('n'),
+    startedExact: 1,
+    ended: started('n + 1'),
+    seen: started('n + 1'),
+    gap: 200,
+    gapExact: 1,
   }));
   const problems = scaled(age, problemsKeptMax);
   const began = spread(age, problems, problemsKeptMs);
@@ -99,13 +109,11 @@ function fillIncidents(db: Db, age: Age): void {
       isCertain: true,
     };
     return {
-      ...{
-        began,
-        kind: "'memberDown'",
-        member: `'${member}'`,
-        seen: `${began} + 60000`,
-        ended: `${began} + 60000`,
-      },
+      began,
+      kind: "'memberDown'",
+      member: `'${member}'`,
+      seen: `${began} + 60000`,
+      ended: `${began} + 60000`,
       problem: `json_set(${json(problem)}, '$.since', ${began})`,
     };
   });
@@ -161,13 +169,11 @@ function fillLoad(db: Db, age: Age): void {
       };
       const began = `${age.now - 7 * dayMs} + n * ${everyMs}`;
       insertRows(db, 'loadPeriods', scaled(age, (7 * dayMs) / everyMs), {
-        ...{
-          cluster: `'c${index}'`,
-          kind: `'${kind}'`,
-          began,
-          ended: `${began} + ${everyMs}`,
-          summary: json(summary),
-        },
+        cluster: `'c${index}'`,
+        kind: `'${kind}'`,
+        began,
+        ended: `${began} + ${everyMs}`,
+        summary: json(summary),
       });
     }
 }
@@ -176,14 +182,12 @@ function fillSizes(db: Db, age: Age): void {
   const readings = scaled(age, foldersKeptMs / (10 * minuteMs));
   const at = spread(age, readings, foldersKeptMs, 'n / 3');
   insertPerCluster(db, age, 'folderSizes', readings * 3, (_, members) => ({
-    ...{
-      at,
-      seen: at,
-      member: oneOf(members),
-      dataDirSize: '1000000 + n % 90',
-      dataLogSize: '67108864 + n % 90',
-      isShared: 0,
-    },
+    at,
+    seen: at,
+    member: oneOf(members),
+    dataDirSize: '1000000 + n % 90',
+    dataLogSize: '67108864 + n % 90',
+    isShared: 0,
   }));
   const fold = new UsageFold('/', age.now);
   fold.add(['/', ...Array.from({ length: 300 }, (_, index) => `/service-${index}`)].map(nodeOf));
@@ -192,7 +196,10 @@ function fillSizes(db: Db, age: Age): void {
   const times = [...keptTimes(hours, age.now)];
   insertPerCluster(db, age, 'usageSummaries', times.length * scaled(age, 11), () => ({
     path: `CASE n / ${times.length} WHEN 0 THEN '/' ELSE '/service-' || (n / ${times.length}) END`,
-    ...{ at: `${json(times)} ->> (n % ${times.length})`, source: "'recorder'", zxid: "'0x1'", summary },
+    at: `${json(times)} ->> (n % ${times.length})`,
+    source: "'recorder'",
+    zxid: "'0x1'",
+    summary,
   }));
 }
 

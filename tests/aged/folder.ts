@@ -24,7 +24,10 @@ export function agedConfig({ clusters }: Age): string {
     { name: 'narrow', who: ['token:narrow'], can: ['read', 'clients', 'audit'], on: { paths: ['/rare/**'] } },
   ];
   const entries = clusters.map((members, index) => ({
-    ...{ id: `c${index}`, connect: members.join(','), adminServer: false, metricsProvider: false },
+    id: `c${index}`,
+    connect: members.join(','),
+    adminServer: false,
+    metricsProvider: false,
   }));
   return JSON.stringify({ login: { users: true }, roles, clusters: entries }, null, 1);
 }

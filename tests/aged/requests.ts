@@ -24,25 +24,27 @@ function getRoutes(): string[] {
 
 function changesQueries({ now }: Age): string[] {
   const filters = [
-    ...[
-      'limit=200',
-      'path=/hot',
-      'path=/rare',
-      'path=/rare&below=1',
-      'path=/app/service-5&below=1',
-      'path=/huge&below=1',
-    ],
-    ...['job=huge', 'job=huge&path=/app&below=1', 'job=huge&path=/hot', 'job=detailed&limit=200'],
-    ...[`before=${firstIdAt(now - 360 * dayMs)}`, `before=${firstIdAt(now - 29 * dayMs)}&limit=200`],
+    'limit=200',
+    'path=/hot',
+    'path=/rare',
+    'path=/rare&below=1',
+    'path=/app/service-5&below=1',
+    'path=/huge&below=1',
+    'job=huge',
+    'job=huge&path=/app&below=1',
+    'job=huge&path=/hot',
+    'job=detailed&limit=200',
+    `before=${firstIdAt(now - 360 * dayMs)}`,
+    `before=${firstIdAt(now - 29 * dayMs)}&limit=200`,
   ];
   const merged = [
-    ...[
-      `client=${busyAddress}`,
-      'client=10.1.0.1',
-      `session=${formatSessionId(firstSession)}`,
-      'zxid=0x100000001',
-    ],
-    ...['kinds=acl', 'ephemerals=0&hide=/app', `from=${now - 29 * dayMs}&to=${now - 29 * dayMs + hourMs}`],
+    `client=${busyAddress}`,
+    'client=10.1.0.1',
+    `session=${formatSessionId(firstSession)}`,
+    'zxid=0x100000001',
+    'kinds=acl',
+    'ephemerals=0&hide=/app',
+    `from=${now - 29 * dayMs}&to=${now - 29 * dayMs + hourMs}`,
   ];
   return [...filters, ...[...filters, ...merged].map((one) => `by=all&${one}`), 'by=others', 'by=console'];
 }
@@ -52,7 +54,12 @@ function queriesByRoute(age: Age): Readonly<Record<string, readonly string[]>> {
   const past = `at=${age.now - 29 * dayMs}`;
   return {
     audit: [
-      ...['', 'text=nowhere', 'who=nobody', 'path=/rare', 'cluster=c1&limit=all&format=csv', 'limit=all'],
+      '',
+      'text=nowhere',
+      'who=nobody',
+      'path=/rare',
+      'cluster=c1&limit=all&format=csv',
+      'limit=all',
       `to=${new Date(age.now - 399 * dayMs).toISOString()}`,
     ],
     changes: changesQueries(age),

@@ -16,7 +16,10 @@ test('discovers an ensemble from one member, and keeps recording it after the co
   });
   expect(otherMembers.length).toBeGreaterThanOrEqual(2);
   await api.send('POST', '/settings/clusters', {
-    ...{ id: 'shop', connect: suggestedConnect, adminServer: false, metricsProvider: false },
+    id: 'shop',
+    connect: suggestedConnect,
+    adminServer: false,
+    metricsProvider: false,
     auth: [{ scheme: 'digest', secret: 'app:password' }],
   });
   await api.send('PUT', '/clusters/shop/recorder', { on: true });

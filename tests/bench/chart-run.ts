@@ -69,7 +69,11 @@ async function runPhase(scene: ChartScene, name: PhaseName): Promise<Phase> {
     problemMs = hasSlowWrites(overview) === isSlow ? (problemMs ?? to - changedAt) : null;
     if (to < end) continue;
     return {
-      ...{ from, to, charts, chartMs, problemMs },
+      from,
+      to,
+      charts,
+      chartMs,
+      problemMs,
       open: scene.members.map(({ workload }) => workload.openIds.length),
       overview: overview.members.map(({ connections }) => connections),
       hasFirstStats: load === null && isDeepStrictEqual(await scene.stats(), scene.firstStats),

@@ -27,7 +27,9 @@ const moreMaxMs = 0.3;
 
 const guarded = loginWith([
   ...Array.from({ length: rolesCount }, (_, index) => ({
-    ...{ name: `team ${index}`, who: [`group:team-${index}`], can: ['read', 'edit'] },
+    name: `team ${index}`,
+    who: [`group:team-${index}`],
+    can: ['read', 'edit'],
     on: { paths: [`/teams/${index}/**`] },
   })),
   { name: 'whole', who: ['user:whole'], can: ['all'] },

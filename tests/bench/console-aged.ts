@@ -139,7 +139,8 @@ async function onConsole(
     prepare: (dataDir) => rename(folder, dataDir),
     env: {
       NODE_OPTIONS: imports.map(({ href }) => `--import=${href}`).join(' '),
-      ...{ ZOODECK_STALLS_FILE: file, ZOODECK_TEST_DATE_SHIFT_MS: String(shiftMs) },
+      ZOODECK_STALLS_FILE: file,
+      ZOODECK_TEST_DATE_SHIFT_MS: String(shiftMs),
     },
   });
   try {

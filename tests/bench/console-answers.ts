@@ -83,7 +83,9 @@ export async function benchAnswers(
   const script = path.join(root, 'tests/bench/many-browsers.mjs');
   const each = ['/burst/*', ...watched].join(',');
   const many = startChild(process.execPath, [
-    ...[script, console.url, cluster],
+    script,
+    console.url,
+    cluster,
     ...new Array<string>(browsers).fill(each),
   ]);
   try {

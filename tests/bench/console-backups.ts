@@ -46,7 +46,9 @@ export function askedOf(running: RunningConsole): Ask {
 /** Uploads the file and returns the upload id. */
 export async function uploaded(ask: Ask, file: string): Promise<string> {
   const { id } = await ask<UploadView>('uploads', {
-    ...{ method: 'POST', headers: { 'content-type': 'application/octet-stream' }, duplex: 'half' },
+    method: 'POST',
+    headers: { 'content-type': 'application/octet-stream' },
+    duplex: 'half',
     body: Readable.toWeb(createReadStream(file)) as BodyInit,
   } as RequestInit);
   return id;
@@ -81,7 +83,9 @@ async function restoreInto(kind: MemberKind, nodes: number): Promise<Line[]> {
   const lines = await onConsole(kind, async (running, member) => {
     const ask = askedOf(running);
     const json = (body: object): RequestInit => ({
-      ...{ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
     });
     const ended = (id: string, moving: string) =>
       until(

@@ -47,7 +47,9 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 /** Each member with its points in one phase. */
 const membersIn = ({ scene }: Run, phase: Phase) =>
   scene.members.map(({ name, workload }, index) => ({
-    ...{ workload, open: phase.open[index], overview: phase.overview[index] },
+    workload,
+    open: phase.open[index],
+    overview: phase.overview[index],
     points: steadyPoints(phase.charts, name, phase),
   }));
 
@@ -122,12 +124,22 @@ function network(run: Run): string {
 function tablesOf(runs: readonly Run[]): string {
   const facts = table(
     [
-      ...['installation', 'chart: slowdown / end (s)', 'problem: slowdown / end (s)', 'exact connections'],
-      ...['worst rate: under load / idle (1/s)', 'changed Stats / expired sessions', 'network (ms)'],
+      'installation',
+      'chart: slowdown / end (s)',
+      'problem: slowdown / end (s)',
+      'exact connections',
+      'worst rate: under load / idle (1/s)',
+      'changed Stats / expired sessions',
+      'network (ms)',
     ],
     runs.map((run) => [
-      ...[run.title, delays(run, 'chartMs'), delays(run, 'problemMs')],
-      ...[connections(run), rates(run), traces(run), network(run)],
+      run.title,
+      delays(run, 'chartMs'),
+      delays(run, 'problemMs'),
+      connections(run),
+      rates(run),
+      traces(run),
+      network(run),
     ]),
   );
   const latencies = (['write', 'read'] as const).map((kind) =>
@@ -138,7 +150,8 @@ function tablesOf(runs: readonly Run[]): string {
         ...['fast', 'slow'].flatMap((disk) => [`${disk} disk: clients`, 'chart', 'error', 'points']),
       ],
       runs.map((run) => [
-        ...[run.title, ...latency(run, kind, ['fast', 'recovered'])],
+        run.title,
+        ...latency(run, kind, ['fast', 'recovered']),
         ...latency(run, kind, ['slow']).slice(1),
       ]),
     ),

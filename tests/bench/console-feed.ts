@@ -70,7 +70,9 @@ export async function benchFeed(
   await page.getByText('Live', { exact: true }).waitFor();
   const stop = new AbortController();
   const sending = setAtPace(connection, stop.signal, {
-    ...{ prefix: '/feed/n', paths, perSecond: eventsPerSecond },
+    prefix: '/feed/n',
+    paths,
+    perSecond: eventsPerSecond,
   });
   // Wait until the feed is full and all one-time allocations are done.
   await page

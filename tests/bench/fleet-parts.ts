@@ -12,7 +12,9 @@ export function configOf({ ensembles }: StandIns, alertsTo: string, settings: ob
   const clusters = ensembles.map((ports, index) => ({
     id: `c${index}`,
     connect: ports.map((port) => `127.0.0.1:${port}`).join(','),
-    ...{ adminServer: false, metricsProvider: false, ...settings },
+    adminServer: false,
+    metricsProvider: false,
+    ...settings,
   }));
   return JSON.stringify({ alerts: [{ type: 'webhook', url: alertsTo }], clusters }, null, 1);
 }

@@ -26,7 +26,11 @@ const parentsOf = (nodes: number): number => Math.ceil(nodes / perParent);
 export async function createTree(port: number, root: string, nodes: number): Promise<number> {
   const client = connectTo(port);
   const create = (path: string, data: Buffer | null): MultiOp => ({
-    ...{ op: 'create', path, data, acl: [...openAcl], flags: 0 },
+    op: 'create',
+    path,
+    data,
+    acl: [...openAcl],
+    flags: 0,
   });
   await client.sync('/');
   const began = performance.now();
@@ -44,7 +48,11 @@ export async function createTree(port: number, root: string, nodes: number): Pro
 /** Writes the backup of such a tree. That is much quicker than reading it from the member. */
 export async function writeBackup(file: string, nodes: number): Promise<void> {
   const znode = (path: string, data: Buffer | null, children = 0): WalkedZnode => ({
-    ...{ path, data, place: { path, parent: null }, readable: true, acl: openAcl },
+    path,
+    data,
+    place: { path, parent: null },
+    readable: true,
+    acl: openAcl,
     stat: { ...createdStat(1n, data?.length ?? 0), cversion: children, numChildren: children },
   });
   async function* tree(): AsyncGenerator<WalkedZnode[]> {

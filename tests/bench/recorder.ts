@@ -232,10 +232,20 @@ async function benchTree(kind: MemberKind, { nodes }: RecorderBenchOptions): Pro
 }
 
 const image = (zxid: bigint, data: Buffer): ZnodeImage => ({
-  ...{ data, acl: openAcl },
+  data,
+  acl: openAcl,
   stat: {
-    ...{ czxid: 1n, mzxid: zxid, ctime: 1n, mtime: 1n, pzxid: 1n, ephemeralOwner: 0n },
-    ...{ version: 1, cversion: 0, aversion: 0, dataLength: data.length, numChildren: 0 },
+    czxid: 1n,
+    mzxid: zxid,
+    ctime: 1n,
+    mtime: 1n,
+    pzxid: 1n,
+    ephemeralOwner: 0n,
+    version: 1,
+    cversion: 0,
+    aversion: 0,
+    dataLength: data.length,
+    numChildren: 0,
   },
 });
 
@@ -253,8 +263,11 @@ async function benchQuestion({ history }: RecorderBenchOptions): Promise<Row[]> 
       const zxid = BigInt(index + 2);
       const facts = { path: `/shop/${index % 977}/order-${index >> 2}`, atMs: startMs, zxid, session: 5n };
       const change: ChangeDraft = {
-        ...{ ...facts, kind: 'set', sinceMs: null },
-        ...{ before: image(zxid - 1n, data), after: image(zxid, data) },
+        ...facts,
+        kind: 'set',
+        sinceMs: null,
+        before: image(zxid - 1n, data),
+        after: image(zxid, data),
       };
       writer.add(change);
       if (writer.isLarge) writer.flush(zxid);

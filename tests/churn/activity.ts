@@ -10,8 +10,19 @@ import { createChildren, otherClient } from '../support/other-client';
 const tabs = 4;
 const tabMs = 40_000;
 const pagesOfTab = [
-  ...['overview', '/clusters', 'changes?by=all', 'children?path=/queue', 'sessions', 'timeline'],
-  ...['node?path=/config', 'jobs', 'alerts', '/console', '/audit', '/metrics', 'recorder'],
+  'overview',
+  '/clusters',
+  'changes?by=all',
+  'children?path=/queue',
+  'sessions',
+  'timeline',
+  'node?path=/config',
+  'jobs',
+  'alerts',
+  '/console',
+  '/audit',
+  '/metrics',
+  'recorder',
 ];
 
 export class Activity {

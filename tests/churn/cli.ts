@@ -52,8 +52,10 @@ const clusters = [ensemble.members, ...singles.map((member) => [member])].map((m
   members,
 }));
 const entries = clusters.map(({ id, members }) => ({
-  ...{ id, connect: members.map(({ address }) => address).join(',') },
-  ...{ adminServer: false, metricsProvider: false },
+  id,
+  connect: members.map(({ address }) => address).join(','),
+  adminServer: false,
+  metricsProvider: false,
 }));
 const probe = pathToFileURL(path.join(root, 'tests/churn/memory-probe.mjs'));
 const running = await startConsole({

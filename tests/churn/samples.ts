@@ -46,9 +46,13 @@ async function sampleOf(folder: string, pid: number, minute: number, isCollected
   const { heapUsed, heapTotal, external, arrayBuffers } = report;
   const bytes = [...resident, mallocBytes(pid), heapUsed, heapTotal, external, arrayBuffers];
   return row([
-    ...[minute, report.name === 'launch' ? 'console' : report.name, pid],
+    minute,
+    report.name === 'launch' ? 'console' : report.name,
+    pid,
     ...bytes.map((count) => (count / 2 ** 20).toFixed(1)),
-    ...[report.handles, readdirSync(`/proc/${pid}/fd`).length, (cpuMs(pid) / 1_000).toFixed(0)],
+    report.handles,
+    readdirSync(`/proc/${pid}/fd`).length,
+    (cpuMs(pid) / 1_000).toFixed(0),
     ...(isCollected ? ['collected'] : []),
   ]);
 }

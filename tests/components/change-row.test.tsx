@@ -18,8 +18,21 @@ function changeOf(
   path = '/config/db',
 ): ListedChange {
   return {
-    ...{ id: 2, at, kind, path, outcome: 'done', code: null, message: null, job: null, copy: null },
-    ...{ address: null, name: null, reason: null, items: null, undoes: null, undoneBy: null },
+    id: 2,
+    at,
+    kind,
+    path,
+    outcome: 'done',
+    code: null,
+    message: null,
+    job: null,
+    copy: null,
+    address: null,
+    name: null,
+    reason: null,
+    items: null,
+    undoes: null,
+    undoneBy: null,
     recorded: { sessionEnded: false, thinned: 0, since: null, user: null, ...recorded },
     preview: preview && { id: 2, ...preview },
   };
@@ -101,12 +114,10 @@ test.each([
   'the difference of a %s without images does not claim that the znode was absent',
   (kind, expected) => {
     const data = {
-      ...{
-        change: changeOf(kind, null, { thinned: 1 }),
-        before: null,
-        after: null,
-        certainty: certaintyOf([]),
-      },
+      change: changeOf(kind, null, { thinned: 1 }),
+      before: null,
+      after: null,
+      certainty: certaintyOf([]),
       undo: { does: null, block: null, loses: [] },
     };
     const text = renderedText(<ChangeDifference data={data} valueChange={() => null} />);

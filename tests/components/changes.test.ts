@@ -8,16 +8,33 @@ import type { OverviewResponse } from '@/lib/api/overview';
 import type { FeedRow } from '@/lib/queries/live-feed';
 
 const change = (id: number, at: number, path = '/a', more: Partial<ChangeRow> = {}): ChangeRow => ({
-  ...{ id, at, path, kind: 'set', address: '10.0.0.1', name: null, reason: null, outcome: 'done' },
-  ...{ code: null, message: null, job: null, copy: null, items: null, undoes: null, undoneBy: null },
+  id,
+  at,
+  path,
+  kind: 'set',
+  address: '10.0.0.1',
+  name: null,
+  reason: null,
+  outcome: 'done',
+  code: null,
+  message: null,
+  job: null,
+  copy: null,
+  items: null,
+  undoes: null,
+  undoneBy: null,
   ...more,
 });
 const seen = (key: number, at: number, path = '/b', own = false): FeedRow => ({
-  ...{ kind: 'event', key, before: null },
+  kind: 'event',
+  key,
+  before: null,
   event: { kind: 'dataChanged', path, at, zxid: null, stat: null, folded: 0, own },
 });
 const gap = (key: number, at: number): FeedRow => ({
-  ...{ kind: 'gap', key, at },
+  kind: 'gap',
+  key,
+  at,
   gap: { count: null, reason: 'slow' },
 });
 const all: ItemFilter = {

@@ -98,8 +98,11 @@ test('stalls before the console’s start, and failures of its own network, are 
 
 test('the bands are the timeline’s gaps, and a wait within a silence is no stall', () => {
   const gaps = (['noLeader', 'unanswered', 'noAnswer'] as const).map((kind, index) => ({
-    ...{ kind, member: null, isOutage: kind !== 'unanswered' },
-    ...{ from: 100 * index, to: 100 * index + 50 },
+    kind,
+    member: null,
+    isOutage: kind !== 'unanswered',
+    from: 100 * index,
+    to: 100 * index + 50,
   }));
   const stalls = [95, 160].map((from) => ({ from, to: from + 30, members: ['zk1'] }));
   expect(withOutages(stalls, gaps).map(({ from, outage }) => [from, outage])).toEqual([

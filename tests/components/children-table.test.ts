@@ -15,13 +15,11 @@ type Stored = string | Buffer | null;
 function nodeOf(value: Stored, more: Partial<NodeResponse> = {}, stat: Partial<StatView> = {}): NodeResponse {
   const bytes = value === null ? null : Buffer.from(value);
   return {
-    ...{
-      path: '/app/a',
-      data: bytes && bytes.toString('base64'),
-      dataOmitted: null,
-      masked: false,
-      protobuf: null,
-    },
+    path: '/app/a',
+    data: bytes && bytes.toString('base64'),
+    dataOmitted: null,
+    masked: false,
+    protobuf: null,
     stat: { czxid: '0x1', version: 0, dataLength: bytes?.length ?? 0, numChildren: 0, ...stat },
     ...more,
   } as NodeResponse;

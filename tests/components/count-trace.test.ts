@@ -16,7 +16,10 @@ const samplesOf = (...lines: (number | null)[][]) => ({
 /** A member without a count is down. */
 const statesOf = (probedAt: number, ...counts: (number | null)[]): MemberState[] =>
   counts.map((count, index) => ({
-    ...{ name: `zk${index}`, probedAt, connections: count, znodes: count },
+    name: `zk${index}`,
+    probedAt,
+    connections: count,
+    znodes: count,
     ...(count === null ? { role: 'down', source: 'none' } : { role: 'follower', source: 'srvr' }),
   }));
 
@@ -39,8 +42,10 @@ test('the figure is the last point of its line', () => {
 test('clients that connected since the last sample are in the figure and the line', () => {
   const idle = samplesOf([0, 0, 0, null], [0, 0, 0, null]);
   expect(countTrace(idle, statesOf(25_000, 9, 6), 'connections')).toEqual({
-    ...{ times: [0, 10_000, 20_000, 25_000], values: [0, 0, 0, 15] },
-    ...{ figure: 15, reporting: 2 },
+    times: [0, 10_000, 20_000, 25_000],
+    values: [0, 0, 0, 15],
+    figure: 15,
+    reporting: 2,
   });
   expect(countTrace(idle, statesOf(25_000, 9, 6), 'znodes').figure).toBe(9);
   expect(countTrace(idle, statesOf(15_000, 9, 6), 'connections').figure).toBe(0);
@@ -51,7 +56,9 @@ test('clients that connected since the last sample are in the figure and the lin
 test('a member that has just stopped leaves both the figure and the line', () => {
   const samples = samplesOf([11, 11, 11, 11], [4, 4, 4, 4]);
   expect(countTrace(samples, statesOf(32_000, 11, null), 'connections')).toMatchObject({
-    ...{ values: [15, 15, 15, 15, 11], figure: 11, reporting: 1 },
+    values: [15, 15, 15, 15, 11],
+    figure: 11,
+    reporting: 1,
   });
   expect(countTrace(samples, statesOf(32_000, null, null), 'connections').figure).toBeNull();
 });

@@ -9,7 +9,12 @@ import { renderComponent } from '../support/dom/render';
 
 const none: CurrentLatency = { read: null, write: null, sync: null };
 const probe = (ms: number, more: Partial<LatencyFigure> = {}): LatencyFigure => ({
-  ...{ ms, source: 'probe', from: 20_000, to: 29_800, count: 1, atLeast: false },
+  ms,
+  source: 'probe',
+  from: 20_000,
+  to: 29_800,
+  count: 1,
+  atLeast: false,
   ...more,
 });
 

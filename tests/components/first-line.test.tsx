@@ -16,7 +16,13 @@ import { ensemble, member, restartOf, unknown, type Quorum } from './member-view
 afterEach(cleanup);
 
 const problem = (kind: Problem['kind'], more: Partial<Problem> = {}): Problem => ({
-  ...{ kind, tone: 'warn', member: null, since: Date.now(), value: 400, against: null, isCertain: true },
+  kind,
+  tone: 'warn',
+  member: null,
+  since: Date.now(),
+  value: 400,
+  against: null,
+  isCertain: true,
   ...more,
 });
 
@@ -34,7 +40,10 @@ function overviewOf(
     criteria: Object.fromEntries(
       reasons.map(([name, because]) => [name, { state: criterionReasons[because], because }]),
     ),
-    ...{ quorum, restart: null, terms: [], silences: null },
+    quorum,
+    restart: null,
+    terms: [],
+    silences: null,
   } as unknown as OverviewResponse;
 }
 
@@ -55,7 +64,10 @@ const fell = problem('clientsGone', { tone: 'note', value: 0, against: 12 });
 function listed(overview: OverviewResponse, locale: 'en' | 'zh-CN' = 'en'): string[] {
   const { problems, members } = overview;
   const health = {
-    ...{ problems, problem: problems[0] ?? null, problemCount: problems.length, otherProblemCount: 0 },
+    problems,
+    problem: problems[0] ?? null,
+    problemCount: problems.length,
+    otherProblemCount: 0,
     down: members.filter(({ up }) => !up).map(({ name }) => name),
     verdict: verdictOf(overview),
   };
@@ -174,8 +186,12 @@ test('a planned restart names its member', () => {
 });
 
 const cause = (status: Candidate['status'], name: string): Candidate => ({
-  ...{ cause: name, status, supporting: [], excluding: [] },
-  ...{ text: { en: name, zh: name }, next: { en: `Look at ${name}.`, zh: '' } },
+  cause: name,
+  status,
+  supporting: [],
+  excluding: [],
+  text: { en: name, zh: name },
+  next: { en: `Look at ${name}.`, zh: '' },
 });
 
 test('the Overview has the sentence once, and keeps unconfirmed causes in the details', async () => {

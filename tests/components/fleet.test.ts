@@ -25,7 +25,11 @@ function healthOf(roles: MemberRole[], quorum: Quorum, problems: Problem[] = [])
 const healthy = { ...healthOf(allUp, ensemble(3, 3)), isStale: false, versions: ['3.9.2'] };
 const view = (id: string, health: Partial<ClusterHealth> | null, labels = {}) =>
   ({
-    ...{ id, label: id, labels, members: [`${id}.example.org:2181`], restart: null },
+    id,
+    label: id,
+    labels,
+    members: [`${id}.example.org:2181`],
+    restart: null,
     health: health && { ...healthy, ...health },
   }) as ClusterView;
 const having = (kind: ProblemKind, tone: 'warn' | 'danger', roles = allUp, quorum = ensemble(3, 3)) =>
@@ -78,8 +82,12 @@ test('a cluster’s state is the verdict of its Overview, and other problems sta
     false,
   );
   expect(rows.map(({ id, state }) => `${id} ${state}`)).toEqual([
-    ...['noSpare warn', 'partlyAndSlow warn', 'degraded warn'],
-    ...['partly working', 'dubbo healthy', 'safe healthy'],
+    'noSpare warn',
+    'partlyAndSlow warn',
+    'degraded warn',
+    'partly working',
+    'dubbo healthy',
+    'safe healthy',
   ]);
   expect(filtered(rows, { text: '', labels: [], state: 'problems' }).at(-1)?.id).toBe('dubbo');
 });

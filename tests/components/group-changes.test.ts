@@ -15,8 +15,21 @@ function itemsOf(drafts: readonly Draft[]): ChangeItem[] {
   const rows = drafts.map(({ afterMs = 1, ...draft }, id): ChangeRow => {
     at += afterMs;
     return {
-      ...{ id, at, address: null, name: null, reason: null, outcome: 'done', code: null, message: null },
-      ...{ job: null, copy: null, items: null, undoes: null, undoneBy: null, session: '0x1', recorded },
+      id,
+      at,
+      address: null,
+      name: null,
+      reason: null,
+      outcome: 'done',
+      code: null,
+      message: null,
+      job: null,
+      copy: null,
+      items: null,
+      undoes: null,
+      undoneBy: null,
+      session: '0x1',
+      recorded,
       ...draft,
     };
   });

@@ -7,7 +7,12 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 
 const none: CurrentLatency = { read: null, write: null, sync: null };
 const probe = (ms: number, to: number, more: Partial<LatencyFigure> = {}): LatencyFigure => ({
-  ...{ ms, source: 'probe', from: to - ms, to, count: 1, atLeast: false },
+  ms,
+  source: 'probe',
+  from: to - ms,
+  to,
+  count: 1,
+  atLeast: false,
   ...more,
 });
 const times = [0, 10_000, 20_000, 30_000];
@@ -56,8 +61,10 @@ test('the figure is the last point of its line, and every point was measured', (
 
 test('a probe since the last sample extends the line, but not across a gap', () => {
   expect(trace({ readProbeMs: [0, 0, 0, null] }, { read: probe(16, 26_000) })).toMatchObject({
-    ...{ times: [0, 10_000, 20_000, 26_000], values: [0, 0, 0, 16] },
-    ...{ kind: 'read', figure: { ms: 16 } },
+    times: [0, 10_000, 20_000, 26_000],
+    values: [0, 0, 0, 16],
+    kind: 'read',
+    figure: { ms: 16 },
   });
   expect(trace({ readProbeMs: [0, null, null, null] }, { read: probe(16, 36_000) }).values).toEqual([
     0,
@@ -82,8 +89,10 @@ test('early samples give the figure, unless a probe is waiting', () => {
 test('a mean of earlier intervals is not drawn a second time', () => {
   const write = probe(7, 35_000, { source: 'member', from: 5_000 });
   expect(trace({ updateMean: [null, 7, null, null], syncProbeMs: [1, 1, 1, 1] }, { write })).toMatchObject({
-    ...{ times, values: [null, 7, null, null] },
-    ...{ kind: 'write', figure: { ms: 7, source: 'member', at: 10_000 } },
+    times,
+    values: [null, 7, null, null],
+    kind: 'write',
+    figure: { ms: 7, source: 'member', at: 10_000 },
   });
 });
 

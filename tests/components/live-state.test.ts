@@ -7,8 +7,14 @@ import { refetchPolled, staleSince } from '@/lib/queries/polled';
 
 const now = 1_000_000;
 const live: LiveFacts = {
-  ...{ isOffline: false, isLoginWanted: false, isStreamLost: false, isPaused: false, isSnapshot: false },
-  ...{ session: 'connected', staleAt: null, readings: [] },
+  isOffline: false,
+  isLoginWanted: false,
+  isStreamLost: false,
+  isPaused: false,
+  isSnapshot: false,
+  session: 'connected',
+  staleAt: null,
+  readings: [],
 };
 
 test.each<[Partial<LiveFacts>, string]>([
@@ -33,7 +39,10 @@ test('no combination of reasons is shown as live, and stale data is always loud'
   const yes = fc.constant(true);
   const reasons = fc.record(
     {
-      ...{ isOffline: yes, isStreamLost: yes, isPaused: yes, isSnapshot: yes },
+      isOffline: yes,
+      isStreamLost: yes,
+      isPaused: yes,
+      isSnapshot: yes,
       session: fc.constantFrom(...sessionState.exclude(['connected', 'idle']).options),
       staleAt: fc.nat(now),
       readings: fc.array(fc.oneof(fc.record({ at: fc.nat(now) }), fc.record({ isPast: yes })), {

@@ -39,8 +39,16 @@ export function member(name: string, role: MemberRole, more: Partial<MemberView>
 
 export type Quorum = OverviewResponse['quorum'];
 export const unknown: Quorum = {
-  ...{ mode: 'unknown', voters: null, votersUp: null, canLose: null, holds: null, observers: null },
-  ...{ observersUp: null, grouped: false, unlisted: [], configVersion: null },
+  mode: 'unknown',
+  voters: null,
+  votersUp: null,
+  canLose: null,
+  holds: null,
+  observers: null,
+  observersUp: null,
+  grouped: false,
+  unlisted: [],
+  configVersion: null,
 };
 export const ensemble = (voters: number, votersUp: number, more: Partial<Quorum> = {}): Quorum => ({
   ...unknown,

@@ -131,8 +131,12 @@ describe('known names', () => {
       found: knownEntries(company, 'gateway'),
     };
     expect(paletteEntries('gateway', sources, []).map(rowOf)).toEqual([
-      ...['page', '/services/gateway', '/config/gateway', '/config/gateway/routes.json'],
-      ...['find', 'search'],
+      'page',
+      '/services/gateway',
+      '/config/gateway',
+      '/config/gateway/routes.json',
+      'find',
+      'search',
     ]);
   });
 });

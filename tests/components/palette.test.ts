@@ -58,19 +58,25 @@ describe('the palette', () => {
     expect(labels(paletteEntries('AGAIN', all, []))).toEqual(['Read again', 'AGAIN', 'AGAIN']);
   });
   test.each([
-    ...[
-      'terminal',
-      'restart',
-      'token',
-      'api',
-      'approval',
-      'approvals',
-      'jobs',
-      'timeline',
-      'latency',
-      'undo',
-    ],
-    ...['restore', 'alert', 'alerts', 'add cluster', 'live', 'history', 'watch', 'settings', 'charts'],
+    'terminal',
+    'restart',
+    'token',
+    'api',
+    'approval',
+    'approvals',
+    'jobs',
+    'timeline',
+    'latency',
+    'undo',
+    'restore',
+    'alert',
+    'alerts',
+    'add cluster',
+    'live',
+    'history',
+    'watch',
+    'settings',
+    'charts',
   ])('“%s” finds a page, also in Chinese', (word) => {
     for (const { frame } of [en, zhCN]) {
       const all = destinations.map(({ name }) => ({

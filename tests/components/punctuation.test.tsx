@@ -63,8 +63,14 @@ test('a criterion that was not checked does not read as a result', () => {
 
 const departure = { cause: 'ended', silence: null, withoutWrites: { leastMs: 970, mostMs: 2_000 } } as const;
 const term: LeaderTerm = {
-  ...{ leader: 'zk2', epoch: 2, from: 1_000, fromExact: false, to: 2_000 },
-  ...{ withoutLeaderMs: null, withoutExact: false, departure },
+  leader: 'zk2',
+  epoch: 2,
+  from: 1_000,
+  fromExact: false,
+  to: 2_000,
+  withoutLeaderMs: null,
+  withoutExact: false,
+  departure,
 };
 
 test('an election says when the leader was seen, and how long writes stopped', () => {

@@ -11,8 +11,18 @@ test('pretty-prints single-line JSON and keeps every digit', () => {
     '{"id":144115218547277831123,"a":[],"b":{},"c":[1,{"d":"x, [y]"}],"e":"\\u7ef4\\u62a4 \\u0000"}';
   expect(prettyPrintValue('json', text)).toBe(
     [
-      ...['{', '  "id": 144115218547277831123,', '  "a": [],', '  "b": {},', '  "c": [', '    1,', '    {'],
-      ...['      "d": "x, [y]"', '    }', '  ],', '  "e": "维护 \\u0000"', '}'],
+      '{',
+      '  "id": 144115218547277831123,',
+      '  "a": [],',
+      '  "b": {},',
+      '  "c": [',
+      '    1,',
+      '    {',
+      '      "d": "x, [y]"',
+      '    }',
+      '  ],',
+      '  "e": "维护 \\u0000"',
+      '}',
     ].join('\n'),
   );
   expect(prettyPrintValue('json', '{\n  "a": 1\n}')).toBeNull();
@@ -39,7 +49,12 @@ test('pretty-prints single-line XML, and keeps text on the line of its tags', ()
   const text = '<?xml version="1.0"?><a b="c"><d>text</d><e/><f></f><!-- note --></a>';
   expect(prettyPrintValue('xml', text)).toBe(
     [
-      ...['<?xml version="1.0"?>', '<a b="c">', '  <d>text</d>', '  <e/>', '  <f></f>', '  <!-- note -->'],
+      '<?xml version="1.0"?>',
+      '<a b="c">',
+      '  <d>text</d>',
+      '  <e/>',
+      '  <f></f>',
+      '  <!-- note -->',
       '</a>',
     ].join('\n'),
   );

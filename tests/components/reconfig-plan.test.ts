@@ -10,12 +10,20 @@ import {
 import type { ConfigMember, ReconfigResponse } from '@/lib/api/reconfig';
 
 const member = (id: number, up = true): ConfigMember => ({
-  ...{ id: String(id), role: 'participant', peers: `zk${id}:2888:3888`, client: '0.0.0.0:2181' },
+  id: String(id),
+  role: 'participant',
+  peers: `zk${id}:2888:3888`,
+  client: '0.0.0.0:2181',
   state: { member: `zk${id}:2181`, role: id === 3 ? 'leader' : 'follower', up },
 });
 const config = (...members: ConfigMember[]): ReconfigResponse => ({
-  ...{ version: '100000000', members, grouped: false, enabled: 'on', enableWith: '' },
-  ...{ permitted: true, permitWith: '' },
+  version: '100000000',
+  members,
+  grouped: false,
+  enabled: 'on',
+  enableWith: '',
+  permitted: true,
+  permitWith: '',
 });
 const three = config(member(1), member(2), member(3));
 const newcomer = { ...emptyNewcomer, id: '4', host: 'zk4' };
@@ -53,11 +61,16 @@ test('a plan reports the quorum before and after, and whether it would hold', ()
   expect(reconfigPlanOf(three, joins)).toMatchObject({
     before: { voters: 3, quorum: 2 },
     after: { voters: 4, quorum: 3 },
-    ...{ unseen: ['4'], holds: true, evenVoters: true, leaderGoes: false, tooFew: false },
+    unseen: ['4'],
+    holds: true,
+    evenVoters: true,
+    leaderGoes: false,
+    tooFew: false,
   });
   const oneDown = config(member(1, false), member(2), member(3));
   expect(reconfigPlanOf(oneDown, reconfigRequestOf(oneDown, { ...noEdits, newcomer })!)).toMatchObject({
-    ...{ down: ['1'], holds: null },
+    down: ['1'],
+    holds: null,
   });
   const idle = { ...member(1), state: { member: 'zk1:2181', role: 'looking', up: true } } as const;
   const oneIdle = config(idle, member(2), member(3));

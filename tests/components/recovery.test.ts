@@ -36,7 +36,8 @@ test('lists the member with the newest data first, and omits observers', () => {
   expect(recoveryOf({ members, quorum: quorum(3, true), ...outage('noLeader', 5_000) })).toBe(null);
   // One of the three running members must be broken, or they would have elected a leader.
   expect(recoveryOf({ members, quorum: quorum(3, true), ...outage('noLeader', 30_000) })).toMatchObject({
-    ...{ missing: null, start: [{ member: 'zk5' }, { member: 'zk3' }, { member: 'zk2' }] },
+    missing: null,
+    start: [{ member: 'zk5' }, { member: 'zk3' }, { member: 'zk2' }],
   });
 });
 

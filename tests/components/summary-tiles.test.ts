@@ -17,8 +17,17 @@ const probed: CurrentLatency = {
 };
 
 const metricsOf = (series: Series, isShared: boolean): MetricsResponse => ({
-  ...{ from: 0, to: 40_000, stepMs: 10_000, sampleEveryMs: 10_000, oldest: 0, times, marks: [] },
-  ...{ source: 'console', sourceFault: null, sourceNotes: [], longHistory: false },
+  from: 0,
+  to: 40_000,
+  stepMs: 10_000,
+  sampleEveryMs: 10_000,
+  oldest: 0,
+  times,
+  marks: [],
+  source: 'console',
+  sourceFault: null,
+  sourceNotes: [],
+  longHistory: false,
   members: [{ name: 'zk', series }],
   sharedAddresses: isShared ? ['zk'] : [],
 });

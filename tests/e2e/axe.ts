@@ -32,7 +32,9 @@ const watchControls = (page: Page) =>
     new MutationObserver((changes) => {
       counter.controlChanges! += changes.filter(isOfControls).length;
     }).observe(document.body, {
-      ...{ subtree: true, childList: true, attributes: true },
+      subtree: true,
+      childList: true,
+      attributes: true,
       attributeFilter: ['disabled', 'aria-disabled'],
     });
   });

@@ -34,8 +34,10 @@ describe('with a login', () => {
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     await differences(page).getByText('5555').waitFor();
     expect(await redAndGreen(page.getByRole('main'))).toEqual([
-      ...['staging now', 'after a sync from dev'],
-      ...['8080', '5555'],
+      'staging now',
+      'after a sync from dev',
+      '8080',
+      '5555',
     ]);
     await page.getByRole('button', { name: /^\/port / }).click();
     await expect

@@ -23,7 +23,9 @@ const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CR
 /** Builds an export of /big in the console's format. */
 function exportOf(values: Readonly<Record<string, Buffer>>): Buffer {
   const nodes = Object.entries({ '': Buffer.alloc(0), ...values }).map(([path, data]) => ({
-    ...{ path, data: data.toString('base64'), acl },
+    path,
+    data: data.toString('base64'),
+    acl,
   }));
   const head = {
     format: 'zoodeck',

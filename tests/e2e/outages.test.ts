@@ -30,8 +30,10 @@ beforeAll(async () => {
   smallDisk = mountSmallDisk(path.join(home, `data${smallId}`), 160);
   network = new MemberNetwork(3);
   ensemble = await MixedEnsemble.start({
-    ...{ home, kinds: ['apache', 'zoodeck', 'apache'] },
-    ...{ hostOf: (id) => network.address(id), wrap: (id) => network.wrap(id) },
+    home,
+    kinds: ['apache', 'zoodeck', 'apache'],
+    hostOf: (id) => network.address(id),
+    wrap: (id) => network.wrap(id),
     config: { maxSessionTimeout: 120_000 },
   });
   const connect = ensemble.members.map(({ address }) => address).join(',');

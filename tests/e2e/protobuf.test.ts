@@ -16,7 +16,9 @@ test('an added protobuf message type decodes the fields, which can then be edite
       const dialog = page.getByRole('dialog');
       const add = dialog.locator('input[type=file]');
       const files = shopFiles.map(({ name, bytes }) => ({
-        ...{ name, mimeType: 'text/plain', buffer: Buffer.from(bytes) },
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(bytes),
       }));
       // A file without its import is rejected with the line number.
       await add.setInputFiles(files.slice(0, 1));

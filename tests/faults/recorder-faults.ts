@@ -126,7 +126,10 @@ async function measure(fault: Fault | null) {
     const after = await leaderFigures(leader);
     const views = await scene.views();
     return {
-      ...{ ...after, writes, views, snapshots: after.snapshots - before.snapshots },
+      ...after,
+      writes,
+      views,
+      snapshots: after.snapshots - before.snapshots,
       isReported: views.every((view) => fault?.reports(view, scene)),
     };
   } finally {

@@ -51,14 +51,18 @@ test('import-json-key-twice: rejects JSON with a repeated key', async () => {
 
 test('import-json-numbers: keeps numbers as they are written', async () => {
   expect(await created('import-json-numbers', '/numbers')).toEqual({
-    ...{ app: undefined, 'app/last-id': '9223372036854775807', 'app/version': '1.10' },
-    ...{ 'app/ratio': '2.0', 'app/limit': '1e3' },
+    app: undefined,
+    'app/last-id': '9223372036854775807',
+    'app/version': '1.10',
+    'app/ratio': '2.0',
+    'app/limit': '1e3',
   });
 });
 
 test('import-nested-json: flattens nested JSON to dotted names', async () => {
   expect(await created('import-nested-json', '/nested')).toEqual({
-    ...{ 'shop.eu.currency': 'EUR', 'shop.eu.limit': '7' },
+    'shop.eu.currency': 'EUR',
+    'shop.eu.limit': '7',
   });
 });
 
@@ -70,7 +74,9 @@ test('import-not-yaml: reads the same settings from both formats', async () => {
 
 test('import-spring-empty-list: imports an empty list as an empty value', async () => {
   expect(await created('import-spring-empty-list', '/empty-list')).toEqual({
-    ...{ 'access.allowed[0]': 'web', 'access.allowed[1]': 'mobile', 'access.denied': '' },
+    'access.allowed[0]': 'web',
+    'access.allowed[1]': 'mobile',
+    'access.denied': '',
   });
 });
 

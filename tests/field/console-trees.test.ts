@@ -28,7 +28,9 @@ test('delete-unreadable: the plan names an unreadable znode', async () => {
 
 test('jute-maxbuffer-raised: edits, copies and imports a large value', async () => {
   const member = await startMember('apache', {
-    ...{ port: apachePort, admin: true, flags: ['-Djute.maxbuffer=4194304'] },
+    port: apachePort,
+    admin: true,
+    flags: ['-Djute.maxbuffer=4194304'],
     config: { 'admin.serverPort': apacheAdmin },
   });
   // A JVM's first reply can take longer than the console waits, which would leave the limit unknown for a minute.

@@ -64,7 +64,10 @@ const renderFor = (version: string, values: object): Promise<string> =>
 
 test('loopbackOnly changes only the address and the declared port of the console', async () => {
   const console = {
-    ...{ ingress, config: proxyLogin('127.0.0.1'), service: loopback.service, extraContainers: [proxy] },
+    ingress,
+    config: proxyLogin('127.0.0.1'),
+    service: loopback.service,
+    extraContainers: [proxy],
     networkPolicy: { enabled: true, from: [{ podSelector: {} }] },
     serviceMonitor: { enabled: true, tokenSecret: 'token' },
   };

@@ -335,7 +335,8 @@ test('an earlier installation changes by only one member at a time, and keeps th
     '/apis/apps/v1': listOf('apps/v1', 'StatefulSet'),
     '/apis/policy/v1': listOf('policy/v1', 'PodDisruptionBudget'),
     [`/apis/apps/v1/namespaces/default/statefulsets/${ensembleName}`]: {
-      ...{ apiVersion: 'apps/v1', kind: 'StatefulSet' },
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
       spec: {
         replicas: 3,
         volumeClaimTemplates: [{ spec: { resources: { requests: { storage: '1536Mi' } } } }],
@@ -408,7 +409,10 @@ test('the plain manifests start and probe their pods as the chart does', async (
     const [container] = template.spec.containers;
     const mounts = container.volumeMounts.map(({ mountPath }) => mountPath);
     return {
-      ...{ serviceName, replicas, ordinals, pod: template.spec.securityContext },
+      serviceName,
+      replicas,
+      ordinals,
+      pod: template.spec.securityContext,
       container: {
         ...container,
         image: null,

@@ -46,16 +46,18 @@ export class ApacheStage implements Stage {
       fs.mkdirSync(place.dataDir, { recursive: true });
       fs.writeFileSync(`${place.dataDir}/myid`, `${id}\n`);
       const lines = {
-        ...{
-          tickTime: 2_000,
-          initLimit: 30,
-          syncLimit: 15,
-          snapCount,
-          preAllocSize: 64,
-          forceSync: 'no',
-        },
-        ...{ dataDir: place.dataDir, dataLogDir: place.logDir, 'admin.enableServer': false },
-        ...{ clientPort: this.portOf(id), clientPortAddress: '127.0.0.1', ...Object.fromEntries(servers) },
+        tickTime: 2_000,
+        initLimit: 30,
+        syncLimit: 15,
+        snapCount,
+        preAllocSize: 64,
+        forceSync: 'no',
+        dataDir: place.dataDir,
+        dataLogDir: place.logDir,
+        'admin.enableServer': false,
+        clientPort: this.portOf(id),
+        clientPortAddress: '127.0.0.1',
+        ...Object.fromEntries(servers),
       };
       fs.writeFileSync(place.config, zooCfg(lines));
       return place;

@@ -258,7 +258,9 @@ test.each([2, 150])(
     await client.setACL(`${root}/t/parts/p1`, without(permissions.DELETE), -1);
     const before = await contentsOf(client, `${root}/t`);
     expect(await run(await plan(await cleanupOf(root)), root.slice(1))).toMatchObject({
-      ...{ state: 'failed', done: 1, faults: [{ path: `${root}/t/parts/p1/columns`, code: 'NOAUTH' }] },
+      state: 'failed',
+      done: 1,
+      faults: [{ path: `${root}/t/parts/p1/columns`, code: 'NOAUTH' }],
       skipped: { listed: [{ why: 'failed', restored: 0 }] },
     });
     expect(await contentsOf(client, `${root}/t`)).toEqual(before);

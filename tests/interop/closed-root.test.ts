@@ -133,7 +133,9 @@ describe.each(kinds)('a closed root on %s', (kind) => {
       expect(
         await ended(searches.POST, search.GET, { path: at, text: 'leaf', places: ['name'] }),
       ).toMatchObject({
-        ...{ state: 'done', unreadable: 0, results: [{ path: `${at}/a/leaf` }] },
+        state: 'done',
+        unreadable: 0,
+        results: [{ path: `${at}/a/leaf` }],
       });
       expect(await ended(sizes.POST, size.GET, { path: at })).toMatchObject({ state: 'done' });
       const { body } = await callRoute(usage.GET, 'GET', id, { query: { path: at } });

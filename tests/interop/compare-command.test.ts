@@ -48,7 +48,8 @@ const allowed = [
 test('a comparison’s plan syncs the differences that no rule ignores, and changes nothing else', async () => {
   const plain = await zkData('compare', side(0), side(1));
   expect([plain.code, plain.out.trimEnd().split('\n').at(-1)]).toEqual([
-    ...[1, 'only left 4, only right 4, different 12, equal 7'],
+    1,
+    'only left 4, only right 4, different 12, equal 7',
   ]);
   const before = await treeOf(clients[1]!, '/');
   const file = path.join(dir, 'plan.jsonl');

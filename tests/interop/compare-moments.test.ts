@@ -13,18 +13,14 @@ const make = (path: string, text: string) =>
 
 test('compares a point in time with the present, and with another subtree', async () => {
   for (const [path, text] of [
-    ...[
-      ['/top', ''],
-      ['/top/app', ''],
-      ['/top/app/kept', 'k'],
-      ['/top/app/changed', 'old'],
-    ],
-    ...[
-      ['/top/app/gone', 'g'],
-      ['/top/app/gone/below', 'b'],
-      ['/top/copy', ''],
-      ['/top/copy/kept', 'k'],
-    ],
+    ['/top', ''],
+    ['/top/app', ''],
+    ['/top/app/kept', 'k'],
+    ['/top/app/changed', 'old'],
+    ['/top/app/gone', 'g'],
+    ['/top/app/gone/below', 'b'],
+    ['/top/copy', ''],
+    ['/top/copy/kept', 'k'],
   ] as const)
     await make(path!, text!);
   const { value } = await scene.client.exists('/top/copy/kept');
@@ -46,11 +42,15 @@ test('compares a point in time with the present, and with another subtree', asyn
     counts: { left: 2, right: 1, different: 1, unread: 0, equal: 2 },
   });
   expect(linesOf(await listed(run))).toEqual([
-    ...['different /changed: value', 'left /gone', 'left /gone/below', 'right /made'],
+    'different /changed: value',
+    'left /gone',
+    'left /gone/below',
+    'right /made',
   ]);
   const { left, right } = await shown(run, '/changed');
   expect([left, right].map((image) => Buffer.from(image?.data ?? '', 'base64').toString())).toEqual([
-    ...['old', 'new'],
+    'old',
+    'new',
   ]);
 
   const other = await compare(
@@ -58,7 +58,7 @@ test('compares a point in time with the present, and with another subtree', asyn
     {},
     'apache',
   );
-  expect(linesOf(await listed(other))).toEqual([...['right /changed', 'right /gone', 'right /gone/below']]);
+  expect(linesOf(await listed(other))).toEqual(['right /changed', 'right /gone', 'right /gone/below']);
   await expect(
     compare({ left: tree('apache', '/app', 1_000), right: tree('apache', '/app') }, {}, 'apache'),
   ).rejects.toThrow('MOMENT_UNKNOWN');

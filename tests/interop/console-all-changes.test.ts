@@ -65,8 +65,15 @@ describe.each(memberKinds)('changes on %s', (kind) => {
 
     const rows = await list({ path: '/a', below: 1 });
     expect(reported(rows)).toEqual([
-      ...['quota /a', 'deleteTree /a/x', 'create /a/m2', 'create /a/m1', 'createPath /a/x/y/z', 'set /a/own'],
-      ...['set /a/own', 'create /a/own', 'create /a'],
+      'quota /a',
+      'deleteTree /a/x',
+      'create /a/m2',
+      'create /a/m1',
+      'createPath /a/x/y/z',
+      'set /a/own',
+      'set /a/own',
+      'create /a/own',
+      'create /a',
     ]);
     expect(rows.map(({ id }) => id)).toEqual(rows.map(({ id }) => id).sort((a, b) => b - a));
     const theirs = formatSessionId(client.status.sessionId!);
@@ -85,7 +92,8 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     ]);
     // A job's individual changes are listed if the filter excludes the job itself.
     expect(reported(await list({ path: '/a/x/y', below: 1, kinds: 'delete' }))).toEqual([
-      ...['delete /a/x/y', 'delete /a/x/y/z'],
+      'delete /a/x/y',
+      'delete /a/x/y/z',
     ]);
     // The same holds for a search, which also lists each of the console's changes once.
     expect(reported(await list({ q: 'x/y' }))).toEqual([

@@ -94,8 +94,13 @@ describe.each(memberKinds)('the forms on %s with everything enabled', (kind) => 
     expect(await textOf(at('/theirs'))).toBe(await textOf(at('/ours')));
     expect(await readQuota('/theirs')).toMatchObject({ limits, used: { count: 1, bytes: 0 } });
     expect(await readQuota('/ours')).toMatchObject({
-      ...{ limits, version: 0, used: { count: 2, bytes: 7 }, above: null, below: [] },
-      ...{ enforced: 'on', enforceWith: 'enforceQuota=true' },
+      limits,
+      version: 0,
+      used: { count: 2, bytes: 7 },
+      above: null,
+      below: [],
+      enforced: 'on',
+      enforceWith: 'enforceQuota=true',
     });
     const listed = await cli('listquota', '/ours');
     expect(listed).toContain('Output quota for /ours count=3,bytes=100=;byteHardLimit=200;countHardLimit=5');

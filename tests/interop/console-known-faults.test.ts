@@ -203,7 +203,11 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     const blindAcl = await post(acl.PUT, 'PUT', { path: '/d5', acl: entries, aversion: -1 });
     expect(blindAcl).toMatchObject({ status: 400 });
     const importing = (path: string, text: string): BodyOf<typeof jobs.POST> => ({
-      ...{ kind: 'import', path, file: base64(text), overwrite: true, prune: path !== '/' },
+      kind: 'import',
+      path,
+      file: base64(text),
+      overwrite: true,
+      prune: path !== '/',
     });
     await run(await plan(importing('/', '/d5=key=value\n'), id), {}, id);
     await other.setData('/d5/key', Buffer.from('changed'), -1);

@@ -54,7 +54,10 @@ describe.each(memberKinds)('a point in time on %s', (kind) => {
     expect(BigInt(parent.stat!.pzxid)).toBe(kept.pzxid);
     expect((await at(children.GET, '/app/db', before)).body).toMatchObject({ names: ['a', 'b'], total: 2 });
     expect((await at(children.GET, '/app/db', between, { filter: 'C' })).body).toMatchObject({
-      ...{ names: ['c'], total: 3, matching: 1, stat: { numChildren: 3 } },
+      names: ['c'],
+      total: 3,
+      matching: 1,
+      stat: { numChildren: 3 },
     });
     expect((await at(children.GET, '/app', before)).body.names).toEqual(['db']);
     expect((await at(children.GET, '/app/db', between, { rows: 2 })).body.rows).toMatchObject([

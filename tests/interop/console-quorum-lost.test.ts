@@ -114,7 +114,10 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
     // A job that is resumed before there is a quorum stops again at the same position.
     await run(ids[0]!);
     expect(await ended(ids[0]!, 'running')).toMatchObject({
-      ...{ state: 'interrupted', resumable: true, faultCount: 0, done: stopped[0]!.done },
+      state: 'interrupted',
+      resumable: true,
+      faultCount: 0,
+      done: stopped[0]!.done,
     });
 
     await Promise.all(killed.map((member) => member.start()));
@@ -130,7 +133,10 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
     for (const id of ids) {
       expect((await run(id)).body.state).toBe('running');
       expect(await ended(id, 'running')).toMatchObject({
-        ...{ state: 'done', done: children + 1, faultCount: 0, error: null },
+        state: 'done',
+        done: children + 1,
+        faultCount: 0,
+        error: null,
       });
       expect(timesChanged(id)).toEqual(Array.from({ length: children + 1 }, () => 1));
     }

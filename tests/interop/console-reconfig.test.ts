@@ -44,7 +44,10 @@ test.each(memberKinds)('members are listed, join, change their role and leave (%
   const lines = ensemble.members.map((member) => `server.${member.id}=${member.line()}`);
   const first = await read(root);
   expect(first).toMatchObject({
-    ...{ version: '100000000', grouped: false, enabled: 'on', permitted: true },
+    version: '100000000',
+    grouped: false,
+    enabled: 'on',
+    permitted: true,
     members: [1, 2, 3].map((id) => ({ ...lineOf(ensemble, id), state: { up: true } })),
   });
   expect(first.members.map(({ state }) => state!.role).sort()).toEqual(['follower', 'follower', 'leader']);
@@ -108,7 +111,10 @@ test.each(memberKinds)('if reconfig is disabled, returns the setting that enable
   const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
   const { root } = services(ensemble.members.map(({ port }) => port));
   expect(await read(root)).toMatchObject({
-    ...{ version: '0', enabled: 'off', enableWith: 'reconfigEnabled=true', permitted: true },
+    version: '0',
+    enabled: 'off',
+    enableWith: 'reconfigEnabled=true',
+    permitted: true,
   });
   expect(await ask(root, { leaving: ['2'], version: '0' })).toMatchObject({
     status: 501,

@@ -68,7 +68,9 @@ describe.each(memberKinds)('undo on %s', (kind) => {
     await client.delete('/one', -1);
     const parent = await newest('/one');
     expect(await read(child.id)).toMatchObject({
-      ...{ before: { data: base64('secret') }, after: null, undo: { does: 'create', block: 'noParent' } },
+      before: { data: base64('secret') },
+      after: null,
+      undo: { does: 'create', block: 'noParent' },
     });
     expect((await takeBack(parent.id)).status).toBe(200);
     expect(await takeBack(child.id)).toMatchObject({ status: 200, body: { change: { undoes: child.id } } });
@@ -101,7 +103,9 @@ describe.each(memberKinds)('undo on %s', (kind) => {
     );
     const done = await run(planned);
     expect([await valueAt('/cfg/old/a/b'), await valueAt('/cfg/set'), await valueAt('/cfg/both')]).toEqual([
-      ...['first', 'first', 'later'],
+      'first',
+      'first',
+      'later',
     ]);
     expect((await client.exists('/cfg/new')).value).toBeNull();
     const again = await run(await plan({ kind: 'restore', job: done.id }));

@@ -334,7 +334,9 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
   test('undoes a subtree copy, except for znodes that changed since', async () => {
     for (const path of ['/original', '/original/a', '/original/b', '/original/c']) await create(path, 'data');
     const copy = await plannedJob({
-      ...{ kind: 'copyTree', from: { cluster: kind, paths: ['/original'] }, to: '/copied' },
+      kind: 'copyTree',
+      from: { cluster: kind, paths: ['/original'] },
+      to: '/copied',
     });
     await callRoute(job.POST, 'POST', kind, { params: { id: copy.id }, body: {} });
     expect(await ended(copy.id)).toMatchObject({ state: 'done', done: 4 });
@@ -349,7 +351,9 @@ describeMatrix(memberKinds, { extended: ['zoodeck'] })('the console on %s', (kin
     await other.setData('/copied/c', Buffer.from('changed'), -1);
     await callRoute(job.POST, 'POST', kind, { params: { id: back.id }, body: {} });
     expect(await ended(back.id)).toMatchObject({
-      ...{ state: 'failed', done: 1, faults: [{ path: '/copied/c', code: 'BADVERSION' }] },
+      state: 'failed',
+      done: 1,
+      faults: [{ path: '/copied/c', code: 'BADVERSION' }],
     });
     expect((await get(children.GET, '/copied')).body.names).toEqual(['b', 'c']);
   });

@@ -25,8 +25,12 @@ const make = async (nodes: Readonly<Record<string, string | null>>): Promise<voi
 
 test('Java and Python read a zip of files, as Solr does', async () => {
   const files = {
-    ...{ '/books': null, '/books/lang': '', '/books/lang/größe.txt': 'und', '/books/empty': '' },
-    ...{ '/books/folder': null, '/books/solrconfig.xml': '<config/>' },
+    '/books': null,
+    '/books/lang': '',
+    '/books/lang/größe.txt': 'und',
+    '/books/empty': '',
+    '/books/folder': null,
+    '/books/solrconfig.xml': '<config/>',
   };
   await make(files);
   const zip = path.join(dir, 'books.zip');
@@ -58,8 +62,14 @@ test.each(['English', 'German'])(
     await writeFile(table, await exported(top, 'csv'));
     const office = (to: string, file: string, ...more: string[]) =>
       runToEnd('soffice', [
-        ...['--headless', `-env:UserInstallation=file://${dir}/office`, ...more],
-        ...['--convert-to', to, '--outdir', path.join(dir, 'saved'), file],
+        '--headless',
+        `-env:UserInstallation=file://${dir}/office`,
+        ...more,
+        '--convert-to',
+        to,
+        '--outdir',
+        path.join(dir, 'saved'),
+        file,
       ]);
     // Filter options: separator, quote, UTF-8, first row, column formats, language, quoted fields as text, detect dates
     // and other special numbers.

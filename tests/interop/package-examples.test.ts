@@ -16,12 +16,13 @@ let folder: string;
 beforeAll(async () => {
   folder = await tempDir('examples');
   await build({
-    ...{
-      absWorkingDir: root,
-      entryPoints: ['lib/client/index.ts'],
-      outfile: path.join(folder, 'client.mjs'),
-    },
-    ...{ bundle: true, platform: 'node', format: 'esm', target: 'node20' },
+    absWorkingDir: root,
+    entryPoints: ['lib/client/index.ts'],
+    outfile: path.join(folder, 'client.mjs'),
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: 'node20',
     banner: {
       js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);",
     },

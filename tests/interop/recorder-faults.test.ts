@@ -16,7 +16,11 @@ const sessionMs = 60_000;
 
 const bytes = (value: string): Buffer => Buffer.from(value);
 const create = (path: string, isEphemeral = false): MultiOp => ({
-  ...{ op: 'create', path, data: null, acl: [...openAcl], flags: isEphemeral ? 1 : 0 },
+  op: 'create',
+  path,
+  data: null,
+  acl: [...openAcl],
+  flags: isEphemeral ? 1 : 0,
 });
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 

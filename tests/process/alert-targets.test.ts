@@ -19,7 +19,11 @@ import { until } from '../support/wait';
 
 const clusters = [cluster('orders', [1])];
 const problem: Condition = {
-  ...{ cluster: 'orders', kind: 'noLeader', member: null, tone: 'danger', since: 0 },
+  cluster: 'orders',
+  kind: 'noLeader',
+  member: null,
+  tone: 'danger',
+  since: 0,
   text: 'There is no leader.',
 };
 /** The tests' CA is trusted, just as a company's machines trust its internal CA. */
@@ -54,12 +58,15 @@ async function mailing(
   stops.push(server.stop);
   const name = options.host === '::1' ? '[::1]' : '127.0.0.1';
   const target: AlertTarget = {
-    ...{ type: 'email', clusters: null, least: 'warn', username: null, password: null, requireTls: false },
-    ...{
-      to: ['ops@example.org'],
-      from: 'Zoodeck <zoodeck@example.org>',
-      smtp: `smtp://${name}:${server.port}`,
-    },
+    type: 'email',
+    clusters: null,
+    least: 'warn',
+    username: null,
+    password: null,
+    requireTls: false,
+    to: ['ops@example.org'],
+    from: 'Zoodeck <zoodeck@example.org>',
+    smtp: `smtp://${name}:${server.port}`,
     ...more,
   };
   const delivery = new Delivery(target, clusters, 0);
@@ -117,7 +124,9 @@ test('delivers to a webhook with a system-trusted certificate through HTTPS_PROX
   stops.push(() => new Promise((resolve) => hook.close(resolve)));
   const { port } = hook.address() as AddressInfo;
   const target: AlertTarget = {
-    ...{ type: 'webhook', clusters: null, least: 'warn' },
+    type: 'webhook',
+    clusters: null,
+    least: 'warn',
     url: new Secret(`https://127.0.0.1:${port}/hook`),
   };
   const delivery = new Delivery(target, clusters, 0);

@@ -85,8 +85,14 @@ const targetFor = (id: string, secret = password, urls = [urlOf(0), `${urlOf(1)}
   )!;
 
 const downIn = (id: string, more: Partial<Condition> = {}): Condition => ({
-  ...{ cluster: id, kind: 'memberDown', member: 'zk1:2181', tone: 'warn', since: Date.now() - 600_000 },
-  ...{ text: 'zk1:2181 is down. Start it.', link: `https://zk.example/c/${id}/members`, ...more },
+  cluster: id,
+  kind: 'memberDown',
+  member: 'zk1:2181',
+  tone: 'warn',
+  since: Date.now() - 600_000,
+  text: 'zk1:2181 is down. Start it.',
+  link: `https://zk.example/c/${id}/members`,
+  ...more,
 });
 
 /** Rounds are dated up to two minutes ago, so that the last one matches Alertmanager's current time. */
@@ -116,9 +122,16 @@ test('two consoles raise one alert with the cluster’s labels in both instances
   for (const index of [0, 1])
     expect((await held(index, 'orders')).map((alert) => alert.labels)).toEqual([
       {
-        ...{ alertname: 'ZooKeeperMemberDown', cluster: 'orders', kind: 'memberDown', member: 'zk1:2181' },
-        ...{ severity: 'warning', team: 'shop', app_kubernetes_io_name: 'zk', u533au57df: '北京' },
-        ...{ cluster_severity: 'gold', cluster_1st: 'a' },
+        alertname: 'ZooKeeperMemberDown',
+        cluster: 'orders',
+        kind: 'memberDown',
+        member: 'zk1:2181',
+        severity: 'warning',
+        team: 'shop',
+        app_kubernetes_io_name: 'zk',
+        u533au57df: '北京',
+        cluster_severity: 'gold',
+        cluster_1st: 'a',
       },
     ]);
   const notified: string[] = [];

@@ -124,7 +124,10 @@ function download(id: string, name: string, headers = {}): Promise<Response> {
 test('a schedule uploads its backups to S3, and keeps the newest ones there', async () => {
   const first = await idle();
   expect(first).toMatchObject({
-    ...{ destination: 'offsite', folder: 's3://backups/zk/c/', problem: null, folderFault: null },
+    destination: 'offsite',
+    folder: 's3://backups/zk/c/',
+    problem: null,
+    folderFault: null,
     files: [{ nodes: 2, notUploaded: false }],
   });
   await backUp();

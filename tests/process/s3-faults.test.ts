@@ -64,7 +64,11 @@ async function storeWith(faultFor: Parameters<typeof startS3Proxy>[1], entry: ob
   const access = { destination: () => destination };
   const key = folder + nameAt(0);
   return {
-    ...{ folder, key, tokenFile, access, actions: proxy.actions },
+    folder,
+    key,
+    tokenFile,
+    access,
+    actions: proxy.actions,
     upload: (size: Size, signal = new AbortController().signal) =>
       uploadObject(path.join(dir, size), key, { ...access, signal, onSent: () => undefined }),
     list: () => listObjects(access, folder),

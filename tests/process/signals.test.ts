@@ -139,7 +139,10 @@ test('on Windows, where a signal would kill it, a bundled server shuts down clea
   await mkdir(folder, { recursive: true });
   await writeFile(configFile, zooCfg(null, address));
   const server = new ServerProcess({
-    ...{ name: 'The server', ...address, folder, logFile: path.join(folder, 'server.log') },
+    name: 'The server',
+    ...address,
+    folder,
+    logFile: path.join(folder, 'server.log'),
     command: serverCommand(root, configFile),
     printLine: () => undefined,
     platform: 'win32',

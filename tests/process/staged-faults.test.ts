@@ -20,7 +20,10 @@ beforeAll(async () => {
   const serverPort = await ensemblePorts();
   members = ensembleMembers({ kind: 'ensemble', serverPort, peerPort: serverPort + 7 });
   running = await startBundledEnsemble({
-    ...{ root, dataDir: data, members, printLine: () => undefined },
+    root,
+    dataDir: data,
+    members,
+    printLine: () => undefined,
     signal: new AbortController().signal,
   });
 });

@@ -43,7 +43,10 @@ async function start(
   const serverPort = await ensemblePorts();
   const members = ensembleMembers({ kind: 'ensemble', serverPort, peerPort: serverPort + 7 });
   running = await startBundledEnsemble({
-    ...{ root, dataDir: data, members, command },
+    root,
+    dataDir: data,
+    members,
+    command,
     printLine: (line) => reported.push(line),
     signal: new AbortController().signal,
   });

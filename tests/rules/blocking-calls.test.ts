@@ -26,7 +26,12 @@ const allowed: Readonly<Record<string, string>> = {
 test('in the server’s program, only the start and the end use calls that block', async () => {
   const { metafile } = await build({
     entryPoints: ['server/main.ts'],
-    ...{ bundle: true, write: false, metafile: true, platform: 'node', format: 'esm', packages: 'external' },
+    bundle: true,
+    write: false,
+    metafile: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
     logLevel: 'silent',
   });
   const blocking = Object.keys(metafile.inputs).filter((file) =>

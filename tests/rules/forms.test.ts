@@ -25,8 +25,23 @@ test('Chinese has one word for each concept', () => {
   // The palette's keywords in frame.ts are synonyms on purpose.
   const texts = sources(/^lib\/(lenses\/|i18n\/(terms\/)?zh-CN\/(?!frame\.ts)).*\.ts$/);
   const avoided = [
-    ...['成员', '法定人数', '摘要', '凭据', '凭证', '应答', '缺席', '监视', '领导者', '跟随者', '观察者'],
-    ...['创建子节点', '创建副本', '连接字符串', '遮盖', '显示详情', '你'],
+    '成员',
+    '法定人数',
+    '摘要',
+    '凭据',
+    '凭证',
+    '应答',
+    '缺席',
+    '监视',
+    '领导者',
+    '跟随者',
+    '观察者',
+    '创建子节点',
+    '创建副本',
+    '连接字符串',
+    '遮盖',
+    '显示详情',
+    '你',
   ];
   const synonyms = new RegExp(
     `(?<=\\p{sc=Han} )znode\\b|\\bznode(?= \\p{sc=Han})|${avoided.join('|')}`,

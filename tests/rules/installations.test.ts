@@ -14,7 +14,10 @@ test('docs/reference/members.md lists the installations of the everyday tasks, w
   const yesOrNo = (value?: true): string => (value ? 'yes' : 'no');
   expect(rows).toEqual(
     installations.map((one) => [
-      ...[one.name, versions[one.release], one.words, yesOrNo(one.hasAdminServer)],
+      one.name,
+      versions[one.release],
+      one.words,
+      yesOrNo(one.hasAdminServer),
       one.limits.map((limit) => limits[limit]).join('; ') || 'none',
     ]),
   );

@@ -19,7 +19,11 @@ async function reportOn(files: Record<string, [text: string, tags?: string]>) {
   const printed: string[] = [];
   const report = new Report((text) => printed.push(text));
   const vitest = await createVitest('test', {
-    ...{ root, config: false, watch: false, globals: true, maxWorkers: 1 },
+    root,
+    config: false,
+    watch: false,
+    globals: true,
+    maxWorkers: 1,
     tags: [{ name: 'extended' }],
     reporters: [report.reporter(filters)],
   });

@@ -9,8 +9,12 @@ export function destinationWith(
   more: object = {},
 ): BackupDestination {
   const destination = {
-    ...{ name: 'offsite', bucket: 'backups', ca: ca && 'ca.pem' },
-    ...{ accessKeyId: { secretEnv: 'KEY_ID' }, secretAccessKey: { secretFile: 'key' }, ...entry },
+    name: 'offsite',
+    bucket: 'backups',
+    ca: ca && 'ca.pem',
+    accessKeyId: { secretEnv: 'KEY_ID' },
+    secretAccessKey: { secretFile: 'key' },
+    ...entry,
   };
   const content = parseConfigFile(
     'zoodeck.yaml',

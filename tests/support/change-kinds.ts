@@ -19,7 +19,11 @@ export interface ChangeKind {
 
 const text = (value: string): string => Buffer.from(value).toString('base64');
 const creation = (path: string, more = {}) => ({
-  ...{ path, data: text('x'), acl: null, mode: 'persistent', ttlMs: null },
+  path,
+  data: text('x'),
+  acl: null,
+  mode: 'persistent',
+  ttlMs: null,
   ...more,
 });
 

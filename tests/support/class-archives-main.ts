@@ -14,7 +14,9 @@ async function saveClasses(release: (typeof apacheReleases)[number]): Promise<vo
   await writeFile(path.join(dataDir, 'myid'), '1\n');
   const [quorum, election] = await freePorts(2);
   const member = await startMember(release, {
-    ...{ dataDir, admin: true, flags: [`-XX:ArchiveClassesAtExit=${archive}`] },
+    dataDir,
+    admin: true,
+    flags: [`-XX:ArchiveClassesAtExit=${archive}`],
     config: {
       standaloneEnabled: false,
       initLimit: 10,

@@ -50,8 +50,17 @@ function dubboService(module: Module, name: string): CompanyZnode[] {
   const provider = (host: string, index: number, group: string, version: string, weight: number | null) => {
     const name = urlName(`dubbo://${host}:20880/${service}`, {
       ...common,
-      ...{ anyhost: true, application: `mall-${module}`, deprecated: false, dynamic: true, generic: false },
-      ...{ group, pid: 2211 + index, revision: version, side: 'provider', timeout: 3000, version },
+      anyhost: true,
+      application: `mall-${module}`,
+      deprecated: false,
+      dynamic: true,
+      generic: false,
+      group,
+      pid: 2211 + index,
+      revision: version,
+      side: 'provider',
+      timeout: 3000,
+      version,
       timestamp: startedAt + index * 61_234,
       ...(weight !== null && { weight }),
     });
@@ -61,8 +70,15 @@ function dubboService(module: Module, name: string): CompanyZnode[] {
     const host = hostsOf(caller)[0]!;
     const name = urlName(`consumer://${host}/${service}`, {
       ...common,
-      ...{ application: `mall-${caller}`, category: 'consumers', check: false, group: 'prod', pid: 2211 },
-      ...{ side: 'consumer', sticky: false, timestamp: startedAt + 5_678, version: '1.0.0' },
+      application: `mall-${caller}`,
+      category: 'consumers',
+      check: false,
+      group: 'prod',
+      pid: 2211,
+      side: 'consumer',
+      sticky: false,
+      timestamp: startedAt + 5_678,
+      version: '1.0.0',
     });
     return znode(`${folder}/consumers/${name}`, host, host);
   };

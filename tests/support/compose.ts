@@ -42,7 +42,9 @@ export function composeServices(image: Image, home: string, network: MemberNetwo
       return [inside, newVolume(image, path.join(home, volume), inside)];
     });
     return {
-      ...{ name, hostsFile, writableRoot: !read_only },
+      name,
+      hostsFile,
+      writableRoot: !read_only,
       home: path.join(home, name),
       wrap: network.wrap(index + 1),
       env: Object.fromEntries(env),

@@ -92,7 +92,13 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
     await removeDir(home);
   };
   return {
-    ...{ url, port, serverPort, dataDir, killAndRestart, advance, stop },
+    url,
+    port,
+    serverPort,
+    dataDir,
+    killAndRestart,
+    advance,
+    stop,
     get child() {
       return child;
     },

@@ -78,7 +78,9 @@ function specOf(image: Image, options: ContainerOptions): object {
     mounts: [
       ...kernelFiles,
       ...binds.map(([destination, source]) => ({
-        ...{ destination, source, type: 'bind' },
+        destination,
+        source,
+        type: 'bind',
         options: ['rbind', 'rw'],
       })),
     ],

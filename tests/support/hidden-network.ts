@@ -79,7 +79,10 @@ export class HiddenNetwork {
       `HostKey ${this.key('host')}`,
       `HostKey ${this.key('second-host', 'ecdsa')}`,
       `AuthorizedKeysFile ${this.file('user.pub')} ${this.file('locked.pub')}`,
-      ...['StrictModes no', 'PasswordAuthentication no', 'KbdInteractiveAuthentication no', 'PidFile none'],
+      'StrictModes no',
+      'PasswordAuthentication no',
+      'KbdInteractiveAuthentication no',
+      'PidFile none',
       `SetEnv HOME=${this.home}`,
     ];
     this.file('sshd_config', config.join('\n'));

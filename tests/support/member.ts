@@ -122,8 +122,12 @@ export function curatorClassPath(): string {
  * verification.
  */
 export const shortLived = [
-  ...['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:CompileThresholdScaling=4', '-XX:-UsePerfData'],
-  ...['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'],
+  '-XX:+UseSerialGC',
+  '-XX:TieredStopAtLevel=1',
+  '-XX:CompileThresholdScaling=4',
+  '-XX:-UsePerfData',
+  '-XX:+UnlockDiagnosticVMOptions',
+  '-XX:-BytecodeVerificationRemote',
 ];
 
 /** The file where a long run caches the loaded classes of a release (class-archives-main.ts). */

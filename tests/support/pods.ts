@@ -70,7 +70,10 @@ export function startSidecars(image: Image, set: StatefulSet, where: Placement):
   const [, ...others] = containers;
   return [...initContainers, ...others].map(({ name, command }) =>
     startContainer(image, {
-      ...{ name, home: path.join(where.home, name), entrypoint: command, hostsFile: where.hostsFile },
+      name,
+      home: path.join(where.home, name),
+      entrypoint: command,
+      hostsFile: where.hostsFile,
       wrap: where.network.wrap(where.node),
       user: { uid: securityContext.runAsUser, gid: securityContext.runAsGroup },
     }),
@@ -95,7 +98,10 @@ export function startPod(image: Image, set: StatefulSet, ordinal: number, where:
   };
   update(where.sources);
   const options: ContainerOptions = {
-    ...{ name, home, args: spec.args, hostsFile: where.hostsFile },
+    name,
+    home,
+    args: spec.args,
+    hostsFile: where.hostsFile,
     wrap: where.network.wrap(where.node),
     env: environmentOf(set, ordinal),
     user: { uid: securityContext.runAsUser, gid: securityContext.runAsGroup },

@@ -11,8 +11,17 @@ import { cluster } from './console-host';
  */
 
 const noStat: Stat = {
-  ...{ czxid: 1n, mzxid: 1n, pzxid: 1n, ctime: 1n, mtime: 1n, ephemeralOwner: 0n },
-  ...{ version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 },
+  czxid: 1n,
+  mzxid: 1n,
+  pzxid: 1n,
+  ctime: 1n,
+  mtime: 1n,
+  ephemeralOwner: 0n,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  dataLength: 0,
+  numChildren: 0,
 };
 
 export function imageWith(
@@ -37,7 +46,11 @@ export function writeHistory(id: string, beganMs: number, changes: readonly Repo
   writer.flush(1n);
   for (const change of changes) {
     writer.add({
-      ...{ zxid: 1n, session: 7n, sinceMs: null, before: null, after: null },
+      zxid: 1n,
+      session: 7n,
+      sinceMs: null,
+      before: null,
+      after: null,
       ...change,
     });
     nowMs = Math.max(nowMs, change.atMs);

@@ -29,9 +29,14 @@ export class TestRecorder {
       else if (message.type === 'failed') this.output += `${message.reason}\n`;
     });
     const settings = {
-      ...{ folder: this.folder, serverId: 1_000_001, bounds: { days: 30, bytes: 1e9 } },
+      folder: this.folder,
+      serverId: 1_000_001,
+      bounds: { days: 30, bytes: 1e9 },
       retention: restoreDefaults,
-      ...{ tls: null, sasl: null, juteMaxBufferBytes: 1 << 20, ...this.more },
+      tls: null,
+      sasl: null,
+      juteMaxBufferBytes: 1 << 20,
+      ...this.more,
     };
     this.tell({ type: 'start', settings });
   }

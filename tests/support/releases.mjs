@@ -29,8 +29,14 @@ export const releases = {
 /** The servers run with the netty of the newest one; the other libraries are Debian's. */
 const netty = '4.1.138.Final';
 const nettyParts = [
-  ...['buffer', 'codec', 'common', 'handler', 'resolver', 'transport'],
-  ...['transport-classes-epoll', 'transport-native-unix-common'],
+  'buffer',
+  'codec',
+  'common',
+  'handler',
+  'resolver',
+  'transport',
+  'transport-classes-epoll',
+  'transport-native-unix-common',
 ];
 
 /**

@@ -9,19 +9,29 @@ export function stepOf(
   doneAt: number | null = null,
 ): Step {
   const attempt = {
-    ...{
-      beganAt,
-      before: { began: null, packets: null, joins: null, counters: [] },
-      version: null,
-      settings: null,
-    },
-    ...{ latencyMs: 0, change: beganAt, actsUntil: 0, wasGone: false, isRestarted: false },
+    beganAt,
+    before: { began: null, packets: null, joins: null, counters: [] },
+    version: null,
+    settings: null,
+    latencyMs: 0,
+    change: beganAt,
+    actsUntil: 0,
+    wasGone: false,
+    isRestarted: false,
   };
   return { member, role, command: null, output: '', attempt, doneAt };
 }
 
 export const planWith = (steps: Step[], more: Partial<Plan> = {}): Plan => ({
-  ...{ id: 'plan', by: 'sam', startedAt: steps[0]?.attempt?.beganAt ?? 0, way: 'console', state: 'running' },
-  ...{ options: { version: null, newSettings: false, returnSeconds: 120 }, isClosed: false, endedAt: null },
-  ...{ steps, reason: null, ...more },
+  id: 'plan',
+  by: 'sam',
+  startedAt: steps[0]?.attempt?.beganAt ?? 0,
+  way: 'console',
+  state: 'running',
+  options: { version: null, newSettings: false, returnSeconds: 120 },
+  isClosed: false,
+  endedAt: null,
+  steps,
+  reason: null,
+  ...more,
 });

@@ -7,7 +7,12 @@ import type { RouteHandler } from '@/lib/services/http';
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 const node = { path: '/a' };
 const backup = {
-  ...{ name: 'nightly', paths: ['/a'], when: 'daily at 02:30', timeZone: 'UTC', folder: 'backups', keep: 3 },
+  name: 'nightly',
+  paths: ['/a'],
+  when: 'daily at 02:30',
+  timeZone: 'UTC',
+  folder: 'backups',
+  keep: 3,
 };
 const mainTree = { kind: 'tree', cluster: 'main', path: '/a' };
 const check = { name: 'a', path: '/a', expect: { exists: true } };

@@ -40,7 +40,9 @@ function iamFor(issuer: string): object {
       document: allow({ Action, Resource: ['*'] }),
     })),
     roles: Object.entries(roleArns).map(([roleName, roleArn]) => ({
-      ...{ roleName, roleArn, attachedPolicies: [roleName] },
+      roleName,
+      roleArn,
+      attachedPolicies: [roleName],
       trustPolicy: allow({ Principal: { Federated: '*' }, Action: ['sts:AssumeRoleWithWebIdentity'] }),
     })),
   };

@@ -84,7 +84,12 @@ export function watchesOf(cluster: string, headers: Record<string, string> = {})
   };
   const lines = async (watch?: string): Promise<string[]> => (await rows(watch)).map(lineOf);
   return {
-    ...{ list, put, page, rows, lines, untilState },
+    list,
+    put,
+    page,
+    rows,
+    lines,
+    untilState,
     async add(wanted: SavedWatchesRequest['watches'][number]): Promise<SavedWatch> {
       await ok(put(wanted));
       return untilState(wanted.path, 'active');

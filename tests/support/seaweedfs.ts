@@ -25,7 +25,9 @@ export interface S3Server {
 }
 
 const portOptions = [
-  ...['s3.port', 's3.port.https', 's3.port.grpc'],
+  's3.port',
+  's3.port.https',
+  's3.port.grpc',
   ...['master', 'volume', 'filer'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]),
 ];
 
@@ -44,9 +46,18 @@ export async function startSeaweedFs(iam?: object): Promise<S3Server> {
     actions: name === 'admin' ? ['Admin', 'Read', 'List', 'Write'] : ['Read', 'List'],
   }));
   const args = [
-    ...['-logtostderr=true', 'server', `-dir=${home}`, '-ip=127.0.0.1', '-ip.bind=127.0.0.1'],
-    ...['-master.telemetry=false', '-master.peers=none', '-master.volumeSizeLimitMB=256'],
-    ...['-volume.max=20', '-volume.minFreeSpace=0', '-s3', '-s3.port.iceberg=0'],
+    '-logtostderr=true',
+    'server',
+    `-dir=${home}`,
+    '-ip=127.0.0.1',
+    '-ip.bind=127.0.0.1',
+    '-master.telemetry=false',
+    '-master.peers=none',
+    '-master.volumeSizeLimitMB=256',
+    '-volume.max=20',
+    '-volume.minFreeSpace=0',
+    '-s3',
+    '-s3.port.iceberg=0',
     ...portOptions.map((option, index) => `-${option}=${ports[index]}`),
     ...['filer', 's3'].map((part) => `-${part}.localSocket=${path.join(home, `${part}.sock`)}`),
     `-s3.config=${file('s3.json', JSON.stringify({ identities }))}`,

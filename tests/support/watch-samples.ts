@@ -3,9 +3,25 @@ import type { SavedWatch, SavedWatchesResponse, WatchedChange } from '@/lib/api/
 /** Replies about saved watches, and what earlier releases left in browser storage. */
 
 export const savedWatch = (path: string, fields: Partial<SavedWatch> = {}): SavedWatch => ({
-  ...{ path, mode: 'subtree', isMuted: false, target: null, targetFault: null, since: 0, state: 'active' },
-  ...{ reason: null, pause: null, znodes: null, unreadable: 0, leavesOut: null },
-  ...{ seen: 0, seenAt: null, unread: 0, ignored: [], bytes: null, readsPerMinute: null, behindSince: null },
+  path,
+  mode: 'subtree',
+  isMuted: false,
+  target: null,
+  targetFault: null,
+  since: 0,
+  state: 'active',
+  reason: null,
+  pause: null,
+  znodes: null,
+  unreadable: 0,
+  leavesOut: null,
+  seen: 0,
+  seenAt: null,
+  unread: 0,
+  ignored: [],
+  bytes: null,
+  readsPerMinute: null,
+  behindSince: null,
   differences: 0,
   ...fields,
 });
@@ -20,8 +36,21 @@ export const watchList = (watches: SavedWatch[], position = 0): SavedWatchesResp
 
 /** An update that happened `id` seconds after the epoch. */
 export const watchedChange = (id: number, path = '/a'): WatchedChange => ({
-  ...{ id, at: id * 1_000, path, kind: 'set', address: null, name: null, reason: null, outcome: 'done' },
-  ...{ code: null, message: null, job: null, copy: null, items: null, undoes: null, undoneBy: null },
+  id,
+  at: id * 1_000,
+  path,
+  kind: 'set',
+  address: null,
+  name: null,
+  reason: null,
+  outcome: 'done',
+  code: null,
+  message: null,
+  job: null,
+  copy: null,
+  items: null,
+  undoes: null,
+  undoneBy: null,
   recorded: { sessionEnded: false, thinned: 0, since: null, user: null },
   preview: null,
 });
@@ -29,7 +58,13 @@ export const watchedChange = (id: number, path = '/a'): WatchedChange => ({
 /** The value of `zoodeck.watch-log:OWNER` for a watch of the subtree at `path`. Never change its format. */
 export function storedLogText(path: string): string {
   const entry = (id: number, fields: object) => ({
-    ...{ path, at: 1_790_000_000_000 + id * 1_000, repeats: 1, by: null, id, seq: id, unseen: 0 },
+    path,
+    at: 1_790_000_000_000 + id * 1_000,
+    repeats: 1,
+    by: null,
+    id,
+    seq: id,
+    unseen: 0,
     ...fields,
   });
   const entries = [

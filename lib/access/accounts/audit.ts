@@ -85,8 +85,17 @@ const hashPartLength = 32;
 export const hashOfRow = (before: string, row: Omit<Row, 'hash'>): string =>
   hashOf(
     JSON.stringify([
-      ...[before, row.seq, row.at, row.who, row.origin, row.act, row.cluster, row.path, row.reason],
-      ...[row.result, row.details],
+      before,
+      row.seq,
+      row.at,
+      row.who,
+      row.origin,
+      row.act,
+      row.cluster,
+      row.path,
+      row.reason,
+      row.result,
+      row.details,
     ]),
   );
 
@@ -167,8 +176,17 @@ export class Audit {
         };
         const hash = hashOfRow(last.hash, bare);
         insert.run(
-          ...[bare.seq, bare.at, bare.who, bare.origin, bare.act, bare.cluster, bare.path, bare.reason],
-          ...[bare.result, bare.details, hash],
+          bare.seq,
+          bare.at,
+          bare.who,
+          bare.origin,
+          bare.act,
+          bare.cluster,
+          bare.path,
+          bare.reason,
+          bare.result,
+          bare.details,
+          hash,
         );
         return { ...bare, hash };
       })

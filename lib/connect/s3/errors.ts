@@ -27,13 +27,27 @@ export class TransientError extends Error {
 }
 
 const transientCodes = [
-  ...['RequestTimeout', 'RequestTimeoutException', 'IncompleteBody', 'BadDigest', 'ClientDisconnected'],
-  ...['SlowDown', 'Throttling', 'ThrottlingException', 'KMS.ThrottlingException', 'RequestLimitExceeded'],
-  ...['InternalError', 'ServiceUnavailable', 'OperationAborted', 'ConditionalRequestConflict'],
+  'RequestTimeout',
+  'RequestTimeoutException',
+  'IncompleteBody',
+  'BadDigest',
+  'ClientDisconnected',
+  'SlowDown',
+  'Throttling',
+  'ThrottlingException',
+  'KMS.ThrottlingException',
+  'RequestLimitExceeded',
+  'InternalError',
+  'ServiceUnavailable',
+  'OperationAborted',
+  'ConditionalRequestConflict',
   // Each attempt uses the newest token.
-  ...['ExpiredToken', 'TokenRefreshRequired', 'ExpiredTokenException'],
+  'ExpiredToken',
+  'TokenRefreshRequired',
+  'ExpiredTokenException',
   // STS could not get the keys of the token's issuer.
-  ...['IDPCommunicationError', 'InvalidIdentityToken'],
+  'IDPCommunicationError',
+  'InvalidIdentityToken',
 ];
 /** Not implemented, HTTP version not supported, and no space left. */
 const permanentStatuses = [501, 505, 507];

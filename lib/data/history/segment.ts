@@ -145,13 +145,18 @@ export class Segment {
     const kinds = kindsMask([...new Set(changes.map(({ kind }) => kind))]);
     const places = isOpen ? [] : lookupKeysOf(changes);
     if (!isOpen) this.chapters.add(first, changes.at(-1)!.id, places);
-    this.db
-      .prepare('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
-      .run(
-        ...[first, changes.at(-1)!.id, times.reduce((a, b) => Math.min(a, b))],
-        ...[times.reduce((a, b) => Math.max(a, b)), changes.length, kinds, isOpen ? 1 : 0],
-        ...[isOpen ? nothing : bloomFilterOf(places), head, body],
-      );
+    this.db.prepare('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)').run(
+      first,
+      changes.at(-1)!.id,
+      times.reduce((a, b) => Math.min(a, b)),
+      times.reduce((a, b) => Math.max(a, b)),
+      changes.length,
+      kinds,
+      isOpen ? 1 : 0,
+      isOpen ? nothing : bloomFilterOf(places),
+      head,
+      body,
+    );
   }
 
   dropOpen(): void {

@@ -38,10 +38,17 @@ export interface Pool {
 const descriptorsMax = 2_000;
 
 const builtIn: readonly ProtoUnit[] = [
-  ...[file_google_protobuf_any, file_google_protobuf_api, file_google_protobuf_descriptor],
-  ...[file_google_protobuf_duration, file_google_protobuf_empty, file_google_protobuf_field_mask],
-  ...[file_google_protobuf_source_context, file_google_protobuf_struct, file_google_protobuf_timestamp],
-  ...[file_google_protobuf_type, file_google_protobuf_wrappers],
+  file_google_protobuf_any,
+  file_google_protobuf_api,
+  file_google_protobuf_descriptor,
+  file_google_protobuf_duration,
+  file_google_protobuf_empty,
+  file_google_protobuf_field_mask,
+  file_google_protobuf_source_context,
+  file_google_protobuf_struct,
+  file_google_protobuf_timestamp,
+  file_google_protobuf_type,
+  file_google_protobuf_wrappers,
 ].map(({ proto }) => unitOf(proto, ''));
 
 export function makePool(files: readonly ProtoFile[]): Pool {

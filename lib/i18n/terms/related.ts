@@ -46,7 +46,10 @@ export const relatedWords: { readonly [Id in WordId]: readonly TermId[] } = {
   chroot: ['ensemble', 'acl'],
   acl: ['permissions', 'world', 'digest', 'superuser'],
   permissions: [
-    ...(['permissionRead', 'permissionWrite', 'permissionCreate', 'permissionDelete'] as const),
+    'permissionRead',
+    'permissionWrite',
+    'permissionCreate',
+    'permissionDelete',
     'permissionAdmin',
   ],
   permissionRead: ['permissions', 'acl', 'watch'],

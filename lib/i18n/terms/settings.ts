@@ -287,32 +287,55 @@ export type SettingId = {
 
 /** Apache's server reads these only as Java properties, so a line in zoo.cfg has no effect. */
 export const onlyProperties: ReadonlySet<SettingId> = new Set<SettingId>([
-  ...(['jute.maxbuffer', 'readonlymode.enabled', 'leader.nodelay', 'follower.nodelay'] as const),
-  ...(['znode.container.checkIntervalMs', 'znode.container.maxPerMinute'] as const),
-  ...(['znode.container.maxNeverUsedIntervalMs', 'java.security.auth.login.config'] as const),
+  'jute.maxbuffer',
+  'readonlymode.enabled',
+  'leader.nodelay',
+  'follower.nodelay',
+  'znode.container.checkIntervalMs',
+  'znode.container.maxPerMinute',
+  'znode.container.maxNeverUsedIntervalMs',
+  'java.security.auth.login.config',
 ]);
 
 /** The bundled server does not start if one of these is on. */
 export const refusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
-  ...(['oraclePath', 'ssl.crl', 'ssl.ocsp', 'ssl.context.supplier.class'] as const),
+  'oraclePath',
+  'ssl.crl',
+  'ssl.ocsp',
+  'ssl.context.supplier.class',
 ]);
 
 export const unusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
   ...Object.keys(settings.inside).map((key) => key as keyof typeof settings.inside),
-  ...(['quorumCnxnTimeoutMs', 'leader.maxTimeToWaitForEpoch', 'leader.maxConcurrentSnapshots'] as const),
-  ...(['leader.snapPingIntervalInSeconds', 'learner.asyncSending', 'learner.closeSocketAsync'] as const),
-  ...(['leader.closeSocketAsync', 'leader.nodelay', 'follower.nodelay'] as const),
-  ...(['follower.skipLearnerRequestToNextProcessor'] as const),
-  ...(['forward_learner_requests_to_commit_processor_disabled'] as const),
-  ...(['flushDelay', 'maxWriteQueuePollTime', 'maxBatchSize', 'serializeLastProcessedZxid.enabled'] as const),
-  ...(['jute.maxbuffer.extrasize', 'request_throttle_stall_time'] as const),
-  ...(['request_throttler.shutdownTimeout', 'enableEagerACLCheck', 'requireClientAuthScheme'] as const),
+  'quorumCnxnTimeoutMs',
+  'leader.maxTimeToWaitForEpoch',
+  'leader.maxConcurrentSnapshots',
+  'leader.snapPingIntervalInSeconds',
+  'learner.asyncSending',
+  'learner.closeSocketAsync',
+  'leader.closeSocketAsync',
+  'leader.nodelay',
+  'follower.nodelay',
+  'follower.skipLearnerRequestToNextProcessor',
+  'forward_learner_requests_to_commit_processor_disabled',
+  'flushDelay',
+  'maxWriteQueuePollTime',
+  'maxBatchSize',
+  'serializeLastProcessedZxid.enabled',
+  'jute.maxbuffer.extrasize',
+  'request_throttle_stall_time',
+  'request_throttler.shutdownTimeout',
+  'enableEagerACLCheck',
+  'requireClientAuthScheme',
   'metricsProvider.maxQueueSize',
-  ...(['metricsProvider.workerShutdownTimeoutMs'] as const),
-  ...(['kinit', 'ssl.sslProvider'] as const),
-  ...(['quorum.cnxn.threads.size', 'admin.httpVersion'] as const),
-  ...(['metricsProvider.exportJvmInfo', 'metricsProvider.numWorkerThreads'] as const),
-  ...(['metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds'] as const),
+  'metricsProvider.workerShutdownTimeoutMs',
+  'kinit',
+  'ssl.sslProvider',
+  'quorum.cnxn.threads.size',
+  'admin.httpVersion',
+  'metricsProvider.exportJvmInfo',
+  'metricsProvider.numWorkerThreads',
+  'metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds',
 ]);
 
 const ids: ReadonlySet<string> = new Set(Object.values(settings).flatMap((group) => Object.keys(group)));

@@ -24,8 +24,14 @@ export function writeDeclarations(root, entries, target) {
     [...entries, untyped].map((name) => path.join(root, name)),
     {
       ...options,
-      ...{ noEmit: false, declaration: true, emitDeclarationOnly: true, stripInternal: true },
-      ...{ incremental: false, tsBuildInfoFile: undefined, rootDir: root, outDir: target },
+      noEmit: false,
+      declaration: true,
+      emitDeclarationOnly: true,
+      stripInternal: true,
+      incremental: false,
+      tsBuildInfoFile: undefined,
+      rootDir: root,
+      outDir: target,
     },
   );
   const packages = declaredPackages(readFileSync(path.join(root, untyped), 'utf8'));

@@ -266,7 +266,10 @@ class Planner {
       warnings: [...warnings, danger],
       steps: [
         ...(ensemble.unseenCount > 0 ? [steps.inspectOthers()] : []),
-        ...[steps.stop(ensemble.members, text), build, steps.install(), steps.verify(newest)],
+        steps.stop(ensemble.members, text),
+        build,
+        steps.install(),
+        steps.verify(newest),
       ],
     };
   }

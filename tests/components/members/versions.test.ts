@@ -174,8 +174,11 @@ test('support is reported for each version, and other products and members that 
     member('c', 'down', { version: null }),
   ];
   expect(assessVersions(members, () => undefined, nothing)).toMatchObject({
-    ...{ versions: [{ kind: 'other' }, { kind: 'other' }], unchecked: ['c'] },
-    ...{ cves: [], recommended: null, traps: [] },
+    versions: [{ kind: 'other' }, { kind: 'other' }],
+    unchecked: ['c'],
+    cves: [],
+    recommended: null,
+    traps: [],
   });
   expect(assess(['3.3.6', '3.7.2', '3.8.0', '3.8.0', '3.9.99', '4.0.0']).versions).toMatchObject([
     { kind: 'ended', endedOn: null },

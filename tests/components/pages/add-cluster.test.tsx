@@ -101,7 +101,10 @@ test('members that do not answer are offered but not selected, so Enter adds onl
   const [dir, port] = await Promise.all([tempDir('offer'), ensemblePorts()]);
   await writeFile(path.join(dir, 'myid'), '1');
   const server = await startInProcess(dir, {
-    ...{ clientPort: port, initLimit: 10, syncLimit: 5, standaloneEnabled: 'false' },
+    clientPort: port,
+    initLimit: 10,
+    syncLimit: 5,
+    standaloneEnabled: 'false',
     'server.1': `127.0.0.1:${port + 7}:${port + 1_007}`,
     'server.2': 'zoo2.invalid:2888:3888:observer;2181',
     'server.3': `127.0.0.1:${port + 9}:${port + 1_009}:observer`,
@@ -175,8 +178,14 @@ test('Add credentials notices a wrong password on a deep znode, and keeps all ot
     'persistent',
   );
   const { body: before } = await form.add({
-    ...{ id: 'shop', label: 'Shop', connect: `127.0.0.1:${await freePort()},${address()}`, color: 'teal' },
-    ...{ labels: { env: 'test' }, production: true, sessionTimeoutMs: 9_000, adminServer: false },
+    id: 'shop',
+    label: 'Shop',
+    connect: `127.0.0.1:${await freePort()},${address()}`,
+    color: 'teal',
+    labels: { env: 'test' },
+    production: true,
+    sessionTimeoutMs: 9_000,
+    adminServer: false,
     auth: [{ scheme: 'digest', secret: 'ann:first' }],
   });
   const user = open(pagePaths.addCredentials('shop', znode), <CredentialsPage id="shop" path={znode} />);

@@ -18,8 +18,12 @@ test('a silence without a problem names its member as the other pages do', async
   const cluster = consoleHost().settings.clusters[0]!;
   await clusterProber(cluster).refresh(0);
   reportedConfigs(cluster).set(member, {
-    ...{ at: Date.now(), serverId: '7', fingerprint: member },
-    ...{ membership: null, dropsAfterMs: null, maxClientCnxns: null },
+    at: Date.now(),
+    serverId: '7',
+    fingerprint: member,
+    membership: null,
+    dropsAfterMs: null,
+    maxClientCnxns: null,
   });
   const body = { kind: 'slowDisk' as const, member, until: Date.now() + 3_600_000 };
   expect((await callRoute(postSilence, 'POST', 'alerts', { body })).status).toBe(200);

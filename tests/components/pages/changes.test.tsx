@@ -19,12 +19,17 @@ const word = fc.stringMatching(/^[a-z]{3,8}$/);
 const address = fc.tuple(fc.ipV4(), fc.integer({ min: 1_024, max: 65_535 })).map((parts) => parts.join(':'));
 const kind = fc.constantFrom('create', 'delete', 'sessionEnd' as const);
 const moved = (kind: Reported['kind'], path: string, value: string): Reported => ({
-  ...{ kind, path, atMs },
+  kind,
+  path,
+  atMs,
   [kind === 'create' ? 'after' : 'before']: ephemeralWith(value),
 });
 const written = (path: string, before: string, after: string): Reported => ({
-  ...{ kind: 'set', path, atMs },
-  ...{ before: imageWith(before), after: imageWith(after) },
+  kind: 'set',
+  path,
+  atMs,
+  before: imageWith(before),
+  after: imageWith(after),
 });
 const formats = [
   (_: string, value: string) => value,

@@ -147,20 +147,38 @@ export class ModelConsole {
       const { name } = server;
       const state = stateOf(server);
       return {
-        ...{ name, host: name, address: name, serverId: String(index + 1), isObserver: false, state },
-        ...{ dataDir: '/data', dataLogDir: '/data', isFailing: state === 'stopped', stoppedAt: null },
-        ...{ lastServed: record.served[name] ?? null, beforeOutage: outage?.before[name] ?? null },
+        name,
+        host: name,
+        address: name,
+        serverId: String(index + 1),
+        isObserver: false,
+        state,
+        dataDir: '/data',
+        dataLogDir: '/data',
+        isFailing: state === 'stopped',
+        stoppedAt: null,
+        lastServed: record.served[name] ?? null,
+        beforeOutage: outage?.before[name] ?? null,
         advice: advice[name] ?? null,
         isUnseen: state !== 'serving' && continuity.inHistory?.has(name) === false,
       };
     });
     const whileServing = running.length === servers.length ? 'healthy' : 'memberFailing';
     return {
-      ...{ at: now, kind: 'ensemble', isBundled: false, chroot: '', members, epochs: null },
+      at: now,
+      kind: 'ensemble',
+      isBundled: false,
+      chroot: '',
+      members,
+      epochs: null,
       situation: leader !== null ? whileServing : running.length === 0 ? 'stopped' : 'noQuorum',
       outage: outage && {
-        ...{ since: outage.since, incidentSince: outage.since, stoppedAt: outage.stoppedAt, znodes: null },
-        ...{ hasLostData: hasLostData(record), end: outage.end },
+        since: outage.since,
+        incidentSince: outage.since,
+        stoppedAt: outage.stoppedAt,
+        znodes: null,
+        hasLostData: hasLostData(record),
+        end: outage.end,
       },
     };
   }

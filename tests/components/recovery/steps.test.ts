@@ -13,16 +13,21 @@ import { removeDir, tempDir } from '../../support/temp';
 const served = (zxid: string, at = 10_000) => ({ at, role: 'follower', zxid }) as const;
 
 const member = (id: number, more: Partial<RecoveryMember> = {}): RecoveryMember => ({
-  ...{
-    name: `zk${id}:2181`,
-    host: `zk${id}`,
-    address: `zk${id}:2181`,
-    serverId: String(id),
-    isObserver: false,
-  },
-  ...{ dataDir: '/data', dataLogDir: '/data', state: 'stopped', isFailing: false, stoppedAt: null },
-  ...{ advice: null, isUnseen: false },
-  ...{ lastServed: served('0x200000005'), beforeOutage: served('0x200000005'), ...more },
+  name: `zk${id}:2181`,
+  host: `zk${id}`,
+  address: `zk${id}:2181`,
+  serverId: String(id),
+  isObserver: false,
+  dataDir: '/data',
+  dataLogDir: '/data',
+  state: 'stopped',
+  isFailing: false,
+  stoppedAt: null,
+  advice: null,
+  isUnseen: false,
+  lastServed: served('0x200000005'),
+  beforeOutage: served('0x200000005'),
+  ...more,
 });
 
 const open = {
@@ -35,7 +40,11 @@ const open = {
 };
 
 const viewWith = (more: Partial<RecoveryResponse> = {}): RecoveryResponse => ({
-  ...{ at: 30_000, kind: 'ensemble', isBundled: false, chroot: '', situation: 'stopped' },
+  at: 30_000,
+  kind: 'ensemble',
+  isBundled: false,
+  chroot: '',
+  situation: 'stopped',
   members: [member(1), member(2), member(3)],
   epochs: { highest: 2, suggested: 10_002 },
   outage: open,
@@ -118,8 +127,14 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const words = execFileSync('sh', ['-c', `zkData() { printf '%s\\n' "$@"; }; ${texts('build')[1]}`]);
     const logs = dataDir === dataLogDir ? [] : ['--log-dir', dataLogDir];
     expect(words.toString().split('\n').slice(0, -1)).toEqual([
-      ...['recover', 'build', dataDir, ...logs],
-      ...['--out', out, '--ids', `${id},1,2`],
+      'recover',
+      'build',
+      dataDir,
+      ...logs,
+      '--out',
+      out,
+      '--ids',
+      `${id},1,2`,
     ]);
 
     plant(dataDir, { 'version-2/snapshot.1': 'old' });
@@ -268,8 +283,11 @@ test('after data loss, emptied members are neither simply restarted nor used as 
   const outage = { ...open, since: 50_000, hasLostData: true };
   const view = viewWith({ outage, members: [1, 2, 3].map((id) => member(id, emptied)) });
   const span = (at: number, zxid: string, ending: RestorableSpan['ending']) => ({
-    ...{ from: { at, zxid }, to: { at: at + 5_000, zxid } },
-    ...{ znodes: 5, ending, folder: '/recorder/main' },
+    from: { at, zxid },
+    to: { at: at + 5_000, zxid },
+    znodes: 5,
+    ending,
+    folder: '/recorder/main',
   });
   const spans = [span(5_000, '0x200000005', 'replaced'), span(30_000, '0x300000001', null)];
   expect(firstSteps(view)).toEqual([]);

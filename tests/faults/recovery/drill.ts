@@ -66,10 +66,19 @@ export class Drill {
       'admin.serverPort': adminPort,
     };
     const ensemble = await MixedEnsemble.prepare({
-      ...{ kinds, home, properties: flags, isSteady: true, clientPortInLine: true },
+      kinds,
+      home,
+      properties: flags,
+      isSteady: true,
+      clientPortInLine: true,
       config: {
-        ...{ extendedTypesEnabled: true, enforceQuota: true, 'admin.snapshot.enabled': true },
-        ...{ preAllocSize: 64, initLimit: 120, maxSessionTimeout: sessionSeconds * 1_000, ...setup.config },
+        extendedTypesEnabled: true,
+        enforceQuota: true,
+        'admin.snapshot.enabled': true,
+        preAllocSize: 64,
+        initLimit: 120,
+        maxSessionTimeout: sessionSeconds * 1_000,
+        ...setup.config,
       },
       configOf: (id) => ({
         ...(id === 1 && setup.hasAdminServer ? admin : {}),
@@ -102,7 +111,9 @@ export class Drill {
   private connect(members: readonly EnsembleMember[]): ZooKeeperClient {
     const client = new ZooKeeperClient({
       connection: { members: members.map(({ host, port }) => ({ host, port })), chroot: '' },
-      ...{ sessionTimeoutMs: sessionSeconds * 1_000, requestTimeoutMs: 60_000, requestBytesMax: 8 << 20 },
+      sessionTimeoutMs: sessionSeconds * 1_000,
+      requestTimeoutMs: 60_000,
+      requestBytesMax: 8 << 20,
     });
     client.addAuthInfo('digest', Buffer.from(superAuth));
     client.connect();
@@ -181,8 +192,13 @@ export class Drill {
   /** Runs a command from docs/operate/recovery.md on a member's host. */
   async run(step: Step, member = this.members[0]!, more: Record<string, string> = {}): Promise<string> {
     const output = await runStep(step, this.ensemble.home, {
-      ...{ DATA: member.dataDir, LOGS: this.logDirOf(member), ID: String(member.id), IDS: '1,2,3' },
-      ...{ MEMBERS: addresses(this.members), OUT: this.out, ...more },
+      DATA: member.dataDir,
+      LOGS: this.logDirOf(member),
+      ID: String(member.id),
+      IDS: '1,2,3',
+      MEMBERS: addresses(this.members),
+      OUT: this.out,
+      ...more,
     });
     this.commands.add(commandOf(step));
     if (output !== '') this.transcript += `$ ${commandOf(step)}\n${output}\n`;

@@ -48,8 +48,12 @@ export async function discover(scene: Scene): Promise<Operation[]> {
   const { json: mcp } = await scene.send('the tools', 'POST', '/api/mcp', list);
   const tools = (mcp.result.tools as { name: string; inputSchema: Schema }[]).map(
     ({ name, inputSchema }) => ({
-      ...{ name: `tool ${name}`, method: 'POST', path: '/api/mcp' },
-      ...{ query: { type: 'object' }, body: inputSchema, tool: name },
+      name: `tool ${name}`,
+      method: 'POST',
+      path: '/api/mcp',
+      query: { type: 'object' },
+      body: inputSchema,
+      tool: name,
     }),
   );
   return [...routes, ...tools];
@@ -71,10 +75,22 @@ function knownValues(root: string): Record<string, readonly string[]> {
   const paths = [root, `${root}/left`, `${root}/right`, `${root}/new`];
   const znodes = [...paths, ...paths, ...Object.keys(hostileValues).map((name) => `${root}/left/${name}`)];
   return {
-    ...{ path: znodes, paths: znodes, to: paths, node: ['/wide.json', '/keys.yaml'], cluster: ['main'] },
-    ...{ ignore: ['#$.nodes[*].port', '/a/**'], substitute: ['a=b', '#$.k1: 1=2'], json: ['$.nodes[0]'] },
-    ...{ when: ['daily at 02:30', '0 3 * * *'], timeZone: ['UTC'], scheme: ['world'], id: ['anyone'] },
-    ...{ sameAs: ['main'], ageBelow: ['5m'], can: ['read'], clusters: ['main'] },
+    path: znodes,
+    paths: znodes,
+    to: paths,
+    node: ['/wide.json', '/keys.yaml'],
+    cluster: ['main'],
+    ignore: ['#$.nodes[*].port', '/a/**'],
+    substitute: ['a=b', '#$.k1: 1=2'],
+    json: ['$.nodes[0]'],
+    when: ['daily at 02:30', '0 3 * * *'],
+    timeZone: ['UTC'],
+    scheme: ['world'],
+    id: ['anyone'],
+    sameAs: ['main'],
+    ageBelow: ['5m'],
+    can: ['read'],
+    clusters: ['main'],
   };
 }
 

@@ -78,7 +78,9 @@ const unasked: ReadonlySet<number> = new Set([ops.createSession.code, ops.ping.c
 const codes = [
   ...Array.from({ length: 36 }, (_, index) => index - 11),
   ...Array.from({ length: 13 }, (_, index) => index + 98),
-  ...[0x7fff_ffff, -0x8000_0000, 1000],
+  0x7fff_ffff,
+  -0x8000_0000,
+  1000,
 ].filter((code) => !unasked.has(code));
 
 export const frameScenarios = [

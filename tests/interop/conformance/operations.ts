@@ -194,8 +194,11 @@ export const operationScenarios = [
     await s.call('b', 'create', node('/s2'));
     const relativeZxid = (await s.call('b', 'sync', { path: '/' }))!.readBigInt64BE(4);
     const lists = [
-      ...['dataWatches', 'existWatches', 'childWatches'],
-      ...['persistentWatches', 'persistentRecursiveWatches'],
+      'dataWatches',
+      'existWatches',
+      'childWatches',
+      'persistentWatches',
+      'persistentRecursiveWatches',
     ] as const;
     const none = Object.fromEntries(lists.map((list) => [list, [] as string[]]));
     for (const first of lists)
@@ -216,8 +219,11 @@ export const operationScenarios = [
     await s.open('b');
     await s.call('b', 'create', node('/sn'));
     const lists = [
-      ...['dataWatches', 'existWatches', 'childWatches'],
-      ...['persistentWatches', 'persistentRecursiveWatches'],
+      'dataWatches',
+      'existWatches',
+      'childWatches',
+      'persistentWatches',
+      'persistentRecursiveWatches',
     ] as const;
     const gone = Object.fromEntries(lists.map((list) => [list, [`/sn/${list}`]]));
     for (const list of lists) {

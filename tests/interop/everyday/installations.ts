@@ -47,7 +47,10 @@ const stock = { words: 'stock', hasAdminServer: true } as const;
 
 export const installations: readonly Installation[] = [
   {
-    ...{ name: 'stock 3.4.10 on one host', release: '3.4.10', words: 'stock', isOneHost: true },
+    name: 'stock 3.4.10 on one host',
+    release: '3.4.10',
+    words: 'stock',
+    isOneHost: true,
     limits: ['subtreeWatch', 'noIpRange', 'noWatchList'],
   },
   {
@@ -62,17 +65,19 @@ export const installations: readonly Installation[] = [
   { name: 'stock 3.9', release: '3.9', ...stock, limits: ['onlySrvr'] },
   { name: 'only srvr', release: '3.9', words: 'stock', limits: ['noSessions', 'noWatchList', 'onlySrvr'] },
   {
-    ...{
-      name: 'a port-forward to one member',
-      release: '3.9',
-      words: 'all',
-      hasPrivateNames: true,
-      through: 'forward',
-    },
+    name: 'a port-forward to one member',
+    release: '3.9',
+    words: 'all',
+    hasPrivateNames: true,
+    through: 'forward',
     limits: ['partlyMonitored', 'someSessions', 'recorderWatches'],
   },
   {
-    ...{ name: 'a load balancer', release: '3.9', words: 'all', hasPrivateNames: true, through: 'balancer' },
+    name: 'a load balancer',
+    release: '3.9',
+    words: 'all',
+    hasPrivateNames: true,
+    through: 'balancer',
     limits: ['sharedAddress', 'someSessions', 'recorderWatches'],
   },
   { name: 'private member names', release: '3.9', ...stock, hasPrivateNames: true, limits: ['onlySrvr'] },

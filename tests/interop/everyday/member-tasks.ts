@@ -31,7 +31,9 @@ const readVerdict: Task = async (scene) => {
   const isWhole = !scene.has('partlyMonitored') && !scene.has('sharedAddress');
   if (scene.has('sharedAddress')) await untilAddressIsShared();
   const members = addresses.map(async (name, index) => ({
-    ...{ name, version, up: true },
+    name,
+    version,
+    up: true,
     // Each of the two clients has one connection.
     ...(!scene.has('sharedAddress') && {
       role: await ensemble.member(index + 1).role(),

@@ -78,8 +78,12 @@ async function startMembers(
     'admin.serverPort': adminPort,
   });
   const ensemble = await MixedEnsemble.start({
-    ...{ kinds: Array<ServerKind>(3).fill(kinds[release]), isStock: words === 'stock', home, hostOf },
-    ...{ tickMs: 2_000, isSteady: true },
+    kinds: Array<ServerKind>(3).fill(kinds[release]),
+    isStock: words === 'stock',
+    home,
+    hostOf,
+    tickMs: 2_000,
+    isSteady: true,
     ...(hasAdminServer && { configOf: admin }),
     ...(hasPrivateNames && { nameOf: privateName }),
     properties: ['-Dzookeeper.preAllocSize=1024', `-Djdk.net.hosts.file=${hosts}`],
@@ -122,7 +126,10 @@ export async function startScene(installation: Installation, stops: Stops): Prom
   stops.push(() => host.stop());
   startBackgroundWork();
   return {
-    ...{ ensemble, kazoo, holder, version: versions[installation.release] },
+    ensemble,
+    kazoo,
+    holder,
+    version: versions[installation.release],
     addresses: settings.members.map((member) => `${member.host}:${member.port}`),
     has: (limit) => installation.limits.includes(limit),
   };

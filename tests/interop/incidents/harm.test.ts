@@ -20,7 +20,10 @@ async function stage(kind: ServerKind) {
   const disk = await createSlowDisk();
   onTestFinished(() => disk.remove());
   const ensemble = await startEnsemble({
-    ...{ kinds: [kind, kind, kind], isStock: true, isSteady: true, tickMs: 2_000 },
+    kinds: [kind, kind, kind],
+    isStock: true,
+    isSteady: true,
+    tickMs: 2_000,
     wrap: () => ['env', ...Object.entries(disk.env).map((pair) => pair.join('='))],
   });
   const writer = await startWriter(ensemble);

@@ -39,7 +39,10 @@ export function shownByEvents(events: readonly SentEvent[]): Shown {
   const dataOf = (name: string) => events.filter((event) => event.name === name).map(({ data }) => data);
   return {
     changes: dataOf('change').map(({ kind, path, old, new: now, merged, zxid }: StreamedChange) => ({
-      ...{ kind, path, merged, zxid },
+      kind,
+      path,
+      merged,
+      zxid,
       old: old?.text ?? undefined,
       value: now?.text ?? undefined,
     })),

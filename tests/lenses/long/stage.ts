@@ -26,7 +26,9 @@ const opened = [
   'jdk.internal.misc',
 ];
 const flags = [
-  ...['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
+  '-Xmx512m',
+  '-XX:+UseSerialGC',
+  '-XX:TieredStopAtLevel=1',
   ...opened.map((name) => `--add-opens=java.base/${name}=ALL-UNNAMED`),
 ];
 const waitMs = 120_000;

@@ -112,7 +112,10 @@ test('a cancelled connection emits close once, and closes a socket that opens la
   const note = (what: string) => () => void reported.push(what);
   const ended = new Promise<void>((done) => {
     const link = new Link(() => opening, {
-      ...{ opened: note('opened'), data: note('data'), drain: note('drain'), error: note('error') },
+      opened: note('opened'),
+      data: note('data'),
+      drain: note('drain'),
+      error: note('error'),
       close: () => {
         reported.push('close');
         done();

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 
 const entry = (smtp: string, more = {}) => ({
-  ...{ type: 'email', to: ['On call <a@example.org>'], from: 'b@example.org', smtp },
+  type: 'email',
+  to: ['On call <a@example.org>'],
+  from: 'b@example.org',
+  smtp,
   ...more,
 });
 

@@ -73,13 +73,11 @@ test('an archive contains the persistent files, including commits that are only 
   expect((await backUp()).leftOut).toEqual(['zoodeck.yaml']);
   db.close();
   expect(Object.keys(unzipSync(readFileSync(file)))).toEqual([
-    ...[
-      'console/access.db',
-      'console/guide-value.json',
-      'zk1/zoo.cfg',
-      'backups/one.jsonl.gz',
-      'manifest.json',
-    ],
+    'console/access.db',
+    'console/guide-value.json',
+    'zk1/zoo.cfg',
+    'backups/one.jsonl.gz',
+    'manifest.json',
   ]);
 
   expect(await restore()).toBeNull();

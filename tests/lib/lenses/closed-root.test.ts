@@ -29,7 +29,8 @@ const withoutChroot = (tree: Tree, chroot: string): Tree =>
 const cases = [
   ...examples.map(({ system, root }) => ({ system, root: root || '/', tree: exampleTree(system, 'broken') })),
   ...(['kafka', 'solr'] as const).map((system) => ({
-    ...{ system, root: '/' },
+    system,
+    root: '/',
     tree: withoutChroot(exampleTree(system, 'broken'), `/${system}`),
   })),
 ];

@@ -23,7 +23,11 @@ describe('Patroni', () => {
     data: {
       conn_url: `postgres://10.0.0.${(hosts += 1)}:5432/postgres`,
       api_url: 'http://10.0.0.1:8008/patroni',
-      ...{ state: 'running', role, version: '3.0.2', xlog_location: location, timeline: 3 },
+      state: 'running',
+      role,
+      version: '3.0.2',
+      xlog_location: location,
+      timeline: 3,
       ...more,
     },
   });
@@ -228,8 +232,11 @@ describe('HBase', () => {
 describe('Solr', () => {
   // ZkStateReader.java, DocCollection.java, Replica.java, ShardTerms.java.
   const replica = (node: string, more = {}) => ({
-    ...{ core: `orders_${node}`, node_name: `${node}:8983_solr`, base_url: `http://${node}:8983/solr` },
-    ...{ type: 'NRT', state: 'active' },
+    core: `orders_${node}`,
+    node_name: `${node}:8983_solr`,
+    base_url: `http://${node}:8983/solr`,
+    type: 'NRT',
+    state: 'active',
     ...more,
   });
   const state = (replicas: object) =>

@@ -17,11 +17,16 @@ const everywhere = {
   prose: ['message', 'details.faults'],
   varies: [
     // The progress of background work.
-    ...['speed', 'read', 'expected'],
+    'speed',
+    'read',
+    'expected',
     // Any new session, such as that of a probe, raises the last zxid.
-    ...['provenance.zxid', 'session.zxid'],
+    'provenance.zxid',
+    'session.zxid',
     // Figures of the console's own storage.
-    ...['kept.bytes', 'undo.bytes', 'items.seq'],
+    'kept.bytes',
+    'undo.bytes',
+    'items.seq',
   ],
 };
 

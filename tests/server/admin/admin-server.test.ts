@@ -162,7 +162,10 @@ test('streams a response of many megabytes completely', async () => {
     address: { host: '127.0.0.1', port: 0 },
     commandUrl: '/commands',
     idleTimeoutMs: 30_000,
-    ...{ snapshotEnabled: false, restoreEnabled: false, rateLimitMs: 0, usesForwardedFor: false },
+    snapshotEnabled: false,
+    restoreEnabled: false,
+    rateLimitMs: 0,
+    usesForwardedFor: false,
     tls: null,
   };
   const admin = await openAdminServer(

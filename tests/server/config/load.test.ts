@@ -23,7 +23,12 @@ test('keeps a quote inside a property value, and gives JAVA_TOOL_OPTIONS the low
     };
     const properties = loadConfig([file], env).config.systemProperties;
     expect(['a', 'b', 'c', 'd', 'e', 'f'].map((name) => properties.get(`shop.${name}`))).toEqual([
-      ...["it's", 'it"s', "o'clock", 'two words', 'two words', '"x"y'],
+      "it's",
+      'it"s',
+      "o'clock",
+      'two words',
+      'two words',
+      '"x"y',
     ]);
   });
 });

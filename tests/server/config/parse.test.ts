@@ -411,14 +411,20 @@ test('the AdminServer is off by default', () => {
     address: { host: '::1', port: 8081 },
     commandUrl: '/c',
     idleTimeoutMs: 5,
-    ...{ snapshotEnabled: true, restoreEnabled: false, rateLimitMs: 7, usesForwardedFor: false },
+    snapshotEnabled: true,
+    restoreEnabled: false,
+    rateLimitMs: 7,
+    usesForwardedFor: false,
     tls: null,
   });
   expect(parse(`${least}admin.enableServer=true\n`).config.adminServer).toEqual({
     address: { host: '0.0.0.0', port: 8080 },
     commandUrl: '/commands',
     idleTimeoutMs: 30_000,
-    ...{ snapshotEnabled: true, restoreEnabled: true, rateLimitMs: 300_000, usesForwardedFor: false },
+    snapshotEnabled: true,
+    restoreEnabled: true,
+    rateLimitMs: 300_000,
+    usesForwardedFor: false,
     tls: null,
   });
   expect(faultsOf(`${least}admin.commandURL=commands\n`)).toEqual([

@@ -4,7 +4,10 @@ import { isBetterVote } from '@/server/election/vote-order';
 
 // The cases follow FastLeaderElection.totalOrderPredicate of Apache ZooKeeper.
 const vote = (peerEpoch: number, zxid: number, leader: number): Vote => ({
-  ...{ leader, zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch), electionEpoch: 1n },
+  leader,
+  zxid: BigInt(zxid),
+  peerEpoch: BigInt(peerEpoch),
+  electionEpoch: 1n,
 });
 
 test.each([

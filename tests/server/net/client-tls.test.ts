@@ -102,8 +102,10 @@ test.each([
 test('a server can have only a TLS port, also in an ensemble', async () => {
   const [quorumPort, electionPort] = await freePorts(2);
   const ensemble: Record<string, string | number> = {
-    ...{ 'server.1': `127.0.0.1:${quorumPort}:${electionPort}`, standaloneEnabled: 'false' },
-    ...{ initLimit: 5, syncLimit: 5 },
+    'server.1': `127.0.0.1:${quorumPort}:${electionPort}`,
+    standaloneEnabled: 'false',
+    initLimit: 5,
+    syncLimit: 5,
   };
   await mkdir(path.join(home, 'data'));
   await writeFile(path.join(home, 'data/myid'), '1');

@@ -6,8 +6,13 @@ import type { QuorumConfig } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 
 const vote = (zxid: bigint, peerEpoch: bigint, state: Notification['state'] = 'LOOKING'): Notification => ({
-  ...{ state, zxid, peerEpoch },
-  ...{ leader: 2, electionEpoch: 1n, version: 2, config: '' },
+  state,
+  zxid,
+  peerEpoch,
+  leader: 2,
+  electionEpoch: 1n,
+  version: 2,
+  config: '',
 });
 
 /** Every state in which another voter can be. */

@@ -113,7 +113,10 @@ test('large requests share a budget while they are in flight; small ones do not 
 test('admits sessions at the token refill rate, with a cost per session type', () => {
   const settings = {
     ...noThrottle.sessions,
-    ...{ tokens: 6, fillCount: 3, fillTimeMs: 100, costs: { global: 3, local: 1, renewed: 2 } },
+    tokens: 6,
+    fillCount: 3,
+    fillTimeMs: 100,
+    costs: { global: 3, local: 1, renewed: 2 },
   };
   const bucket = new SessionThrottle(settings, 0, () => 0);
   expect([bucket.admits('global', 0), bucket.admits('renewed', 0)]).toEqual([true, true]);

@@ -11,8 +11,17 @@ const image = (zxid: bigint, isOpen = true): ZnodeImage => ({
   data: null,
   acl: isOpen ? openAcl : [{ perms: 31, scheme: 'digest', id: 'bob:x' }],
   stat: {
-    ...{ czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0 },
-    ...{ ephemeralOwner: 0n, dataLength: 0, numChildren: 0 },
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: 0n,
+    mtime: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: 0n,
+    dataLength: 0,
+    numChildren: 0,
   },
 });
 const change = (kind: ChangeDraft['kind'], path: string, zxid: bigint, isOpen = true): ChangeDraft => {

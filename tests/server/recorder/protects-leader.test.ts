@@ -80,7 +80,11 @@ async function startRecorder(name: string, ports: readonly number[]): Promise<Re
     },
     storage: openStorage(folder, { ...events, onSnapshotFailure: failed }),
     writer: new HistoryWriter(path.join(folder, 'changes'), bounds, clock),
-    ...{ database: newDatabase(), warn: quiet, failed, nowMs: clock, monotonicMs: clock },
+    database: newDatabase(),
+    warn: quiet,
+    failed,
+    nowMs: clock,
+    monotonicMs: clock,
   });
   await recorder.start();
   recorder.follow(ports.map((port) => ({ host: '127.0.0.1', port })));

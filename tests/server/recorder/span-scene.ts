@@ -114,7 +114,12 @@ export class SpanScene {
       },
       writer: new HistoryWriter(path.join(folder, 'changes'), bounds, nowMs, () => this.settledMs),
       settledMs: () => this.settledMs,
-      ...{ storage: this.storage, database: newDatabase(), warn: quiet, failed, nowMs, monotonicMs: () => 0 },
+      storage: this.storage,
+      database: newDatabase(),
+      warn: quiet,
+      failed,
+      nowMs,
+      monotonicMs: () => 0,
     });
     await this.recorder.start();
   }

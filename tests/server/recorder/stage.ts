@@ -24,16 +24,23 @@ export interface TxnFacts {
 }
 
 export const create = (path: string, value = '', more: Partial<TxnFacts> = {}): TxnFacts => ({
-  ...{ type: ops.create.code, path, value },
+  type: ops.create.code,
+  path,
+  value,
   ...more,
 });
 export const set = (path: string, value: string, version = 1): TxnFacts => ({
-  ...{ type: ops.setData.code, path, value, version },
+  type: ops.setData.code,
+  path,
+  value,
+  version,
 });
 export const remove = (path: string): TxnFacts => ({ type: ops.delete.code, path });
 export const multi = (...parts: TxnFacts[]): TxnFacts => ({ type: ops.multi.code, parts });
 export const endSession = (session: bigint, paths: readonly string[] | null = null): TxnFacts => ({
-  ...{ type: ops.closeSession.code, session, paths },
+  type: ops.closeSession.code,
+  session,
+  paths,
 });
 
 export const startMs = 1_700_000_000_000;

@@ -26,8 +26,11 @@ async function opened(changes: Partial<Disk> = {}, snapCount = 100_000) {
   const folder = path.join(dataDir, 'version-2');
   fs.mkdirSync(folder);
   const events = {
-    ...{ warn: expect.unreachable, onSnapshotFailure: () => expect.unreachable() },
-    ...{ onCommit() {}, onSlowCommit() {}, onSnapshot() {} },
+    warn: expect.unreachable,
+    onSnapshotFailure: () => expect.unreachable(),
+    onCommit() {},
+    onSlowCommit() {},
+    onSnapshot() {},
   };
   const settings = storageSettings(dataDir, { fsyncWarningThresholdMs: Infinity, snapCount });
   const folders = { snapDir: folder, logDir: folder };
@@ -137,7 +140,10 @@ test.each([
   };
   let left = 3;
   const cursor = {
-    ...{ zxid: 1n, sessions: [], acls: [], digest: () => null },
+    zxid: 1n,
+    sessions: [],
+    acls: [],
+    digest: () => null,
     writeNodes(writer: { raw(bytes: Buffer): void }) {
       writer.raw(Buffer.alloc(1 << 20));
       return (left -= 1) > 0;

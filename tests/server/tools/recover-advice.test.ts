@@ -82,8 +82,14 @@ describe('the next step', () => {
   test('starts a single member only after it was compared with the others', async () => {
     const { steps } = await inspectAll(await ensemble([5]));
     expect(steps.map(({ kind, when }) => `${kind} ${when}`)).toEqual([
-      ...['copy always', 'inspect always', 'compare always', 'start compared'],
-      ...['stop notCompared', 'build notCompared', 'install notCompared', 'verify always'],
+      'copy always',
+      'inspect always',
+      'compare always',
+      'start compared',
+      'stop notCompared',
+      'build notCompared',
+      'install notCompared',
+      'verify always',
     ]);
   });
 

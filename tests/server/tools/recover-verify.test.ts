@@ -52,17 +52,17 @@ function busyMembers(random: Random, corrupt: (tree: Map<string, Znode>) => void
         .filter((one, at) => `${namesIn(one)}` !== `${namesIn(states[at - 1])}`);
       const { czxid, mzxid } = znode;
       const stat: Stat = {
-        ...{
-          czxid,
-          mzxid,
-          ctime: czxid,
-          mtime: mzxid,
-          version: 0,
-          aversion: 0,
-          ephemeralOwner: 0n,
-          pzxid: 0n,
-        },
-        ...{ dataLength: znode.value.length, numChildren: below.length, cversion: changes.length },
+        czxid,
+        mzxid,
+        ctime: czxid,
+        mtime: mzxid,
+        version: 0,
+        aversion: 0,
+        ephemeralOwner: 0n,
+        pzxid: 0n,
+        dataLength: znode.value.length,
+        numChildren: below.length,
+        cversion: changes.length,
       };
       const children = below.map((one) => one.slice(one.lastIndexOf('/') + 1));
       return op === 'getChildren2'

@@ -48,8 +48,11 @@ test('tries the next address if a forwarder closes during authentication', async
       sasl: { username: 'bob', password: 'secret' },
       patienceMs: 60_000,
     }),
-    ...{ helloTimeoutMs: 60_000, retryDelayMs: 1, handle: (event) => event(0) },
-    ...{ warn: () => {}, failed: expect.unreachable as never },
+    helloTimeoutMs: 60_000,
+    retryDelayMs: 1,
+    handle: (event) => event(0),
+    warn: () => {},
+    failed: expect.unreachable as never,
   });
   onTestFinished(async () => void (await Promise.all([forwarder.stop(), next.stop()])));
   const outcome = new Promise<string>((resolve) => (reached = resolve));

@@ -161,7 +161,14 @@ export class LeaderStage implements LeaderHost {
     const { history } = this;
     const warn = (): void => {};
     this.leader = new Leader({
-      ...{ serverId, config, lastSeen, history, storage, state, host: this, warn },
+      serverId,
+      config,
+      lastSeen,
+      history,
+      storage,
+      state,
+      host: this,
+      warn,
       settings: { ...settings, ...changes },
       nowMs: 0,
     });

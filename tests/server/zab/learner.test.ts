@@ -77,8 +77,16 @@ class Follower implements PeerLink {
     const { history: own } = this;
     this.learner = new Learner(
       {
-        ...{ serverId: 2, isObserver: false, configVersion: 0n, settings, history: own, storage, state },
-        ...{ host, warn, nowMs: 0 },
+        serverId: 2,
+        isObserver: false,
+        configVersion: 0n,
+        settings,
+        history: own,
+        storage,
+        state,
+        host,
+        warn,
+        nowMs: 0,
         yieldTo: (resume) => this.resumptions?.push(resume) !== undefined,
       },
       this,

@@ -107,7 +107,14 @@ class MasterStage {
       beginSnapshot: () => ({ zxid: at(0), sessions: [], acls: [], writeNodes: () => false }),
     } as unknown as ZabState;
     this.master = new ObserverMaster({
-      ...{ serverId: 1, history, storage, state, upstream, epoch, heldBackBytesMax, nowMs: 0 },
+      serverId: 1,
+      history,
+      storage,
+      state,
+      upstream,
+      epoch,
+      heldBackBytesMax,
+      nowMs: 0,
       settings: { ...settings, alwaysSnapshot, maxConcurrentDiffSyncs },
       config: () => configOf('1 2 3'),
       warn: (sentence) => this.warnings.push(sentence),

@@ -108,8 +108,11 @@ export function installClock(): void {
     else real.clearTimeout(timer as NodeJS.Timeout);
   };
   Object.assign(globalThis, {
-    ...{ setTimeout: later, setInterval: often, setImmediate: soon },
-    ...{ clearTimeout: end, clearInterval: end },
+    setTimeout: later,
+    setInterval: often,
+    setImmediate: soon,
+    clearTimeout: end,
+    clearInterval: end,
   });
   const nowOr = (otherwise: () => number, from: number) => (): number => {
     const process = present.getStore();

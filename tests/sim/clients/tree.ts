@@ -77,8 +77,14 @@ export class Tree {
   stat(path: string): Stat {
     const node = this.nodes.get(path)!;
     return {
-      ...{ czxid: node.czxid, mzxid: node.mzxid, pzxid: node.pzxid, ctime: 0n, mtime: 0n },
-      ...{ version: node.version, cversion: (node.created + node.removed) | 0, aversion: 0 },
+      czxid: node.czxid,
+      mzxid: node.mzxid,
+      pzxid: node.pzxid,
+      ctime: 0n,
+      mtime: 0n,
+      version: node.version,
+      cversion: (node.created + node.removed) | 0,
+      aversion: 0,
       ephemeralOwner: node.owner,
       dataLength: node.data?.length ?? 0,
       numChildren: node.children.size,
@@ -87,6 +93,13 @@ export class Tree {
 }
 
 const newNode = (data: Buffer | null, owner: bigint, zxid: bigint): Znode => ({
-  ...{ data, owner, czxid: zxid, mzxid: zxid, pzxid: zxid },
-  ...{ version: 0, created: 0, removed: 0, children: new Set<string>() },
+  data,
+  owner,
+  czxid: zxid,
+  mzxid: zxid,
+  pzxid: zxid,
+  version: 0,
+  created: 0,
+  removed: 0,
+  children: new Set<string>(),
 });

@@ -50,8 +50,11 @@ export class ResizeScenario {
     this.faults.isOn = false;
     this.checker = new ResizeChecker(world, this.members, firstConfig(world.random, 1, 0));
     const settings = {
-      ...{ reconfigEnabled: false, standaloneEnabled: false, readOnlyModeEnabled: false },
-      ...{ closeSessionTxnEnabled: true, safeResizeEnabled },
+      reconfigEnabled: false,
+      standaloneEnabled: false,
+      readOnlyModeEnabled: false,
+      closeSessionTxnEnabled: true,
+      safeResizeEnabled,
     };
     for (const serverId of sizes) {
       const member = new SimMember(serverId, world, world.network, settings, this.faults, this.checker, 0);

@@ -42,7 +42,10 @@ const latencySeries = {
 
 export const comparedSeries: readonly SeriesName[] = [
   ...Object.values(latencySeries).flat(),
-  ...(['connections', 'ownConnections', 'receivedPerSecond', 'networkMs'] as const),
+  'connections',
+  'ownConnections',
+  'receivedPerSecond',
+  'networkMs',
 ];
 
 /** The first of these series that has values. */

@@ -70,10 +70,13 @@ async function startConsoleOver(ensemble: MixedEnsemble, options: SceneOptions, 
     names.push(`127.0.0.1:${relay?.port ?? port}`);
   }
   const cluster = {
-    ...{ id: 'main', connect: names.join(','), writeProbe: options.writeProbe },
+    id: 'main',
+    connect: names.join(','),
+    writeProbe: options.writeProbe,
     sessionTimeoutMs: sharedSessionMs,
     // Their stock ports would belong to another program on this host.
-    ...{ adminServer: false, metricsProvider: false },
+    adminServer: false,
+    metricsProvider: false,
     history: { quorum: ensemble.members.map(({ peerPorts }) => `127.0.0.1:${peerPorts.quorum}`) },
   };
   const config = JSON.stringify({ sampleEverySeconds: options.sampleSeconds, clusters: [cluster] });
@@ -88,7 +91,11 @@ async function assemble(options: SceneOptions, stops: Stops): Promise<Omit<Chart
   stops.push(() => disk.remove());
   await disk.setDelay(diskMs.fast);
   const ensemble = await MixedEnsemble.start({
-    ...{ kinds: [kind, kind, kind], isStock, env: disk.env, tickMs: 2_000, isSteady: true },
+    kinds: [kind, kind, kind],
+    isStock,
+    env: disk.env,
+    tickMs: 2_000,
+    isSteady: true,
     properties: ['-Dzookeeper.preAllocSize=1024'],
   });
   stops.push(() => ensemble.stop());
@@ -123,7 +130,13 @@ async function assemble(options: SceneOptions, stops: Stops): Promise<Omit<Chart
     return reply.parse(answer.body);
   };
   return {
-    ...{ disk, console, members, firstStats, stats, setLoad, ask },
+    disk,
+    console,
+    members,
+    firstStats,
+    stats,
+    setLoad,
+    ask,
     charts: () => ask('GET', `metrics?range=5m&fit=true&series=${comparedSeries.join(',')}`, metricsResponse),
     overview: () => ask('GET', 'overview', overviewResponse),
     probeSessions() {

@@ -57,7 +57,9 @@ export class ControlPlane {
     const state = (): Promise<string> => this.send('GET', '/readyz').catch(() => api.output().slice(-2_000));
     await vi.waitFor(async () => expect(await state()).toBe('ok'), { timeout: 180_000, interval: 250 });
     const config = {
-      ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'test' },
+      apiVersion: 'v1',
+      kind: 'Config',
+      'current-context': 'test',
       clusters: [
         {
           name: 'test',

@@ -98,7 +98,11 @@ export class Kubelet {
     const data = path.join(this.home, `data-${pod.metadata.name}`);
     return {
       ...environmentOf({ spec: { template: pod } }, idOf(pod)),
-      ...{ ZOOCFGDIR: own, ZOO_CONF_DIR: own, ZOO_LOG_DIR: own, ZOO_DATA_DIR: data, ZOO_DATA_LOG_DIR: data },
+      ZOOCFGDIR: own,
+      ZOO_CONF_DIR: own,
+      ZOO_LOG_DIR: own,
+      ZOO_DATA_DIR: data,
+      ZOO_DATA_LOG_DIR: data,
     };
   }
 

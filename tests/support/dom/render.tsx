@@ -7,7 +7,11 @@ import { messagesFor } from '@/lib/i18n/messages';
 import { Router } from './router';
 
 const withoutLogin: Visitor = {
-  ...{ needsLogin: false, person: null, isOpenToAll: false, mayChangeSettings: true, mayAddClusters: true },
+  needsLogin: false,
+  person: null,
+  isOpenToAll: false,
+  mayChangeSettings: true,
+  mayAddClusters: true,
   ways: { password: false, proxy: false, providers: [] },
 };
 

@@ -18,8 +18,11 @@ configure({ asyncUtilTimeout: 60_000, getElementError });
 const nothing = (): void => undefined;
 window.matchMedia = (media) =>
   Object.assign(new EventTarget(), {
-    ...{ media, matches: media.includes('min-width'), onchange: null },
-    ...{ addListener: nothing, removeListener: nothing },
+    media,
+    matches: media.includes('min-width'),
+    onchange: null,
+    addListener: nothing,
+    removeListener: nothing,
   });
 window.ResizeObserver = class {
   observe = nothing;

@@ -5,9 +5,21 @@ import { attempt } from '../decoded-value';
 /** Google's well-known types with a special JSON form, such as timestamps. */
 const special = new Set(
   [
-    ...['Timestamp', 'Duration', 'FieldMask', 'Struct', 'Value', 'ListValue'],
-    ...['DoubleValue', 'FloatValue', 'Int64Value', 'UInt64Value', 'Int32Value', 'UInt32Value'],
-    ...['BoolValue', 'StringValue', 'BytesValue'],
+    'Timestamp',
+    'Duration',
+    'FieldMask',
+    'Struct',
+    'Value',
+    'ListValue',
+    'DoubleValue',
+    'FloatValue',
+    'Int64Value',
+    'UInt64Value',
+    'Int32Value',
+    'UInt32Value',
+    'BoolValue',
+    'StringValue',
+    'BytesValue',
   ].map((name) => `google.protobuf.${name}`),
 );
 /** Limits memory, because the library allocates an object for each part. */

@@ -11,7 +11,16 @@ export function viewOf({ at, details, id, ...line }: AuditLine): AuditLineView {
 export const jsonLine = (line: AuditLine): string => `${JSON.stringify(viewOf(line))}\n`;
 
 export const csvHead = csvLine([
-  ...['at', 'who', 'from', 'act', 'cluster', 'path', 'reason', 'result', 'details', 'id'],
+  'at',
+  'who',
+  'from',
+  'act',
+  'cluster',
+  'path',
+  'reason',
+  'result',
+  'details',
+  'id',
 ]);
 
 export function csvOf(line: AuditLine): string {

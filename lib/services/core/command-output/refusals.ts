@@ -16,8 +16,16 @@ export function replyKind(text: string): ReplyKind {
 
 /** The four-letter words that the console's pages use. */
 const pageWords: readonly FourLetterWord[] = [
-  ...(['srvr', 'mntr', 'cons', 'dump', 'wchs', 'wchp'] as const),
-  ...(['conf', 'envi', 'hash', 'ruok'] as const),
+  'srvr',
+  'mntr',
+  'cons',
+  'dump',
+  'wchs',
+  'wchp',
+  'conf',
+  'envi',
+  'hash',
+  'ruok',
 ];
 
 /**
@@ -30,8 +38,24 @@ export function whitelistLine(...words: readonly FourLetterWord[]): string {
 
 /** ClickHouse Keeper's default allow list. */
 const keeperDefaults = [
-  ...['conf', 'cons', 'crst', 'envi', 'ruok', 'srst', 'srvr', 'stat', 'wchs', 'dirs', 'mntr', 'isro'],
-  ...['rcvr', 'apiv', 'csnp', 'lgif', 'rqld', 'ydld'],
+  'conf',
+  'cons',
+  'crst',
+  'envi',
+  'ruok',
+  'srst',
+  'srvr',
+  'stat',
+  'wchs',
+  'dirs',
+  'mntr',
+  'isro',
+  'rcvr',
+  'apiv',
+  'csnp',
+  'lgif',
+  'rqld',
+  'ydld',
 ];
 
 /** ClickHouse Keeper refuses a word by closing the connection without an answer. */

@@ -72,7 +72,12 @@ export function forgetRuns(cluster: string, id: string): void {
 export function addRun(cluster: string, id: string, { at, endedAt, counts, fault }: SavedRun): void {
   const db = journalDatabase();
   db.prepare('INSERT OR REPLACE INTO comparisonRuns VALUES (?, ?, ?, ?, ?, ?)').run(
-    ...[cluster, id, at, endedAt, counts && JSON.stringify(counts), fault],
+    cluster,
+    id,
+    at,
+    endedAt,
+    counts && JSON.stringify(counts),
+    fault,
   );
   db.prepare(
     `DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ? AND at IN (SELECT at FROM comparisonRuns

@@ -45,8 +45,15 @@ export class TermStore {
              epoch = excluded.epoch, ended = excluded.ended, seen = excluded.seen, departure = excluded.departure`,
           )
           .run(
-            ...[cluster, term.leader, term.epoch, term.from, Number(term.fromExact), term.to, seenAt],
-            ...[term.withoutLeaderMs, Number(term.withoutExact)],
+            cluster,
+            term.leader,
+            term.epoch,
+            term.from,
+            Number(term.fromExact),
+            term.to,
+            seenAt,
+            term.withoutLeaderMs,
+            Number(term.withoutExact),
             term.departure && JSON.stringify(term.departure),
           ),
       );

@@ -173,7 +173,11 @@ export class SampleStore {
       `${periodsOf(table)} SELECT json_group_array(json_array(source, at, member, fields))
        FROM periods CROSS JOIN ${table} ON period = number AND source = (SELECT id FROM sources WHERE cluster = ?3)
        WHERE at >= ?4 AND at <= ?5`,
-      ...[periodOf(table, from), periodOf(table, to), cluster, from, to],
+      periodOf(table, from),
+      periodOf(table, to),
+      cluster,
+      from,
+      to,
     );
   }
 
@@ -181,7 +185,8 @@ export class SampleStore {
   private merged(table: Table, from: number, until: number, everyMs: number): StoredRow[] {
     const rows = this.json<StoredRow>(
       `SELECT json_group_array(json_array(source, at, member, fields)) FROM ${table} WHERE period >= ? AND period < ?`,
-      ...[periodOf(table, from), periodOf(table, until)],
+      periodOf(table, from),
+      periodOf(table, until),
     );
     return [...groupBy(rows, ([source]) => source)].flatMap(([source, own]) =>
       mergeEvery(inOrder(own).map(rowOf), everyMs).map((row) => storedRow(source, row)),

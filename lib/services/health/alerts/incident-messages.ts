@@ -9,16 +9,17 @@ import { keyOf, totalOutages, type Condition, type Lifetime, type Notice, type S
 
 /** They accompany outages. Wrong settings or lost data do not pass with an outage, so they are reported separately. */
 const symptoms: readonly string[] = [
-  ...([
-    'slowDisk',
-    'slowNetwork',
-    'slowWrites',
-    'slowReads',
-    'slowConsole',
-    'hangs',
-    'memberBehind',
-  ] as const),
-  ...(['repeatedElections', 'unlistedDown', 'noSessions', 'clientsGone'] as const),
+  'slowDisk',
+  'slowNetwork',
+  'slowWrites',
+  'slowReads',
+  'slowConsole',
+  'hangs',
+  'memberBehind',
+  'repeatedElections',
+  'unlistedDown',
+  'noSessions',
+  'clientsGone',
 ] satisfies ProblemKind[];
 const ofWholeCluster: readonly string[] = [...totalOutages, 'tunnel', 'clientsGone'];
 

@@ -80,7 +80,10 @@ export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
   const db = journalDatabase();
   db.prepare('DELETE FROM silences WHERE until <= ?').run(retentionNow());
   db.prepare('INSERT OR REPLACE INTO silences (cluster, kind, member, until) VALUES (?, ?, ?, ?)').run(
-    ...[isConsoleKind(kind) ? noCluster : cluster.id, kind, member ?? '', until],
+    isConsoleKind(kind) ? noCluster : cluster.id,
+    kind,
+    member ?? '',
+    until,
   );
   return visibleSilences(cluster);
 }

@@ -50,15 +50,13 @@ export class PeriodStore {
       if (formerBegan !== undefined) remove.run(cluster, formerBegan, problem.kind, subjectOf(problem) ?? '');
     for (const { problem, began, seen, ended, isEndUnknown } of periods)
       statement.run(
-        ...[
-          cluster,
-          began,
-          problem.kind,
-          subjectOf(problem) ?? '',
-          seen,
-          ended,
-          JSON.stringify({ ...withoutReasoning(problem), unchecked: undefined, isEndUnknown }),
-        ],
+        cluster,
+        began,
+        problem.kind,
+        subjectOf(problem) ?? '',
+        seen,
+        ended,
+        JSON.stringify({ ...withoutReasoning(problem), unchecked: undefined, isEndUnknown }),
       );
   }
 

@@ -10,8 +10,20 @@ import type { Problem } from '@/lib/api/problems';
 const topicWords = ['paths', 'comparison', 'setting', 'lossAt'];
 /** These words select or fill the problem's sentence, and are not measurements. */
 const stateWords = [
-  ...['how', 'why', 'what', 'of', 'by', 'cause', 'code', 'where'],
-  ...['lost', 'members', 'readOnly', 'unread', 'missing', 'clusters'],
+  'how',
+  'why',
+  'what',
+  'of',
+  'by',
+  'cause',
+  'code',
+  'where',
+  'lost',
+  'members',
+  'readOnly',
+  'unread',
+  'missing',
+  'clusters',
 ];
 /** A number with its unit, or several as in `1 min 5 s`. Digits in a name are not matched. */
 const figures = /(?<![\w/.:-])(?:\d[\d,.]*(?: (?:ms|s|min|h|d|[KMGT]?i?B)\b)? ?)+/g;

@@ -79,8 +79,14 @@ async function currentStateOf(
 
 /** These block an undo regardless of the current state, so the cluster is not queried. */
 const permanentBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
-  ...(['wholeJob', 'noWay', 'notDone', 'alreadyUndone'] as const),
-  ...(['ephemeral', 'valueNotKept', 'aclNotKept', 'aclHidden'] as const),
+  'wholeJob',
+  'noWay',
+  'notDone',
+  'alreadyUndone',
+  'ephemeral',
+  'valueNotKept',
+  'aclNotKept',
+  'aclHidden',
 ]);
 
 const permissionFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', delete: 'delete' } as const;

@@ -37,8 +37,24 @@ export interface StoredWatch extends WatchFilter {
 }
 
 const columns = [
-  ...(['owner', 'path', 'mode', 'muted', 'since', 'added', 'started', 'seen', 'seenAt', 'openedAt'] as const),
-  ...(['pausedAt', 'resumedAt', 'target', 'actor', 'sent', 'ignored', 'reader', 'listed'] as const),
+  'owner',
+  'path',
+  'mode',
+  'muted',
+  'since',
+  'added',
+  'started',
+  'seen',
+  'seenAt',
+  'openedAt',
+  'pausedAt',
+  'resumedAt',
+  'target',
+  'actor',
+  'sent',
+  'ignored',
+  'reader',
+  'listed',
 ] satisfies (keyof StoredWatch)[];
 
 export const isPaused = ({ pausedAt, resumedAt }: StoredWatch): boolean =>

@@ -43,6 +43,8 @@ export function storeRule(cluster: string, path: string, message: string | null)
     db.prepare('DELETE FROM protobufPaths WHERE cluster = ? AND path = ?').run(cluster, path);
   else
     db.prepare('INSERT OR REPLACE INTO protobufPaths (cluster, path, message) VALUES (?, ?, ?)').run(
-      ...[cluster, path, message],
+      cluster,
+      path,
+      message,
     );
 }

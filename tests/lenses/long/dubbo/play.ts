@@ -101,11 +101,13 @@ class Play {
       application.secondGroup === undefined ? [] : [`${members}&group=${application.secondGroup}`];
     const urls = [members + registry.join(''), ...second];
     const child = stage.start(
-      ...['-cp', `${stage.dir}:${await classPathOf(archiveOf[application.release])}`],
+      '-cp',
+      `${stage.dir}:${await classPathOf(archiveOf[application.release])}`,
       // The serialization of Dubbo 2.7 reads the fields of BigDecimal.
       '--add-opens=java.base/java.math=ALL-UNNAMED',
       ...properties({ DUBBO_IP_TO_BIND: address, DUBBO_IP_TO_REGISTRY: address, ...application.properties }),
-      ...['shop.DubboCalls', name],
+      'shop.DubboCalls',
+      name,
       urls.join(' '),
       ...args,
     );

@@ -9,11 +9,25 @@ import { ttlOwner } from '@/lib/protocol/owners';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 
 const stat = {
-  ...{ czxid: 1n, mzxid: 2n, pzxid: 3n, ctime: 1_700_000_000_000n, mtime: 1_700_000_000_001n },
-  ...{ version: 4, cversion: 5, aversion: 6, ephemeralOwner: 0n, dataLength: 2, numChildren: 0 },
+  czxid: 1n,
+  mzxid: 2n,
+  pzxid: 3n,
+  ctime: 1_700_000_000_000n,
+  mtime: 1_700_000_000_001n,
+  version: 4,
+  cversion: 5,
+  aversion: 6,
+  ephemeralOwner: 0n,
+  dataLength: 2,
+  numChildren: 0,
 };
 const node = (path: string, more: Partial<WalkedZnode> = {}): WalkedZnode => ({
-  ...{ path, place: { path, parent: null }, stat, readable: true, acl: openAcl, data: Buffer.from('hi') },
+  path,
+  place: { path, parent: null },
+  stat,
+  readable: true,
+  acl: openAcl,
+  data: Buffer.from('hi'),
   ...more,
 });
 

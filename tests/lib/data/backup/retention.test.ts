@@ -160,7 +160,9 @@ test.each([true, false])(
       written.push(name);
       const clock = vi.spyOn(Date, 'now').mockReturnValue(at);
       const series: BackupSeries = {
-        ...{ files: newestFirst([...files.values()]), losses, ...(isKnown && { written }) },
+        files: newestFirst([...files.values()]),
+        losses,
+        ...(isKnown && { written }),
         storeLoss: (file, loss) => void losses.set(file, loss),
         open: (file) => Readable.from([files.get(file)!.content]),
         remove: async (file) => void files.delete(file),

@@ -46,8 +46,12 @@ describe('a block', () => {
     const value = 'x'.repeat(10_000);
     const at = { path: '/a', atMs: 5, sinceMs: null, session: 1n, thinned: 0 };
     const acl = (before: ZnodeImage | null | undefined, id: number): DraftWithId => ({
-      ...{ ...at, id, kind: 'acl', zxid: 9n },
-      ...{ before, after: image(3n, value) },
+      ...at,
+      id,
+      kind: 'acl',
+      zxid: 9n,
+      before,
+      after: image(3n, value),
     });
     const { head, body } = writeBlock([acl(image(3n, value), 2), acl(undefined, 4)], false);
     expect(body.length).toBeLessThan(11_000);
@@ -128,7 +132,8 @@ describe('thinning', () => {
   test('keeps the first and last write of a minute and counts the others', () => {
     const writes = Array.from({ length: 100 }, (_, index) => ({
       ...draft({ path: '/offset', atMs: 60_000 + index * 1_000, zxid: BigInt(index + 2) }),
-      ...{ id: index * 2, thinned: 0 },
+      id: index * 2,
+      thinned: 0,
     }));
     const kept = thinned(writes);
     expect(kept.map(({ zxid, thinned: left }) => [Number(zxid), left])).toEqual([

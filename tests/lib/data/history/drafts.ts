@@ -21,8 +21,17 @@ const readOnly: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 export function image(zxid: bigint, value: string | null, acl: readonly Acl[] = openAcl): ZnodeImage {
   const data = value === null ? null : Buffer.from(value);
   const stat = {
-    ...{ czxid: 1n, mzxid: zxid, ctime: 5n, mtime: 6n, pzxid: 1n, ephemeralOwner: 0n },
-    ...{ version: 3, cversion: 0, aversion: 0, dataLength: data?.length ?? 0, numChildren: 0 },
+    czxid: 1n,
+    mzxid: zxid,
+    ctime: 5n,
+    mtime: 6n,
+    pzxid: 1n,
+    ephemeralOwner: 0n,
+    version: 3,
+    cversion: 0,
+    aversion: 0,
+    dataLength: data?.length ?? 0,
+    numChildren: 0,
   };
   return { stat, data, acl };
 }

@@ -5,7 +5,10 @@ import { parseImport } from '@/lib/data/imports/parse';
 
 /** A walked znode without the fields that a CSV export does not use. */
 const walked = (path: string, data: Buffer | null, readable = true) => ({
-  ...{ path, data, readable, stat: null },
+  path,
+  data,
+  readable,
+  stat: null,
 });
 const exported = (values: Readonly<Record<string, Buffer | null>>): string =>
   csvHead('/app') +
@@ -150,7 +153,9 @@ test('reads hand-made tables with titles, empty rows and keys', async () => {
 
 test('reads a table that a program saved as a single column', async () => {
   expect(await valuesOf('path;value\n/a;1\n"/b;1,5"\n"/c;""x;y"""\n')).toEqual({
-    ...{ '/a': '1', '/b': '1,5', '/c': 'x;y' },
+    '/a': '1',
+    '/b': '1,5',
+    '/c': 'x;y',
   });
   expect(await valuesOf('"path,value"\n"/a,1"\n')).toEqual({ '/a': '1' });
 });

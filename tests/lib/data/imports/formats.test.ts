@@ -37,8 +37,10 @@ spring:
 retries: 1
 `;
   const wanted = [
-    ...['/orders/spring.application.name orders', '/orders/retries 3'],
-    ...['/orders,dev/retries 1', '/orders,test/retries 1'],
+    '/orders/spring.application.name orders',
+    '/orders/retries 3',
+    '/orders,dev/retries 1',
+    '/orders,test/retries 1',
   ];
   expect(await read(yaml)).toEqual(['yaml', ...wanted]);
   const properties = `spring.application.name=orders
@@ -64,7 +66,9 @@ test('reads paths and values from hand-written YAML and JSON', async () => {
 
 test('a zk_shell backup of a znode without a value is read', async () => {
   expect(await read('{"/a": {"content": null, "acls": []}, "/b": {"content": "MQ=="}}')).toEqual([
-    ...['zk_shell', '/a null', '/b 1'],
+    'zk_shell',
+    '/a null',
+    '/b 1',
   ]);
 });
 

@@ -53,7 +53,8 @@ test('a backup by zk_shell is read with its ACLs, without ZooKeeper’s own znod
   );
   const early = '{"/a": {"content": "9092", "acls": []}, "/b": {"content": "two words", "acls": []}}';
   expect((await read(early)).lines.map(([, data]) => Buffer.from(data!, 'hex').toString())).toEqual([
-    ...['9092', 'two words'],
+    '9092',
+    'two words',
   ]);
 });
 

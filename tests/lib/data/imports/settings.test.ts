@@ -175,9 +175,18 @@ paths: {"[/api/v1]": no}
 `;
   expect(await faultOf(yaml)).toMatch('line 17: the key "paths[/api/v1]" has a slash');
   expect(await read(yaml.replace('/api/v1', 'api.v1'))).toEqual({
-    ...{ '/base.retries': '3', '/base.url': 'x', '/own.retries': '5', '/own.url': 'x' },
-    ...{ '/text': 'one\n  two\n', '/folded': 'one two', '/none': '', '/denied': '', '/quoted': 'null' },
-    ...{ '/tagged': '007', '/paths[api.v1]': 'no', '/404': 'gone' },
+    '/base.retries': '3',
+    '/base.url': 'x',
+    '/own.retries': '5',
+    '/own.url': 'x',
+    '/text': 'one\n  two\n',
+    '/folded': 'one two',
+    '/none': '',
+    '/denied': '',
+    '/quoted': 'null',
+    '/tagged': '007',
+    '/paths[api.v1]': 'no',
+    '/404': 'gone',
   });
   expect(await bytesOf('key: !!binary |\n  AP8\n  B\n')).toEqual({ '/key': Buffer.from([0, 0xff, 1]) });
   expect(await faultOf('a: 1\nkey: !!binary "*"\n')).toMatch(
@@ -266,8 +275,13 @@ two
 -----END"
 LAST='x'`;
   const wanted = {
-    ...{ '/HOST': 'db.example', '/PORT': '5432', '/EMPTY': '', '/URL': 'http://${HOST}:$PORT/#top' },
-    ...{ '/SINGLE': 'a\\n"b" #c', '/DOUBLE': 'a\n"b" $X \\d', '/KEY': '-----BEGIN\ntwo\n-----END' },
+    '/HOST': 'db.example',
+    '/PORT': '5432',
+    '/EMPTY': '',
+    '/URL': 'http://${HOST}:$PORT/#top',
+    '/SINGLE': 'a\\n"b" #c',
+    '/DOUBLE': 'a\n"b" $X \\d',
+    '/KEY': '-----BEGIN\ntwo\n-----END',
     '/LAST': 'x',
   };
   for (const name of ['.env', '.env.local', 'orders.env', 'vars.txt'])
@@ -278,7 +292,10 @@ LAST='x'`;
   );
   expect(await faultOf('A=1\nB="2\n', '.env')).toMatch('line 2: a quote is not closed');
   expect(await read('COLOUR=#0af #blue\n; c\nNONE= # none\nHOST: db\nMOTTO: "a: b"\n', 'shop.env')).toEqual({
-    ...{ '/COLOUR': '#0af', '/NONE': '', '/HOST': 'db', '/MOTTO': 'a: b' },
+    '/COLOUR': '#0af',
+    '/NONE': '',
+    '/HOST': 'db',
+    '/MOTTO': 'a: b',
   });
   expect(await faultOf('A=1\nB\n', '.env')).toMatch('line 2: B has no value; write B= for an empty one');
   expect(await faultOf('A=1\nset B=2\n', '.env')).toMatch('line 2: it is not of the form NAME=value');

@@ -19,8 +19,11 @@ test('a folder of settings gets the keys that Spring reads, and Chinese stays re
   });
   expect(exportOf('properties', tree).text.split('\n')).toEqual([
     '# Zoodeck export (properties) of "/config"',
-    ...['server.port=8080', 'url=jdbc:mysql://db/a?b=c', '名称=订单'],
-    ...['# End of the export', ''],
+    'server.port=8080',
+    'url=jdbc:mysql://db/a?b=c',
+    '名称=订单',
+    '# End of the export',
+    '',
   ]);
   expect(exportOf('yaml', tree).text).toContain(
     '\nserver.port: "8080"\nurl: jdbc:mysql://db/a?b=c\n名称: 订单\n',

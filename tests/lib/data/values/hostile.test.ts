@@ -34,15 +34,17 @@ async function withinBounds(bytes: Uint8Array, at = ''): Promise<void> {
 
 /** Paths at which values are decoded in a product-specific format. */
 const places = [
-  ...[
-    '/storm/storms/a',
-    '/storm/assignments/a',
-    '/storm/errors/a/b/c',
-    '/nifi/components/a',
-    '/hbase/peers/1',
-  ],
-  ...['/managed-ledgers/a/b/persistent/c', '/managed-ledgers/a/b/persistent/c/d', '/schemas/a/b/c'],
-  ...['/ledgers/available/a', '/rmstore/ZKRMStateRoot/RMAppRoot/a', '/flink/a/leader/b/connection_info'],
+  '/storm/storms/a',
+  '/storm/assignments/a',
+  '/storm/errors/a/b/c',
+  '/nifi/components/a',
+  '/hbase/peers/1',
+  '/managed-ledgers/a/b/persistent/c',
+  '/managed-ledgers/a/b/persistent/c/d',
+  '/schemas/a/b/c',
+  '/ledgers/available/a',
+  '/rmstore/ZKRMStateRoot/RMAppRoot/a',
+  '/flink/a/leader/b/connection_info',
 ];
 
 const samples = [

@@ -15,7 +15,8 @@ const shown = async (bytes: Uint8Array): Promise<unknown> => JSON.parse((await r
 
 test('a compressed field shows its text or its message, and names the compression', async () => {
   expect(await shown(entry(gzipSync(field(2, '/shop/cart'))))).toEqual({
-    ...{ 1: 'app:cart', 3: { gzip: { 2: '/shop/cart' } } },
+    1: 'app:cart',
+    3: { gzip: { 2: '/shop/cart' } },
   });
   expect(await shown(entry(deflateSync('{"port": 80}')))).toMatchObject({ 3: { zlib: '{"port": 80}' } });
 });

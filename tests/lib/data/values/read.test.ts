@@ -187,7 +187,11 @@ describe('binary forms', () => {
   test('decodes the active node of HDFS and YARN', async () => {
     const name = '0a0263311 2036e6e311a026831 20d43e 28d33f';
     expect(JSON.parse((await read(hex(name))).text!)).toEqual({
-      ...{ nameserviceId: 'c1', namenodeId: 'nn1', hostname: 'h1', port: 8020, zkfcPort: 8147 },
+      nameserviceId: 'c1',
+      namenodeId: 'nn1',
+      hostname: 'h1',
+      port: 8020,
+      zkfcPort: 8147,
     });
     const manager = await read(hex('0a02633112 03726d31'), '/yarn-leader-election/c1/ActiveBreadCrumb');
     expect(JSON.parse(manager.text!)).toEqual({ clusterId: 'c1', rmId: 'rm1' });
@@ -214,7 +218,9 @@ describe('binary forms', () => {
 
   test('decodes Avro with an embedded schema, plain or deflated', async () => {
     const schema = {
-      ...{ type: 'record', name: 'Job', namespace: 'a.b' },
+      type: 'record',
+      name: 'Job',
+      namespace: 'a.b',
       fields: [
         { name: 'id', type: 'long' },
         { name: 'next', type: ['null', 'Job'] },
@@ -274,8 +280,14 @@ describe('binary forms', () => {
     [
       'node',
       {
-        ...{ class: 'G$Node', port: 8080, up: true, host: 'a.example', mode: 'SLOW' },
-        ...{ self: '(the G$Node above)', tags: ['x', 'y'], times: [1, 2] },
+        class: 'G$Node',
+        port: 8080,
+        up: true,
+        host: 'a.example',
+        mode: 'SLOW',
+        self: '(the G$Node above)',
+        tags: ['x', 'y'],
+        times: [1, 2],
       },
     ],
   ] as const)('decodes a serialized Java object: %s', async (name, wanted) => {

@@ -15,8 +15,13 @@ async function fill(app: Application, root: string): Promise<void> {
 const entry = (scheme: string, id: string, ...permissions: string[]) => ({ scheme, id, permissions });
 const from = (root: string) => ({ cluster: 'main', paths: [`${root}/app`] });
 const importOf = (root: string, name: string, text: string, more: object = {}) => ({
-  ...{ kind: 'import', path: `${root}/app`, name, file: base64(text) },
-  ...{ overwrite: false, prune: false, ...more },
+  kind: 'import',
+  path: `${root}/app`,
+  name,
+  file: base64(text),
+  overwrite: false,
+  prune: false,
+  ...more,
 });
 
 const requests: Record<string, (root: string, api: Api) => object | Promise<object>> = {

@@ -8,10 +8,22 @@ export const zkCli: Script = {
     await app.create('/app/closed', 'secret', { acl: ownerAcl });
     const shell = ['zkCli', '-server', server.address];
     const commands = [
-      ...['ls /app', 'ls -R /app/订单', 'get /app/db', 'getAcl /app/db', 'getAllChildrenNumber /app'],
-      ...['create /app/new one', 'create -s /app/item- two world:anyone:ra', 'create /app/new again'],
-      ...['set -v 0 /app/db host=db-2', 'set -v 0 /app/db lost', 'get /missing', 'get /app/closed'],
-      ...['delete /old', 'deleteall /old', 'get relative', 'unknown'],
+      'ls /app',
+      'ls -R /app/订单',
+      'get /app/db',
+      'getAcl /app/db',
+      'getAllChildrenNumber /app',
+      'create /app/new one',
+      'create -s /app/item- two world:anyone:ra',
+      'create /app/new again',
+      'set -v 0 /app/db host=db-2',
+      'set -v 0 /app/db lost',
+      'get /missing',
+      'get /app/closed',
+      'delete /old',
+      'deleteall /old',
+      'get relative',
+      'unknown',
     ];
     // The shell prints its usage after an unknown command.
     for (const command of commands)

@@ -14,8 +14,13 @@ type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** A job that leaves out only such znodes has done all that was asked of it. */
 const intendedSkips: ReadonlySet<PlanSkipReason> = new Set([
-  ...(['ephemeral', 'system', 'junk', 'link'] as const),
-  ...(['differs', 'notCompared', 'changedAfterMove'] as const),
+  'ephemeral',
+  'system',
+  'junk',
+  'link',
+  'differs',
+  'notCompared',
+  'changedAfterMove',
 ]);
 
 const list = <Entry>(entries: Entry[], entry: Entry): void =>

@@ -187,7 +187,10 @@ export class CleanupStore {
       };
       const next = { ...current, ...changes, skipped };
       db.prepare('UPDATE jobs SET done = done + ?, faults = faults + ?, cleanup = ? WHERE id = ?').run(
-        ...[counts.done, counts.failed, JSON.stringify(next), job],
+        counts.done,
+        counts.failed,
+        JSON.stringify(next),
+        job,
       );
       return next;
     })();

@@ -147,8 +147,17 @@ export class JobStore {
          ON CONFLICT (id) DO UPDATE SET ${columns.map((name) => `${name} = excluded.${name}`).join(', ')}`,
       )
       .run(
-        ...[job.id, job.cluster, job.kind, job.path, job.state, job.at, JSON.stringify(job.facts)],
-        ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : clock.now()],
+        job.id,
+        job.cluster,
+        job.kind,
+        job.path,
+        job.state,
+        job.at,
+        JSON.stringify(job.facts),
+        text(job.actor),
+        job.head,
+        text(job.error),
+        underWay.includes(job.state) ? null : clock.now(),
       );
     tryWrite(() => this.prune(job.cluster));
   }

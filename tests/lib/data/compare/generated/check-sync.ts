@@ -49,7 +49,10 @@ export function exampleOf(seed: number): Example {
   const right = written(rightFormat, theirs, new Random(random.chance(0.9) ? style : style + 1), random);
   const isDamaged = random.chance(0.1);
   return {
-    ...{ format, rightFormat, ignored, isDamaged },
+    format,
+    rightFormat,
+    ignored,
+    isDamaged,
     left: isDamaged && random.chance(0.5) ? damaged(left, random) : left,
     right: isDamaged ? damaged(right, random) : right,
     ignore: ignored.map(

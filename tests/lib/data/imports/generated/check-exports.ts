@@ -9,20 +9,35 @@ import { randomText, seeds } from '../../editing/generated/texts';
 
 const names = [
   ...'server.port a=b a:b 数据库 007 null <<  ;a [a] [0] #a !a ϵͳ content h t leftOut'.split(' '),
-  ...[
-    'a b',
-    ' a',
-    'a ',
-    'a\\',
-    'spring.profiles',
-    'spring.config.activate.on-cloud-platform',
-    'x'.repeat(1_100),
-  ],
+  'a b',
+  ' a',
+  'a ',
+  'a\\',
+  'spring.profiles',
+  'spring.config.activate.on-cloud-platform',
+  'x'.repeat(1_100),
 ];
 const values = [
-  ...['a=b=c', 'x,path,value', '::', 'export A=1', '"a"', 'ϵͳ', '\ufeffa', 'a\r\nb\r', '\\u0041', '\u0003'],
-  ...['# 注释\na:\n\t- b\n\n  c\n', '#---\n', '---\n...\n', '# End of the export\n', '{'.repeat(1_100)],
-  ...[`a\n${' '.repeat(1_100)}b`, `${'-'.repeat(1_100)}\nb`, 'a\n\u3000\nb', '\u3000a\u3000', '\ufffd'],
+  'a=b=c',
+  'x,path,value',
+  '::',
+  'export A=1',
+  '"a"',
+  'ϵͳ',
+  '\ufeffa',
+  'a\r\nb\r',
+  '\\u0041',
+  '\u0003',
+  '# 注释\na:\n\t- b\n\n  c\n',
+  '#---\n',
+  '---\n...\n',
+  '# End of the export\n',
+  '{'.repeat(1_100),
+  `a\n${' '.repeat(1_100)}b`,
+  `${'-'.repeat(1_100)}\nb`,
+  'a\n\u3000\nb',
+  '\u3000a\u3000',
+  '\ufffd',
 ];
 
 function randomValue(random: Random): Buffer | null {

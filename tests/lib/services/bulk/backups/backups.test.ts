@@ -27,7 +27,12 @@ let client: ZooKeeperClient;
 const runs = new Map<string, number>();
 
 const settings = (more: Partial<BackupSettings> = {}): BackupSettings => ({
-  ...{ name: 'config', paths: ['/app'], when: `daily at ${farTime}`, timeZone: 'UTC', folder, keep: 2 },
+  name: 'config',
+  paths: ['/app'],
+  when: `daily at ${farTime}`,
+  timeZone: 'UTC',
+  folder,
+  keep: 2,
   ...more,
 });
 const configured = (port: number) => ({

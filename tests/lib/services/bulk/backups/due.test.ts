@@ -20,13 +20,20 @@ const daily = BackupCalendar.of('daily at 02:30', 'UTC') as BackupCalendar;
 const day = (date: number, hours = 2, minutes = 30): number => Date.UTC(2026, 4, date, hours, minutes);
 
 const run = (at: number, fault: string | null = null): StoredBackupRun => ({
-  ...{ at, endedAt: at + minuteMs, nodes: 3, unread: 0, bytes: 90, fault },
+  at,
+  endedAt: at + minuteMs,
+  nodes: 3,
+  unread: 0,
+  bytes: 90,
+  fault,
   file: fault === null ? `file-${at}` : null,
   paths: null,
 });
 const good = (at: number): BackupRunHistory => ({ last: run(at), lastGood: run(at), failures: 0 });
 const failed = (at: number, failures: number): BackupRunHistory => ({
-  ...{ last: run(at, 'The disk is full.'), lastGood: run(day(1)), failures },
+  last: run(at, 'The disk is full.'),
+  lastGood: run(day(1)),
+  failures,
 });
 const none: BackupRunHistory = { last: null, lastGood: null, failures: 0 };
 
@@ -61,7 +68,11 @@ test('retries at once, but only once, when a failed schedule is edited', () => {
 
 test('reports a failed backup, a late backup or a missing file as a problem', () => {
   const seen = (now: number, more: Partial<ScheduleSnapshot> = {}): ScheduleSnapshot => ({
-    ...{ now, changedAt: 0, awakeSince: 0, files: [{ name: `file-${day(1)}` }], folderFault: null },
+    now,
+    changedAt: 0,
+    awakeSince: 0,
+    files: [{ name: `file-${day(1)}` }],
+    folderFault: null,
     ...more,
   });
   expect(problemOf(daily, good(day(1)), seen(day(2) + hourMs))).toBeNull();
@@ -75,7 +86,9 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
     'late',
   );
   expect(problemOf(daily, failed(day(2), 1), seen(day(2, 3)))).toMatchObject({
-    ...{ kind: 'failed', message: 'The disk is full.', lastGoodAt: day(1) },
+    kind: 'failed',
+    message: 'The disk is full.',
+    lastGoodAt: day(1),
   });
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: [] }))).toMatchObject({ kind: 'gone' });
   const withFile = (at: number) =>
@@ -83,7 +96,9 @@ test('reports a failed backup, a late backup or a missing file as a problem', ()
   expect([day(0), day(1, 3), day(9)].map(withFile)).toEqual(['gone', undefined, 'gone']);
   const away = { files: null, folderFault: { message: 'The disk is away.', since: day(1, 3) } };
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), away))).toMatchObject({
-    ...{ kind: 'gone', message: 'The disk is away.', since: day(1, 3) },
+    kind: 'gone',
+    message: 'The disk is away.',
+    since: day(1, 3),
   });
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: null }))).toBeNull();
 });

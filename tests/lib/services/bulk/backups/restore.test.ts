@@ -72,6 +72,7 @@ test('rejects other folders, other files and duplicate names, and a recreated sc
   expect(again.body.schedules[0]!.files).toEqual(files);
   const params = { id, name: files[0]!.name };
   expect((await callRoute(file.DELETE, 'DELETE', 'c', { params })).body.schedules[0]).toMatchObject({
-    ...{ files: [], problem: { kind: 'gone' } },
+    files: [],
+    problem: { kind: 'gone' },
   });
 });

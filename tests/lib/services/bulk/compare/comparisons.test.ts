@@ -42,24 +42,40 @@ async function make(
 test('lists the differences of subtrees with different roots, and applies new rules without rereading', async () => {
   const readOnly = [{ scheme: 'world', id: 'anyone', perms: permissions.READ }];
   await make(0, {
-    ...{ '/dev': '', '/dev/db': '{"url":"jdbc:dev-db:1","pool":5}', '/dev/same': 'x', '/dev/new': 'n' },
-    ...{ '/dev/new/below': 'b', '/dev/order': 'a: 1\nb: 2\n' },
+    '/dev': '',
+    '/dev/db': '{"url":"jdbc:dev-db:1","pool":5}',
+    '/dev/same': 'x',
+    '/dev/new': 'n',
+    '/dev/new/below': 'b',
+    '/dev/order': 'a: 1\nb: 2\n',
   });
   await make(0, { '/dev/acl': 'x' }, readOnly);
   await make(1, {
-    ...{ '/app': '', '/app/prod': '', '/app/prod/db': '{"pool":7,"url":"jdbc:prod-db:1"}' },
-    ...{ '/app/prod/same': 'x', '/app/prod/old': 'o', '/app/prod/order': 'b: 2\na: 1', '/app/prod/acl': 'x' },
+    '/app': '',
+    '/app/prod': '',
+    '/app/prod/db': '{"pool":7,"url":"jdbc:prod-db:1"}',
+    '/app/prod/same': 'x',
+    '/app/prod/old': 'o',
+    '/app/prod/order': 'b: 2\na: 1',
+    '/app/prod/acl': 'x',
   });
   await clients[0]!.create('/dev/live', null, openAcl, 'ephemeral');
   await clients[0]!.create('/dev/seq-', null, openAcl, 'persistentSequential');
 
   const run = await compare({ left: tree('a', '/dev'), right: tree('b', '/app/prod') });
   expect(run).toMatchObject({
-    ...{ state: 'done', error: null, left: { read: 9, changed: 0 }, right: { read: 6 } },
+    state: 'done',
+    error: null,
+    left: { read: 9, changed: 0 },
+    right: { read: 6 },
     counts: { left: 2, right: 1, different: 2, unread: 0, equal: 3, sequential: 1 },
   });
   expect(linesOf(await listed(run))).toEqual([
-    ...['different /acl: acl', 'different /db: value', 'left /new', 'left /new/below', 'right /old'],
+    'different /acl: acl',
+    'different /db: value',
+    'left /new',
+    'left /new/below',
+    'right /old',
   ]);
   expect(linesOf(await listed(run, { is: 'left', limit: 1, after: 3 }))).toEqual(['left /new/below']);
   expect(linesOf(await listed(run, { text: 'W/BE' }))).toEqual(['left /new/below']);
@@ -68,8 +84,12 @@ test('lists the differences of subtrees with different roots, and applies new ru
   expect(found.left?.acl).toHaveLength(1);
   expect(found.places).toMatchObject([
     {
-      ...{ place: '$.url', left: 'jdbc:dev-db:1', right: 'jdbc:prod-db:1' },
-      ...{ ignore: '/db#$.url', substitute: '/db#$.url: dev-db=prod-db', substituteAll: 'dev-db=prod-db' },
+      place: '$.url',
+      left: 'jdbc:dev-db:1',
+      right: 'jdbc:prod-db:1',
+      ignore: '/db#$.url',
+      substitute: '/db#$.url: dev-db=prod-db',
+      substituteAll: 'dev-db=prod-db',
     },
     {
       place: '$.pool',
@@ -81,7 +101,9 @@ test('lists the differences of subtrees with different roots, and applies new ru
     },
   ]);
   const ruled = await withRules(run, {
-    ...{ ignore: ['/db#$.pool', '/new/**', '/acl'], substitute: ['dev-db=prod-db'], all: true },
+    ignore: ['/db#$.pool', '/new/**', '/acl'],
+    substitute: ['dev-db=prod-db'],
+    all: true,
   });
   expect(linesOf(await listed(ruled))).toEqual(['left /live', 'right /old', 'left /seq-0000000006']);
   expect(ruled.counts).toMatchObject({ equal: 4 });
@@ -134,7 +156,9 @@ test('a preview shows the first field or text that differs, and nothing of large
       (await listed(view, { preview: 1 })).map(({ path, preview }) => [path, preview ?? null]),
     );
   expect(await previews(run)).toEqual({
-    ...{ '/binary': null, '/closed': null, '/large': null },
+    '/binary': null,
+    '/closed': null,
+    '/large': null,
     '/json': { field: '$.b', left: '2', right: '3', more: 1 },
     '/only': { field: null, left: 'here', right: null, more: 0 },
     '/text': { field: null, left: '… old', right: '… new', more: 0, unchanged: { start: 2, end: 0 } },

@@ -160,7 +160,11 @@ test('the console and zkData find the model’s differences between two differen
   const count = (is: string): number => expected.filter((row) => row.is === is).length;
   const equal = trees[0].size - count('left') - count('different');
   expect(run).toMatchObject({
-    ...{ error: null, partial: null, source: null, zxid: null, left: { read: trees[0].size, source: null } },
+    error: null,
+    partial: null,
+    source: null,
+    zxid: null,
+    left: { read: trees[0].size, source: null },
     counts: { left: count('left'), right: count('right'), different: count('different'), unread: 0, equal },
   });
   expect(expected.length).toBeGreaterThan(3_000);

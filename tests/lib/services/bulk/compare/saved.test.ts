@@ -44,21 +44,17 @@ beforeEach(async () => {
   host = startServices([main()], undefined, access);
   client = connectTo(server.port);
   for (const [path, text] of [
-    ...[
-      ['/l', ''],
-      ['/l/open', ''],
-      ['/l/open/x', '1'],
-      ['/l/hidden', 'h'],
-      ['/l/secret', 'pw-1'],
-      ['/l/gone', 'g'],
-    ],
-    ...[
-      ['/r', ''],
-      ['/r/open', ''],
-      ['/r/open/x', '1'],
-      ['/r/hidden', 'other'],
-      ['/r/secret', 'pw-2'],
-    ],
+    ['/l', ''],
+    ['/l/open', ''],
+    ['/l/open/x', '1'],
+    ['/l/hidden', 'h'],
+    ['/l/secret', 'pw-1'],
+    ['/l/gone', 'g'],
+    ['/r', ''],
+    ['/r/open', ''],
+    ['/r/open/x', '1'],
+    ['/r/hidden', 'other'],
+    ['/r/secret', 'pw-2'],
   ] as const)
     await client.create(path!, Buffer.from(text!), openAcl, 'persistent');
 });
@@ -73,7 +69,9 @@ test('does not compare masked values or reveal znodes that the user may not read
   const both = { left: tree('a', '/l'), right: tree('a', '/r') };
   const whole = await compare(both, as('ann'));
   expect(linesOf(await listed(whole, {}, as('ann')))).toEqual([
-    ...['left /gone', 'different /hidden: value', 'unread /secret'],
+    'left /gone',
+    'different /hidden: value',
+    'unread /secret',
   ]);
   const secret = await shown(whole, '/secret', as('ann'));
   expect([secret.left, secret.right]).toMatchObject([

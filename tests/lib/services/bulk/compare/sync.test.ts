@@ -46,8 +46,10 @@ test('the preview and the details of a difference show the value that the sync t
   });
   await make({ '/to': '', '/to/json': '{"host":"b","url":"old"}', '/to/text': 'prod-db 2' });
   const found = await compare({
-    ...{ left: tree('a', '/from'), right: tree('a', '/to') },
-    ...{ ignore: ['/json#$.host'], substitute: ['dev-db=prod-db'] },
+    left: tree('a', '/from'),
+    right: tree('a', '/to'),
+    ignore: ['/json#$.host'],
+    substitute: ['dev-db=prod-db'],
   });
   const previews = (await listed(found, { preview: 1 })).map(({ preview }) => preview?.left);
   const details = await Promise.all(
@@ -65,20 +67,25 @@ test('the preview and the details of a difference show the value that the sync t
 
 test('syncing selected rows includes needed parents and children, and keeps ignored fields', async () => {
   await make({
-    ...{
-      '/l': '',
-      '/l/db': '{"host":"dev-db","pool":5}',
-      '/l/new': 'dev-db',
-      '/l/new/x': '',
-      '/l/new/x/y': 'y',
-    },
-    ...{ '/l/other': 'o', '/l/xml': '<a><n>1</n></a>' },
-    ...{ '/r': '', '/r/db': '{"host":"db7","pool":7}', '/r/old': '', '/r/old/below': '', '/r/stays': '' },
+    '/l': '',
+    '/l/db': '{"host":"dev-db","pool":5}',
+    '/l/new': 'dev-db',
+    '/l/new/x': '',
+    '/l/new/x/y': 'y',
+    '/l/other': 'o',
+    '/l/xml': '<a><n>1</n></a>',
+    '/r': '',
+    '/r/db': '{"host":"db7","pool":7}',
+    '/r/old': '',
+    '/r/old/below': '',
+    '/r/stays': '',
     '/r/xml': '<a><n>2</n><host>2</host></a>',
   });
   const found = await compare({
-    ...{ left: tree('a', '/l'), right: tree('a', '/r') },
-    ...{ ignore: ['#$.host', '#$.a.host', '/stays'], substitute: ['dev-db=prod-db'] },
+    left: tree('a', '/l'),
+    right: tree('a', '/r'),
+    ignore: ['#$.host', '#$.a.host', '/stays'],
+    substitute: ['dev-db=prod-db'],
   });
   const planned = await plan(
     {
@@ -91,15 +98,18 @@ test('syncing selected rows includes needed parents and children, and keeps igno
     'a',
   );
   expect(planned).toMatchObject({
-    ...{ state: 'planned', ops: { create: 3, set: 1, acl: 0, delete: 2 } },
+    state: 'planned',
+    ops: { create: 3, set: 1, acl: 0, delete: 2 },
     left: [{ path: '/r/xml', why: 'onPurpose' }],
   });
   expect(await run(planned, 'r')).toMatchObject({ state: 'done', done: 6 });
   expect(await textAt('/r/db')).toBe('{"host":"db7","pool":5}');
   expect(await textAt('/r/new')).toBe('prod-db');
   const after = await compare({
-    ...{ left: tree('a', '/l'), right: tree('a', '/r') },
-    ...{ ignore: ['#$.host', '#$.a.host', '/stays'], substitute: ['dev-db=prod-db'] },
+    left: tree('a', '/l'),
+    right: tree('a', '/r'),
+    ignore: ['#$.host', '#$.a.host', '/stays'],
+    substitute: ['dev-db=prod-db'],
   });
   expect(linesOf(await listed(after))).toEqual(['left /other', 'different /xml: value']);
 });
@@ -110,8 +120,10 @@ test('a rule for a field changes that field, and the plan shows each substitutio
   await make({ '/g': '', '/g/db': '{"pool":20,"n":1}', '/g/null': '' });
   for (const path of ['/f/null', '/g/empty']) await client.create(path, null, openAcl, 'persistent');
   const request = {
-    ...{ left: tree('a', '/f'), right: tree('a', '/g') },
-    ...{ ignore: ['#$.host'], substitute: ['/db#$.pool: 5=20', 'dev-db=prod-db'] },
+    left: tree('a', '/f'),
+    right: tree('a', '/g'),
+    ignore: ['#$.host'],
+    substitute: ['/db#$.pool: 5=20', 'dev-db=prod-db'],
   };
   const found = await compare(request);
   const planned = await plan(
@@ -134,7 +146,10 @@ test('a rule for a field changes that field, and the plan shows each substitutio
   expect(body.substitutions).toEqual([{ at: 8, from: '5', to: '20' }]);
   expect((await run(planned, 'g')).state).toBe('done');
   expect(await Promise.all(['db', 'new', 'empty', 'null'].map((name) => textAt(`/g/${name}`)))).toEqual([
-    ...['{"pool":20,"n":5}', other.replace('dev', 'prod'), '', undefined],
+    '{"pool":20,"n":5}',
+    other.replace('dev', 'prod'),
+    '',
+    undefined,
   ]);
   expect(await listed(await compare(request))).toEqual([]);
 });
@@ -179,7 +194,10 @@ test('a saved plan can run later and skips znodes that changed in the meantime',
   expect(sent.root).toBe('/t');
   const again = await plan(
     {
-      ...{ kind: 'import', path: '/t', upload: sent.id, name: 'plan.jsonl' },
+      kind: 'import',
+      path: '/t',
+      upload: sent.id,
+      name: 'plan.jsonl',
       overwrite: true,
       prune: false,
       keepTop: false,
@@ -187,7 +205,8 @@ test('a saved plan can run later and skips znodes that changed in the meantime',
     'a',
   );
   expect(again).toMatchObject({
-    ...{ ops: { create: 1, set: 1, acl: 0, delete: 1 }, left: [{ path: '/t/a', why: 'changed' }] },
+    ops: { create: 1, set: 1, acl: 0, delete: 1 },
+    left: [{ path: '/t/a', why: 'changed' }],
   });
   expect((await run(again, 't')).state).toBe('done');
   expect(await textAt('/t/a')).toBe('mine');

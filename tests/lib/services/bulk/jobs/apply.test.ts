@@ -13,7 +13,11 @@ const scene = serviceScene('apply', (port) => [cluster('c', [port])]);
 
 const only = (perms: number) => [{ perms, scheme: 'world', id: 'anyone' }];
 const deletion = (path: string, seq: number): JobItem => ({
-  ...{ seq, cluster: 'c', op: 'delete', path, args: { version: 0, czxid: '0x0' } },
+  seq,
+  cluster: 'c',
+  op: 'delete',
+  path,
+  args: { version: 0, czxid: '0x0' },
 });
 
 test.each([true, false])(

@@ -58,7 +58,11 @@ function write(op: string, path: string): Promise<string> {
 
 const oneByOne = (all: readonly string[]) => Promise.all(all.map((path) => readParts(scene.client, path)));
 const itemOf = (op: JobItem['op'], path: string, args: JobItem['args']): JobItem => ({
-  ...{ seq: 0, cluster: 'c', op, path, args },
+  seq: 0,
+  cluster: 'c',
+  op,
+  path,
+  args,
 });
 
 async function send(items: readonly PreparedItem[]): Promise<AppliedItem[]> {

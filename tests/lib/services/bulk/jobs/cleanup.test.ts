@@ -100,7 +100,9 @@ test('a cleanup lists what it keeps, skips znodes changed after planning, and ca
   ]);
   await client.setData('/q/late', Buffer.from('in use'), -1);
   expect(await run(view, 'q')).toMatchObject({
-    ...{ state: 'done', done: 3, faults: [] },
+    state: 'done',
+    done: 3,
+    faults: [],
     skipped: { children: 1, listed: [{ path: '/q/late', why: 'value' }] },
   });
   expect(await childrenOf('/q')).toEqual(['busy', 'held', 'late', 'new']);

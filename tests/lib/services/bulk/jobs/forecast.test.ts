@@ -77,8 +77,11 @@ test('an import plan predicts the creates and deletes that ACLs will deny', asyn
   await lock('/inbox/sub');
   const lines = '/sub=new=x\n/fine=one=x\n';
   const view = await plan({
-    ...{ kind: 'import', path: '/inbox', file: Buffer.from(lines).toString('base64') },
-    ...{ overwrite: false, prune: true },
+    kind: 'import',
+    path: '/inbox',
+    file: Buffer.from(lines).toString('base64'),
+    overwrite: false,
+    prune: true,
   });
   expect([...view.refused].sort()).toEqual(['/inbox/sub/new', '/inbox/sub/old']);
 });

@@ -34,7 +34,10 @@ test('copies and moves skip znodes with hidden digests and their subtrees, and g
   expect(move.left).toEqual(expect.arrayContaining(left));
   await run(move, 'from');
   expect(await Promise.all(['/moved/a', '/from/a', '/from/hers', '/from/hers/below'].map(there))).toEqual([
-    ...[true, false, true, true],
+    true,
+    false,
+    true,
+    true,
   ]);
 });
 

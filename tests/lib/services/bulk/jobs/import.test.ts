@@ -25,7 +25,8 @@ test('does not create the file’s ephemerals or overwrite those of live session
   expect(elsewhere).toMatchObject({ items: 1, left: [{ path: '/copy/controller', why: 'ephemeral' }] });
   const line = Buffer.from('/=controller=old\n');
   expect(await importing('/kafka', line)).toMatchObject({
-    ...{ items: 0, left: [{ path: '/kafka/controller', why: 'ephemeral' }] },
+    items: 0,
+    left: [{ path: '/kafka/controller', why: 'ephemeral' }],
   });
 });
 

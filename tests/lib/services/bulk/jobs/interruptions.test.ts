@@ -82,7 +82,8 @@ test('making a cluster read-only interrupts the job, which can be resumed afterw
   try {
     const stopped = await ended('turning', id, 'running');
     expect(stopped).toMatchObject({
-      ...{ state: 'interrupted', resumable: true },
+      state: 'interrupted',
+      resumable: true,
       error: { code: 'READ_ONLY_CLUSTER' },
     });
     expect(await left('/turn')).toBe(children - stopped.done);
@@ -151,7 +152,9 @@ test('continues on a new session after expiry, without losing or repeating opera
   expect((await read('lossy', id)).state).toBe('running');
   scene.proxy.refuse(false);
   expect(await ended('lossy', id, 'running')).toMatchObject({
-    ...{ state: 'done', done: children + 1, faultCount: 0 },
+    state: 'done',
+    done: children + 1,
+    faultCount: 0,
   });
   expect(await left('/expire')).toBeNull();
   const { body } = await callRoute(changes.GET, 'GET', 'lossy', { query: { path: '/expire', below: '1' } });

@@ -13,8 +13,16 @@ afterAll(() => host.stop());
 function jobOf(id: string, bytes: number): JobRecord {
   const { facts } = new PlanBuilder({ add: () => undefined, remove: () => undefined }, () => false);
   return {
-    ...{ id, cluster: 'c', kind: 'deleteTree', path: '/x', state: 'planned', at: 1 },
-    ...{ actor: null, head: null, error: null, facts: { ...facts, undo: { ...facts.undo, bytes } } },
+    id,
+    cluster: 'c',
+    kind: 'deleteTree',
+    path: '/x',
+    state: 'planned',
+    at: 1,
+    actor: null,
+    head: null,
+    error: null,
+    facts: { ...facts, undo: { ...facts.undo, bytes } },
   };
 }
 

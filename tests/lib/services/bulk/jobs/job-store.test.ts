@@ -45,7 +45,11 @@ test('limits the next items by size, but always returns at least one', () => {
   store.add(
     'job',
     sizes.map((size, seq) => ({
-      ...{ cluster: 'c', op: 'create', path: `/n${seq}`, args: {}, seq },
+      cluster: 'c',
+      op: 'create',
+      path: `/n${seq}`,
+      args: {},
+      seq,
       data: size === null ? null : Buffer.alloc(size),
     })),
   );
@@ -58,7 +62,11 @@ test('limits the next items by size, but always returns at least one', () => {
     return items.map(({ seq }) => seq);
   };
   expect([next(10, 60), next(10, 60), next(1, 60), next(10, 60), next(10, 60)]).toEqual([
-    ...[[0], [1, 2, 3, 4], [5], [], []],
+    [0],
+    [1, 2, 3, 4],
+    [5],
+    [],
+    [],
   ]);
   db.close();
 });
@@ -67,7 +75,11 @@ test('pages items by operation, also in a plan with a single stage', async () =>
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db).items;
   const item = (op: 'create' | 'set' | 'delete', seq: number) => ({
-    ...{ cluster: 'c', op, path: `/${op}${seq % stageSize}`, args: {}, seq },
+    cluster: 'c',
+    op,
+    path: `/${op}${seq % stageSize}`,
+    args: {},
+    seq,
   });
   const deletes = stages.delete * stageSize;
   store.add('move', [

@@ -278,7 +278,9 @@ test.each([
     confirm: false,
   },
   {
-    ...{ kind: 'copyTree', cutAt: ops.multi.code, confirm: false },
+    kind: 'copyTree',
+    cutAt: ops.multi.code,
+    confirm: false,
     of: (at: string) => ({ from: { cluster: 'lossy', paths: [at] }, to: `${at}-copy` }),
   },
 ])('a $kind job whose response is lost is still fully journalled and undoable', async (row) => {
@@ -323,7 +325,11 @@ async function exported(path: string | readonly string[], format = 'jsonl'): Pro
   return (await exporting.GET(request, { params: Promise.resolve({ cluster: 'a' }) })).text();
 }
 const importing = (path: string, text: string, more: object = {}): BodyOf<typeof jobs.POST> => ({
-  ...{ kind: 'import', path, file: Buffer.from(text).toString('base64'), overwrite: true, prune: false },
+  kind: 'import',
+  path,
+  file: Buffer.from(text).toString('base64'),
+  overwrite: true,
+  prune: false,
   ...more,
 });
 

@@ -8,8 +8,16 @@ import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 const nowhere = { add: () => undefined, remove: () => undefined };
 const { facts } = new PlanBuilder(nowhere, () => false);
 const jobOf = (id: string, at: number, more: Partial<JobRecord> = {}): JobRecord => ({
-  ...{ id, cluster: 'c', kind: 'deleteTree', path: '/x', state: 'planned', at, facts },
-  ...{ actor: null, head: null, error: null },
+  id,
+  cluster: 'c',
+  kind: 'deleteTree',
+  path: '/x',
+  state: 'planned',
+  at,
+  facts,
+  actor: null,
+  head: null,
+  error: null,
   ...more,
 });
 

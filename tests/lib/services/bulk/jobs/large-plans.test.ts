@@ -48,8 +48,11 @@ async function looksOfMove(path: string, ephemerals: number): Promise<number> {
   await Promise.all(names.map((name) => scene.client.create(name, null, openAcl, 'ephemeral')));
   const { looks, result } = await looksOf(() => planMove(path));
   expect(result).toMatchObject({
-    ...{ state: 'planned', ephemeralCount: ephemerals, leftCount: 1 },
-    ...{ left: [{ path, why: 'aboveStaying' }], ops: { create: 2, set: 0, acl: 0, delete: 1 } },
+    state: 'planned',
+    ephemeralCount: ephemerals,
+    leftCount: 1,
+    left: [{ path, why: 'aboveStaying' }],
+    ops: { create: 2, set: 0, acl: 0, delete: 1 },
   });
   return looks;
 }

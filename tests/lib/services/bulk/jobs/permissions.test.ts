@@ -66,7 +66,8 @@ const settled = (headers: Who, id: string): Promise<JobView> =>
     return ['planning', 'running'].includes(body.state) ? undefined : (body as JobView);
   });
 const copy = (kind: 'copyTree' | 'moveTree', from: string, to: string, of = 'a') => ({
-  ...{ kind, to },
+  kind,
+  to,
   from: { cluster: of, paths: [from] },
 });
 
@@ -129,7 +130,10 @@ test('a job stops when its token is revoked, and the token’s owner can resume 
   await client.create('/orders/many', null, openAcl, 'persistent');
   await client.multi(
     Array.from({ length: children }, (_, index) => ({
-      ...{ op: 'create', data: null, acl: [...openAcl], flags: 0 },
+      op: 'create',
+      data: null,
+      acl: [...openAcl],
+      flags: 0,
       path: `/orders/many/n${index}`,
     })) as Parameters<ZooKeeperClient['multi']>[0],
   );

@@ -22,7 +22,9 @@ afterEach(() => world.stop());
 
 const paths = Array.from({ length: 150 }, (_, at) => `/app/n${at}`);
 const replace: JobBody = {
-  ...{ kind: 'replaceText', text: 'good', replacement: 'typo' },
+  kind: 'replaceText',
+  text: 'good',
+  replacement: 'typo',
   znodes: paths.map((at) => ({ path: at, version: 0 })),
 };
 const made = (): number => world.changes.filter(({ by }) => by === 'console').length;

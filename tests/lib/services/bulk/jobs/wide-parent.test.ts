@@ -123,7 +123,9 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
   await expect.poll(work, patiently).toMatchObject({
     read: [],
     moved: { source: 'recorder', expected: 4, items: 8 },
-    ...{ wrong: 1, names: ['a', 'b'], value: 'one' },
+    wrong: 1,
+    names: ['a', 'b'],
+    value: 'one',
     listed: { total: nodes, names: [10_000, 10_001].map((at) => sorted[at]) },
   });
 });

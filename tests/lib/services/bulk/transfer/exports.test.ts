@@ -89,7 +89,8 @@ test('stopping an export aborts its download and writes the reason in the last l
   await expect(rest()).rejects.toThrow('It was stopped in the console.');
   const text = gunzipSync(Buffer.concat(parts), { finishFlush: constants.Z_SYNC_FLUSH }).toString();
   expect(JSON.parse(text.trimEnd().split('\n').at(-1)!)).toMatchObject({
-    ...{ end: false, why: 'It was stopped in the console.' },
+    end: false,
+    why: 'It was stopped in the console.',
   });
   await expect(
     (async () => {

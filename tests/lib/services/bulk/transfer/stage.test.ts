@@ -75,7 +75,7 @@ test('rejects a truncated backup, a newer version or invalid paths, naming the f
 test('staging returns parents first for any file order, and knows which paths it contains', async () => {
   const paths = ['/a/b', '/a-c', '/a/b/c', '', '/a', '/a b', '/é/x'];
   const unread = { path: '/hidden', unread: true };
-  const file = own({ ...head, version: 2 }, ...[...paths.map((at) => node(at)), unread], {
+  const file = own({ ...head, version: 2 }, ...paths.map((at) => node(at)), unread, {
     end: true,
     nodes: 7,
     unread: 1,
@@ -88,7 +88,10 @@ test('staging returns parents first for any file order, and knows which paths it
     expect(['', '/a', '/é', '/a/b/c'].map((at) => staging.has(at))).toEqual([true, true, true, true]);
     expect(['/b', '/a/c', '/a/b/c/d'].map((at) => staging.has(at))).toEqual([false, false, false]);
     expect(['/hidden', '/hidden/below', '/hidden2', '/a'].map((at) => staging.isUnread(at))).toEqual([
-      ...[true, true, false, false],
+      true,
+      true,
+      false,
+      false,
     ]);
     expect([...staging.unread()]).toEqual(['/hidden']);
   });

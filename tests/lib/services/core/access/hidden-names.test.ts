@@ -40,10 +40,15 @@ const users = [ann, rita, operator];
 const unreachable: Readonly<Record<string, readonly string[]>> = {
   'They need the bundled ensemble, and work only on its own znodes': [
     ...['GET', 'POST', 'PUT', 'DELETE'].map((method) => `${method} ./guide`),
-    ...['GET ./living', 'POST ./living', 'DELETE ./living', 'GET ./living/source'],
+    'GET ./living',
+    'POST ./living',
+    'DELETE ./living',
+    'GET ./living/source',
   ],
   'They need three members, and name only members': [
-    ...['POST ./reconfig', 'POST ./restarts', 'POST ./restarts/[id]/close'],
+    'POST ./reconfig',
+    'POST ./restarts',
+    'POST ./restarts/[id]/close',
     ...['GET', 'POST', 'DELETE'].map((method) => `${method} ./restarts/[id]`),
   ],
   'They need `settings`, and return only the paths that users have entered': [
@@ -51,7 +56,9 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     'DELETE settings/watches/[id]',
   ],
   'They need `manage`, and return no names or values of znodes': [
-    ...['POST settings/clusters', 'PUT settings/clusters/[id]', 'DELETE settings/clusters/[id]'],
+    'POST settings/clusters',
+    'PUT settings/clusters/[id]',
+    'DELETE settings/clusters/[id]',
     'PUT settings/clusters/[id]/identity',
     'POST settings/connection-test',
     'GET settings/local-ensembles',
@@ -61,7 +68,9 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     'DELETE settings/snapshot',
   ],
   'They need a leader, and tests/lib/services/history/restore checks who gets the whole tree': [
-    ...['POST ./recovery-builds', 'GET ./recovery-builds/[id]', 'DELETE ./recovery-builds/[id]'],
+    'POST ./recovery-builds',
+    'GET ./recovery-builds/[id]',
+    'DELETE ./recovery-builds/[id]',
     'GET ./recovery-builds/[id]/file',
   ],
   'They need Dubbo, and tests/lib/services/health/registry checks who sees its providers': [
@@ -76,23 +85,23 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
   ],
   'They read no znode': [
     'POST settings/storage/deletions',
-    ...['GET settings/bundled', 'POST settings/bundled/start', 'POST settings/bundled/stop'],
-    ...[
-      'POST settings/archive',
-      'POST settings/archive/takeover',
-      'POST login',
-      'GET login/oidc',
-      'GET login/oidc/back',
-    ],
-    ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],
-    ...[
-      'GET openapi.json',
-      'GET health/ready',
-      'POST zstd',
-      'GET ./logs',
-      'POST ./logs',
-      'POST ./alert-targets/[id]/test',
-    ],
+    'GET settings/bundled',
+    'POST settings/bundled/start',
+    'POST settings/bundled/stop',
+    'POST settings/archive',
+    'POST settings/archive/takeover',
+    'POST login',
+    'GET login/oidc',
+    'GET login/oidc/back',
+    'PUT me/password',
+    'PUT settings/users/[name]',
+    'DELETE settings/users/[name]',
+    'GET openapi.json',
+    'GET health/ready',
+    'POST zstd',
+    'GET ./logs',
+    'POST ./logs',
+    'POST ./alert-targets/[id]/test',
   ],
 };
 

@@ -61,8 +61,14 @@ test('a stream has the user’s own events, but no event, zxid or count of hidde
   const whole = await listen(boss);
   const { body } = await watch(own, ann.id, all);
   expect(body.watches.map(({ active }: { active: boolean }) => active)).toEqual([
-    ...[true, true, true, true],
-    ...[false, false, false, false],
+    true,
+    true,
+    true,
+    true,
+    false,
+    false,
+    false,
+    false,
   ]);
   await watch(boss, whole.id, [{ path: '/', mode: 'subtree' }]);
   const hidden = [

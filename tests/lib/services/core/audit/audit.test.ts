@@ -93,7 +93,14 @@ test('logs one entry per change with its user, address, action, reason, result a
   const [made, failed, ...more] = await lines();
   expect(more).toEqual([]);
   expect(Object.keys(made!).slice(0, 8)).toEqual([
-    ...['at', 'who', 'from', 'act', 'cluster', 'path', 'reason', 'result'],
+    'at',
+    'who',
+    'from',
+    'act',
+    'cluster',
+    'path',
+    'reason',
+    'result',
   ]);
   expect(made).toMatchObject({
     who: 'user:ann',

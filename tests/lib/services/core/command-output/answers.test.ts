@@ -130,7 +130,9 @@ test('parses IPv6 addresses, TLS connections and negative session IDs', () => {
 
 const connection = (sessionId: bigint, connectedAt: number, answeredMs: number) => ({
   ...parseCons(` /10.0.0.1:5[1](queued=0,recved=1,sent=1,sid=0x1,to=4000)`)[0]!,
-  ...{ sessionId, connectedAt, answeredMs },
+  sessionId,
+  connectedAt,
+  answeredMs,
 });
 
 test('a client is silent after half its timeout, measured on its own member’s clock', () => {

@@ -11,7 +11,10 @@ const srvr = (zxid: string) =>
 
 test.each(['35', '0x23'])('parses srvr with the zxid %s', (zxid) => {
   expect(parseSrvr(srvr(zxid))).toMatchObject({
-    ...{ version: 'v25.8.3.66-lts-1df6b6a', mode: 'follower', zxid: '0x23', nodeCount: 8 },
+    version: 'v25.8.3.66-lts-1df6b6a',
+    mode: 'follower',
+    zxid: '0x23',
+    nodeCount: 8,
     latencyMs: { min: 0, avg: 1, max: 2 },
   });
 });

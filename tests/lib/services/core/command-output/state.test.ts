@@ -29,8 +29,11 @@ describe('mntr and srvr', () => {
       ].join('\n'),
     );
     expect(Object.fromEntries(values)).toMatchObject({
-      ...{ server_state: 'leader', cnt_election_time: '3.0', avg_election_time: '300' },
-      ...{ p99_readlatency: '7.0', avg_fsynctime: '500' },
+      server_state: 'leader',
+      cnt_election_time: '3.0',
+      avg_election_time: '300',
+      p99_readlatency: '7.0',
+      avg_fsynctime: '500',
     });
     expect([...values.keys()].filter((key) => key.includes('namespace'))).toEqual([]);
   });

@@ -12,17 +12,19 @@ import { readTimeline } from '@/lib/services/health/timeline/timeline';
 /** Databases with the schema and rows of the first release. */
 const firstJournal = 3;
 const firstFacts = {
-  ...{ roots: 1, read: 1, ops: { create: 0, set: 0, acl: 0, delete: 1 }, unchanged: 0, bytes: 1 },
-  ...{
-    ephemeralCount: 0,
-    ephemerals: [],
-    leftCount: 0,
-    left: [],
-    refusedCount: 0,
-    refused: [],
-    lockout: [],
-    sample: [],
-  },
+  roots: 1,
+  read: 1,
+  ops: { create: 0, set: 0, acl: 0, delete: 1 },
+  unchanged: 0,
+  bytes: 1,
+  ephemeralCount: 0,
+  ephemerals: [],
+  leftCount: 0,
+  left: [],
+  refusedCount: 0,
+  refused: [],
+  lockout: [],
+  sample: [],
 };
 
 test('migrates a first-release journal with its changes, jobs and newest zxids', async () => {
@@ -30,8 +32,17 @@ test('migrates a first-release journal with its changes, jobs and newest zxids',
   const file = `${folder}/changes.db`;
   const old = openDatabase(file, journalMigrations.slice(0, firstJournal));
   const before = JSON.stringify({
-    ...{ data: 'eA==', dataOmitted: null, dataLength: 1, dataHash: null, acl: [], aclHash: null },
-    ...{ version: 2, aversion: 0, czxid: '0x5', mzxid: '0x6', ephemeralOwner: '0x0' },
+    data: 'eA==',
+    dataOmitted: null,
+    dataLength: 1,
+    dataHash: null,
+    acl: [],
+    aclHash: null,
+    version: 2,
+    aversion: 0,
+    czxid: '0x5',
+    mzxid: '0x6',
+    ephemeralOwner: '0x0',
   });
   const change = old.prepare(
     `INSERT INTO changes (cluster, at, path, kind, head, outcome, job, before, bytes) VALUES ('main', 1, ?, ?, ?, 'done', ?, ?, 400)`,

@@ -280,8 +280,12 @@ test('another server on the ports of the stopped bundled ensemble does not get i
   const bundled: Entry = { id: 'local', members: ['bundled'], chroot: '', route: '', isLocal: true };
   const own: Entry = { ...bundled, id: 'own', members: ['127.0.0.1:2181'], isLocal: false };
   const empty = (zxid: bigint, peer: string): Evidence => ({
-    ...{ zxid, completeTo: zxid, sessions: [], landmarks: [] },
-    ...{ peers: [peer], endpoints: ['127.0.0.1:2181'] },
+    zxid,
+    completeTo: zxid,
+    sessions: [],
+    landmarks: [],
+    peers: [peer],
+    endpoints: ['127.0.0.1:2181'],
   });
   const step = (known: readonly Ensemble[], entry: Entry, now: Evidence) =>
     assign(known, {

@@ -57,7 +57,11 @@ const kinds: Readonly<Record<string, ChangeKind>> = {
     op: 'create2',
     make: (ask, root) =>
       ask('POST', 'node', {
-        ...{ path: `${root}/n-`, data: value, acl: null, mode: 'persistentSequential', ttlMs: null },
+        path: `${root}/n-`,
+        data: value,
+        acl: null,
+        mode: 'persistentSequential',
+        ttlMs: null,
       }),
   },
   deletion: {

@@ -131,7 +131,10 @@ test('a job stops before changes that it cannot journal, and resumes once there 
   journalDatabase().exec(`PRAGMA max_page_count = ${pages('page_count') + 20}`);
   await run();
   expect(await look(body.id, 'running')).toMatchObject({
-    ...{ state: 'interrupted', done: 0, resumable: true, error: { code: 'NOT_KEPT' } },
+    state: 'interrupted',
+    done: 0,
+    resumable: true,
+    error: { code: 'NOT_KEPT' },
   });
   expect((await scene.client.getChildren('/tree')).value.children).toHaveLength(20);
   freeDisk();

@@ -56,7 +56,11 @@ async function losing<Route extends Handler>(
 const takeBack = async ({ id }: ChangeRow) =>
   (await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) } })).status;
 const creation = (path: string, value: string, more = {}): BodyOf<typeof node.POST> => ({
-  ...{ path, data: text(value), acl: null, mode: 'persistent', ttlMs: null },
+  path,
+  data: text(value),
+  acl: null,
+  mode: 'persistent',
+  ttlMs: null,
   ...more,
 });
 
@@ -123,7 +127,9 @@ test('does not claim a znode that another client created first', async () => {
   await scene.client.create('/theirs', Buffer.from('theirs'), openAcl, 'persistent');
   const change = await losing('create2', node.POST, 'POST', before);
   expect([change.outcome, await takeBack(change), await valueOf('/theirs')]).toEqual([
-    ...['failed', 409, 'theirs'],
+    'failed',
+    409,
+    'theirs',
   ]);
 });
 
@@ -137,7 +143,11 @@ test('recognises a quota set, change or delete with a lost response as applied',
   ] as const) {
     const { outcome, path, check } = await losing(op, quota.PUT, 'PUT', { path: '/limited', ...body });
     expect([outcome, path, check.found, check.why, check.path]).toEqual([
-      ...['done', '/limited', 'applied', 'saved', '/limited'],
+      'done',
+      '/limited',
+      'applied',
+      'saved',
+      '/limited',
     ]);
   }
 });

@@ -16,8 +16,17 @@ interface Child {
 
 const hex = (value: number): string => `0x${value.toString(16)}`;
 const imageOf = ({ czxid, version, aversion, value, acl, owner }: Child): NodeImage => ({
-  ...{ data: null, dataOmitted: null, dataLength: 1, dataHash: value, acl: [], aclHash: acl },
-  ...{ version, aversion, czxid: hex(czxid), mzxid: hex(czxid), ephemeralOwner: owner },
+  data: null,
+  dataOmitted: null,
+  dataLength: 1,
+  dataHash: value,
+  acl: [],
+  aclHash: acl,
+  version,
+  aversion,
+  czxid: hex(czxid),
+  mzxid: hex(czxid),
+  ephemeralOwner: owner,
 });
 
 class Parent {
@@ -32,8 +41,12 @@ class Parent {
     this.zxid += 1;
     this.births += 1;
     this.children.set(full, {
-      ...{ czxid: this.zxid, version: 0, aversion: 0 },
-      ...{ value, acl: 'old', owner },
+      czxid: this.zxid,
+      version: 0,
+      aversion: 0,
+      value,
+      acl: 'old',
+      owner,
     });
     return true;
   }
@@ -126,7 +139,12 @@ test('never reports a wrong outcome, and always decides if no other client wrote
   const reported = new Map<string, number>();
   fc.assert(
     fc.property(
-      ...[fc.constantFrom(...kinds), others, others, others, fc.boolean(), fc.integer({ min: 1, max: 4 })],
+      fc.constantFrom(...kinds),
+      others,
+      others,
+      others,
+      fc.boolean(),
+      fc.integer({ min: 1, max: 4 }),
       (kind, earlier, before, after, isSent, most) => {
         const parent = new Parent();
         act(parent, earlier);
@@ -156,7 +174,12 @@ test('never reports a wrong outcome, and always decides if no other client wrote
 });
 
 const born = (more: Partial<Child>): Child => ({
-  ...{ czxid: 9, version: 0, aversion: 0, value: 'ours', acl: 'old', owner: '0x0' },
+  czxid: 9,
+  version: 0,
+  aversion: 0,
+  value: 'ours',
+  acl: 'old',
+  owner: '0x0',
   ...more,
 });
 const seen = (path: string, more: Partial<Child> = {}, image: Partial<NodeImage> = {}) => ({
@@ -164,11 +187,15 @@ const seen = (path: string, more: Partial<Child> = {}, image: Partial<NodeImage>
   image: { ...imageOf(born(more)), ...image },
 });
 const birthplace: CreateContext = {
-  ...{ isSequential: false, owner: null, since: '0x8' },
+  isSequential: false,
+  owner: null,
+  since: '0x8',
   above: { path: '/p', births: 3 },
 };
 const creation = (path: string, more: Partial<CreateContext> = {}): SentChange => ({
-  ...{ kind: 'create', path, before: null },
+  kind: 'create',
+  path,
+  before: null,
   intended: { dataHash: 'ours', aclHash: 'old', birthplace: { ...birthplace, ...more } },
 });
 
@@ -226,6 +253,8 @@ test('a reconfig counts as applied if the configuration changed and matches the 
   const reported = (value: string, isAsRequested: boolean) =>
     outcomeOf(change, { nodes: [{ ...seen('/c', { value }), isAsRequested }], births: null }).found;
   expect([reported('version=1', true), reported('version=2', true), reported('version=2', false)]).toEqual([
-    ...['notApplied', 'applied', 'unclear'],
+    'notApplied',
+    'applied',
+    'unclear',
   ]);
 });

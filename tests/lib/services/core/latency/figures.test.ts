@@ -21,7 +21,10 @@ const measured = (to: number, ms: number, atLeast = false): Measurement => ({
 });
 const reading = (at: number, fields: Partial<ProbeReading>): ProbeReading => ({
   ...unread,
-  ...{ at, up: true, role: 'follower', ...fields },
+  at,
+  up: true,
+  role: 'follower',
+  ...fields,
 });
 
 test('the member is never blamed for the network or for a console that is busy when the reply arrives', () => {
@@ -145,7 +148,8 @@ test('a discounted counter rises by the clients’ part, also after missed readi
 test('the rate of requests leaves out the console, and is unknown across its restart', () => {
   const totals = [[0], [100], [200, 5], [750, 505], [810, 515], [870, 3], [930, 13]];
   const rows = totals.map(([packetsReceived, ownRequests], index): SampleRow => ({
-    ...{ at: index * 10_000, member: 'zk1' },
+    at: index * 10_000,
+    member: 'zk1',
     sample: { packetsReceived, ...(ownRequests !== undefined && { ownRequests }) },
   }));
   expect(seriesOf(rows, gridOf(10_000, 60_000, 10_000), 25_000)).toMatchObject({
@@ -156,7 +160,8 @@ test('the rate of requests leaves out the console, and is unknown across its res
 
 test('the rate of requests is not negative if the console counted one before the member did', () => {
   const rows = [0, 1].map((index): SampleRow => ({
-    ...{ at: index * 10_000, member: 'zk1' },
+    at: index * 10_000,
+    member: 'zk1',
     sample: { packetsReceived: index * 20, ownRequests: index * 21 },
   }));
   expect(seriesOf(rows, gridOf(10_000, 10_000, 10_000), 25_000).receivedPerSecond).toEqual([0]);
@@ -164,7 +169,8 @@ test('the rate of requests is not negative if the console counted one before the
 
 test('a sparse percentile appears when the member has counted enough requests', () => {
   const rows = [0, 15, 99, 100].map((updateCount, index): SampleRow => ({
-    ...{ at: index * 10_000, member: 'zk1' },
+    at: index * 10_000,
+    member: 'zk1',
     sample: { updateCount, updateP50: 2, updateP99: 9 },
   }));
   expect(seriesOf(rows, gridOf(0, 30_000, 10_000), 25_000, true)).toMatchObject({

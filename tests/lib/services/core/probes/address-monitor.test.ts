@@ -41,8 +41,13 @@ function observe(seed: number) {
     world.now += afterMs;
     await world.keepSession();
     const reading = await probeMember({
-      ...{ member: { host: 'zk', port: 2181 }, dialer: world.dialer, holdsSession: true, address, shared },
-      ...{ adminServer: null, metricsProvider: null },
+      member: { host: 'zk', port: 2181 },
+      dialer: world.dialer,
+      holdsSession: true,
+      address,
+      shared,
+      adminServer: null,
+      metricsProvider: null,
       own: { traffic: world.traffic, correct: (one, counted) => share.without(one, counted, totals) },
     });
     const { row, events } = advanceMemberRow(seen.row, reading);

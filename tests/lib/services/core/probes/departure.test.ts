@@ -14,7 +14,13 @@ const measured = 600;
 function reading(at: number, role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{ at: at * 1_000, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
+    at: at * 1_000,
+    up: role !== 'down',
+    role,
+    source: 'mntr',
+    probeMs: 3,
+    fault: null,
+    blindSpots: [],
     ...more,
   };
 }
@@ -69,7 +75,9 @@ test('detects a leader that restarted between two probes', () => {
 
 test('a leader that kept responding lost its quorum, and only a minimum outage is known', () => {
   expect(departure([reading(10, 'looking', up(110))], [reading(16, 'follower', up(116))])).toEqual({
-    ...{ cause: 'lostQuorum', silence: null, withoutWrites: { leastMs: measured, mostMs: null } },
+    cause: 'lostQuorum',
+    silence: null,
+    withoutWrites: { leastMs: measured, mostMs: null },
   });
 });
 

@@ -49,7 +49,9 @@ async function startTwins() {
   const servers = await Promise.all(
     adminPorts.map((port) =>
       startInProcess(`${dir}/${port}`, {
-        ...{ 'admin.enableServer': 'true', 'admin.serverPort': port, 'admin.serverAddress': '127.0.0.1' },
+        'admin.enableServer': 'true',
+        'admin.serverPort': port,
+        'admin.serverAddress': '127.0.0.1',
         '4lw.commands.whitelist': 'srvr',
       }),
     ),

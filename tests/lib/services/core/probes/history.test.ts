@@ -13,7 +13,13 @@ import { rowOf } from '@/tests/support/facts';
 function reading(at: number, role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{ at, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
+    at,
+    up: role !== 'down',
+    role,
+    source: 'mntr',
+    probeMs: 3,
+    fault: null,
+    blindSpots: [],
     ...more,
   };
 }

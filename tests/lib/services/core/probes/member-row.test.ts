@@ -8,7 +8,13 @@ import { fromMonitor, nothingMeasured, type ProbeReading } from '@/lib/services/
 function reading(part: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{ at: 1_000, up: true, role: 'follower', source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
+    at: 1_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    probeMs: 3,
+    fault: null,
+    blindSpots: [],
     ...part,
   };
 }

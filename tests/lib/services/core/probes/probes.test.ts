@@ -119,13 +119,22 @@ describe('probing a member', () => {
     const text = '# TYPE watch_count gauge\nwatch_count 7.0\nnum_alive_connections 3.0\nznode_count 9.0\n';
     const probeWith = async (metrics: () => string) =>
       probeMember({
-        ...{ member: fake.member, dialer: direct, adminServer: null, holdsSession: false },
+        member: fake.member,
+        dialer: direct,
+        adminServer: null,
+        holdsSession: false,
         metricsProvider: await adminServer(metrics),
       });
     const reading = await probeWith(() => `${text}packets_received ${fake.words.length}.0\n`);
     expect(reading).toMatchObject({
-      ...{ up: true, role: 'leader', source: 'prometheus', zxid: '0x100000000' },
-      ...{ watches: 7, connections: 3, znodes: 9, version: '3.8.0' },
+      up: true,
+      role: 'leader',
+      source: 'prometheus',
+      zxid: '0x100000000',
+      watches: 7,
+      connections: 3,
+      znodes: 9,
+      version: '3.8.0',
     });
     expect(reading.blindSpots.map(({ what }) => what)).toEqual(['mntr']);
     // Neither another service on that port nor another server with an equal count is mistaken for the member.
@@ -140,9 +149,11 @@ describe('probing a member', () => {
         'read_latency_per{key="a",} 1.0\nuptime 1.2E7\nconnection_rejected_total 4.0\n',
     );
     expect(Object.fromEntries(values)).toMatchObject({
-      ...{ avg_fsynctime: '2.5', p99_readlatency: '3.0', uptime: '1.2E7' },
+      avg_fsynctime: '2.5',
+      p99_readlatency: '3.0',
+      uptime: '1.2E7',
       // This is a counter since ZooKeeper 3.10.
-      ...{ connection_rejected: '4.0' },
+      connection_rejected: '4.0',
     });
     expect(values.has('p50_readlatency')).toBe(false);
     expect(values.has('read_latency_per')).toBe(false);

@@ -18,7 +18,13 @@ import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/r
 function reading(role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{ at: 1_000, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
+    at: 1_000,
+    up: role !== 'down',
+    role,
+    source: 'mntr',
+    probeMs: 3,
+    fault: null,
+    blindSpots: [],
     ...more,
   };
 }
@@ -169,8 +175,17 @@ describe('with the configuration', () => {
     expect(
       quorumView(members(reading('leader', { syncedFollowers: 1 }), follower, down, down), withObserver),
     ).toEqual({
-      ...{ mode: 'ensemble', voters: 3, votersUp: 2, canLose: 0, holds: true, observers: 1, observersUp: 0 },
-      ...{ grouped: false, unlisted: [], configVersion: '100000000', writes: 'yes' },
+      mode: 'ensemble',
+      voters: 3,
+      votersUp: 2,
+      canLose: 0,
+      holds: true,
+      observers: 1,
+      observersUp: 0,
+      grouped: false,
+      unlisted: [],
+      configVersion: '100000000',
+      writes: 'yes',
     });
   });
 
@@ -255,7 +270,9 @@ describe('a part of an ensemble that does not report its servers', () => {
 
   test('three members with a leader are assumed to be all', () => {
     expect(quorumView(members(leads, follows, follows), null)).toMatchObject({
-      ...{ voters: 3, canLose: 1, assumes: ['allListed', 'equalVotes', 'distinctIds', 'sameLists'] },
+      voters: 3,
+      canLose: 1,
+      assumes: ['allListed', 'equalVotes', 'distinctIds', 'sameLists'],
     });
   });
 });

@@ -61,7 +61,9 @@ test.each<[Silence, string, Case]>([
   const reading = await probeMember({
     member: { host: 'zk1.shop', port: await port() },
     dialer: dialerOver(directly(resolve), { tls: settings }),
-    ...{ adminServer: null, metricsProvider: null, holdsSession: false },
+    adminServer: null,
+    metricsProvider: null,
+    holdsSession: false,
   });
   expect(reading).toMatchObject({ up: false, silence });
   expect(reading.moved).toBe(undefined);

@@ -22,8 +22,11 @@ test.each(['srst', 'crst'] as const)('%s is journalled with the user, address an
   expect(await run('plain', word, who)).toMatchObject({ status: 200, body: { word } });
   const [row] = await journal('plain');
   expect(row).toMatchObject({
-    ...{ kind: 'command', path: `${word} 127.0.0.1:${scene.server.port}`, outcome: 'done' },
-    ...{ name: 'ana', address: '10.0.0.7' },
+    kind: 'command',
+    path: `${word} 127.0.0.1:${scene.server.port}`,
+    outcome: 'done',
+    name: 'ana',
+    address: '10.0.0.7',
   });
   const { body } = await callRoute(change.GET, 'GET', 'plain', { params: { id: String(row!.id) } });
   expect(body).toMatchObject({ before: null, after: null, undo: { does: null, block: 'noWay' } });

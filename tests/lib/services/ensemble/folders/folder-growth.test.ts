@@ -117,7 +117,9 @@ test.each<[string, (hour: number) => number | null]>([
 test('growth starts at the last flat reading, and names the folder', () => {
   const rows = hourly(48, (hour) => Math.max(10, hour));
   expect(folderGrowth(rows, 0)).toMatchObject({
-    ...{ since: 10 * hourMs, bytes: totalBytes(rows.at(-1)!), bytesPerDay: 24 * step },
+    since: 10 * hourMs,
+    bytes: totalBytes(rows.at(-1)!),
+    bytesPerDay: 24 * step,
     folder: 'dataLogSize',
   });
 });

@@ -27,8 +27,11 @@ test('each point is a reading, no line has a gap, and rates and means are those 
         writesAt.filter((at) => at > from && at <= to).map((at) => Math.floor(at / 1_000));
       const sum = (values: readonly number[]) => values.reduce((all, one) => all + one, 0);
       const read = (at: number): Sample => ({
-        ...{ countedAt: at, znodes: at, packetsReceived: at * 0.04 },
-        ...{ updateCount: writesIn(-1, at).length, updateSumMs: sum(writesIn(-1, at)) },
+        countedAt: at,
+        znodes: at,
+        packetsReceived: at * 0.04,
+        updateCount: writesIn(-1, at).length,
+        updateSumMs: sum(writesIn(-1, at)),
       });
       const earlyAt = pauses.map((_, index) => openedAt + sum(pauses.slice(0, index)));
       // A stored sample takes a recent reading if there is one.

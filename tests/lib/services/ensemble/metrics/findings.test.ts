@@ -13,8 +13,14 @@ const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 function reading(seconds: number, more: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{ at: start + seconds * 1_000, up: true, role: 'follower', source: 'mntr', probeMs: 3, fault: null },
-    ...{ blindSpots: [], ...more },
+    at: start + seconds * 1_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    probeMs: 3,
+    fault: null,
+    blindSpots: [],
+    ...more,
   };
 }
 const writes = (

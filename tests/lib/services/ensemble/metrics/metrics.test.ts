@@ -193,21 +193,19 @@ describe('storage and retention', () => {
     const log = { info: note, warn: note, error: note };
     const stopHooks = new StopHooks(log);
     const settings = {
-      ...{
-        host: '127.0.0.1',
-        port: 0,
-        allowedHosts: [],
-        basePath: '',
-        trustedProxies: [],
-        userHeader: null,
-        access: openAccess,
-        audit: defaultAudit,
-        mcp: false,
-        sampleEveryMs: 10_000,
-        backupFolders: [],
-        alerts: [],
-        clusters: [],
-      },
+      host: '127.0.0.1',
+      port: 0,
+      allowedHosts: [],
+      basePath: '',
+      trustedProxies: [],
+      userHeader: null,
+      access: openAccess,
+      audit: defaultAudit,
+      mcp: false,
+      sampleEveryMs: 10_000,
+      backupFolders: [],
+      alerts: [],
+      clusters: [],
       dataDir: folder,
     };
     installHost({
@@ -304,15 +302,13 @@ describe('chart data', () => {
 function reading(part: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
-    ...{
-      at: Date.now(),
-      up: true,
-      role: 'standalone',
-      source: 'mntr',
-      probeMs: 1,
-      fault: null,
-      blindSpots: [],
-    },
+    at: Date.now(),
+    up: true,
+    role: 'standalone',
+    source: 'mntr',
+    probeMs: 1,
+    fault: null,
+    blindSpots: [],
     ...part,
   };
 }

@@ -64,9 +64,13 @@ describe('a range before the console’s own samples', () => {
   const now = Date.now();
   function ask(id: string, url: string, change: Partial<ClusterSettings> = {}): Promise<MetricsResponse> {
     const settings = {
-      ...{ url, authorization: new Secret('Bearer hunter2'), instance: '{host}:7000' },
-      ...{ instances: { '127.0.0.1:2182': 'other:9' }, labels: {} },
-      ...{ headers: { 'x-scope-orgid': 'ops' }, parameters: { max_source_resolution: 'auto' } },
+      url,
+      authorization: new Secret('Bearer hunter2'),
+      instance: '{host}:7000',
+      instances: { '127.0.0.1:2182': 'other:9' },
+      labels: {},
+      headers: { 'x-scope-orgid': 'ops' },
+      parameters: { max_source_resolution: 'auto' },
     };
     return metrics(
       { ...cluster(id, [2181, 2182]), prometheus: settings, ...change },
@@ -124,7 +128,8 @@ describe('a range before the console’s own samples', () => {
     ['a refusal', 401, '', 'answers with status 401'],
     [
       'a refused query',
-      ...([422, '{"status":"error","errorType":"execution","error":"too many samples."}'] as const),
+      422,
+      '{"status":"error","errorType":"execution","error":"too many samples."}',
       'answers with status 422: too many samples',
     ],
     ['no JSON', 200, '<html>', 'did not return valid JSON'],

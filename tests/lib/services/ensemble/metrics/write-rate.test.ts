@@ -13,7 +13,12 @@ const everyMs = 10_000;
 const wide = 0x7fff_0000;
 
 const readingAt = (at: number, epoch: number, counter: number): ProbeReading => ({
-  ...{ ...unread, at, up: true, znodes: 5, sharedAt: 0, switchedAt: at },
+  ...unread,
+  at,
+  up: true,
+  znodes: 5,
+  sharedAt: 0,
+  switchedAt: at,
   zxid: `0x${((BigInt(epoch) << 32n) + BigInt(counter)).toString(16)}`,
 });
 
@@ -90,7 +95,7 @@ test('a pause, a clock that is set back and an address of one member give no rat
   const next = (second: number, counter: number, sharedAt: number | null = 0) =>
     rate.next({ ...readingAt(second * 1_000, 1, counter), sharedAt }, everyMs).writesPerSecond;
   expect([next(0, 10), next(600, 9_000), next(100, 9_010), next(110, 9_020, null), next(120, 9_030)]).toEqual(
-    [...[undefined, undefined, undefined, undefined, 1]],
+    [undefined, undefined, undefined, undefined, 1],
   );
 });
 

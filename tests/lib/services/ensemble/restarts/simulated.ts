@@ -34,16 +34,14 @@ export class Simulated {
   rolling!: RollingRestart;
   /** The plan as it is saved on disk. */
   saved: Plan = {
-    ...{
-      id: 'plan',
-      by: null,
-      startedAt: 0,
-      way: 'console',
-      state: 'running',
-      isClosed: false,
-      endedAt: null,
-      reason: null,
-    },
+    id: 'plan',
+    by: null,
+    startedAt: 0,
+    way: 'console',
+    state: 'running',
+    isClosed: false,
+    endedAt: null,
+    reason: null,
     options: { version: null, newSettings: false, returnSeconds: 120 },
     steps: ['a', 'b', 'c', 'o'].map((member) => ({
       member,

@@ -59,7 +59,9 @@ test('a user sees only the clients, ephemerals, watches and locks within their p
     expect(found.watches!.paths).toEqual(['/orders']);
     const hidden = all!.sessions.find((one) => one.id !== id && one.ephemerals! > 0);
     expect(await as('ann', session.GET, 'GET', { params: { id: hidden!.id } })).toMatchObject({
-      ...{ session: null, ephemerals: { total: 0 }, watches: { total: 0 } },
+      session: null,
+      ephemerals: { total: 0 },
+      watches: { total: 0 },
     });
 
     const watched = (await as('ann', watches.GET)).reading;

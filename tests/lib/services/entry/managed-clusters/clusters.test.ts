@@ -36,13 +36,11 @@ afterAll(async () => {
 
 const password = 'correct-horse';
 const whole = () => ({
-  ...{
-    id: 'shop',
-    label: 'Shop: "EU"',
-    connect: `${connect}/shop`,
-    color: 'pink' as const,
-    production: true,
-  },
+  id: 'shop',
+  label: 'Shop: "EU"',
+  connect: `${connect}/shop`,
+  color: 'pink' as const,
+  production: true,
   labels: { team: 'no', tier: '1' },
   tls: { ca: caPem, cert: clientPem, key: clientKey },
   auth: [{ scheme: 'digest', secret: `app:${password}` }],
@@ -92,8 +90,13 @@ test('adds, edits and removes a cluster, keeps its session on edit, and audits e
   expect([inUse('cafe-orders'), client.status.state]).toEqual([undefined, 'closed']);
   expect(codeOf(await form.remove('cafe-orders'))).toBe('UNKNOWN_CLUSTER');
   expect(auditLines().map(({ act, result }) => `${act} ${result}`)).toEqual([
-    ...['clusterAdd done', 'clusterAdd done', 'clusterAdd failed', 'clusterEdit done', 'clusterEdit refused'],
-    ...['clusterRemove done', 'clusterRemove failed'],
+    'clusterAdd done',
+    'clusterAdd done',
+    'clusterAdd failed',
+    'clusterEdit done',
+    'clusterEdit refused',
+    'clusterRemove done',
+    'clusterRemove failed',
   ]);
   expect(auditLines()[3]).toMatchObject({
     cluster: 'cafe-orders',

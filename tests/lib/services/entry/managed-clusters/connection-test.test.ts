@@ -30,7 +30,9 @@ beforeAll(async () => {
   await writeFile(at('jaas.conf'), serverJaasText({ bob: 'right' }));
   const secureClientPort = await freePort();
   const settings = {
-    ...{ secureClientPort, secureClientPortAddress: '127.0.0.1', forceSync: 'no' },
+    secureClientPort,
+    secureClientPortAddress: '127.0.0.1',
+    forceSync: 'no',
     '4lw.commands.whitelist': 'mntr',
     'ssl.keyStore.location': at('key.pem'),
     'ssl.trustStore.location': at('ca.pem'),

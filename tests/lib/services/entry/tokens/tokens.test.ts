@@ -70,7 +70,12 @@ test('a token has at most its owner’s permissions, and loses those that its ow
 test('removing a local user revokes their token', async () => {
   await accounts().users.set('tom', 'long enough', ['sre']);
   const text = accounts().tokens.add({
-    ...{ name: 'ci', owner: 'tom', way: 'password', groups: [], limits: null, ends: null },
+    name: 'ci',
+    owner: 'tom',
+    way: 'password',
+    groups: [],
+    limits: null,
+    ends: null,
   })!;
   expect(await clustersOf(text)).toEqual(['one', 'two']);
   accounts().users.remove('tom');

@@ -188,7 +188,9 @@ test('a failing target is one problem, one alert and a metric, until it accepts 
   await rounds(60);
   expect(ofConsole(good)).toMatchObject([
     {
-      ...{ status: 'firing', kind: 'alertTargetFailing', target: 'slack' },
+      status: 'firing',
+      kind: 'alertTargetFailing',
+      target: 'slack',
       text: expect.stringContaining('“slack” is failing: it responds with HTTP status 500'),
       link: 'https://zk.example/c/a/alerts?tab=targets',
     },
@@ -212,7 +214,10 @@ test('users see and test only the targets of their clusters, and nobody sees a s
   const codes = async (...tests: [string, string][]) =>
     Promise.all(tests.map(async (one) => (await sendTest(...one)).body.error?.code));
   expect(await codes(['reader', 'slack'], ['app', 'slack'], ['team', 'of-b'], ['admin', 'none'])).toEqual([
-    ...['FORBIDDEN', 'FORBIDDEN', 'UNKNOWN_TARGET', 'UNKNOWN_TARGET'],
+    'FORBIDDEN',
+    'FORBIDDEN',
+    'UNKNOWN_TARGET',
+    'UNKNOWN_TARGET',
   ]);
   const [other, ...twice] = await codes(['admin', 'of-b'], ['team', 'slack'], ['team', 'slack']);
   expect([other, twice.sort()]).toEqual([undefined, ['TOO_MANY', undefined]]);

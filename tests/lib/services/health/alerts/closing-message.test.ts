@@ -34,8 +34,14 @@ afterEach(async () => {
 /** It is reported from and until these seconds. */
 type Timed = Condition & { readonly during: readonly [number, number] };
 const alert = (kind: string, from: number, to: number, more: Partial<Condition> = {}): Timed => ({
-  ...{ cluster: 'orders', kind, member: null, tone: 'danger', since: from * 1_000, text: 'It fails' },
-  ...{ ...more, during: [from, to] },
+  cluster: 'orders',
+  kind,
+  member: null,
+  tone: 'danger',
+  since: from * 1_000,
+  text: 'It fails',
+  ...more,
+  during: [from, to],
 });
 const zk1 = { member: 'zk1:2181', shortName: 'zk1', tone: 'warn' } as const;
 const serving: MemberState[] = [{ name: zk1.member, presence: 'serving', contact: { kind: 'serves' } }];
@@ -138,8 +144,15 @@ test('a webhook keeps its notice', async () => {
   await closing([alert('noLeader', 0, 60)], { type: 'webhook' });
   expect(bodies.at(-1)!.alerts).toEqual([
     {
-      ...{ status: 'resolved', event: 'ended', cluster: 'orders', label: 'orders', kind: 'noLeader' },
-      ...{ member: null, tone: 'danger', since: '1970-01-01T00:00:00.000Z', text: 'It fails' },
+      status: 'resolved',
+      event: 'ended',
+      cluster: 'orders',
+      label: 'orders',
+      kind: 'noLeader',
+      member: null,
+      tone: 'danger',
+      since: '1970-01-01T00:00:00.000Z',
+      text: 'It fails',
       incident: expect.any(String),
     },
   ]);

@@ -53,7 +53,12 @@ afterEach(async () => {
 });
 
 const problem = (kind: string, of = 'a', tone: 'warn' | 'danger' = 'danger'): Condition => ({
-  ...{ cluster: of, kind, member: null, tone, since: 0, text: 'A problem.' },
+  cluster: of,
+  kind,
+  member: null,
+  tone,
+  since: 0,
+  text: 'A problem.',
 });
 const never = () => false;
 
@@ -106,10 +111,11 @@ test('sends all problems in several messages, including those that arrive during
 });
 
 test('a target receives only the clusters and severities that it is configured for', async () => {
-  const delivery = await started(
-    ...([0, [problem('slowDisk', 'a', 'warn'), problem('hangs', 'b')]] as const),
-    { ...target, clusters: ['a'], least: 'danger' },
-  );
+  const delivery = await started(0, [problem('slowDisk', 'a', 'warn'), problem('hangs', 'b')], {
+    ...target,
+    clusters: ['a'],
+    least: 'danger',
+  });
   expect(taken).toEqual([]);
   await delivery.deliver([problem('slowDisk')], 40_000, never);
   expect(taken).toEqual(['firing a slowDisk']);
@@ -119,8 +125,15 @@ test('does not resend alerts from earlier versions, and deletes the rows of remo
   const db = journalDatabase();
   const insert = db.prepare('INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)');
   const mail: AlertTarget = {
-    ...{ type: 'email', clusters: null, least: 'warn', smtp: 'smtp://127.0.0.1:1', from: 'a@b.org' },
-    ...{ to: ['one@b.org', 'two@b.org'], username: null, password: null, requireTls: false },
+    type: 'email',
+    clusters: null,
+    least: 'warn',
+    smtp: 'smtp://127.0.0.1:1',
+    from: 'a@b.org',
+    to: ['one@b.org', 'two@b.org'],
+    username: null,
+    password: null,
+    requireTls: false,
   };
   // The first version did not store the target, and the second did not store the recipient.
   for (const key of ['', 'gone']) insert.run(key, 'a', JSON.stringify(problem('noLeader')));
@@ -222,15 +235,26 @@ test('Slack gets every incident within its limit, and every cluster is named in 
 const slack = (): AlertTarget => ({ ...target, type: 'slack' }) as AlertTarget;
 const shortNames = { '10.0.0.1:2181': 'zk1', '10.0.0.2:2181': 'zk2', '10.0.0.3:2181': 'zk3' };
 const found = (kind: ProblemKind, member: string | null, more: Partial<Problem> = {}): Problem => ({
-  ...{ kind, member, tone: 'danger', since: 0, value: 1, against: 3, isCertain: true },
-  ...{ words: { how: 'refused' }, ...more },
+  kind,
+  member,
+  tone: 'danger',
+  since: 0,
+  value: 1,
+  against: 3,
+  isCertain: true,
+  words: { how: 'refused' },
+  ...more,
 });
 const named = (one: Problem, of = 'a'): Condition => conditionOf(of, one, undefined, shortNames);
 
 test('people get the sentence with short names and a confirmed cause, and webhooks keep the whole text', async () => {
   const cause = (name: string, status: Candidate['status']): Candidate => ({
-    ...{ cause: name, status, supporting: [], excluding: [] },
-    ...{ text: { en: name, zh: name }, next: { en: 'Advice.', zh: 'Advice.' } },
+    cause: name,
+    status,
+    supporting: [],
+    excluding: [],
+    text: { en: name, zh: name },
+    next: { en: 'Advice.', zh: 'Advice.' },
   });
   const guessed = found('memberDown', '10.0.0.2:2181', { candidates: [cause('Guess', 'possible')] });
   const proven = { ...guessed, candidates: [cause('A full disk', 'confirmed'), ...guessed.candidates!] };
@@ -243,8 +267,15 @@ test('people get the sentence with short names and a confirmed cause, and webhoo
     `b: ${sentence}. Cause: A full disk (since 1970-01-01 00:00:00 UTC) ${conditions[1]!.link}`,
   ]);
   expect(bodies[1]!.alerts[0]).toEqual({
-    ...{ status: 'firing', cluster: 'a', label: 'a', kind: 'memberDown', member: '10.0.0.2:2181' },
-    ...{ tone: 'danger', since: '1970-01-01T00:00:00.000Z', incident: expect.any(String), event: 'opened' },
+    status: 'firing',
+    cluster: 'a',
+    label: 'a',
+    kind: 'memberDown',
+    member: '10.0.0.2:2181',
+    tone: 'danger',
+    since: '1970-01-01T00:00:00.000Z',
+    incident: expect.any(String),
+    event: 'opened',
     text: `${sentenceOf(guessed)}. ${nextStepOf(guessed)} ${conditions[0]!.link}`,
     link: conditions[0]!.link,
   });
@@ -293,8 +324,15 @@ test('the end of an incident says so if its cluster was only removed', async () 
 test('a check that could not run alerts when it fails, also after an upgrade or a restart', async () => {
   const checkWith = (unread: string): Condition[] => [
     conditionOf('a', {
-      ...{ kind: 'check', tone: 'warn', member: null, check: 'q', since: 0, value: 1, against: null },
-      ...{ isCertain: true, words: { check: 'q', en: '/q', zh: '/q', unread } },
+      kind: 'check',
+      tone: 'warn',
+      member: null,
+      check: 'q',
+      since: 0,
+      value: 1,
+      against: null,
+      isCertain: true,
+      words: { check: 'q', en: '/q', zh: '/q', unread },
     }),
   ];
   const cannotRun = checkWith('yes');

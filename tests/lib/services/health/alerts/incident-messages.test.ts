@@ -7,8 +7,16 @@ import { AlertRounds, type Condition, type Notice } from '@/lib/services/health/
 
 /** A problem is written as `kind member`, with `!` if it is critical. That is also its text. */
 const levels: Readonly<Record<string, number>> = {
-  ...{ 'memberDown zk2': 1, 'memberDown zk3': 1, 'slowDisk zk1': 1, noLeader: 1, repeatedElections: 1 },
-  ...{ 'memberDown zk2!': 2, 'memberDown zk3!': 2, 'slowDisk zk1!': 2, 'noLeader!': 3, 'noneAnswers!': 3 },
+  'memberDown zk2': 1,
+  'memberDown zk3': 1,
+  'slowDisk zk1': 1,
+  noLeader: 1,
+  repeatedElections: 1,
+  'memberDown zk2!': 2,
+  'memberDown zk3!': 2,
+  'slowDisk zk1!': 2,
+  'noLeader!': 3,
+  'noneAnswers!': 3,
 };
 const unrelated = ['backupFailing', 'kafka!', 'dataLost!', 'settingsDiffer', 'approval-12345678'];
 const subjectOf = (text: string): string => text.replace('!', '');
@@ -77,7 +85,9 @@ function run(phases: readonly Phase[], onlyCritical = false): Person {
       notePassed(person);
       alerts.update(conditions, now, isHeldBack);
       const { messages, skipped } = digestForPeople({
-        ...{ waiting: alerts.waiting(), sent: alerts.sentAlerts(), isSilenced },
+        waiting: alerts.waiting(),
+        sent: alerts.sentAlerts(),
+        isSilenced,
         current: conditions.filter((one) => !isHeldBack(one)),
       });
       const accepted = messages.slice(0, accepts);
@@ -130,8 +140,11 @@ test('a member that is critical does not hide a lost quorum, not even the second
   const lost = lasting('memberDown zk2!', 'memberDown zk3!', 'noLeader!');
   const one = lasting('memberDown zk3!');
   expect(run([lasting('memberDown zk3'), one, lost, one, lost, one, lasting()]).log).toEqual([
-    ...['opened memberDown zk3', 'escalated memberDown zk3!'],
-    ...['changed noLeader!', 'changed noLeader!', 'ended noLeader!'],
+    'opened memberDown zk3',
+    'escalated memberDown zk3!',
+    'changed noLeader!',
+    'changed noLeader!',
+    'ended noLeader!',
   ]);
 });
 

@@ -24,7 +24,12 @@ const contacts = {
 type State = keyof typeof contacts;
 
 const problem = (kind: string, member: string | null, tone: Condition['tone'] = 'danger'): Condition => ({
-  ...{ cluster: 'c', kind, member, tone, since: 0, text: kind },
+  cluster: 'c',
+  kind,
+  member,
+  tone,
+  since: 0,
+  text: kind,
 });
 const isOut = (state: State): boolean => state !== 'well' && !state.startsWith('slow');
 const lacksQuorum = (states: readonly State[]): boolean =>

@@ -45,8 +45,15 @@ async function mail(scheme: 'smtp' | 'smtps', settings: Partial<MailTarget>) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void server.close());
   const target: MailTarget = {
-    ...{ type: 'email', clusters: null, least: 'warn', to: ['ops@example.org'], from: 'zk@example.org' },
-    ...{ username: null, password: null, requireTls: false, ...settings },
+    type: 'email',
+    clusters: null,
+    least: 'warn',
+    to: ['ops@example.org'],
+    from: 'zk@example.org',
+    username: null,
+    password: null,
+    requireTls: false,
+    ...settings,
     smtp: `${scheme}://127.0.0.1:${(server.address() as net.AddressInfo).port}`,
   };
   const failure = await sendMail(target, target.to, { subject: 'No leader', text: '' }, 10_000).then(

@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { AlertRounds, type Condition } from '@/lib/services/health/alerts/rounds';
 
 const slow: Condition = {
-  ...{ cluster: 'c', kind: 'slowDisk', member: 'zk1', tone: 'warn', since: 0, text: 'Writes are slow' },
+  cluster: 'c',
+  kind: 'slowDisk',
+  member: 'zk1',
+  tone: 'warn',
+  since: 0,
+  text: 'Writes are slow',
 };
 const never = () => false;
 

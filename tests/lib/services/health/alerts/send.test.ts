@@ -20,17 +20,19 @@ const notice: Addressed = {
   event: 'opened',
   label: 'Orders <prod>',
   condition: {
-    ...{ cluster: 'orders', kind: 'slowDisk', member: 'zk1', tone: 'danger', since: 0 },
+    cluster: 'orders',
+    kind: 'slowDisk',
+    member: 'zk1',
+    tone: 'danger',
+    since: 0,
     text: sentenceOf({
-      ...{
-        kind: 'slowDisk',
-        tone: 'danger',
-        member: 'zk1',
-        since: 0,
-        value: 1_501,
-        against: 4,
-        isCertain: true,
-      },
+      kind: 'slowDisk',
+      tone: 'danger',
+      member: 'zk1',
+      since: 0,
+      value: 1_501,
+      against: 4,
+      isCertain: true,
     }),
   },
 };
@@ -60,9 +62,16 @@ test('a webhook gets structured alerts, and Slack gets text with markup escaped'
   expect(linkedSlack.text).toBe(`${slack.text} ${link}`);
   expect(hook.alerts).toEqual([
     {
-      ...{ status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1', tone: 'danger' },
-      ...{ label: 'Orders <prod>', since: '1970-01-01T00:00:00.000Z', text: notice.condition.text },
-      ...{ incident: '0123456789abcdef', event: 'opened' },
+      status: 'firing',
+      cluster: 'orders',
+      kind: 'slowDisk',
+      member: 'zk1',
+      tone: 'danger',
+      label: 'Orders <prod>',
+      since: '1970-01-01T00:00:00.000Z',
+      text: notice.condition.text,
+      incident: '0123456789abcdef',
+      event: 'opened',
     },
   ]);
   expect(slack.text).toBe(`Orders &lt;prod&gt;: ${notice.condition.text} (since 1970-01-01 00:00:00 UTC)`);
@@ -92,8 +101,14 @@ async function mailed(from: string, to: string): Promise<string> {
     }),
   );
   const target = {
-    ...({ ...all, type: 'email', to: [to], from } as const),
-    ...{ smtp: `smtp://127.0.0.1:${port}`, username: null, password: null, requireTls: false },
+    ...all,
+    type: 'email' as const,
+    to: [to],
+    from,
+    smtp: `smtp://127.0.0.1:${port}`,
+    username: null,
+    password: null,
+    requireTls: false,
   };
   await send(target, [{ ...notice, event: 'escalated' }]);
   return sent;

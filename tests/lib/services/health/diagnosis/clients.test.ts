@@ -18,8 +18,14 @@ function trail(name: string, each: Partial<Record<keyof ProbeReading, number>>, 
     const risen = Object.entries(each).map(([key, value]) => [key, Math.max(0, index - from) * value]);
     return {
       ...nothingMeasured,
-      ...{ at: now - (24 - index) * everyMs, up: true, role: 'follower', source: 'mntr', probeMs: 2 },
-      ...{ fault: null, blindSpots: [], connections: 40 },
+      at: now - (24 - index) * everyMs,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      probeMs: 2,
+      fault: null,
+      blindSpots: [],
+      connections: 40,
       ...Object.fromEntries(risen),
     };
   });
@@ -123,7 +129,9 @@ test('finds large values and child lists below a znode with a limited number of 
     stats: async (paths: readonly string[]) => {
       stats += paths.length;
       return paths.map((path) => ({
-        ...{ ctime: 0, mtime: 0, dataLength: path === '/a/big' ? 900_000 : 5 },
+        ctime: 0,
+        mtime: 0,
+        dataLength: path === '/a/big' ? 900_000 : 5,
         numChildren: tree.get(path)?.length ?? 0,
       }));
     },

@@ -13,8 +13,13 @@ const now = 10 * minute;
 function trail(name: string, at: (index: number) => Partial<ProbeReading>): MemberTrail {
   const readings = Array.from({ length: 31 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
-    ...{ at: now - (30 - index) * 10_000, up: true, role: 'follower', source: 'mntr', probeMs: 2 },
-    ...{ fault: null, blindSpots: [] },
+    at: now - (30 - index) * 10_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    probeMs: 2,
+    fault: null,
+    blindSpots: [],
     ...at(index),
   }));
   return { name, readings };
@@ -41,8 +46,13 @@ describe('a diagnosis', () => {
     const trails = [trail('zk1', writes(1_500, 10)), trail('zk2', writes(0)), trail('zk3', writes(0))];
     expect(judged(trails)).toMatchObject([
       {
-        ...{ kind: 'slowDisk', tone: 'danger', member: 'zk1', since: now - 200_000 },
-        ...{ value: 1_504, against: 4, isCertain: true },
+        kind: 'slowDisk',
+        tone: 'danger',
+        member: 'zk1',
+        since: now - 200_000,
+        value: 1_504,
+        against: 4,
+        isCertain: true,
       },
     ]);
   });
@@ -107,7 +117,9 @@ describe('a diagnosis', () => {
   test('reports rejected clients, open files near the limit and watch storms', () => {
     const busy = trail('zk1', (index) => ({
       rejectedConnections: index < 25 ? 7 : 7 + (index - 24) * 3,
-      ...{ openFiles: 9_000, openFilesMax: 10_000, notifications: index * 60_000 },
+      openFiles: 9_000,
+      openFilesMax: 10_000,
+      notifications: index * 60_000,
     }));
     const found = judged([busy]);
     expect(found.map(({ kind, value }) => [kind, value])).toEqual([

@@ -17,7 +17,14 @@ const conf = (tickTime: number, more: readonly string[] = [], lines = servers) =
 
 const reading = (at: number, more: Partial<ProbeReading> = {}): ProbeReading => ({
   ...nothingMeasured,
-  ...{ at, up: true, role: 'follower', source: 'mntr', probeMs: 2, fault: null, blindSpots: [], ...more },
+  at,
+  up: true,
+  role: 'follower',
+  source: 'mntr',
+  probeMs: 2,
+  fault: null,
+  blindSpots: [],
+  ...more,
 });
 
 /** Null is a member that does not report its settings. */
@@ -72,7 +79,9 @@ test('reports nothing during a rolling settings change or if too few members rep
 test('reads settings from a new or restarted member, every ten minutes, and to confirm a difference', () => {
   const serving = names.map((name): MemberRow => advanceMemberRow(firstRow(name, 0), reading(now)).row);
   const round = (at: number, texts: readonly string[], asked = names): SettingsRound => ({
-    ...{ at, asked: new Set(asked), rows: rowsOf(texts) },
+    at,
+    asked: new Set(asked),
+    rows: rowsOf(texts),
   });
   const same = [conf(2000), conf(2000), conf(2000)];
   expect(isDue(undefined, undefined, serving, now)).toBe(true);

@@ -12,15 +12,15 @@ const now = 300_000;
 function trail(name: string, times: readonly number[], more: Partial<ProbeReading> = {}): MemberTrail {
   const readings = Array.from({ length: 25 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
-    ...{
-      at: now - (24 - index) * 5_000,
-      up: true,
-      role: 'follower',
-      source: 'mntr',
-      fault: null,
-      blindSpots: [],
-    },
-    ...{ probeMs: times[index % times.length]!, latencyAvg: 0.4, ...more },
+    at: now - (24 - index) * 5_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    fault: null,
+    blindSpots: [],
+    probeMs: times[index % times.length]!,
+    latencyAvg: 0.4,
+    ...more,
   }));
   return { name, readings };
 }

@@ -42,9 +42,12 @@ test('an idle ensemble on a busy machine has no latency problem', () => {
       total.sumMs += count * random.int(20, 900);
       return {
         probeMs: stalls.get(at)! + random.int(1, random.chance(0.3) ? 280 : 40),
-        ...{ updateCount: total.count, updateSumMs: total.sumMs },
-        ...{ fsyncCount: total.count, fsyncSumMs: total.sumMs },
-        ...{ readCount: total.count, readSumMs: total.sumMs },
+        updateCount: total.count,
+        updateSumMs: total.sumMs,
+        fsyncCount: total.count,
+        fsyncSumMs: total.sumMs,
+        readCount: total.count,
+        readSumMs: total.sumMs,
       };
     });
     const problems = problemsEver(trails, { host }).filter(({ tone }) => tone !== 'note');
@@ -61,11 +64,14 @@ test('slow writes and a slow disk are found within half a minute, with their evi
     const countAt = (at: number) => Math.floor(at / slowMs);
     const trails = trailsAt(probeTimes(31_000), (at, member) => ({
       ...(member === 1 && { updateCount: countAt(at), updateSumMs: countAt(at) * slowMs }),
-      ...{ fsyncCount: countAt(at), fsyncSumMs: countAt(at) * (isDisk && member === 1 ? slowMs : 2) },
+      fsyncCount: countAt(at),
+      fsyncSumMs: countAt(at) * (isDisk && member === 1 ? slowMs : 2),
     }));
     expect(problemsAt(trails, 31_000, { host }), seed).toMatchObject([
       {
-        ...{ kind: isDisk ? 'slowDisk' : 'slowWrites', member: 'zk1', value: slowMs },
+        kind: isDisk ? 'slowDisk' : 'slowWrites',
+        member: 'zk1',
+        value: slowMs,
         evidence: [{ kind: 'meanTime', values: { ms: slowMs } }],
       },
     ]);
@@ -78,8 +84,10 @@ test('slow writes confirm the disks only if most of them take seconds', () => {
     const slowDisks = random.pick([0, 2, 3]);
     const countAt = (at: number) => Math.floor(at / slowMs);
     const trails = trailsAt(probeTimes(31_000), (at, member) => ({
-      ...{ updateCount: countAt(at), updateSumMs: countAt(at) * slowMs },
-      ...{ fsyncCount: countAt(at), fsyncSumMs: countAt(at) * (member < slowDisks ? slowMs : 2) },
+      updateCount: countAt(at),
+      updateSumMs: countAt(at) * slowMs,
+      fsyncCount: countAt(at),
+      fsyncSumMs: countAt(at) * (member < slowDisks ? slowMs : 2),
     }));
     const problems = problemsAt(trails, 31_000, { host: hostOf(random) });
     expect(problems, seed).toMatchObject([{ kind: 'slowWrites' }]);

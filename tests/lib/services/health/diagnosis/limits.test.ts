@@ -19,8 +19,14 @@ const problems = (facts: Partial<LimitFacts>, trails: readonly MemberTrail[] = [
 function trail(...figures: Partial<ProbeReading>[]): MemberTrail {
   const readings = figures.map((figure, index): ProbeReading => ({
     ...nothingMeasured,
-    ...{ at: now - (figures.length - index) * 10_000, up: true, role: 'follower', source: 'mntr' },
-    ...{ probeMs: 2, fault: null, blindSpots: [], ...figure },
+    at: now - (figures.length - index) * 10_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    probeMs: 2,
+    fault: null,
+    blindSpots: [],
+    ...figure,
   }));
   return { name: 'zk1', readings };
 }
@@ -148,7 +154,8 @@ test('lists only the metrics that differ greatly from their baselines', () => {
   const before = { at: now - day, figures: { connections: 14.4, znodes: 9_000, watches: 1 } };
   expect(differences(trails, [hour, before])).toEqual([
     {
-      ...{ name: 'connections', now: 515 },
+      name: 'connections',
+      now: 515,
       before: [
         { at: hour.at, value: 500 },
         { at: before.at, value: 14 },

@@ -28,15 +28,13 @@ const trail = (name: string, seconds: number, life: Life): MemberTrail => ({
   name,
   readings: Array.from({ length: seconds / 5 + 1 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
-    ...{
-      at: index * 5_000,
-      up: true,
-      role: 'unknown',
-      source: 'srvr',
-      probeMs: 2,
-      fault: null,
-      blindSpots: [],
-    },
+    at: index * 5_000,
+    up: true,
+    role: 'unknown',
+    source: 'srvr',
+    probeMs: 2,
+    fault: null,
+    blindSpots: [],
     ...life(index * 5),
   })),
 });

@@ -27,7 +27,10 @@ describe('identifying the writing client', () => {
       look(10_000, [1n, 'GETD', 150, 9], [2n, 'SETD', 90_000, 8], [3n, 'GETD', 99_000, 9]),
     ];
     expect(writerOf(looks, new Set([7n]), null)).toEqual({
-      ...{ session: 1n, address: '10.0.0.1:5', perSecond: 5, isCertain: true },
+      session: 1n,
+      address: '10.0.0.1:5',
+      perSecond: 5,
+      isCertain: true,
     });
   });
 
@@ -58,7 +61,9 @@ test('a watch storm comes from the znode whose changes reach the most watches', 
       ['/anew', { at, version: again }],
     ]);
   expect(stormSource(watches, versions(0, 10, 10, 40), versions(10_000, 110, 900, 2))).toEqual({
-    ...{ path: '/config', changesPerSecond: 10, watches: 200 },
+    path: '/config',
+    changesPerSecond: 10,
+    watches: 200,
   });
   expect(stormSource(watches, versions(0, 1, 1, 1), versions(10_000, 1, 1, 1))).toBe(null);
 });
@@ -91,7 +96,8 @@ test('the main holder or subtree must account for at least half of the total', (
       ]),
     ),
   ).toEqual({
-    ...{ of: '/a/b', count: 60 },
+    of: '/a/b',
+    count: 60,
   });
   expect(
     mainSubtree(
@@ -116,7 +122,9 @@ function tree(nodes: ReadonlyMap<string, number>) {
   }
   const asked = { stats: 0, names: 0 };
   const born = (path: string): GrowthStat => ({
-    ...{ ctime: nodes.get(path) ?? 0, mtime: nodes.get(path) ?? 0, dataLength: 100 },
+    ctime: nodes.get(path) ?? 0,
+    mtime: nodes.get(path) ?? 0,
+    dataLength: 100,
     numChildren: children.get(path)?.length ?? 0,
   });
   const stats = (paths: readonly string[]) => {
@@ -169,7 +177,12 @@ describe('locating tree growth', () => {
 });
 
 const storm: Problem = {
-  ...{ kind: 'watchStorm', tone: 'warn', member: 'zk1', since: 0, value: 4_000, against: null },
+  kind: 'watchStorm',
+  tone: 'warn',
+  member: 'zk1',
+  since: 0,
+  value: 4_000,
+  against: null,
   isCertain: true,
 };
 const origin: ProblemOrigin = {
@@ -201,7 +214,8 @@ test('looks up the origin of a lasting problem once, and one problem at a time',
     (_, error) => faults.push(error),
   );
   const problems: Problem[] = [
-    ...[storm, { ...storm, member: 'zk2' }],
+    storm,
+    { ...storm, member: 'zk2' },
     ...(['moreData', 'slowDisk'] as const).map((kind) => ({ ...storm, kind })),
   ];
   const turn = () => new Promise((resolve) => setImmediate(resolve));
@@ -209,8 +223,10 @@ test('looks up the origin of a lasting problem once, and one problem at a time',
   expect(asked).toEqual(['watchStorm']);
   await turn();
   expect(origins.explain(problems, 10).map((problem) => problem.origin)).toEqual([
-    ...[origin, origin],
-    ...[undefined, undefined],
+    origin,
+    origin,
+    undefined,
+    undefined,
   ]);
   await turn();
   for (let at = 20; at < 600_000; at += 30_000) origins.explain(problems, at);

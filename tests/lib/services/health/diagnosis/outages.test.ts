@@ -22,16 +22,14 @@ function trail(
     const at = now - (24 - index) * 5_000;
     return {
       ...nothingMeasured,
-      ...{
-        at,
-        up: true,
-        role: 'follower',
-        source: 'mntr',
-        probeMs: 2,
-        fault: null,
-        blindSpots: [],
-        quorumSize: 3,
-      },
+      at,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      probeMs: 2,
+      fault: null,
+      blindSpots: [],
+      quorumSize: 3,
       ...(at >= now - forMs ? then : before),
     };
   });

@@ -16,16 +16,14 @@ function trail(name: string, first: State, ...changes: [number, State][]): Membe
     const at = now - (60 - index) * 5_000;
     return {
       ...nothingMeasured,
-      ...{
-        at,
-        up: true,
-        role: 'follower',
-        source: 'mntr',
-        probeMs: 2,
-        fault: null,
-        blindSpots: [],
-        quorumSize: 3,
-      },
+      at,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      probeMs: 2,
+      fault: null,
+      blindSpots: [],
+      quorumSize: 3,
       ...(changes.findLast(([seconds]) => at >= now - seconds * 1_000)?.[1] ?? first),
     };
   });

@@ -11,7 +11,10 @@ function problem(text: string): Problem {
     kind: kind as ProblemKind,
     member: member === '' ? null : member,
     tone: text.endsWith('!') ? 'danger' : text.endsWith('?') ? 'note' : 'warn',
-    ...{ since: 0, value: 1, against: null, isCertain: true },
+    since: 0,
+    value: 1,
+    against: null,
+    isCertain: true,
   };
 }
 

@@ -27,8 +27,16 @@ export function trailsAt(
     name: `zk${member}`,
     readings: times.map((at) => ({
       ...nothingMeasured,
-      ...{ at, up: true, role: member === 0 ? 'leader' : 'follower', source: 'mntr', probeMs: 2 },
-      ...{ fault: null, blindSpots: [], latencyAvg: 0.5, version: '3.8.4', product: 'apache' },
+      at,
+      up: true,
+      role: member === 0 ? 'leader' : 'follower',
+      source: 'mntr',
+      probeMs: 2,
+      fault: null,
+      blindSpots: [],
+      latencyAvg: 0.5,
+      version: '3.8.4',
+      product: 'apache',
       ...read(at, member),
     })),
   }));

@@ -18,15 +18,13 @@ type Part = Partial<ProbeReading>;
 function trail(name: string, seconds: number, at: (second: number) => Part): MemberTrail {
   const readings = Array.from({ length: seconds / 5 + 1 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
-    ...{
-      at: index * 5_000,
-      up: true,
-      role: 'follower',
-      source: 'mntr',
-      probeMs: 2,
-      fault: null,
-      blindSpots: [],
-    },
+    at: index * 5_000,
+    up: true,
+    role: 'follower',
+    source: 'mntr',
+    probeMs: 2,
+    fault: null,
+    blindSpots: [],
     ...at(index * 5),
   }));
   return { name, readings };

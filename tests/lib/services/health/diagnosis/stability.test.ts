@@ -17,7 +17,9 @@ import { factsWith } from '../../../../support/facts';
 import { forSeeds } from './readings-model';
 
 const closed: Partial<ProbeReading> = {
-  ...{ role: 'unknown', source: 'client', zxid: null },
+  role: 'unknown',
+  source: 'client',
+  zxid: null,
   blindSpots: [{ what: 'closes', message: '', enableWith: null }],
 };
 
@@ -90,7 +92,12 @@ class Scene {
       const { elections, servesSince } = this.members[index]!;
       const reading: ProbeReading = {
         ...nothingMeasured,
-        ...{ at: now, up: true, source: 'srvr', probeMs: 2, fault: null, blindSpots: [] },
+        at: now,
+        up: true,
+        source: 'srvr',
+        probeMs: 2,
+        fault: null,
+        blindSpots: [],
         role: index === this.leader ? 'leader' : 'follower',
         zxid: formatZxid((BigInt(this.epoch) << 32n) + 9n),
         ...(this.hasCounters && { elections, answerBytes: 0, uptimeMs: now - servesSince }),

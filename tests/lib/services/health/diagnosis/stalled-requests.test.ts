@@ -32,7 +32,10 @@ const backlog = (at: number): Partial<ProbeReading> => ({
 });
 const idle = { zxid: zxid(7), outstanding: 0 };
 const sync = (from: number, ms: number): Measurement => ({
-  ...{ sample: from, from, to: from + ms, ms },
+  sample: from,
+  from,
+  to: from + ms,
+  ms,
   atLeast: ms >= 1_000,
 });
 
@@ -88,8 +91,12 @@ test('one follower, or an address without a zxid, cannot show that all writes ha
 test('a leader that applies writes without logging them is named', () => {
   const disks = (fsyncs: (at: number, member: number) => number) =>
     trailsAt(probeTimes(60_000), (at, member) => ({
-      ...{ zxid: zxid(at / 1_000), outstanding: 0, uptimeMs: 90_000 + at, packetsReceived: at },
-      ...{ fsyncCount: fsyncs(at, member), fsyncSumMs: 0 },
+      zxid: zxid(at / 1_000),
+      outstanding: 0,
+      uptimeMs: 90_000 + at,
+      packetsReceived: at,
+      fsyncCount: fsyncs(at, member),
+      fsyncSumMs: 0,
     }));
   const hanging = disks((at, member) => 1 + (member === 0 ? Math.min(at, stallAt) : at));
   expect(judge(hanging)).toMatchObject({ problems: ['memberStalled zk0'], writes: 'yes' });
@@ -99,7 +106,9 @@ test('a leader that applies writes without logging them is named', () => {
 test('heavy reads, a miscounted queue and a pause of all processes are no stall', () => {
   forSeeds(4, (random, seed) => {
     const reads = trailsAt(probeTimes(200_000), (at) => ({
-      ...{ ...idle, outstanding: random.int(1, 1_000), packetsReceived: at * 5 },
+      ...idle,
+      outstanding: random.int(1, 1_000),
+      packetsReceived: at * 5,
     }));
     expect(problemsEver(reads), seed).toEqual([]);
   });

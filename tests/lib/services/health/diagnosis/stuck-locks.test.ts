@@ -14,10 +14,15 @@ interface Given {
 }
 
 const lock = ({ path = '/ledger', waiting = 5, isOwnerless = false, holder = {} }: Given): WaitedLock => ({
-  ...{ key: path, path },
+  key: path,
+  path,
   wait: { since: now - 60_000, waiting, isCrowd: waiting >= 5, isOwnerless, isSteady: true },
   holder: {
-    ...{ value: 'ledger-0', znode: 'lock-0000000001', owner: 7n, address: '10.0.0.7:50123', isEnding: false },
+    value: 'ledger-0',
+    znode: 'lock-0000000001',
+    owner: 7n,
+    address: '10.0.0.7:50123',
+    isEnding: false,
     ...holder,
   },
 });

@@ -48,8 +48,16 @@ test.each<[string, QueueUse]>([
 test('growth in persistent znodes triggers a search for queues, but growth in ephemerals does not', () => {
   const trail = (counts: readonly (readonly [znodes: number, ephemerals: number])[]) => {
     const readings = counts.map(([znodes, ephemerals], index): ProbeReading => ({
-      ...{ ...nothingMeasured, up: true, role: 'follower', source: 'mntr', probeMs: 1, fault: null },
-      ...{ at: now - (counts.length - 1 - index) * 10_000, blindSpots: [], znodes, ephemerals },
+      ...nothingMeasured,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      probeMs: 1,
+      fault: null,
+      at: now - (counts.length - 1 - index) * 10_000,
+      blindSpots: [],
+      znodes,
+      ephemerals,
     }));
     return [{ name: 'zk1', readings }];
   };

@@ -125,7 +125,11 @@ const namespaces = (
   rest: Partial<MemberNamespaces> = {},
 ): MemberNamespaces => ({
   ...namespaceCounts(new Map(Object.entries(keys).map(([key, value]) => [key, String(value)]))),
-  ...{ isLeader: false, isWhole: true, startedAt: 0, at: 10, ...rest },
+  isLeader: false,
+  isWhole: true,
+  startedAt: 0,
+  at: 10,
+  ...rest,
 });
 
 test('reads add up over the members, writes count once, and a member that was reset is named', () => {

@@ -46,7 +46,11 @@ test('a spike after a quiet hour has its own rate, and the hour does not show it
   const periods = periodsOf([...repeat(360, {}), { idle: 3 }, ...repeat(3, { hot: 2_000 }), {}, {}]);
   const spike = { from: 361 * tickMs, to: 364 * tickMs };
   expect(loadWithin(periods, spike)).toMatchObject({
-    ...{ ...spike, knownMs: 30_000, total: 6_000, named: 5_997, own: 45 },
+    ...spike,
+    knownMs: 30_000,
+    total: 6_000,
+    named: 5_997,
+    own: 45,
     entries: [{ name: 'hot', count: 5_997 }],
   });
   expect(loadWithin(periods, { from: 0, to: hourMs })).toMatchObject({ total: 3, entries: [] });

@@ -59,9 +59,14 @@ test('filters the list by id, name and limit, and never returns a hidden cluster
   await clusterSession(findCluster('c3')).use().exists('/');
   const [view] = await listed(ops, { id: 'c3' });
   expect(view?.health).toMatchObject({
-    ...{ serving: 1, isStale: false, leader: view?.members[0], versions: [expect.stringMatching(/^3\./)] },
+    serving: 1,
+    isStale: false,
+    leader: view?.members[0],
+    versions: [expect.stringMatching(/^3\./)],
     verdict: { title: 'standaloneUp', tone: 'good', unchecked: [] },
-    ...{ znodes: expect.any(Number), dataBytes: expect.any(Number), latencyMs: expect.any(Number) },
+    znodes: expect.any(Number),
+    dataBytes: expect.any(Number),
+    latencyMs: expect.any(Number),
   });
   expect(await idsOf(ops, { limit: 2 })).toEqual(['c0', 'c1']);
   expect(await idsOf(ops, { name: 'C2', limit: 5 })).toEqual(['c2', 'c20']);

@@ -29,7 +29,8 @@ test('data directories require the members permission, and zxids require read ac
   });
   const zxid = expect.stringMatching(/^0x/);
   expect(whole).toMatchObject({
-    ...{ kind: 'standalone', outage: null },
+    kind: 'standalone',
+    outage: null,
     members: [{ dataDir: dir, dataLogDir: dir, lastServed: { zxid } }],
   });
   const noFolders = { dataDir: null, dataLogDir: null };

@@ -7,7 +7,13 @@ import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/servic
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 const slow = (since: number, value = 500): Problem => ({
-  ...{ kind: 'slowDisk', tone: 'warn', member: 'zk1:2181', since, value, against: 4, isCertain: true },
+  kind: 'slowDisk',
+  tone: 'warn',
+  member: 'zk1:2181',
+  since,
+  value,
+  against: 4,
+  isCertain: true,
 });
 
 /** Checks every 10 s; `found` says for each check whether the problem is present. Returns all periods, oldest first. */
@@ -77,7 +83,9 @@ test('a problem keeps its start time across a console restart, on the timeline a
 
 test('does not reuse the start time of a problem for a problem with another znode', () => {
   const at = (path: string, since: number): Problem => ({
-    ...{ ...slow(since), kind: 'quotaDataNearLimit', member: null },
+    ...slow(since),
+    kind: 'quotaDataNearLimit',
+    member: null,
     origin: { place: { path, count: 0, watches: null }, client: null },
   });
   const tracked = trackPeriods([], [at('/hidden', start)], start);

@@ -18,7 +18,14 @@ afterEach(() => host.stop());
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 const at = (seconds: number): number => start + seconds * 1_000;
 const problem = (kind: Problem['kind'], more: Partial<Problem>): Problem => ({
-  ...{ kind, tone: 'danger', member: null, since: start, value: 1, against: 3, isCertain: true, ...more },
+  kind,
+  tone: 'danger',
+  member: null,
+  since: start,
+  value: 1,
+  against: 3,
+  isCertain: true,
+  ...more,
 });
 const electing = problem('noLeader', { value: 3, words: { lost: 'no', some: 'no', members: '' } });
 const lost = problem('noLeader', { words: { lost: 'yes', some: 'yes', members: 'zk1, zk2' } });
@@ -92,7 +99,9 @@ test('a problem that was hidden for minutes neither overwrites nor repeats its e
 test('another znode has its own start, and a rising figure makes no new row', () => {
   const quota = (path: string, since: number, value: number): Problem =>
     problem('quotaZnodesNearLimit', {
-      ...{ since, value, against: 100 },
+      since,
+      value,
+      against: 100,
       origin: { place: { path, count: 0, watches: null }, client: null },
     });
   const rows = recorded([

@@ -4,13 +4,29 @@ import { withRestarts } from '@/lib/services/health/timeline/restart-entries';
 import { planWith, stepOf } from '../../../../support/restart-plans';
 
 const away = (member: string, at: number, until: number | null): TimelineEntry => ({
-  ...{ kind: 'member', what: 'away', member, role: null, at, until, lasts: until === null },
+  kind: 'member',
+  what: 'away',
+  member,
+  role: null,
+  at,
+  until,
+  lasts: until === null,
 });
 const election = (at: number): TimelineEntry => ({
-  ...{ kind: 'leader', at, until: null, lasts: false, before: 'zk2' },
+  kind: 'leader',
+  at,
+  until: null,
+  lasts: false,
+  before: 'zk2',
   term: {
-    ...{ leader: 'zk1', epoch: 2, from: at, fromExact: true, to: null },
-    ...{ withoutLeaderMs: null, withoutExact: false, departure: null },
+    leader: 'zk1',
+    epoch: 2,
+    from: at,
+    fromExact: true,
+    to: null,
+    withoutLeaderMs: null,
+    withoutExact: false,
+    departure: null,
   },
 });
 const steps = [stepOf('zk1', 'follower', 100_000, 150_000), stepOf('zk2', 'leader', 200_000, 230_000)];
@@ -24,7 +40,10 @@ test('a restart is one entry, and only the events that it caused belong to it', 
   expect(entries.filter(({ partOf }) => partOf === undefined)).toEqual([
     ...unrelated,
     {
-      ...{ kind: 'restart', at: 100_000, until: 230_000, lasts: false },
+      kind: 'restart',
+      at: 100_000,
+      until: 230_000,
+      lasts: false,
       restart: { id: 'plan', state: 'done', by: 'sam', done: 2, total: 2 },
     },
   ]);

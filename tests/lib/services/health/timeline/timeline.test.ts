@@ -30,7 +30,11 @@ const event = (
   kind: ClusterEvent['kind'],
   more: Partial<ClusterEvent> = {},
 ): ClusterEvent => ({
-  ...{ at: now + minutes * minute, kind, member: 'zk1:2181', from: null, to: null },
+  at: now + minutes * minute,
+  kind,
+  member: 'zk1:2181',
+  from: null,
+  to: null,
   ...more,
 });
 
@@ -79,12 +83,23 @@ describe('members', () => {
 
 describe('combined timeline', () => {
   const problem: Problem = {
-    ...{ kind: 'slowDisk', tone: 'danger', member: 'zk1:2181', since: now, value: 1_500, against: 4 },
+    kind: 'slowDisk',
+    tone: 'danger',
+    member: 'zk1:2181',
+    since: now,
+    value: 1_500,
+    against: 4,
     isCertain: true,
   };
   const term = (minutes: number, leader: string): LeaderTerm => ({
-    ...{ leader, epoch: 1, from: now + minutes * minute, fromExact: true, to: null },
-    ...{ withoutLeaderMs: null, withoutExact: false, departure: null },
+    leader,
+    epoch: 1,
+    from: now + minutes * minute,
+    fromExact: true,
+    to: null,
+    withoutLeaderMs: null,
+    withoutExact: false,
+    departure: null,
   });
 
   function databases() {
@@ -104,8 +119,14 @@ describe('combined timeline', () => {
     const period = { problem, began: now - 30 * minute, seen: now - 5_000, ended: null };
     new PeriodStore(both.metrics).put('main', [period]);
     new JournalStore(both.journal).add({
-      ...{ cluster: 'main', at: now - 3 * minute, path: '/a', kind: 'set', before: null, after: null },
-      ...{ actor: { name: 'kim', address: null, reason: 'repair' }, outcome: 'done' },
+      cluster: 'main',
+      at: now - 3 * minute,
+      path: '/a',
+      kind: 'set',
+      before: null,
+      after: null,
+      actor: { name: 'kim', address: null, reason: 'repair' },
+      outcome: 'done',
     });
     both.journal.exec(
       `INSERT INTO backupRuns (cluster, name, at, ended, nodes, unread, bytes, fault)
@@ -116,7 +137,11 @@ describe('combined timeline', () => {
     timelineResponse.parse(reply);
     const short = ({ kind, at, lasts }: TimelineEntry) => `${kind} ${(at - now) / minute}${lasts ? '…' : ''}`;
     expect(reply.entries.map(short)).toEqual([
-      ...['backup -2', 'change -3', 'leader -7', 'problem -30…', 'member -40'],
+      'backup -2',
+      'change -3',
+      'leader -7',
+      'problem -30…',
+      'member -40',
     ]);
     expect(reply.entries[2]).toMatchObject({ before: 'zk2:2181', term: { leader: 'zk1:2181' } });
     expect(reply.cut).toEqual([]);
@@ -158,8 +183,13 @@ describe('combined timeline', () => {
     const store = new JournalStore(both.journal);
     store.addAll(
       Array.from({ length: 300 }, (_, index) => ({
-        ...{ cluster: 'main', at: now - index * 1_000, path: `/${index}`, kind: 'set' as const },
-        ...{ before: null, after: null, actor: { name: null, address: null, reason: null } },
+        cluster: 'main',
+        at: now - index * 1_000,
+        path: `/${index}`,
+        kind: 'set' as const,
+        before: null,
+        after: null,
+        actor: { name: null, address: null, reason: null },
       })),
     );
     const { entries, cut } = readTimeline(both, 'main', { range: '15m' }, now);

@@ -11,8 +11,13 @@ const range = { from: 900_000, to: count * stepMs };
 /** The usual level, or increase per interval, of each key. */
 const levels = { znode_count: 200_000, watch_count: 900, num_alive_connections: 60, some_new_queue: 40 };
 const rises = {
-  ...{ cnt_updatelatency: 300, sum_updatelatency: 6_000, response_bytes: 900_000, stale_sessions_expired: 0 },
-  ...{ cnt_orders_write_per_namespace: 200, stale_replies: 100, some_new_counter: 500 },
+  cnt_updatelatency: 300,
+  sum_updatelatency: 6_000,
+  response_bytes: 900_000,
+  stale_sessions_expired: 0,
+  cnt_orders_write_per_namespace: 200,
+  stale_replies: 100,
+  some_new_counter: 500,
 };
 const keys = [...Object.keys(levels), ...Object.keys(rises), 'uptime', 'max_latency'];
 const indexes = new Map(keys.map((key, index) => [key, index]));
@@ -105,14 +110,13 @@ test('uses the start of the range as baseline without earlier readings, and none
 
 test('maps the keys of PrometheusMetricsProvider to the same metric names', () => {
   const reported = [
-    ...[
-      'fsynctime_sum',
-      'fsynctime_count',
-      'fsynctime{quantile="0.5"}',
-      'znode_count',
-      'response_bytes_total',
-    ],
-    ...['write_per_namespace_sum{key="a"}', 'write_per_namespace_count{key="a"}'],
+    'fsynctime_sum',
+    'fsynctime_count',
+    'fsynctime{quantile="0.5"}',
+    'znode_count',
+    'response_bytes_total',
+    'write_per_namespace_sum{key="a"}',
+    'write_per_namespace_count{key="a"}',
   ];
   expect(figuresOf(new Set(reported)).map(({ name, per, znode }) => [name, per ?? znode])).toEqual([
     ['sum_fsynctime', 'fsynctime_count'],

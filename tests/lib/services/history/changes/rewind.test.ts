@@ -7,7 +7,8 @@ import { Coverage } from '@/lib/services/history/recorder/coverage';
 /** Cases that history-model.test.ts does not cover: histories from earlier releases, corruption, and memory use. */
 
 const image = (version: number, aversion = 0, czxid = 1n): StoredImage => ({
-  ...{ value: 0, acl: 0 },
+  value: 0,
+  acl: 0,
   stat: { czxid, version, aversion, ephemeralOwner: 0n } as Stat,
 });
 

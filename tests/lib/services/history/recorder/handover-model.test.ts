@@ -37,7 +37,11 @@ async function startScene() {
   mkdirSync(path.join(home, 'member'));
   writeFileSync(path.join(home, 'member', 'myid'), '1\n');
   const server = await startInProcess(path.join(home, 'member'), {
-    ...{ clientPort: clientPort!, forceSync: 'no', standaloneEnabled: 'false', initLimit: 30, syncLimit: 30 },
+    clientPort: clientPort!,
+    forceSync: 'no',
+    standaloneEnabled: 'false',
+    initLimit: 30,
+    syncLimit: 30,
     'server.1': `127.0.0.1:${quorum}:${election}`,
   });
   const client = connectTo(clientPort!, { sessionTimeoutMs: 40_000 });

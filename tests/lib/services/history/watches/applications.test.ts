@@ -52,7 +52,10 @@ test('an interface that a deployment drops is a loss, unless another application
   );
   expect(applications).toMatchObject([
     {
-      ...{ name: 'pay', outcome: 'lostServices', before: 1, after: 1 },
+      name: 'pay',
+      outcome: 'lostServices',
+      before: 1,
+      after: 1,
       lostServices: [
         { name: 'a.Dropped', before: 1, after: 0, isLast: true },
         { name: 'a.Shared', before: 1, after: 0, isLast: false },

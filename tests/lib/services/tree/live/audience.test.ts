@@ -6,8 +6,14 @@ import { EventRing } from '@/lib/services/tree/live/event-ring';
 import { LiveStream } from '@/lib/services/tree/live/stream';
 
 const session: SessionView = {
-  ...{ state: 'connected', sessionId: '0x1', member: null, timeoutMs: null },
-  ...{ since: 0, zxid: '0x0', fault: null, nextAttemptAt: null },
+  state: 'connected',
+  sessionId: '0x1',
+  member: null,
+  timeoutMs: null,
+  since: 0,
+  zxid: '0x0',
+  fault: null,
+  nextAttemptAt: null,
 };
 const subtree = (path: string): WatchTarget => ({ path, mode: 'subtree' });
 const node = (path: string): WatchTarget => ({ path, mode: 'node' });

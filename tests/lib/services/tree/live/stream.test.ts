@@ -6,8 +6,14 @@ import { HeldStreams } from '@/lib/services/tree/live/held-streams';
 import { heartbeatMs, LiveStream, type StreamSink } from '@/lib/services/tree/live/stream';
 
 const session: SessionView = {
-  ...{ state: 'connected', sessionId: '0x1', member: null, timeoutMs: null },
-  ...{ since: 0, zxid: '0x0', fault: null, nextAttemptAt: null },
+  state: 'connected',
+  sessionId: '0x1',
+  member: null,
+  timeoutMs: null,
+  since: 0,
+  zxid: '0x0',
+  fault: null,
+  nextAttemptAt: null,
 };
 
 function sinkOf(ready: () => boolean, isBrief = false) {
@@ -73,7 +79,13 @@ test('a brief response closes after the available events, and the next one resum
   const ring = new EventRing(10);
   const stream = new LiveStream('s', ring);
   const event = (path: string): ZnodeEvent => ({
-    ...{ kind: 'created', path, at: 0, zxid: null, stat: null, folded: 0, own: false },
+    kind: 'created',
+    path,
+    at: 0,
+    zxid: null,
+    stat: null,
+    folded: 0,
+    own: false,
   });
   const first = sinkOf(() => true, true);
   stream.attach(first.sink, session, null, false);

@@ -14,7 +14,13 @@ const visibility = (...paths: readonly string[]) =>
     ]),
   );
 const event = (kind: ZnodeEventKind, path: string): ZnodeEvent => ({
-  ...{ kind, path, at: 0, zxid: '0x7', stat: {} as StatView, folded: 0, own: false },
+  kind,
+  path,
+  at: 0,
+  zxid: '0x7',
+  stat: {} as StatView,
+  folded: 0,
+  own: false,
 });
 
 test('exposes only names for ancestors, and no events for a list with hidden children', () => {

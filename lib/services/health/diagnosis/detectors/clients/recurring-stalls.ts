@@ -34,8 +34,17 @@ const evidenceMax = 3;
 
 /** While stalls recur, these problems are their effects. */
 export const stallEffects: readonly ProblemKind[] = [
-  ...(['hangs', 'slowDisk', 'slowWrites', 'slowReads', 'slowConsole', 'memberBehind', 'noSessions'] as const),
-  ...(['breakingConnections', 'expiringSessions', 'passingSessions', 'recentOutage'] as const),
+  'hangs',
+  'slowDisk',
+  'slowWrites',
+  'slowReads',
+  'slowConsole',
+  'memberBehind',
+  'noSessions',
+  'breakingConnections',
+  'expiringSessions',
+  'passingSessions',
+  'recentOutage',
 ];
 const lastingSlowness: readonly ProblemKind[] = ['hangs', 'slowDisk', 'slowWrites', 'slowReads'];
 

@@ -82,7 +82,9 @@ export const requests: Readonly<Record<Exclude<JobKind, 'restore'>, (scene: Scen
       .map((path) => ({ path, version: 0, data: base64(scene.other.value()) })),
   }),
   replaceText: async (scene) => ({
-    ...{ kind: 'replaceText', text: 'old', replacement: 'new' },
+    kind: 'replaceText',
+    text: 'old',
+    replacement: 'new',
     znodes: unchanged(scene).map((path) => ({ path, version: 0 })),
   }),
   change: async ({ random, other }) => ({

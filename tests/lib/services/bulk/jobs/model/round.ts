@@ -28,7 +28,9 @@ const themes: readonly Theme[] = [
   ...['acl', 'default', 'consumed', 'recreate'].map((act) => ({ acts: [act], inPauses: 1 })),
   ...['delete', 'set', 'deleteAll'].map((act) => ({ acts: [act], inPauses: 0 })),
   { acts: allActs, inPauses: 0.7 },
-  ...[idle, idle, idle],
+  idle,
+  idle,
+  idle,
 ];
 
 export interface Outcome {

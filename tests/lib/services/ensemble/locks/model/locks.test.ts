@@ -175,7 +175,9 @@ const lineOf = (path: string, entries: readonly (readonly [prefix: string, sessi
   path,
   queue: queuesOf(
     entries.map(([prefix, session], index) => ({
-      ...{ name: `${prefix}${String(index).padStart(10, '0')}`, owner: BigInt(session), createdAt: 0 },
+      name: `${prefix}${String(index).padStart(10, '0')}`,
+      owner: BigInt(session),
+      createdAt: 0,
     })),
   )[0]!,
 });

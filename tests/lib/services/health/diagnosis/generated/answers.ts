@@ -41,8 +41,11 @@ function srvr(world: World, member: Member, mode: string): string[] {
   return [
     `${product === 'keeper' ? 'ClickHouse Keeper' : 'Zookeeper'} version: ${versions[product]}`,
     ...(mode === 'read-only' ? ['READ-ONLY mode; serving only read-only clients'] : []),
-    ...[`Latency min/avg/max: 0/0/${latencyMaxMs}`, `Received: ${received}`, `Sent: ${sent}`],
-    ...[`Connections: ${connections}`, `Outstanding: ${outstanding}`],
+    `Latency min/avg/max: 0/0/${latencyMaxMs}`,
+    `Received: ${received}`,
+    `Sent: ${sent}`,
+    `Connections: ${connections}`,
+    `Outstanding: ${outstanding}`,
     `Zxid: 0x${(high + BigInt(isCurrent ? counter : 0)).toString(16)}`,
     `Mode: ${mode}`,
     `Node count: ${znodes}`,
@@ -72,14 +75,17 @@ function mntr(world: World, member: Member, mode: string): string[] {
   const isRecent = product !== '3.4' && product !== '3.5' && product !== 'keeper';
   const own = world.figuresOf(member);
   const figures = {
-    ...{ version: versions[product], server_state: mode, znode_count: own.znodes, ephemerals_count: 0 },
-    ...{ packets_received: own.received, packets_sent: own.sent },
-    ...{ num_alive_connections: own.connections, outstanding_requests: own.outstanding },
+    version: versions[product],
+    server_state: mode,
+    znode_count: own.znodes,
+    ephemerals_count: 0,
+    packets_received: own.received,
+    packets_sent: own.sent,
+    num_alive_connections: own.connections,
+    outstanding_requests: own.outstanding,
     ...(isRecent && own.recent),
-    ...{
-      open_file_descriptor_count: member.isCrowded ? filesMax - 90 : 70,
-      max_file_descriptor_count: filesMax,
-    },
+    open_file_descriptor_count: member.isCrowded ? filesMax - 90 : 70,
+    max_file_descriptor_count: filesMax,
     ...(isRecent && { uptime: (world.now - member.since) * 1_000, cnt_election_time: member.elections }),
     ...(isRecent &&
       mode !== 'standalone' &&

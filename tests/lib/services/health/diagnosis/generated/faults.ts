@@ -83,8 +83,15 @@ export const needsRestart: readonly FaultName[] = [
 ];
 
 export const plainSetup: Setup = {
-  ...{ product: '3.8', whitelist: null, hasReadOnlyMode: false, groups: [], weights: {} },
-  ...{ hasWriter: true, tickMs: 2_000, syncLimit: 5, maxClientCnxns: 60 },
+  product: '3.8',
+  whitelist: null,
+  hasReadOnlyMode: false,
+  groups: [],
+  weights: {},
+  hasWriter: true,
+  tickMs: 2_000,
+  syncLimit: 5,
+  maxClientCnxns: 60,
 };
 
 export function randomWorld(random: Random): World {

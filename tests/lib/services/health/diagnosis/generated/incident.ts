@@ -139,8 +139,15 @@ export async function runIncident(seed: number, balancing: Balancing | null = nu
     (one) => `${one.isListed ? '' : '-'}${one.isObserver ? 'o' : 'v'}${one.myid}`,
   );
   const story = JSON.stringify({
-    ...{ seed, product, whitelist, groups: groups.length, members: members.join(' '), readsConfig, startsAt },
-    ...{ overloadedUntil, faults: script.map(({ at, name }) => `${at} ${name}`).join(', ') },
+    seed,
+    product,
+    whitelist,
+    groups: groups.length,
+    members: members.join(' '),
+    readsConfig,
+    startsAt,
+    overloadedUntil,
+    faults: script.map(({ at, name }) => `${at} ${name}`).join(', '),
   });
   return { story, statements, errors, explanations: explained };
 }

@@ -148,13 +148,11 @@ async function record(kind: ServerKind): Promise<void> {
   let ensemble: MixedEnsemble | undefined;
   try {
     ensemble = await MixedEnsemble.start({
-      ...{
-        home,
-        tickMs,
-        kinds: [kind, kind, kind, kind],
-        observers: [4],
-        properties: ['-Dzookeeper.preAllocSize=64'],
-      },
+      home,
+      tickMs,
+      kinds: [kind, kind, kind, kind],
+      observers: [4],
+      properties: ['-Dzookeeper.preAllocSize=64'],
       config: { maxClientCnxns: connectionsMax },
       hostOf: (id) => network.address(id),
       wrap: (id) => [...network.wrap(id), 'env', `JAVA_TOOL_OPTIONS=${options.join(' ')}`],

@@ -24,7 +24,12 @@ function sourceOf(resize: Resize, id: number, hasMntr: boolean): MemberSources {
     nonVotingFollowers: ids.filter((other) => !list.voters.includes(other)).length,
   };
   const reading: ProbeReading = {
-    ...{ ...unread, at: now, up: true, role, source: 'srvr', fault: null },
+    ...unread,
+    at: now,
+    up: true,
+    role,
+    source: 'srvr',
+    fault: null,
     ...(hasMntr && { quorumSize: list.voters.length, ...(role === 'leader' && counts) }),
   };
   const row = rowOf({ name: nameOf(id), readings: [reading] });

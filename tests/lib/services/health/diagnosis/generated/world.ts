@@ -64,8 +64,18 @@ export interface Figures {
 }
 
 export const memberOf = (line: number, isObserver = false, isListed = true): Member => ({
-  ...{ line, isObserver, isListed, myid: line, process: 'running', blocker: null, isStandalone: false },
-  ...{ link: 'open', limit: null, isCrowded: false, since: -3_600 - 60 * line, elections: 1 },
+  line,
+  isObserver,
+  isListed,
+  myid: line,
+  process: 'running',
+  blocker: null,
+  isStandalone: false,
+  link: 'open',
+  limit: null,
+  isCrowded: false,
+  since: -3_600 - 60 * line,
+  elections: 1,
 });
 
 const electionSeconds = 2;

@@ -13,8 +13,16 @@ import { World } from './world';
  */
 
 export const troubles = [
-  ...['hot', 'chroot', 'killed', 'leader', 'gap', 'full'],
-  ...['ahead', 'behind', 'watch', 'subtree'],
+  'hot',
+  'chroot',
+  'killed',
+  'leader',
+  'gap',
+  'full',
+  'ahead',
+  'behind',
+  'watch',
+  'subtree',
 ] as const;
 export type Trouble = (typeof troubles)[number];
 
@@ -48,7 +56,9 @@ export async function runModel(
   const has = (trouble: Trouble): boolean => chosen.includes(trouble);
   const watched = has('subtree') ? [`${root}/a`, `${root}/hot0`] : has('watch') ? [] : null;
   const world = new World({
-    ...{ chroot: has('chroot') ? '/inner' : '', watched, hasGaps: has('gap') },
+    chroot: has('chroot') ? '/inner' : '',
+    watched,
+    hasGaps: has('gap'),
     historyBytes: has('full') ? 90_000 : 1e9,
     aheadMs: has('ahead') ? skewMs : has('behind') ? -skewMs : 0,
   });
@@ -88,9 +98,11 @@ export async function runModel(
     const session = random.pick(truth.log.slice(-20)).who;
     const checks = [
       () => checkLists(checking, !has('gap') && !has('full') && watched === null),
-      ...[checkMoments, checkComparisons],
+      checkMoments,
+      checkComparisons,
       ...random.shuffled([checkSingleUndos, () => checkSessionUndo(checking, session)]),
-      ...[checkReversal, checkReversal],
+      checkReversal,
+      checkReversal,
     ];
     for (const check of checks) if (!isEnough(findings.faults)) await check(checking);
   } finally {

@@ -92,7 +92,7 @@ export class World {
 
   async connect(chroot = this.options.chroot): Promise<ZooKeeperClient> {
     const connection = { members: [{ host: '127.0.0.1', port: this.ports[0]! }], chroot };
-    const client = connectTo(this.ports[0]!, { sessionTimeoutMs: 40_000, ...{ connection } });
+    const client = connectTo(this.ports[0]!, { sessionTimeoutMs: 40_000, connection });
     this.clients.push(client);
     await until('the client is connected', () => client.exists('/'), undefined, 2);
     return client;
@@ -143,7 +143,11 @@ export class World {
         juteMaxBufferBytes: 1 << 20,
       },
       database: new Database(new SessionTracker(2_000, 0), true, () => 0, 'on'),
-      ...{ storage: openStorage(folder, events), writer, warn: quiet, failed: fail, nowMs },
+      storage: openStorage(folder, events),
+      writer,
+      warn: quiet,
+      failed: fail,
+      nowMs,
       // The connection has zero latency, however busy this machine is.
       monotonicMs: () => 0,
     });

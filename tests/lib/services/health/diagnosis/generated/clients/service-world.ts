@@ -220,13 +220,13 @@ export class ServiceWorld extends World {
       latencyMaxMs: counters.latencyMaxMs,
       extraVoters,
       recent: {
-        ...{
-          cnt_fsynctime: counters.fsyncs,
-          sum_fsynctime: counters.fsyncs,
-          connection_rejected: counters.rejected,
-        },
-        ...{ connection_request_count: counters.connects, connection_revalidate_count: 0 },
-        ...{ cnt_updatelatency: counters.updates, cnt_readlatency: counters.reads },
+        cnt_fsynctime: counters.fsyncs,
+        sum_fsynctime: counters.fsyncs,
+        connection_rejected: counters.rejected,
+        connection_request_count: counters.connects,
+        connection_revalidate_count: 0,
+        cnt_updatelatency: counters.updates,
+        cnt_readlatency: counters.reads,
       },
     };
   }
