@@ -1,6 +1,7 @@
 // The project's own lint rules (.oxlintrc.json).
 import { supportedBrowsers } from './lint-browsers.mjs';
 import { importDirection } from './lint-layers.mjs';
+import { noSpreadLiteral, oneDeclaration } from './lint-packing.mjs';
 
 /** A rule that reports each node that the selector matches. */
 function forbid(selector, message) {
@@ -10,10 +11,8 @@ function forbid(selector, message) {
 const rules = {
   'import-direction': importDirection,
   'supported-browsers': supportedBrowsers,
-  'no-spread-literal': forbid(
-    'ObjectExpression > SpreadElement > :matches(ObjectExpression, TSAsExpression[expression.type="ObjectExpression"])',
-    'Write the properties into the object itself.',
-  ),
+  'no-spread-literal': noSpreadLiteral,
+  'one-declaration': oneDeclaration,
   'no-unchecked-json': forbid(
     'CallExpression[callee.object.name="JSON"][callee.property.name="parse"]:not(TSAsExpression[typeAnnotation.type="TSUnknownKeyword"] > *)',
     'Read stored JSON with parseStored (lib/base/stored-json.ts). Cast other JSON to unknown, and check it.',
