@@ -68,9 +68,11 @@ test('the hosted workflows run the checks, every suite that CI always runs, and 
   expect(text).toContain('run: npm test\n');
 });
 
-test('each new entry of the changelog selects the next share, and other edits keep it', () => {
-  expect(shares.map((_, index) => shareFor('- An entry.\n'.repeat(shareCount + index)))).toEqual(shares);
-  expect(shareFor('## 1.0.0 - 2027-01-01\r\n\r\n- A longer\r\n  entry.\r\n')).toBe(shareFor('- An entry.\n'));
+test('each step of the counter selects the next share, and anything but a number is refused', () => {
+  const counters = Array.from({ length: 2 * shareCount }, (_, index) => `${index + 1}\r\n`);
+  expect(counters.map(shareFor)).toEqual([...shares, ...shares]);
+  expect(shares).toContain(shareFor(read('.ci/share')));
+  for (const text of ['', '0', 'share-2']) expect(() => shareFor(text)).toThrow(`but has "${text}"`);
 });
 
 test('a path chooses a whole file, and `npm test` refuses one that needs more than Node', () => {

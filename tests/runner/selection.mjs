@@ -62,13 +62,19 @@ export const hasExtendedTests = (file) =>
   /^import .*\/support\/extended';$/m.test(readFileSync(path.join(root, file), 'utf8'));
 
 /**
- * The changelog's entries are the counter that selects the share. It advances with ordinary work, but not with an
- * amended commit or the fix of a failed test.
- * @param {string} changelog
+ * The share that a counter selects: 1 is the first, and after the last it begins again.
+ * @param {string} counter the text of `.ci/share`
  */
-export const shareFor = (changelog) => `share-${((changelog.match(/^- /gm)?.length ?? 0) % shareCount) + 1}`;
+export function shareFor(counter) {
+  const text = counter.trim();
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    throw new RangeError(
+      `.ci/share must hold a whole number from 1 to 999999999, but has "${text.slice(0, 40)}".`,
+    );
+  return `share-${((Number(text) - 1) % shareCount) + 1}`;
+}
 
-export const currentShare = () => shareFor(readFileSync(path.join(root, 'CHANGELOG.md'), 'utf8'));
+export const currentShare = () => shareFor(readFileSync(path.join(root, '.ci/share'), 'utf8'));
 
 /**
  * The checks and suites that a filter names. A part of a path names none.
