@@ -169,11 +169,10 @@ function installCommands(wanted) {
   const debian = wanted.flatMap((need) => absent(need.debian).map(([name]) => name));
   /** @type {Command} */
   const apt = ['apt-get', '-qq', '-o', 'Dpkg::Use-Pty=0'];
-  /** @type {Command[]} */
   const conda = wanted.flatMap((need) =>
     absent(need.conda).map(([name, file]) => {
       const folder = path.resolve(file, '../..');
-      return ['micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', name];
+      return /** @type {Command} */ (['micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', name]);
     }),
   );
   if (debian.length === 0) return conda;
