@@ -11,7 +11,7 @@ import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { lazyMessagesFor } from '@/lib/i18n/compiled';
 import { localeCookie, pickLocale, pickTheme, pickZone, themeCookie, zoneCookie } from '@/lib/i18n/locale';
 import { firstRequestsOf } from './early-requests';
-import { messagesFileOf } from './page-texts/file-name';
+import { messagesUrlOf } from './page-texts/file-name';
 import { RootProviders } from './root-providers';
 import { serverMessages } from './server-messages';
 
@@ -33,7 +33,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
   const locale = pickLocale(jar.get(localeCookie)?.value, head.get('accept-language'));
   const theme = pickTheme(jar.get(themeCookie)?.value);
   const nonce = nonceOf(head.get('content-security-policy'));
-  const messagesUrl = `${basePath}/page-texts/${messagesFileOf(locale)}`;
+  const messagesUrl = basePath + messagesUrlOf(locale);
   if (!serverMessages().has(messagesUrl)) serverMessages().set(messagesUrl, lazyMessagesFor(locale));
   const urls = [messagesUrl, ...firstRequestsOf(head.get(pageHeader) ?? '')];
   // React sends a long text with its length, so replacing the built base path inside it would break the page.

@@ -247,10 +247,10 @@ export const suites = {
     files: { process: 'ipv6 linux signals staged-faults start supervisor systemd' },
   },
   packaging: {
-    about: 'Installation from git, releases, Node versions and the workflows',
+    about: '`npm run dev`, installation from git, releases, Node versions and the workflows',
     share: 3,
     needs: ['actionlint', 'helm'],
-    files: { install: 'build-commit node-versions project release workflows' },
+    files: { e2e: 'hot-reload', install: 'build-commit node-versions project release workflows' },
   },
   portable: {
     about: 'The portable builds, and Windows’s commands under Wine',

@@ -2,13 +2,23 @@ import { createHash } from 'node:crypto';
 import type { Locale } from '@/lib/i18n/locale';
 import { messagesFor } from '@/lib/i18n/messages';
 
-const fileNames = new Map<Locale, string>();
+const hashes = new Map<Locale, string>();
 
-/** Returns the name of a language's file. It changes with the texts, so browsers can keep the file. */
-export function messagesFileOf(locale: Locale): string {
-  if (!fileNames.has(locale)) {
+function hashOf(locale: Locale): string {
+  if (!hashes.has(locale)) {
     const hash = createHash('sha256').update(JSON.stringify(messagesFor(locale)));
-    fileNames.set(locale, `${locale}.${hash.digest('hex').slice(0, 16)}.json`);
+    hashes.set(locale, hash.digest('hex').slice(0, 16));
   }
-  return fileNames.get(locale)!;
+  return hashes.get(locale)!;
 }
+
+/** `next dev` remembers the route's file names, and would answer 404 to the new name of an edited text. */
+export const hasFixedNames = process.env.NODE_ENV === 'development';
+
+/** Returns the name of a language's file. In a build it changes with the texts, so browsers can keep the file. */
+export const messagesFileOf = (locale: Locale): string =>
+  hasFixedNames ? `${locale}.json` : `${locale}.${hashOf(locale)}.json`;
+
+/** Returns the URL of a language's file, without the base path. It changes with the texts, also in development. */
+export const messagesUrlOf = (locale: Locale): string =>
+  `/page-texts/${messagesFileOf(locale)}${hasFixedNames ? `?hash=${hashOf(locale)}` : ''}`;

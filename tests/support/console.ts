@@ -36,6 +36,8 @@ export interface ConsoleOptions {
   readonly env?: Record<string, string>;
   /** Another built checkout to run. */
   readonly checkout?: string;
+  /** As `npm run dev`. It keeps real time, because its second process could not listen on the clock's port. */
+  readonly isDev?: boolean;
   /** Fills the data folder before the first start. */
   readonly prepare?: (dataDir: string) => unknown;
 }
@@ -59,6 +61,7 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
     String(serverPort),
     ...(options.ensemble ? [] : ['--single']),
   ];
+  if (options.isDev) args.push('--dev');
   if (options.connect !== undefined) args.push('--connect', options.connect);
   if (options.config !== undefined) {
     const file = path.join(home, 'zoodeck.yaml');
@@ -68,7 +71,7 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
   const url = `http://127.0.0.1:${port}`;
   const launch = async () => {
     const program = [
-      '--import=./tests/support/test-clock-server.mjs',
+      ...(options.isDev ? [] : ['--import=./tests/support/test-clock-server.mjs']),
       path.join(options.checkout ?? root, 'lib/launch/start.mjs'),
     ];
     const env = { ...consoleEnv, ...options.env };

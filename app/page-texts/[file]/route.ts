@@ -1,6 +1,6 @@
 import { compiledMessagesFor } from '@/lib/i18n/compiled';
 import { locales } from '@/lib/i18n/locale';
-import { messagesFileOf } from '../file-name';
+import { hasFixedNames, messagesFileOf } from '../file-name';
 
 /** The texts of the pages, one file per language. The build writes them. They need no login, like the scripts. */
 
@@ -16,6 +16,9 @@ export async function GET(
 ): Promise<Response> {
   const { file } = await params;
   return new Response(compiledMessagesFor(locales.find((locale) => messagesFileOf(locale) === file)!), {
-    headers: { 'content-type': 'application/json', 'cache-control': 'public, max-age=31536000, immutable' },
+    headers: {
+      'content-type': 'application/json',
+      'cache-control': hasFixedNames ? 'no-store' : 'public, max-age=31536000, immutable',
+    },
   });
 }
