@@ -66,20 +66,30 @@ const phases = {
 const setup = (...names: string[]): string[] =>
   ['property-settings', ...names].map((name) => `tests/support/${name}.ts`);
 
+/** A unit test that fails or hangs ends within a minute. Its waits end earlier, because they say what was missing. */
+const unitLimits = {
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+  expect: { poll: { timeout: 45_000, interval: 100 } },
+  env: { TEST_WAIT_MS: '45000' },
+};
+
 const projects = [
   {
     name: 'unit',
     ...phases.node,
+    ...unitLimits,
     include: globs('{bench,components,faults,fuzz,lib,rules,server,sim}/**/*'),
     exclude: [...needOwnProcess, ...globs('sim/more-seeds')],
     // Loading the modules again for each file would take longer than its tests.
     isolate: false,
     setupFiles: setup('reset-after-file'),
   },
-  { name: 'unit-isolated', ...phases.node, include: needOwnProcess },
+  { name: 'unit-isolated', ...phases.node, ...unitLimits, include: needOwnProcess },
   {
     name: 'unit-dom',
     ...phases.node,
+    ...unitLimits,
     include: ['tests/**/*.test.tsx'],
     environment: './tests/support/dom/environment.ts',
     isolate: false,
@@ -132,7 +142,7 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** A limit only ends a test that hangs. Beside the others, a test can take several times as long as alone. */
+/** This limit only ends a system test that hangs. Beside the others, a test can take several times as long as alone. */
 const hangMs = 900_000;
 
 export default defineConfig({

@@ -1,3 +1,6 @@
+/** Unit tests have a shorter limit (vitest.config.ts). */
+export const defaultWaitMs = Number(process.env.TEST_WAIT_MS ?? 90_000);
+
 /** A long wait polls less often, so that it does not take CPU time from the work that it waits for. */
 const pauseAfter = (waitedMs: number): number => Math.min(400, Math.max(50, waitedMs / 10));
 
@@ -5,7 +8,7 @@ const pauseAfter = (waitedMs: number): number => Math.min(400, Math.max(50, wait
 export async function until<Value>(
   what: string,
   attempt: () => Promise<Value | undefined> | Value | undefined,
-  timeoutMs = 90_000,
+  timeoutMs = defaultWaitMs,
   everyMs?: number,
 ): Promise<Value> {
   const began = performance.now();
