@@ -17,7 +17,7 @@ function parsedOrSame(text: string): unknown {
 export function lenient(schema: z.core.$ZodType, given: unknown): unknown {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
     return given === null ? undefined : lenient(schema.unwrap(), given);
-  const isJson = ['number', 'boolean', 'array', 'object'].includes(schema._zod.def.type);
+  const isJson = [z.ZodNumber, z.ZodBoolean, z.ZodArray, z.ZodObject].some((type) => schema instanceof type);
   const value = isJson && typeof given === 'string' ? parsedOrSame(given) : given;
   if (schema instanceof z.ZodArray && Array.isArray(value))
     return value.map((item) => lenient(schema.element, item));
