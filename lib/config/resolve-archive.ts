@@ -73,7 +73,10 @@ export function archiveOf(
     return destination === undefined
       ? fail('folder', 'must be set, or else destination')
       : fail('destination', `"${destination}" is not in backupDestinations`);
-  if (typeof target === 'string' && isInside(path.join(target, rest.name), dataDir))
+  if (
+    typeof target === 'string' &&
+    isInside(path.join(/* turbopackIgnore: true */ target, rest.name), dataDir)
+  )
     return fail('folder', `${target} is inside the data folder ${dataDir}, and would be lost with it`);
   return { ...rest, target, keys, timeZone: timeZone ?? systemTimeZone() };
 }

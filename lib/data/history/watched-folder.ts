@@ -14,8 +14,11 @@ export function adoptWatchedHistory(folder: string): void {
   const own = path.join(folder, watchesFolderName);
   mkdirSync(own, { recursive: true, mode: 0o700 });
   writeShifts(path.join(own, shiftsName), [{ after: 0, end: null }]);
-  for (const name of ['changes', `${knownTreeName}-wal`, `${knownTreeName}-shm`, knownTreeName])
-    if (existsSync(path.join(folder, name)) && !existsSync(path.join(own, name)))
-      renameSync(path.join(folder, name), path.join(own, name));
+  for (const name of ['changes', `${knownTreeName}-wal`, `${knownTreeName}-shm`, knownTreeName]) {
+    const from = path.join(/* turbopackIgnore: true */ folder, name);
+    const to = path.join(/* turbopackIgnore: true */ own, name);
+    if (existsSync(/* turbopackIgnore: true */ from) && !existsSync(/* turbopackIgnore: true */ to))
+      renameSync(from, to);
+  }
   rmSync(path.join(folder, markName));
 }

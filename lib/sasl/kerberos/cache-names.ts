@@ -76,7 +76,7 @@ function primaryName(folder: string, files: Files): string {
 
 function cacheInCollection(folder: string, principal: string | null, files: Files): string {
   try {
-    const primary = path.join(folder, primaryName(folder, files));
+    const primary = path.join(/* turbopackIgnore: true */ folder, primaryName(folder, files));
     if (principal === null) return primary;
     const others = files.list(folder).filter((name) => name.startsWith('tkt'));
     const found = [primary, ...others.map((name) => path.join(folder, name))].find((file) =>

@@ -59,7 +59,9 @@ function openForWriting(file: string, { migrations, setUp, create, canShrink }: 
 
 /** Changes when another process commits. */
 function fingerprintOf(file: string): string {
-  const [main, log] = [file, `${file}-wal`].map((name) => statSync(name, { throwIfNoEntry: false }));
+  const [main, log] = [file, `${file}-wal`].map((name) =>
+    statSync(/* turbopackIgnore: true */ name, { throwIfNoEntry: false }),
+  );
   return [main?.size, main?.mtimeMs, log?.size ? log.mtimeMs : 0].join();
 }
 

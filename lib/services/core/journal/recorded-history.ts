@@ -29,7 +29,9 @@ function folderName(id: string): string {
 }
 
 export const recorderFolder = ({ id, snapshot }: Pick<ClusterSettings, 'id' | 'snapshot'>): string =>
-  snapshot ? path.join(snapshot.folder, 'recorder') : path.join(recordersFolder(), folderName(id));
+  snapshot
+    ? path.join(snapshot.folder, 'recorder')
+    : path.join(/* turbopackIgnore: true */ recordersFolder(), folderName(id));
 
 export const watchesFolder = (cluster: ClusterSettings): string =>
   path.join(recorderFolder(cluster), watchesFolderName);

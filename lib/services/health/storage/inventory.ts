@@ -20,7 +20,7 @@ export interface Inventory {
 const databases = { metrics: 'metrics.db', history: 'changes.db', accounts: 'access.db' } as const;
 
 export const databaseFile = (kind: keyof typeof databases): string =>
-  path.join(consoleFolder(), databases[kind]);
+  path.join(/* turbopackIgnore: true */ consoleFolder(), databases[kind]);
 
 /** Other folders in the data folder may belong to other programs. */
 const isBundled = (name: string): boolean => /^(server|zk\d+)$/.test(name);
