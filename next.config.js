@@ -10,9 +10,20 @@ const listsInputs = process.env.ZOODECK_BUILD_SOURCE_MAPS !== undefined;
 const config = {
   // Collects the files of node_modules that the server needs, for the npm package (lib/launch/package/console.mjs).
   output: 'standalone',
+  // The trace matches computed paths, such as `${folder}/watches`, against the project's files, though the console reads none
+  // of them. These patterns apply at any depth, so `lib` or `server` would also exclude parts of packages and of the build.
+  outputFileTracingExcludes: { '/**': ['tests/**', 'docs/**', 'data/*/**', '*.{ts,tsx,md}'] },
   basePath,
   env: { ZOODECK_BUILT_BASE_PATH: basePath },
   redirects: async () => [
+    // The launcher adds this header (`pageHeader` in lib/config/host.ts), so only `next start` and `next dev` redirect.
+    {
+      source: '/:path((?!.*use-npm-start$).*)',
+      missing: [{ type: 'header', key: 'x-zoodeck-page' }],
+      destination: `${basePath}/use-npm-start`,
+      basePath: false,
+      permanent: false,
+    },
     { source: '/c/:cluster', destination: '/c/:cluster/overview', permanent: false },
     // URLs from earlier versions, which users have in bookmarks and runbooks.
     { source: '/settings', destination: '/settings/clusters', permanent: false },
@@ -32,19 +43,9 @@ const config = {
   // These packages hold sockets or a native library, so they are loaded from node_modules and never bundled.
   serverExternalPackages: ['libsql', 'node-zookeeper-client', 'pino', 'ssh2'],
   turbopack: {
-    rules: {
-      '*.{ts,tsx}': {
-        condition: {
-          all: [{ not: 'browser' }, { not: 'foreign' }, { content: /\b(lazyComponent|onDemand)\(/ }],
-        },
-        loaders: ['./lib/launch/browser-imports.cjs'],
-      },
-    },
     resolveAlias: {
       // Messages are compiled on the server (lib/i18n/compiled.ts), so the formatter needs no parser.
       'use-intl/format-message': 'use-intl/format-message/format-only',
-      // All chart axes are numeric, so recharts gets only the scales that they need.
-      'victory-vendor/d3-scale': './components/metrics/scales.ts',
     },
   },
   experimental: {

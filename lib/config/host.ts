@@ -46,8 +46,14 @@ export const trustedProxyHeader = 'x-zoodeck-trusted-proxy';
 /** Next drops a route's `content-encoding`. The route sets this response header instead, and the HTTP server renames it. */
 export const encodingHeader = 'x-zoodeck-content-encoding';
 
+/** The code in Next's bundles that the launcher calls. */
+export interface Services {
+  prepareServices(): Promise<void>;
+}
+
 interface Shared {
   host?: ConsoleHost;
+  services?: Services;
 }
 
 const holder = globalThis as Record<symbol, Shared | undefined>;
@@ -57,10 +63,21 @@ export function installHost(host: ConsoleHost): void {
   shared.host = host;
 }
 
+export function installServices(services: Services): void {
+  shared.services = services;
+}
+
+export const installedServices = (): Services | undefined => shared.services;
+
+/** False under `next start` and `next dev`, which do not run the launcher. */
+export const hasHost = (): boolean => shared.host !== undefined;
+
+export const noHostMessage =
+  'Zoodeck does not run under "next start" or "next dev". Stop this server and run "npm start", or "npm run dev" for hot reload.';
+
 /** Throws if no host is installed, which means that the code runs outside `npm start`. */
 export function consoleHost(): ConsoleHost {
-  if (shared.host === undefined)
-    throw new Error('The console is started with `npm start`, not with `next` itself.');
+  if (shared.host === undefined) throw new Error(noHostMessage);
   return shared.host;
 }
 

@@ -1,41 +1,13 @@
-import { readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
-import path from 'node:path';
 import { withoutPrefix } from './forwarded';
 import { refuse } from './refuse';
 
-/** Answers the addresses that are no page and no route. Next would redirect them, or send HTML to a program. */
+/** Answers malformed URLs and OAuth's paths. Next would redirect them without the base path, or send HTML to a program. */
 
 export const isApiUrl = (url: string): boolean => /^\/api(\/|\?|$)/.test(url);
 
 /** Where MCP clients look for OAuth after a 401. They show the message of the response to their user. */
 const oauthPaths = /^\/(?:\.well-known(?:\/|$)|(?:register|authorize|token)$)/;
-
-export interface BuiltRoute {
-  /** As in `app`, such as `/api/clusters/[cluster]`. */
-  readonly name: string;
-  readonly pattern: RegExp;
-  readonly file: string;
-}
-
-/** Returns the build's routes and pages. `root` contains `.next`. */
-export function builtRoutesIn(root: string): BuiltRoute[] {
-  const folder = path.join(root, '.next', 'server');
-  const manifest = readFileSync(path.join(folder, 'app-paths-manifest.json'), 'utf8');
-  return Object.entries(JSON.parse(manifest) as Record<string, string>).map(([entry, file]) => {
-    const name = entry.replace(/\/\(\w+\)|\/(route|page)$/g, '') || '/';
-    const source = name.replace(/\[\.{3}\w+\]|\[\w+\]|\./g, (part) =>
-      part === '.' ? '\\.' : part.startsWith('[.') ? '.+' : '[^/]+',
-    );
-    return { name, pattern: new RegExp(`^${source}$`), file: path.join(folder, file) };
-  });
-}
-
-/** Matches the paths of the build's API routes. */
-export function apiRoutesIn(root: string): RegExp {
-  const routes = builtRoutesIn(root).filter(({ name }) => isApiUrl(name));
-  return new RegExp(routes.map(({ pattern }) => pattern.source).join('|'));
-}
 
 /** Has no dot segments, and no doubled or trailing slashes. So it never names another host, as `//host` would. */
 function canonicalPath(pathname: string): string {
@@ -57,11 +29,10 @@ function isDecodable(pathname: string): boolean {
   }
 }
 
-/** Returns the URL for Next, or null if the request has been answered. Null for `apiRoutes` lets Next decide. */
+/** Returns the URL for Next, or null if the request has been answered. */
 export function resolveAddress(
   response: ServerResponse,
   { url, prefix }: { readonly url: string; readonly prefix: string },
-  apiRoutes: RegExp | null,
 ): string | null {
   const [given = ''] = url.split(/[?#]/, 1);
   const query = /^[^?#]*(\?[^#]*)/.exec(url)?.[1] ?? '';
@@ -77,13 +48,6 @@ export function resolveAddress(
     response.writeHead(308, { location: prefix + withoutPrefix(pathname, prefix) + query }).end();
   } else if (!isDecodable(pathname)) {
     refuse(response, 'BAD_REQUEST', `The path ${shown} has an invalid percent-escape.`);
-  } else if (isApiUrl(pathname) && apiRoutes?.test(pathname) === false) {
-    refuse(
-      response,
-      'BAD_REQUEST',
-      `The API has no route ${shown}. /api/openapi.json lists all routes.`,
-      404,
-    );
   } else return pathname + query;
   return null;
 }

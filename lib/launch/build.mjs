@@ -80,10 +80,8 @@ export const consoleSources = [
   'app',
   'components',
   ...consoleFolders.map((name) => `lib/${name}`),
-  'lib/launch/browser-imports.cjs',
   'lib/launch/build-static.mjs',
   'lib/launch/built-base-path.mjs',
-  'lib/launch/package/compact.mjs',
   'lib/launch/sample/messages.ts',
   'public',
   'instrumentation.ts',
@@ -283,12 +281,10 @@ export async function buildConsoleWithInputs({ isRequired }) {
   });
 }
 
-/** Does once what would otherwise delay every start, and the first visit after it. */
+/** Does once what would otherwise delay the first visit after every start. */
 async function finishConsole() {
   const { compressStaticFiles } = await import('./build-static.mjs');
-  const { compactChunks } = await import('./package/compact.mjs');
-  const folder = path.join(root, '.next');
-  await Promise.all([compressStaticFiles(folder), compactChunks(folder, 'checkout')]);
+  await compressStaticFiles(path.join(root, '.next'));
 }
 
 /**
@@ -305,8 +301,12 @@ async function buildWithNext(stop, env = {}) {
     signal: stop,
   });
   let output = '';
-  child.stdout.on('data', (text) => (output += text));
-  child.stderr.on('data', (text) => (output += text));
+  let warnings = '';
+  child.stdout.setEncoding('utf8').on('data', (text) => (output += text));
+  child.stderr.setEncoding('utf8').on('data', (text) => {
+    output += text;
+    warnings += text;
+  });
   const code = await new Promise((resolve) => {
     child.once('error', () => resolve(-1));
     child.once('close', (exitCode) => resolve(exitCode ?? -1));
@@ -314,6 +314,7 @@ async function buildWithNext(stop, env = {}) {
   done(code === 0 ? 'built' : 'stopped');
   if (stop?.aborted) throw new BuildError('Stopped while building.');
   if (code !== 0) throw new BuildError(`${output.trim()}\nThe console build failed. See the output above.`);
+  process.stderr.write(warnings);
 }
 
 if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

@@ -2,7 +2,7 @@ import { type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { encodingHeader, pageHeader, subPathHeader, type ConsoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
-import { apiRoutesIn, isApiUrl, resolveAddress } from './addresses';
+import { isApiUrl, resolveAddress } from './addresses';
 import { builtBasePath } from './built-base-path.mjs';
 import {
   applyForwardedHeaders,
@@ -17,7 +17,7 @@ import { createHttpServer } from './http-server';
 import { startNext, type NextApp } from './next-app';
 import { refuse } from './refuse';
 import { encodingOf, headerWithPrefix, rewriteResponse } from './rewrite';
-import { RouteLoader } from './route-loader';
+import { loadServices } from './route-loader';
 import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
@@ -64,8 +64,9 @@ export class ConsoleServer {
   async serve(root: string, mayServe: Promise<unknown>): Promise<void> {
     const { host, dev } = this;
     const app = await startNext(root, dev, host.settings);
-    const routes = dev ? null : new RouteLoader(root);
-    const prepared = (await routes?.loadServices())?.prepareServices();
+    // In development, instrumentation.ts prepares the services.
+    const services = dev ? null : await loadServices(app);
+    const prepared = services?.prepareServices();
     // Each request reports a failure.
     prepared?.catch(() => undefined);
     await mayServe;
@@ -77,7 +78,7 @@ export class ConsoleServer {
         else socket.destroy();
       });
     }
-    const handler = nextHandler(app, root, routes, host.settings.basePath);
+    const handler = nextHandler(app, root, dev, host.settings.basePath);
     await this.listen(async (...request) => {
       await prepared;
       await handler(...request);
@@ -126,19 +127,16 @@ export class ConsoleServer {
   }
 }
 
-/** Rewrites each URL to the base path that Next was built with. `routes` is null in development. */
-function nextHandler(app: NextApp, root: string, routes: RouteLoader | null, basePath: string): Responder {
-  const dev = routes === null;
+/** Rewrites each URL to the base path that Next was built with. */
+function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string): Responder {
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
   const files = dev ? null : new StaticFiles(root);
-  const apiRoutes = dev ? null : apiRoutesIn(root);
   return async (request, response, admitted) => {
     const { prefix } = admitted;
-    const url = resolveAddress(response, admitted, apiRoutes);
+    const url = resolveAddress(response, admitted);
     if (url === null) return;
     if ((await files?.serve(request, response, url, prefix)) === true) return;
-    await routes?.compile(url);
     if (!dev && !isApiUrl(url)) {
       rewriteResponse(response, prefix, encodingOf(request.headers['accept-encoding']));
       // Rewriting needs the whole, uncompressed response. It is compressed afterwards.

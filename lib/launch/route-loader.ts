@@ -1,65 +1,34 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
-import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
-import { builtRoutesIn, type BuiltRoute } from './addresses';
+import { once } from 'node:events';
+import { createServer, request, type IncomingMessage } from 'node:http';
+import type { Socket } from 'node:net';
+import { duplexPair } from 'node:stream';
+import { installedServices, pageHeader, type Services } from '@/lib/config/host';
+import { builtBasePath } from './built-base-path.mjs';
+import type { NextApp } from './next-app';
+
+/** This route installs the services when it is loaded. */
+const route = '/api/health';
 
 /**
- * Next loads the code of a route or page at its first request, all at once, which would block every other request for up
- * to half a second. This does most of that work beforehand.
+ * Makes Next load the services, which takes too long to do while the console serves. The request travels in memory, and
+ * Next answers OPTIONS itself, so no handler runs before the services are prepared.
  */
-
-/** It exports the start of the services, and so imports most of the modules that routes share. */
-const commonRoute = '/api/health';
-
-/** As in lib/services/start.ts. */
-interface Services {
-  prepareServices(): Promise<void>;
-}
-
-interface CommonEntry {
-  readonly routeModule: { ensureUserland(): Promise<void>; readonly userland: Services };
-}
-
-export class RouteLoader {
-  private readonly build: string;
-  private readonly require: NodeJS.Require;
-  /** The routes that are not loaded yet, with their loading if it has begun. */
-  private readonly waiting: Map<BuiltRoute, Promise<void> | null>;
-
-  /** `root` contains `.next`. */
-  constructor(root: string) {
-    this.build = path.join(root, '.next');
-    this.require = createRequire(path.join(root, 'package.json'));
-    this.waiting = new Map(builtRoutesIn(root).map((route) => [route, null]));
-  }
-
-  /** Running modules cannot be divided, so call this before the console serves. */
-  async loadServices(): Promise<Services> {
-    const { routeModule } = this.require(this.matching(commonRoute)[0]!.file) as CommonEntry;
-    await routeModule.ensureUserland();
-    return routeModule.userland;
-  }
-
-  /** Compiles the chunks that a URL needs one at a time, and serves other requests in between. */
-  async compile(url: string): Promise<void> {
-    for (const route of this.matching(url.split('?', 1)[0]!)) {
-      // Next reports a file that cannot be loaded.
-      const loading = this.waiting.get(route) ?? this.compileChunks(route).catch(() => undefined);
-      this.waiting.set(route, loading);
-      await loading;
-      this.waiting.delete(route);
-    }
-  }
-
-  private matching(pathname: string): BuiltRoute[] {
-    return [...this.waiting.keys()].filter(({ pattern }) => pattern.test(pathname));
-  }
-
-  private async compileChunks({ file }: BuiltRoute): Promise<void> {
-    for (const [, name] of (await readFile(file, 'utf8')).matchAll(/\.c\("(server\/chunks\/[^"]+)"\)/g)) {
-      this.require(path.join(this.build, name!));
-      await setImmediate();
-    }
-  }
+export async function loadServices(app: NextApp): Promise<Services> {
+  const [near, far] = duplexPair();
+  const handle = app.getRequestHandler();
+  createServer((...exchange) => void handle(...exchange)).emit('connection', far);
+  const sent = request({
+    createConnection: () => near as Socket,
+    method: 'OPTIONS',
+    path: builtBasePath + route,
+    headers: { [pageHeader]: route },
+  });
+  const [response] = (await once(sent.end(), 'response')) as [IncomingMessage];
+  await once(response.resume(), 'end');
+  near.destroy();
+  far.destroy();
+  const services = installedServices();
+  if (services === undefined)
+    throw new Error(`The console's services could not be loaded: ${route} answered ${response.statusCode}.`);
+  return services;
 }

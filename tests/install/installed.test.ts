@@ -180,8 +180,8 @@ test('zkServer starts a server with Java’s key stores in the background, repor
   }
 });
 
-test('the installation takes at most 70 MiB of the disk', () => {
-  expect(contents.diskBytes(path.join(folder, 'lib')) / 2 ** 20).toBeLessThanOrEqual(70);
+test('the installation takes at most 85 MiB of the disk', () => {
+  expect(contents.diskBytes(path.join(folder, 'lib')) / 2 ** 20).toBeLessThanOrEqual(85);
 });
 
 test('every relative link and picture of the installed manual has its file', () => {
@@ -261,8 +261,8 @@ describe('the SBOM', () => {
     });
   });
 
-  test('lists no development tool, and not the scales that the charts replace', () => {
-    const absent = ['vitest', 'playwright-core', 'esbuild', 'typescript', 'sharp', 's3mini', 'd3-scale'];
+  test('lists no development tool', () => {
+    const absent = ['vitest', 'playwright-core', 'esbuild', 'typescript', 'sharp', 's3mini'];
     expect(absent.filter((name) => names.includes(name))).toEqual([]);
   });
 

@@ -8,23 +8,19 @@ import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/doc
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** The result of the bundler's `require.context`: all matching modules, so new routes are included automatically. */
-interface Modules {
-  keys(): string[];
-  (name: string): Readonly<Record<string, RouteHandler | undefined>>;
-}
-type Bundler = { context(folder: string, isDeep: boolean, names: RegExp): Modules };
+/** Maps the file of each route to a function that loads it, so new routes are included automatically. */
+const modules = import.meta.glob<Readonly<Record<string, RouteHandler | undefined>>>('/app/api/**/route.ts');
 
 /** Yields to the event loop between routes: there are many, and each takes a few milliseconds to load. */
 async function allRoutes(): Promise<DescribedRoute[]> {
-  const modules = (require as unknown as Bundler).context('..', true, /route\.ts$/);
   const routes: DescribedRoute[] = [];
   const slice = new TimeSlice();
-  for (const file of modules.keys()) {
+  for (const [file, load] of Object.entries(modules)) {
     await slice.yieldIfDue();
-    const path = file.replace(/^\.\//, '').replace(/\/route\.ts$/, '');
+    const path = file.slice('/app/api/'.length, -'/route.ts'.length);
+    const handlers = await load();
     for (const method of methods) {
-      const handler = modules(file)[method];
+      const handler = handlers[method];
       if (handler !== undefined) routes.push({ path, method, spec: handler.spec });
     }
   }

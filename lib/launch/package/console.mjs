@@ -13,7 +13,7 @@ import {
 import path from 'node:path';
 import { isScriptOrStyle } from '../build-static.mjs';
 import { builtBasePath } from '../built-base-path.mjs';
-import { compactChunks, compactPackages } from './compact.mjs';
+import { minifyScripts } from './minify.mjs';
 
 /** npm installs these as dependencies, because they have platform-specific parts. */
 const installedByNpm = ['libsql', '@libsql', '@neon-rs', 'detect-libc'];
@@ -80,9 +80,8 @@ export async function copyConsole(root, target) {
     .map((entry) => path.relative(target, path.join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
   replaceLinks(links, target);
   forgetFolder(root, path.join(target, '.next', 'required-server-files.json'));
-  await compactChunks(path.join(target, '.next'), 'package');
-  for (const folder of ['node_modules', '.next/node_modules'])
-    await compactPackages(path.join(target, folder));
+  for (const folder of ['.next/server', '.next/node_modules', 'node_modules'])
+    await minifyScripts(path.join(target, folder));
   return copied;
 }
 
