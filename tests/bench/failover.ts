@@ -25,7 +25,7 @@ async function failover(ensemble: MixedEnsemble, name: string): Promise<number> 
   const leader = await ensemble.leader();
   const others = ensemble.members.filter((member) => member !== leader);
   await write(leader.port, `${name}-before`);
-  await until('the others are level', () => level(ensemble));
+  await until('the others have caught up', () => areCaughtUp(ensemble));
   const startedMs = performance.now();
   await leader.kill();
   const tries = others.map(({ id, port }) =>
@@ -48,7 +48,7 @@ async function failover(ensemble: MixedEnsemble, name: string): Promise<number> 
   return ms;
 }
 
-async function level({ members }: MixedEnsemble): Promise<true | undefined> {
+async function areCaughtUp({ members }: MixedEnsemble): Promise<true | undefined> {
   const zxids = await Promise.all(members.map((member: EnsembleMember) => member.zxid()));
   return zxids.every((zxid) => zxid !== null && zxid === zxids[0]) || undefined;
 }

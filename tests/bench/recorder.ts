@@ -175,7 +175,7 @@ async function leaderCost(
     await until('it left', () => (recorder.status?.phase === 'waiting' ? true : undefined));
     const without = await window();
     recorder.follow(...ensemble.members);
-    await until('it is level', () => (recorder.status?.phase === 'level' ? true : undefined));
+    await until('it has caught up', () => (recorder.status?.phase === 'level' ? true : undefined));
     const after = await window();
     shares.push((withIt + after) / 2 / without - 1);
   }
@@ -212,7 +212,7 @@ async function benchTree(kind: MemberKind, { nodes }: RecorderBenchOptions): Pro
     recorder.start();
     recorder.follow(...ensemble.members);
     await recorder.reached(zxid, 600_000);
-    const levelMs = performance.now() - startedMs;
+    const catchUpMs = performance.now() - startedMs;
     await untilIdle([recorder.pid]);
     const again = residentMb(recorder.pid);
     const label = nodes.toLocaleString('en');
@@ -226,7 +226,7 @@ async function benchTree(kind: MemberKind, { nodes }: RecorderBenchOptions): Pro
         what: 'the recorder, after it got the tree / after a restart',
         value: `${mib(memory)} / ${mib(again)}`,
       },
-      { what: 'level after a restart', value: `${(levelMs / 1_000).toFixed(1)} s` },
+      { what: 'level after a restart', value: `${(catchUpMs / 1_000).toFixed(1)} s` },
     ].map((row) => ({ ...row, kind }));
   });
 }

@@ -61,9 +61,9 @@ export class TreeConsole {
     const history = { recorder: source === 'recorder' };
     const config = JSON.stringify({ clusters: [{ id: cluster, connect: member.address, history }] });
     const started = new TreeConsole(await startConsole({ config, checkout }), checkout ? null : source);
-    const isLevel = async () =>
+    const isCaughtUp = async () =>
       (await started.ask<{ state: string }>('recorder')).state === 'level' || undefined;
-    if (history.recorder) await until('the recorder has the tree', isLevel, hourMs, 500);
+    if (history.recorder) await until('the recorder has the tree', isCaughtUp, hourMs, 500);
     await started.otherRequest();
     return started;
   }

@@ -25,7 +25,7 @@ interface Fault {
   reports(view: RecorderView, scene: RecorderScene): boolean;
 }
 
-const isLevel = ({ state }: RecorderView): boolean => state === 'level';
+const isCaughtUp = ({ state }: RecorderView): boolean => state === 'level';
 
 const faults = {
   forwarders: {
@@ -33,7 +33,7 @@ const faults = {
       await scene.addConsole(await scene.forwarders());
       await scene.record();
     },
-    reports: isLevel,
+    reports: isCaughtUp,
   },
   twoConsoles: {
     async prepare(scene) {
@@ -41,13 +41,13 @@ const faults = {
       await scene.addConsole({});
       await scene.record();
     },
-    reports: isLevel,
+    reports: isCaughtUp,
   },
   slowLink: {
     async prepare(scene) {
       await scene.addConsole(await scene.forwarders());
       await scene.record();
-      await scene.level();
+      await scene.untilCaughtUp();
       scene.bytesPerSecond = slowBytesPerSecond;
     },
     reports: ({ pause }) => pause?.cause === 'slowLink',

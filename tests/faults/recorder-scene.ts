@@ -91,7 +91,7 @@ export class RecorderScene {
     return Promise.all(this.consoles.map(({ url }) => new ConsoleApi(url).get<RecorderView>('recorder')));
   }
 
-  async level(): Promise<void> {
+  async untilCaughtUp(): Promise<void> {
     await until('the recorders are up to date', async () =>
       (await this.views()).every(({ state }) => state === 'level') ? true : undefined,
     );

@@ -30,7 +30,7 @@ test('compares a point in time with the present, and with another subtree', asyn
   await scene.client.delete('/top/app/gone/below', -1);
   await scene.client.delete('/top/app/gone', -1);
   await make('/top/app/made', 'm');
-  await scene.level();
+  await scene.untilCaughtUp();
 
   const run = await compare(
     { left: tree('apache', '/app', before), right: tree('apache', '/app') },
@@ -70,7 +70,7 @@ test('the present side is the recorder’s copy, without changes recorded during
   const before = Number(value.mtime) + 1;
   while (Date.now() <= before) await new Promise((resolve) => setImmediate(resolve));
   await scene.client.setData('/top/busy', Buffer.from('present'), -1);
-  await scene.level();
+  await scene.untilCaughtUp();
   const sides = { left: tree('apache', '/busy', before), right: tree('apache', '/busy') };
   const run = await openComparison(findCluster('apache'), {
     ...sides,
@@ -80,7 +80,7 @@ test('the present side is the recorder’s copy, without changes recorded during
   });
   await scene.client.setData('/top/busy', Buffer.from('later'), -1);
   await make('/top/busy/later', '');
-  await scene.level();
+  await scene.untilCaughtUp();
   await run.execute(() => run.compare());
   expect(run.view).toMatchObject({ source: 'recorder', counts: { left: 0, right: 0, different: 1 } });
   const { found } = run.pairs;

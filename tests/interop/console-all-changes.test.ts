@@ -22,7 +22,7 @@ const base64 = (text: string): string => bytes(text).toString('base64');
 describe.each(memberKinds)('changes on %s', (kind) => {
   const scene = recordedConsole(kind);
   const list = async (query: object = {}): Promise<ChangeRow[]> => {
-    await scene.level();
+    await scene.untilCaughtUp();
     const { status, body } = await callRoute(changes.GET, 'GET', kind, { query: { by: 'all', ...query } });
     expect([status, body.error]).toEqual([200, undefined]);
     return body.changes;

@@ -27,7 +27,7 @@ const sessionOf = (client: ZooKeeperClient): string => formatSessionId(client.st
 /** Helpers for the actions that a user takes on a cluster's history. */
 function undoing(kind: string, scene: RecordedConsole) {
   const newest = async (path: string): Promise<ChangeRow> => {
-    await scene.level();
+    await scene.untilCaughtUp();
     return (await callRoute(changes.GET, 'GET', kind, { query: { by: 'all', path, limit: 1 } })).body
       .changes[0]!;
   };
@@ -41,7 +41,7 @@ function undoing(kind: string, scene: RecordedConsole) {
       return body.state === wanted ? body : undefined;
     });
   const plan = async (request: BodyOf<typeof jobs.POST>): Promise<JobView> => {
-    await scene.level();
+    await scene.untilCaughtUp();
     const { status, body } = await callRoute(jobs.POST, 'POST', kind, { body: request });
     expect(status, JSON.stringify(body)).toBe(200);
     return ended(body.id, 'planned');

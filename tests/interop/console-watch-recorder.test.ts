@@ -26,7 +26,7 @@ describe.each(memberKinds)('a standalone server of %s', (kind) => {
     other = connectTo(member.port);
     await other.create('/old', Buffer.from('was there'), openAcl, 'persistent');
     await turn(true);
-    await untilLevel();
+    await untilCaughtUp();
   });
   afterAll(async () => {
     other?.close();
@@ -34,7 +34,7 @@ describe.each(memberKinds)('a standalone server of %s', (kind) => {
     await member?.stop();
   });
   const turn = (on: boolean) => callRoute(recorder.PUT, 'PUT', kind, { body: { on } });
-  const untilLevel = () =>
+  const untilCaughtUp = () =>
     until('all is compared', async () => {
       const { body } = await callRoute(recorder.GET, 'GET', kind);
       return body.state === 'level' ? body : undefined;
@@ -52,7 +52,7 @@ describe.each(memberKinds)('a standalone server of %s', (kind) => {
     );
 
   test('reports that it records with a watch because the server is standalone', async () => {
-    expect(await untilLevel()).toMatchObject({ source: 'watch', fault: 'standalone', addresses: [] });
+    expect(await untilCaughtUp()).toMatchObject({ source: 'watch', fault: 'standalone', addresses: [] });
   });
 
   test('records other clients’ changes, with the session if it is known', async () => {

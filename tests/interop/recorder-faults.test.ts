@@ -55,7 +55,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     recorder.start();
     recorder.follow(...ensemble.members);
   };
-  const level = async (): Promise<void> => {
+  const untilCaughtUp = async (): Promise<void> => {
     const { zxid } = await client.create('/mark-', null, openAcl, 'persistentSequential');
     await recorder.reached(zxid);
   };
@@ -77,7 +77,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     await until('the session is gone', async () =>
       (await client.exists('/m/e4999')).value === null ? true : undefined,
     );
-    await level();
+    await untilCaughtUp();
     const made = recorder.changes({ path: '/m', scope: 'children', kinds: ['create'] });
     expect(new Set(made.map(({ path }) => path)).size).toBe(15_000);
     expect(made).toHaveLength(15_000);
@@ -101,20 +101,20 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     }
     isOver = true;
     const count = await writing;
-    await level();
+    await untilCaughtUp();
     expect(reported('/k')).toEqual(['create /k', ...numbers(count).map((index) => `create /k/${index}`)]);
   });
 
   test('records the differences and a gap when it is so far behind that it gets a snapshot', async () => {
     await client.create('/s', bytes('old'), openAcl, 'persistent');
     await client.create('/s/gone', bytes('kept'), openAcl, 'persistent');
-    await level();
+    await untilCaughtUp();
     await recorder.stop('SIGKILL');
     await client.delete('/s/gone', -1);
     await Promise.all(numbers(700).map((index) => client.create(`/s/${index}`, null, openAcl, 'persistent')));
     await client.setData('/s', bytes('new'), -1);
     begin();
-    await level();
+    await untilCaughtUp();
     const found = recorder.changes({ path: '/s', scope: 'below' });
     expect(found).toHaveLength(704);
     expect(found.filter(({ sinceMs }) => sinceMs !== null)).toHaveLength(702);
@@ -135,7 +135,7 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     await leader.kill();
     await ensemble.leader();
     await client.create('/l/1', null, openAcl, 'persistent');
-    await level();
+    await untilCaughtUp();
     await leader.start();
     await ensemble.allServing();
     expect(await epochOf()).toBe(before + 1n);

@@ -30,7 +30,7 @@ describe.each(memberKinds)('with three %s members', (kind) => {
     await removeDir(folder);
   });
 
-  const level = async (): Promise<void> => {
+  const untilCaughtUp = async (): Promise<void> => {
     const { zxid } = await client.create('/mark-', null, openAcl, 'persistentSequential');
     await recorder.reached(zxid);
   };
@@ -44,7 +44,7 @@ describe.each(memberKinds)('with three %s members', (kind) => {
     await client.create('/app', bytes('a'), openAcl, 'persistent');
     await client.setData('/app', bytes('b'), -1);
     await client.delete('/app', -1);
-    await level();
+    await untilCaughtUp();
     expect(reported('/app')).toEqual([
       ['delete', '/app', 'b', null],
       ['set', '/app', 'a', 'b'],
@@ -56,13 +56,13 @@ describe.each(memberKinds)('with three %s members', (kind) => {
 
   test('catches up on changes made while it was stopped or killed', async () => {
     await client.create('/away', bytes('0'), openAcl, 'persistent');
-    await level();
+    await untilCaughtUp();
     for (const signal of [undefined, 'SIGKILL'] as const) {
       await recorder.stop(signal);
       await client.setData('/away', bytes(signal ?? 'ended'), -1);
       recorder.start();
       recorder.follow(await ensemble.leader());
-      await level();
+      await untilCaughtUp();
     }
     expect(reported('/away')).toEqual([
       ['set', '/away', 'ended', 'SIGKILL'],

@@ -33,7 +33,7 @@ async function undoRecordedDeletion(from: string): Promise<string> {
   };
   await other.sync('/');
   await remove(`${from}/tree`);
-  await scene.level();
+  await scene.untilCaughtUp();
   await completed(
     { kind: 'undoChanges', path: from, session: formatSessionId(other.status.sessionId!) },
     'c',
@@ -56,7 +56,7 @@ test('kazoo’s queues and locks continue after every method of recreating them'
   for (const [at, method] of methods.entries()) {
     await make(`/to-${at}`);
     await scene.client.setACL(`/from-${at}/tree`, worldAcl(permissions.READ | permissions.DELETE), -1);
-    await scene.level();
+    await scene.untilCaughtUp();
     roots.push(
       `${await method({ source: 'c', target: 'c', port: port(), dir }, `/from-${at}`, `/to-${at}`)}/tree`,
     );
@@ -70,13 +70,13 @@ test('kazoo’s queues and locks continue after every method of recreating them'
 test('the history has one row for a job’s step and none for its transactions, and an earlier point can be restored', async () => {
   await make('/history');
   await makeQueue(scene.client, '/history/queue', 500, 1);
-  await scene.level();
+  await scene.untilCaughtUp();
   const from = { cluster: 'c', paths: ['/history/queue'] };
   const copy = await completed({ kind: 'copyTree', from, to: '/history/copy', into: false }, 'c');
   await zkDataWrites({ port: port(), dir }, 'restore', await exported('/history/queue', 'backup'), {
     to: '/history/restored',
   });
-  await scene.level();
+  await scene.untilCaughtUp();
   const rows = async (at: string) =>
     (await callRoute(changes.GET, 'GET', 'c', { query: { by: 'all', path: at, limit: 1 } })).body.changes;
   expect(await rows('/history/copy')).toMatchObject([{ kind: 'counter', job: copy.id }]);
@@ -91,7 +91,7 @@ test('zkData restore continues after kill -9, and a consumer never sees another 
   const frozen = worldAcl(permissions.READ);
   await makeQueue(client, '/killed', 20_000, 1);
   await client.setACL('/killed', frozen, -1);
-  await scene.level();
+  await scene.untilCaughtUp();
   const backup = await exported('/killed', 'backup');
   const file = path.join(dir, 'killed.jsonl.gz');
   writeFileSync(file, backup);

@@ -136,8 +136,8 @@ class Scenario {
     if (world.random.chance(0.5)) await this.serveWithout(this.minority());
     await this.serveWithout([]);
     for (const client of this.clients) client.stop();
-    if (!(await world.play(world.nowMs + recoveryMs, () => this.isLevel())))
-      world.fail(`members are not level after ${recoveryMs} ms: ${this.describe()}`);
+    if (!(await world.play(world.nowMs + recoveryMs, () => this.isCaughtUp())))
+      world.fail(`members have not caught up after ${recoveryMs} ms: ${this.describe()}`);
     const needed = this.members.filter((member) => this.isNeeded(member));
     this.checker.finish(needed);
     new SimClient('client.last', world, this.members, this.checker, () => false, false).start();
@@ -253,7 +253,7 @@ class Scenario {
     const { random } = this.world;
     const count = random.pick([1, 1, 2, 3]);
     const lost = random.shuffled(this.members).slice(0, count);
-    if (!lost.every((member) => this.isInForce(member)) || !this.isLevel() || !this.isAgreed()) return;
+    if (!lost.every((member) => this.isInForce(member)) || !this.isCaughtUp() || !this.isAgreed()) return;
     const ids = lost.map(({ serverId }) => serverId);
     if (isQuorum(this.checker.config, ids)) return;
     for (const member of lost) {
@@ -390,7 +390,7 @@ class Scenario {
     }
   }
 
-  private isLevel(): boolean {
+  private isCaughtUp(): boolean {
     const last = this.checker.truth.at(-1)?.zxid ?? 0n;
     const reported = [...this.checker.reportedOver];
     return this.members.every((member) => {

@@ -15,7 +15,7 @@ export interface RecordedConsole {
   /** Another client's session. */
   readonly client: ZooKeeperClient;
   /** Waits until everything up to now is recorded. */
-  level(): Promise<void>;
+  untilCaughtUp(): Promise<void>;
 }
 
 export function recordedConsole(
@@ -28,7 +28,7 @@ export function recordedConsole(
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;
-  const level = async (): Promise<void> => {
+  const untilCaughtUp = async (): Promise<void> => {
     const { zxid } = await client.create('/level-', null, openAcl, 'ephemeralSequential');
     const main = cluster(id, []);
     await until('everything is recorded', () =>
@@ -45,14 +45,14 @@ export function recordedConsole(
     );
     host = startServices([main], undefined, access);
     await setRecorder(main, { on: true });
-    await level();
+    await untilCaughtUp();
   });
   afterAll(async () => {
     await host?.stop();
     await ensemble?.stop();
   });
   return {
-    level,
+    untilCaughtUp,
     get ensemble() {
       return ensemble;
     },

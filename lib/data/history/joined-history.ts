@@ -54,7 +54,7 @@ export class JoinedHistory {
   readonly recorder: HistoryReader;
   readonly watches: HistoryReader;
   /** Whether the recorder has caught up, so that it has or is about to have every change that it covers. */
-  isRecorderLevel = false;
+  isRecorderCaughtUp = false;
   /** Keeps `newestId` here while a shift ends, because both histories then get changes out of order. */
   heldId: number | null = null;
   private readonly file: string;
@@ -104,7 +104,7 @@ export class JoinedHistory {
     const takenOverMs = timeOfId(this.shifts.findLast((one) => one.end !== null)?.end?.upTo ?? 0);
     return {
       fromMs: sinceMs,
-      toMs: this.isRecorderLevel ? Infinity : Math.max(end?.knownMs ?? 0, takenOverMs),
+      toMs: this.isRecorderCaughtUp ? Infinity : Math.max(end?.knownMs ?? 0, takenOverMs),
     };
   }
 

@@ -121,11 +121,12 @@ export function conflictOf(a: MemberReport, b: MemberReport): string | null {
   const shared = Object.keys(a.marks).filter((zxid) => zxid in b.marks);
   // Old logs may be those of a tree that the member has since replaced, so the latest shared transaction decides.
   const last = formatZxid(latest(shared.map(BigInt)));
-  const isLevel = a.lastZxid === b.lastZxid && a.lastWriteAt !== null && a.lastWriteAt === b.lastWriteAt;
-  if (!isLevel && shared.includes(last) && a.marks[last] !== b.marks[last])
+  const hasSameLastWrite =
+    a.lastZxid === b.lastZxid && a.lastWriteAt !== null && a.lastWriteAt === b.lastWriteAt;
+  if (!hasSameLastWrite && shared.includes(last) && a.marks[last] !== b.marks[last])
     return `they have different transactions with the zxid ${last}`;
   if (hasOtherTree(a, b)) return `they have different trees at the zxid ${a.lastZxid}`;
-  if (shared.length > 0 || isLevel) return null;
+  if (shared.length > 0 || hasSameLastWrite) return null;
   const peers = new Set(a.voters.map(({ peer }) => peer));
   if (peers.size > 0 && b.voters.length > 0 && !b.voters.some(({ peer }) => peers.has(peer)))
     return 'their configurations have no member in common';

@@ -91,7 +91,7 @@ class Stage {
     this.notes.install()();
   }
 
-  async level(): Promise<void> {
+  async untilCaughtUp(): Promise<void> {
     this.notes.caughtUp(() => true);
     await new Promise<void>((done) => this.notes.whenApplied(done));
     this.notes.flush();
@@ -120,7 +120,7 @@ async function missed(
   const stage = await Stage.start();
   const ensemble = new Ensemble();
   for (const name of ['a', 'b', 'c']) stage.notes.push(ensemble.apply(create(`/${name}`, name)));
-  await stage.level();
+  await stage.untilCaughtUp();
   meanwhile(ensemble);
   return { stage, ensemble };
 }
@@ -134,7 +134,7 @@ describe('a gap', () => {
       one.apply(multi(create('/t', ''), remove('/t')));
     });
     await stage.takeTree(ensemble);
-    await stage.level();
+    await stage.untilCaughtUp();
     const found = stage.changes().slice(3);
     expect(found.map(reported).sort()).toEqual(['create /d  d', 'delete /b b ', 'gap /  ', 'set /a a a2']);
     const setIt = found.find(({ kind }) => kind === 'set')!;
@@ -150,12 +150,12 @@ describe('a gap', () => {
     const { stage, ensemble } = await missed(() => {});
     for (const facts of [set('/a', 'a2', 1), remove('/b')]) stage.notes.push(ensemble.apply(facts));
     stage.nowMs += 100;
-    await stage.level();
+    await stage.untilCaughtUp();
     const earlier = new Ensemble();
     for (const name of ['a', 'b', 'c']) earlier.apply(create(`/${name}`, name));
     earlier.zxid = 9n << 32n;
     await stage.takeTree(earlier);
-    await stage.level();
+    await stage.untilCaughtUp();
     const found = stage.changes().slice(5);
     expect(found.map(reported)).toEqual(['set /a a2 a', 'create /b  b', 'gap /  ']);
     const { sinceMs, atMs } = found.at(-1)!;
@@ -176,7 +176,7 @@ describe('a gap', () => {
     );
     await stage.takeTree({ database: ensemble.database, zxid: early } as Ensemble);
     for (const one of stream) stage.notes.push(one);
-    await stage.level();
+    await stage.untilCaughtUp();
     const found = stage.changes().slice(3);
     const [known, unknown] = [true, false].map((is) =>
       found.filter(({ session }) => (session === 5n) === is).map(reported),
@@ -190,7 +190,7 @@ describe('a gap', () => {
     const ensemble = new Ensemble();
     ensemble.apply(create('/a', 'a'));
     await stage.takeTree(ensemble);
-    await stage.level();
+    await stage.untilCaughtUp();
     expect(stage.changes()).toEqual([]);
     expect(stage.writer.position).toBe(1n);
   });
@@ -204,9 +204,9 @@ describe('a gap', () => {
     expect(root.size).toBeGreaterThan(0);
     for (let index = 0; index < 200; index += 1)
       stage.notes.push(payload(txn(BigInt(4 + index), create(`/o${index}`))));
-    await stage.level();
+    await stage.untilCaughtUp();
     await stage.takeTree(other);
-    await stage.level();
+    await stage.untilCaughtUp();
     const found = stage.changes().slice(203);
     expect(found.map(reported)).toEqual(['gap / ? ']);
     expect(stage.database.tree.digest.value).toBe(other.database.tree.digest.value);
@@ -222,7 +222,7 @@ describe('a gap', () => {
     restoreFromDisk(next, ensemble.database, ensemble.zxid);
     next.notes.recovered();
     next.notes.push(ensemble.apply(set('/a', 'a3', 2)));
-    await next.level();
+    await next.untilCaughtUp();
     expect(next.changes().slice(3).map(reported)).toEqual(['set /a a a2', 'gap /  ', 'set /a a2 a3']);
   });
 });
@@ -244,6 +244,6 @@ test('does not record a transaction with a digest mismatch, and requests a full 
   expect(stage.doubts).toEqual([expect.stringMatching(/^the digest of 0x5 does not match/)]);
   expect(stage.notes.hasTree).toBe(false);
   await stage.takeTree(ensemble);
-  await stage.level();
+  await stage.untilCaughtUp();
   expect(stage.changes().slice(3).map(reported)).toEqual(['create /next  n', 'create /missed  ', 'gap /  ']);
 });

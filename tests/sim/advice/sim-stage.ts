@@ -128,12 +128,12 @@ export class SimStage implements Stage {
 
   async waitUntilServing(): Promise<void> {
     const { world, running } = this;
-    const isLevel = (): boolean =>
+    const isCaughtUp = (): boolean =>
       running.every(
         ({ pipeline, database }) =>
           pipeline!.isServing && database!.lastApplied === running[0]!.database!.lastApplied,
       );
-    if (!(await world.play(world.nowMs + electionMsMax, isLevel)))
+    if (!(await world.play(world.nowMs + electionMsMax, isCaughtUp)))
       world.fail(`${running.map(({ name }) => name).join(', ')} do not all serve`);
   }
 

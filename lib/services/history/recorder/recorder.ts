@@ -295,7 +295,7 @@ export class ClusterRecorder {
   private onSyncChanged(): void {
     const { cluster, process, isInSync: inSync } = this;
     const history = inSync ? recordedHistoryOf(cluster) : recordedHistoryOf.made(cluster.id);
-    if (history !== undefined) history.isRecorderLevel = inSync;
+    if (history !== undefined) history.isRecorderCaughtUp = inSync;
     changeFeed(cluster.id).set(inSync && process !== null ? feedOf(cluster, process) : null);
     // The recorder did not see existing sessions open, so their clients are looked up.
     if (inSync) noteSessions(cluster);

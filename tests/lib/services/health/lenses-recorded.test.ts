@@ -17,7 +17,7 @@ test('with a recorder, a round reads only what changed, also when a session ends
     kafkaOf([1], [topicOf('orders', { partitions: Array.from({ length: 200 }, () => [1, 2]) })]),
   );
   await plant(broker, kafkaOf([1, 2], []));
-  await recorded.level();
+  await recorded.untilCaughtUp();
   const lenses = clusterLenses(
     cluster(
       'zoodeck',
@@ -40,7 +40,7 @@ test('a followed subtree still reports its changes while the recorder replaces i
       ensemble.members.map(({ port }) => port),
     ),
   );
-  await recorded.level();
+  await recorded.untilCaughtUp();
   const changed: (string | null)[] = [];
   await hub.follow('/followed', (path) => changed.push(path));
   await expect.poll(() => hub.isRecorded).toBe(true);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { minuteMs } from '@/lib/base/duration';
 import { Interruptions, type RecorderReading } from '@/lib/services/history/recorder/interruptions';
 
-const level: RecorderReading = {
+const caughtUp: RecorderReading = {
   state: 'level',
   fault: null,
   reason: null,
@@ -19,20 +19,20 @@ test.each<[Partial<RecorderReading>, number, string]>([
   [{ state: 'waiting' }, 30, 'other'],
 ])('a recorder with %o has stopped after %i minutes, until it is in sync', (more, minutes, why) => {
   const interruptions = new Interruptions();
-  const reading = { ...level, ...more };
+  const reading = { ...caughtUp, ...more };
   expect(interruptions.read(0, reading)).toBeNull();
   expect(interruptions.read(minutes * minuteMs - 1, reading)).toBeNull();
   expect(interruptions.read(minutes * minuteMs, reading)).toMatchObject({ since: 0, why });
-  expect(interruptions.read(minutes * minuteMs, level)).toBeNull();
+  expect(interruptions.read(minutes * minuteMs, caughtUp)).toBeNull();
 });
 
 test('three exits in ten minutes are a problem even between them, and rare exits are not', () => {
   const interruptions = new Interruptions();
   const whyAfterExitAt = (minute: number) => {
     interruptions.noteExit(minute * minuteMs, 'out of memory');
-    return interruptions.read(minute * minuteMs + 1, level)?.why;
+    return interruptions.read(minute * minuteMs + 1, caughtUp)?.why;
   };
   expect([0, 6, 12, 18].map(whyAfterExitAt)).toEqual([undefined, undefined, undefined, undefined]);
   expect(whyAfterExitAt(19)).toBe('crashing');
-  expect(interruptions.read(24 * minuteMs, level)).toBeNull();
+  expect(interruptions.read(24 * minuteMs, caughtUp)).toBeNull();
 });

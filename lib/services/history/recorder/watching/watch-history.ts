@@ -246,7 +246,7 @@ export class WatchHistory {
     if (end === null) return changes;
     // A recorder that still runs may have been faster.
     const isRecorded = ({ zxid }: ChangeDraft): boolean =>
-      history.isRecorderLevel && zxid !== 0n && zxid <= end.zxid;
+      history.isRecorderCaughtUp && zxid !== 0n && zxid <= end.zxid;
     const later = changes.filter((change) => !isWholeGap(change) && !isRecorded(change));
     return [...later, gapAt('/', Math.min(end.knownMs, clock.now()), undefined)];
   }

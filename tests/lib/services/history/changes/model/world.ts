@@ -160,7 +160,7 @@ export class World {
     const { recorder } = this.recording!;
     recorder.follow([{ host: '127.0.0.1', port: this.ports[1]! }]);
     await until(
-      'the recorder is level',
+      'the recorder has caught up',
       () => recorder.status().phase === 'level' || undefined,
       undefined,
       2,
