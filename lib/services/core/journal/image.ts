@@ -34,10 +34,14 @@ export function dataHash(data: Uint8Array | null): string | null {
 export function intendedOf(
   data: Uint8Array | null,
   acl: readonly Acl[] | null,
-  birthplace?: CreateContext,
+  createContext?: CreateContext,
 ): IntendedResult {
   const isFixed = acl !== null && acl.every(({ scheme }) => scheme !== 'auth');
-  return { dataHash: dataHash(data), aclHash: isFixed ? aclHash(aclView(acl)) : null, birthplace };
+  return {
+    dataHash: dataHash(data),
+    aclHash: isFixed ? aclHash(aclView(acl)) : null,
+    birthplace: createContext,
+  };
 }
 
 export interface ImageParts {

@@ -25,6 +25,7 @@ export interface CreateContext {
 /** The intended result of a change, as hashes of the value and the ACL. */
 export interface IntendedResult extends Pick<NodeImage, 'dataHash' | 'aclHash'> {
   /** Only for a create. Entries from earlier versions lack it. */
+  /** The journal stores it under this name. */
   readonly birthplace?: CreateContext;
 }
 
@@ -112,9 +113,9 @@ function creatorOf(
   return (image.version ?? 0) > 0 || (image.aversion ?? 0) > 0 ? 'changed' : 'others';
 }
 
-function isNewer({ czxid }: NodeImage, { birthplace }: IntendedResult): boolean {
-  if (czxid === null || birthplace === undefined) return true;
-  return (parseZxid(czxid) ?? 0n) > (parseZxid(birthplace.since) ?? 0n);
+function isNewer({ czxid }: NodeImage, { birthplace: createContext }: IntendedResult): boolean {
+  if (czxid === null || createContext === undefined) return true;
+  return (parseZxid(czxid) ?? 0n) > (parseZxid(createContext.since) ?? 0n);
 }
 
 /** Whether every child created since then was observed, so that none was created and deleted again. */

@@ -77,7 +77,7 @@ interface NewNode {
   readonly data: Buffer | null;
   readonly acl: readonly Acl[];
   readonly ttlMs: number;
-  readonly birthplace: CreateContext;
+  readonly createContext: CreateContext;
 }
 
 function operationFor({ path, mode, data, acl, ttlMs }: NewNode): MultiOp {
@@ -149,7 +149,7 @@ export async function createNodeWithParents(
   wanted: NewNode,
   below = '/',
 ): Promise<Answered<CreatedWithParents> & { readonly change: number | null }> {
-  const { path, birthplace } = wanted;
+  const { path, createContext } = wanted;
   const session = clusterSession(cluster);
   const parents = await parentsToMake(cluster, path, below);
   const parent: Omit<NewNode, 'path'> = {
@@ -157,11 +157,11 @@ export async function createNodeWithParents(
     data: null,
     acl: wanted.acl,
     ttlMs: 0,
-    birthplace: { ...birthplace, isSequential: false, owner: null },
+    createContext: { ...createContext, isSequential: false, owner: null },
   };
   const all: readonly NewNode[] = [...parents.map((at) => ({ ...parent, path: at })), wanted];
   for (const one of all) requireNoApprovalNeeded(cluster, one.path, currentActor());
-  const intended = all.map((one) => intendedOf(one.data, one.acl, one.birthplace));
+  const intended = all.map((one) => intendedOf(one.data, one.acl, one.createContext));
   const job = randomUUID();
   const entry = {
     cluster: cluster.id,

@@ -56,14 +56,14 @@ export function createNode(
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
     const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
-    const birthplace = await readCreateContext(session.use(), path, { isSequential, isEphemeral });
-    const intended = intendedOf(data, acl, birthplace);
+    const createContext = await readCreateContext(session.use(), path, { isSequential, isEphemeral });
+    const intended = intendedOf(data, acl, createContext);
     try {
       const created =
         request.parents === true
           ? await createNodeWithParents(
               cluster,
-              { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace },
+              { path, mode, data, acl, ttlMs: ttlMs ?? 0, createContext },
               request.parentsBelow,
             )
           : await withJournalEntry(

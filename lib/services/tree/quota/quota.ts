@@ -152,9 +152,9 @@ async function sentOf(
 ): Promise<SentChange> {
   const at = limitsPath(path);
   const data = limits === null ? null : Buffer.from(limitsText(limitsOf(limits)));
-  const birthplace = version === null ? await readCreateContext(client, at) : undefined;
+  const createContext = version === null ? await readCreateContext(client, at) : undefined;
   const kind = version === null ? 'create' : limits === null ? 'delete' : 'set';
-  return { kind, path: at, before, intended: intendedOf(data, null, birthplace) };
+  return { kind, path: at, before, intended: intendedOf(data, null, createContext) };
 }
 
 function validateLimits(limits: QuotaLimits | null, version: number | null): void {

@@ -158,8 +158,8 @@ test('the next session resolves a sequential create that was pending when the co
   for (const parent of ['/sent', '/unsent']) {
     await scene.client.create(parent, null, openAcl, 'persistent');
     const path = `${parent}/n-`;
-    const birthplace = await readCreateContext(scene.client, path, { isSequential: true });
-    const intended = intendedOf(Buffer.from('x'), openAcl, birthplace);
+    const createContext = await readCreateContext(scene.client, path, { isSequential: true });
+    const intended = intendedOf(Buffer.from('x'), openAcl, createContext);
     const entry = { cluster: 'c', at: Date.now(), path, kind: 'create', actor, intended } as const;
     opened.push(journal().add({ ...entry, before: null, after: null }));
   }

@@ -69,7 +69,7 @@ class Parent {
     return this.children.delete(name);
   }
 
-  birthplace(isSequential: boolean, owner: string | null): CreateContext {
+  createContext(isSequential: boolean, owner: string | null): CreateContext {
     return { isSequential, owner, since: hex(this.zxid), above: { path: '/p', births: this.births } };
   }
 }
@@ -123,7 +123,11 @@ function changeOf(parent: Parent, kind: (typeof kinds)[number]) {
     };
     return { change, make };
   }
-  const intended = { dataHash: 'ours', aclHash: 'old', birthplace: parent.birthplace(isSequential, owner) };
+  const intended = {
+    dataHash: 'ours',
+    aclHash: 'old',
+    birthplace: parent.createContext(isSequential, owner),
+  };
   const change: SentChange = { kind: 'create', path: `/p/${name}`, before: null, intended };
   return { change, make: () => parent.create(name, 'ours', owner ?? '0x0') };
 }
@@ -186,7 +190,7 @@ const seen = (path: string, more: Partial<Child> = {}, image: Partial<NodeImage>
   path,
   image: { ...imageOf(born(more)), ...image },
 });
-const birthplace: CreateContext = {
+const createContext: CreateContext = {
   isSequential: false,
   owner: null,
   since: '0x8',
@@ -196,7 +200,7 @@ const creation = (path: string, more: Partial<CreateContext> = {}): SentChange =
   kind: 'create',
   path,
   before: null,
-  intended: { dataHash: 'ours', aclHash: 'old', birthplace: { ...birthplace, ...more } },
+  intended: { dataHash: 'ours', aclHash: 'old', birthplace: { ...createContext, ...more } },
 });
 
 test.each([
