@@ -36,8 +36,8 @@ export const slowFiles = {
     snapshots/upload users/users`,
   'lib/services/health': `
     alerts/unchecked-kinds alerts/unchecked-systems
-    checks/checks diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/harm
-    diagnosis/latency diagnosis/missing-members diagnosis/slow-harm diagnosis/slow-probes lens-sessions
+    checks/checks diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/impact
+    diagnosis/latency diagnosis/missing-members diagnosis/slow-impact diagnosis/slow-probes lens-sessions
     diagnosis/checks-off diagnosis/quota-uses
     lenses lenses-new lenses-recorded lenses-watched overview/clusters registry what-changed/compare`,
   'lib/services/history': `

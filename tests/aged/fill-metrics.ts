@@ -5,7 +5,7 @@ import { keptTimes, summaryAgeMaxMs } from '@/lib/data/subtree/usage/growth';
 import { packSummary } from '@/lib/services/bulk/usage/summary-format';
 import { eventRetentionMs } from '@/lib/services/core/databases/events';
 import { termRetentionMs, termsKeptMax } from '@/lib/services/core/databases/terms';
-import type { StoredHarm } from '@/lib/services/core/probes/harm/record';
+import type { StoredImpact } from '@/lib/services/core/probes/impact/record';
 import type { ElectionRecord } from '@/lib/services/ensemble/elections/election-record';
 import { foldersKeptMs } from '@/lib/services/ensemble/folders/folder-store';
 import { keyPointsKeptMs, storedKeysMax } from '@/lib/services/ensemble/metrics/key-store';
@@ -127,14 +127,14 @@ function fillIncidents(db: Db, age: Age): void {
     recent: [],
   };
   insertPerCluster(db, age, 'electionRecords', 1, () => ({ record: json(record) }));
-  insertPerCluster(db, age, 'harmRecords', 1, () => ({ record: json(harmOf(age)) }));
+  insertPerCluster(db, age, 'harmRecords', 1, () => ({ record: json(impactOf(age)) }));
   insertPerCluster(db, age, 'recoveryStates', 1, () => ({
     state: json({ layout: noLayout, record: noRecord }),
   }));
 }
 
 /** A week in which writes have stalled twice a minute. */
-function harmOf({ now }: Age): StoredHarm {
+function impactOf({ now }: Age): StoredImpact {
   const summedTo = Math.floor(now / hourMs) * hourMs;
   return {
     summedTo,

@@ -4,13 +4,13 @@ import { firstLatencySpec, mainValues } from '@/components/metrics/chart-specs';
 import { withOutages } from '@/components/metrics/outages';
 import { stallBands } from '@/components/metrics/stalls';
 import { firstLatency, slowestLine } from '@/components/metrics/summary-data';
-import { EpisodeLog, stallMinMs, type Episode } from '@/lib/services/core/probes/harm/episodes';
+import { EpisodeLog, stallMinMs, type Episode } from '@/lib/services/core/probes/impact/episodes';
 import { mergeEvery, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { gapIntervals, gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
 import { StallCursor } from '@/lib/services/ensemble/metrics/stall-cursor';
 import { storedSample, storedText } from '@/lib/services/ensemble/metrics/stored-sample';
 
-/** Follows generated stalls from the record of harm to the chart. All other series stay flat, as they can on real members. */
+/** Follows generated stalls from the impact record to the chart. All other series stay flat, as they can on real members. */
 
 const sampleEveryMs = 10_000;
 const endMs = 1_200_000;

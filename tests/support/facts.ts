@@ -1,6 +1,6 @@
 import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
-import { withProgress } from '@/lib/services/core/probes/harm/progress';
-import { HarmRecord } from '@/lib/services/core/probes/harm/record';
+import { withProgress } from '@/lib/services/core/probes/impact/progress';
+import { ImpactRecord } from '@/lib/services/core/probes/impact/record';
 import type { ProbeResults } from '@/lib/services/core/latency/measurements';
 import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
@@ -18,8 +18,8 @@ export function rowOf({ name, readings }: MemberTrail): MemberRow {
 export function recordOf(
   trails: readonly MemberTrail[],
   resultsOf: (member: string) => ProbeResults = () => () => [],
-): HarmRecord {
-  const record = new HarmRecord(resultsOf);
+): ImpactRecord {
+  const record = new ImpactRecord(resultsOf);
   const all = trails.flatMap(({ name, readings }) => readings.map((reading) => ({ name, reading })));
   for (const { name, reading } of all.sort((left, right) => left.reading.at - right.reading.at))
     record.addReading(name, reading);
@@ -35,11 +35,11 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
   }));
   const holder = rows.find(({ reading }) => reading?.up === true && reading.silence !== undefined);
   const session = holder && { member: holder.name, at: known.now, timeoutMs: 30_000 };
-  const record = recordOf(known.harm && known.availability ? [] : known.trails);
+  const record = recordOf(known.impact && known.availability ? [] : known.trails);
   return {
     rows,
     availability: known.availability ?? withProgress(availabilityOf(members, null, { session }), record),
-    harm: { episodes: record.episodes, observed: [] },
+    impact: { episodes: record.episodes, observed: [] },
     busiestHosts: [],
     dataLoss: null,
     openIdentity: null,

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import * as clustersRoute from '@/app/api/clusters/route';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import { openAcl } from '@/lib/protocol/data';
-import { availabilityViewOf } from '@/lib/services/core/probes/harm/harm-monitor';
+import { availabilityViewOf } from '@/lib/services/core/probes/impact/impact-monitor';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { scrape } from '@/lib/services/health/self-monitoring/metrics';

@@ -6,7 +6,7 @@ import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
-import { availabilityViewOf } from './harm/harm-monitor';
+import { availabilityViewOf } from './impact/impact-monitor';
 import { currentLatencyOf, openProbeSessions } from './current-latency';
 import { memberView } from './member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';

@@ -12,7 +12,7 @@ import { loadMonitorOf } from '../clusters/load-monitor';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { ownTraffic } from '../clusters/own-traffic';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
-import { harmRecordOf } from './harm/stored-record';
+import { impactRecordOf } from './impact/stored-record';
 import { changeListeners } from './changed';
 import { memberProbes } from '../latency/own-probes';
 import { isLargeFleet } from '../meter/large-fleet';
@@ -266,7 +266,7 @@ function makeProber(settings: ClusterSettings): Prober {
     : settleInheritedOutages(events, settings.id, settings.members.map(memberName));
   const monitors = latestMonitors(settings);
   const history = ensembleHistoryOf(settings);
-  const harm = harmRecordOf(settings);
+  const impact = impactRecordOf(settings);
   const shares = new Map(
     settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
   );
@@ -322,7 +322,7 @@ function makeProber(settings: ClusterSettings): Prober {
       settleOutage?.(member, reading);
       noteMemberVersion(settings.id, member, reading.version);
       history.add(member, reading);
-      harm.addReading(member, reading);
+      impact.addReading(member, reading);
       if (!isShared(reading)) return;
       monitors.delete(member);
       reportedConfigs(settings).delete(member);

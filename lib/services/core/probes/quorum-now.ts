@@ -4,8 +4,8 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
-import { withProgress } from './harm/progress';
-import { harmRecordOf } from './harm/stored-record';
+import { withProgress } from './impact/progress';
+import { impactRecordOf } from './impact/stored-record';
 import { overload } from '../meter/overload';
 import { listMonitor } from './list-monitor';
 import type { MemberTrail } from './not-serving';
@@ -79,7 +79,7 @@ export function availabilityNow(cluster: ClusterSettings): Availability {
   const staleMs = Math.max(staleAfter.leastMs, staleAfter.intervals * consoleHost().settings.sampleEveryMs);
   const staleBefore = overload() === null ? undefined : now - staleMs;
   const byRoles = withoutUnsteady(availabilityOf(members, config, { session, staleBefore }), now);
-  const found = withProgress(byRoles, harmRecordOf(cluster));
+  const found = withProgress(byRoles, impactRecordOf(cluster));
   cache.last = { sources, at: now, found };
   return found;
 }

@@ -1,5 +1,5 @@
 import type { OverviewResponse } from '@/lib/api/overview';
-import type { Progress } from './harm/stall-signs';
+import type { Progress } from './impact/stall-signs';
 import type { EnsembleConfig, EnsembleServer } from './ensemble-config';
 import { formerMembersOf } from './former-members';
 import {

@@ -1,5 +1,5 @@
 import type { SrvrAnswer } from '../command-output/state';
-import { stallMs } from './harm/stall-signs';
+import { stallMs } from './impact/stall-signs';
 import type { SharedFacts } from './reading';
 
 /**

@@ -6,8 +6,8 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { probeModeOf } from '@/lib/config/probe-mode';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { harmMonitor } from '@/lib/services/core/probes/harm/harm-monitor';
-import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
+import { impactMonitor } from '@/lib/services/core/probes/impact/impact-monitor';
+import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { clusterProbe, type Turn } from '@/lib/services/core/latency/cluster-probe';
 import { memberProbes } from '@/lib/services/core/latency/own-probes';
 import { overload } from '@/lib/services/core/meter/overload';
@@ -218,7 +218,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   // The prober reads stored rows, so it is created only when those of a reused id have been moved.
   prober: {
     refresh(ageMaxMs) {
-      harmMonitor(cluster);
+      impactMonitor(cluster);
       earlySampler(cluster).allow();
       return clusterProber(cluster).refresh(ageMaxMs);
     },
@@ -227,8 +227,8 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   async timeRequests(readings, turn) {
     await clusterProbe(cluster).run(readings, {
       ...turn,
-      onOverdue: () => harmMonitor(cluster).lookClosely(),
-      onLost: (member, what) => harmMonitor.made(cluster.id)?.noteLoss(member, what),
+      onOverdue: () => impactMonitor(cluster).lookClosely(),
+      onLost: (member, what) => impactMonitor.made(cluster.id)?.noteLoss(member, what),
     });
     const mode = probeModeOf(cluster);
     const probed = mode === 'off' ? [] : cursors(cluster);
@@ -238,7 +238,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   },
   precedesSetUp: (at) => clusterProbe(cluster).precedesSetUp(at),
   stallOf: (member, reading) =>
-    stallCursors(cluster).get(member)?.next(harmRecordOf(cluster).episodes, reading),
+    stallCursors(cluster).get(member)?.next(impactRecordOf(cluster).episodes, reading),
   onRound(at, readings) {
     rounds(cluster).at = clock.now();
     keepKeys(cluster, at, readings);

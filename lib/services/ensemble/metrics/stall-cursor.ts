@@ -1,8 +1,8 @@
-import { lengthOf, overlap, type Episode } from '@/lib/services/core/probes/harm/episodes';
+import { lengthOf, overlap, type Episode } from '@/lib/services/core/probes/impact/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /**
- * Copies one member's stalls from the record of harm, which keeps an hour, into its samples. No other series shows every
+ * Copies one member's stalls from the impact record, which keeps an hour, into its samples. No other series shows every
  * stall: a mean counts only completed requests, and a leader answers a sync while its disk hangs.
  */
 export class StallCursor {

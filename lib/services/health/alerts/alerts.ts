@@ -11,8 +11,8 @@ import { isFrozen } from '@/lib/config/snapshot';
 import { isOnStandby, isRehearsal } from '@/lib/config/standby';
 import { localize } from '@/lib/i18n/localize';
 import { every } from '@/lib/services/core/periodic/every';
-import { isOutage, unionOf } from '@/lib/services/core/probes/harm/episodes';
-import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
+import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
+import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { absenceChecker } from './absence';
 import type { Recovery } from './closing-message';
@@ -47,7 +47,7 @@ function recoveryOf(cluster: ClusterSettings, current: readonly Condition[]): Re
     works: worksAgain(members, current),
     isStandalone: quorum.mode === 'standalone',
     downtimes: () =>
-      hasEnded(cluster) ? [] : unionOf(harmRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),
+      hasEnded(cluster) ? [] : unionOf(impactRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),
   };
 }
 

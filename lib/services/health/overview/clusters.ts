@@ -23,7 +23,7 @@ import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { healthOf } from '../diagnosis/diagnosis';
 import { activeJobs } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
-import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-monitor';
+import { availabilityFigureOf } from '@/lib/services/core/probes/impact/impact-monitor';
 import { clusterLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { blindSpotsOf, roleOf } from '@/lib/services/core/probes/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { AvailabilityFigure } from '@/lib/api/availability';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { availabilityFigureOf } from '@/lib/services/core/probes/harm/harm-monitor';
+import { availabilityFigureOf } from '@/lib/services/core/probes/impact/impact-monitor';
 import { family, type Sample } from './text-format';
 
 /** Ends with a line feed, unless it is empty. */

@@ -18,7 +18,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { journalKey } from '@/lib/services/core/databases/journal-keys';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { TermStore } from '@/lib/services/core/databases/terms';
-import { bandsOf } from '@/lib/services/core/probes/harm/harm-monitor';
+import { bandsOf } from '@/lib/services/core/probes/impact/impact-monitor';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';

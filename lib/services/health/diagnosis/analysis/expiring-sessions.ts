@@ -1,7 +1,7 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
-import { lastStallAt, type Episode } from '@/lib/services/core/probes/harm/episodes';
+import { lastStallAt, type Episode } from '@/lib/services/core/probes/impact/episodes';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
@@ -96,7 +96,7 @@ interface ExpiryFacts {
   readonly trails: readonly MemberTrail[];
   readonly clients: { readonly endings: readonly SessionEnding[] };
   readonly logs: readonly LogFinding[];
-  readonly harm: { readonly episodes: readonly Episode[] };
+  readonly impact: { readonly episodes: readonly Episode[] };
 }
 
 export function expiringSessions({
@@ -104,9 +104,9 @@ export function expiringSessions({
   now,
   clients,
   logs,
-  harm,
+  impact,
 }: ExpiryFacts): ProblemOf<'expiringSessions'>[] {
-  const expiries = expiriesOf(trails, now, harm.episodes);
+  const expiries = expiriesOf(trails, now, impact.episodes);
   if (expiries.length < occasionsMin || !isStillRecurring(expiries, now)) return [];
   const first = expiries[0]!;
   const last = expiries.at(-1)!;

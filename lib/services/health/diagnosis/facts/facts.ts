@@ -31,7 +31,7 @@ import { baselinesOf } from '../evidence/baselines';
 import { logsWithin, type LogFinding } from '../evidence/candidates';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
-import { busiestHostsOf, harmOf } from './harm-facts';
+import { busiestHostsOf, impactOf } from './impact-facts';
 import { currentLoss } from './intended-loss';
 import { limitFacts } from './limit-facts';
 import { ownSessionsOf, waitingProbes } from './probe-facts';
@@ -108,7 +108,7 @@ const sources = {
   }),
   /** The largest reply that clients accept. */
   answerLimit: fact({ read: ({ id }) => knownRequestLimit(id), within: everybody, isDerived: true }),
-  harm: fact({ read: harmOf, within: everybody, isDerived: true }),
+  impact: fact({ read: impactOf, within: everybody, isDerived: true }),
   /** `problemWithin` removes the host. */
   busiestHosts: fact({ read: busiestHostsOf, within: everybody, isDerived: true }),
   host: fact({ read: hostLoad, within: everybody, isDerived: true }),

@@ -6,14 +6,14 @@ import { localize } from '@/lib/i18n/localize';
 import { certificatesOf } from '@/lib/services/core/clusters/certificates';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { hostLimitOf } from '@/lib/services/core/probes/harm/client-signs';
+import { hostLimitOf } from '@/lib/services/core/probes/impact/client-signs';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { agreementMonitor } from '@/lib/services/ensemble/agreement/agreement-monitor';
 import { settingsCoverage } from '@/lib/services/ensemble/members/settings-monitor';
 import { needsEphemerals } from '../analysis/large-sessions';
-import { busiestHostsOf } from '../facts/harm-facts';
+import { busiestHostsOf } from '../facts/impact-facts';
 import { sessionMonitorOf } from '../facts/session-facts';
 import type { ReadingGap } from './reading-gap';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withProgress } from '@/lib/services/core/probes/harm/progress';
+import { withProgress } from '@/lib/services/core/probes/impact/progress';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';

@@ -1,7 +1,7 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
-import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
-import { listsAllMembers } from '@/lib/services/core/probes/harm/service-state';
+import { lastStallAt } from '@/lib/services/core/probes/impact/episodes';
+import { listsAllMembers } from '@/lib/services/core/probes/impact/service-state';
 import { growthOf, recurringCondition } from '@/lib/services/core/probes/intervals';
 import { observed } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
@@ -145,9 +145,9 @@ function refusedLogins(
 }
 
 /** Attempts fail for other reasons while a member starts, takes part in an election, or while requests stall. */
-function steadySince({ row, readings }: JudgedMember, { harm }: Facts): number {
+function steadySince({ row, readings }: JudgedMember, { impact }: Facts): number {
   const otherRole = readings.findLast(({ role }) => role !== row.reading?.role);
-  return Math.max(row.since, row.starts.at(-1) ?? 0, otherRole?.at ?? 0, lastStallAt(harm.episodes));
+  return Math.max(row.since, row.starts.at(-1) ?? 0, otherRole?.at ?? 0, lastStallAt(impact.episodes));
 }
 
 /** Returns since when the console gets no session on a member that serves. */
@@ -224,7 +224,7 @@ export function admissionOf(facts: Facts): CriterionReason {
   if (availability.members.some(({ presence, quietSince }) => presence === 'serving' && quietSince !== null))
     return 'memberUnreached';
   // They may have moved to other members, so this is no problem.
-  if (facts.harm.isDeserted === true && !listsAllMembers(availability)) return 'connectionsFell';
+  if (facts.impact.isDeserted === true && !listsAllMembers(availability)) return 'connectionsFell';
   if (main.state === 'connected' || probes.some(({ isOpen }) => isOpen)) return 'sessionOpened';
   return serving.some(({ row }) => (row.reading?.connections ?? 0) > 0)
     ? 'clientsConnected'

@@ -1,7 +1,7 @@
 import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { lastStallAt } from '@/lib/services/core/probes/harm/episodes';
+import { lastStallAt } from '@/lib/services/core/probes/impact/episodes';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
 import { withReasoning } from '../../evidence/candidates';
@@ -131,11 +131,11 @@ const unnamed = { count: 10, forMs: 45_000 };
 
 /** The clients of a restarting member reconnect once. A client that is disconnected at once may never be seen. */
 const breakingConnections: FromHints = (
-  { trails, harm, clients, answerLimit, now, logs },
+  { trails, impact, clients, answerLimit, now, logs },
   { reconnecting },
 ) => {
   // Clients reconnect when their requests get no reply.
-  if (reconnecting.length === 0 || now - lastStallAt(harm.episodes) <= minuteMs) return [];
+  if (reconnecting.length === 0 || now - lastStallAt(impact.episodes) <= minuteMs) return [];
   const since = Math.min(...reconnecting.map((hint) => hint.since));
   const value = reconnecting.reduce((sum, hint) => sum + hint.value, 0);
   const isRare = reconnecting.some(({ member }) => member === '');

@@ -2,8 +2,8 @@ import { median } from '@/lib/base/median';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatNumber } from '@/lib/base/format';
-import { type Episode, openEpisode } from '@/lib/services/core/probes/harm/episodes';
-import { slowMs, verySlowMs, wordsMs } from '@/lib/services/core/probes/harm/slow-signs';
+import { type Episode, openEpisode } from '@/lib/services/core/probes/impact/episodes';
+import { slowMs, verySlowMs, wordsMs } from '@/lib/services/core/probes/impact/slow-signs';
 import { averagesOf, type Interval, intervalsBetween } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, type Observation } from '@/lib/services/core/probes/observations';
@@ -14,7 +14,7 @@ import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 
 /**
- * Explains the late answers of the record of harm: a member hangs, the network to it is slow, or the console itself is
+ * Explains the late answers of the impact record: a member hangs, the network to it is slow, or the console itself is
  * slow. Compares all members that answer, and subtracts the console's own delay. Pure.
  */
 
@@ -181,7 +181,7 @@ function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): ProblemOf<
 }
 
 export const lateAnswers: ProblemDetector<LateAnswerKind> = (facts) => {
-  const { episodes } = facts.harm;
+  const { episodes } = facts.impact;
   if (!episodes.some(({ kind, isOpen }) => kind === 'late' && isOpen === true)) return [];
   // A member that does not answer at all is a different problem.
   const answers = ({ readings }: MemberTrail) =>

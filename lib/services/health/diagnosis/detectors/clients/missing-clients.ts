@@ -1,15 +1,15 @@
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { hostLimitOf } from '@/lib/services/core/probes/harm/client-signs';
-import { openEpisode } from '@/lib/services/core/probes/harm/episodes';
-import { serviceStateOf } from '@/lib/services/core/probes/harm/service-state';
+import { hostLimitOf } from '@/lib/services/core/probes/impact/client-signs';
+import { openEpisode } from '@/lib/services/core/probes/impact/episodes';
+import { serviceStateOf } from '@/lib/services/core/probes/impact/service-state';
 import { observed, sourceOf } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
-import type { BusiestHost } from '../../facts/harm-facts';
+import type { BusiestHost } from '../../facts/impact-facts';
 import { connectionLimit } from '../members/hypotheses';
 
 /** Reports a fall in the number of connections, and a host that has all the connections it is allowed. Pure. */
@@ -30,7 +30,7 @@ const hypothesesOf = (): Hypothesis[] => [
 ];
 
 function clientsGone(facts: Facts): ProblemOf<Kind>[] {
-  const gone = openEpisode(facts.harm.episodes, 'vanished', null);
+  const gone = openEpisode(facts.impact.episodes, 'vanished', null);
   if (gone === undefined || serviceStateOf(facts.availability) !== 'up') return [];
   const { from: since, to, value: before = 0, count: left = 0, sign, wereResident } = gone;
   const isLasting = sign === 'expired' || (left === 0 && to - since >= deploymentMs);

@@ -10,10 +10,10 @@ import {
   overlap,
   stallMinMs,
   unionOf,
-} from '@/lib/services/core/probes/harm/episodes';
-import { abandonedMs } from '@/lib/services/core/probes/harm/member-harm';
-import { recurrenceMaxMs } from '@/lib/services/core/probes/harm/record';
-import { meanBetween } from '@/lib/services/core/probes/harm/slow-signs';
+} from '@/lib/services/core/probes/impact/episodes';
+import { abandonedMs } from '@/lib/services/core/probes/impact/member-impact';
+import { recurrenceMaxMs } from '@/lib/services/core/probes/impact/record';
+import { meanBetween } from '@/lib/services/core/probes/impact/slow-signs';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, type Observation } from '@/lib/services/core/probes/observations';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
@@ -55,8 +55,8 @@ function quietMsOf(series: readonly Span[]): number {
 }
 
 /** A member that has stalled for so long that its clients have left is down, and must not hide the others' stalls. */
-const stallsOf = ({ harm }: Facts): Episode[] =>
-  harm.episodes.filter(
+const stallsOf = ({ impact }: Facts): Episode[] =>
+  impact.episodes.filter(
     (one) => one.kind === 'stall' && (one.member === null || lengthOf(one) < abandonedMs * 0.75),
   );
 
@@ -89,7 +89,7 @@ type Effect = Observation<'duringStalls'>;
 
 /** Returns what accompanied at least half of the last stalls. */
 function effectsOf(all: readonly Span[], facts: Facts): Effect[] {
-  const { harm, trails } = facts;
+  const { impact, trails } = facts;
   const series = all.slice(-8);
   const effect = (
     what: Effect['values']['what'],
@@ -102,7 +102,7 @@ function effectsOf(all: readonly Span[], facts: Facts): Effect[] {
     return [observed('duringStalls', member, source, found.at(-1)!.to, { what, count: found.length })];
   };
   const has = (matches: (one: Episode) => boolean, slackMs: number) => (stall: Span) =>
-    harm.episodes.some((one) => matches(one) && overlap(one, stall, slackMs));
+    impact.episodes.some((one) => matches(one) && overlap(one, stall, slackMs));
   return [
     ...trails.flatMap((trail) => [
       ...effect(
@@ -213,7 +213,7 @@ export function withOneStallProblem(problems: readonly Problem[], facts: Facts):
   if (stalls === undefined) return problems;
   const series = seriesOf(facts);
   const gaps = series.slice(1).map(({ from }, index) => from - series[index]!.to);
-  const neverRecovers = facts.harm.episodes.some(
+  const neverRecovers = facts.impact.episodes.some(
     ({ kind, from, to, isOpen }) =>
       isOpen === true && kind.startsWith('slow') && from <= series.at(-2)!.to && to >= series.at(-1)!.from,
   );

@@ -1,7 +1,7 @@
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { median } from '@/lib/base/median';
-import { lengthOf, openEpisode } from '@/lib/services/core/probes/harm/episodes';
+import { lengthOf, openEpisode } from '@/lib/services/core/probes/impact/episodes';
 import {
   meanBetween,
   slowKinds,
@@ -9,7 +9,7 @@ import {
   type Timed,
   verySlowMs,
   wordsMs,
-} from '@/lib/services/core/probes/harm/slow-signs';
+} from '@/lib/services/core/probes/impact/slow-signs';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
@@ -20,7 +20,7 @@ import type { Facts, ProblemDetector } from '../../facts/facts';
 import { isHostBusy, lateAnswers, type LateAnswerKind, unevenAnswers } from './late-answers';
 import { slowSyncs, slowWriteProbes, type ProbeSeries } from '../../analysis/slow-probes';
 
-/** Reports the slow disks, writes and reads of the record of harm, and slow writes also from the latency probe. Pure. */
+/** Reports the slow disks, writes and reads of the impact record, and slow writes also from the latency probe. Pure. */
 
 type Kind = 'slowDisk' | 'slowWrites' | 'slowReads';
 
@@ -45,7 +45,7 @@ interface Slowness {
 }
 
 function slownessOf({ name: member, readings }: MemberTrail, what: Timed, facts: Facts): Slowness | null {
-  const slow = openEpisode(facts.harm.episodes, slowKinds[what], member);
+  const slow = openEpisode(facts.impact.episodes, slowKinds[what], member);
   if (slow === undefined) return null;
   const isRare = (slow.count! * 1_000) / lengthOf(slow) < busyPerSecondMin;
   if (isRare && slow.sign !== 'severe' && isHostBusy(facts)) return null;

@@ -1,14 +1,14 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { isOutage, openEpisode } from '@/lib/services/core/probes/harm/episodes';
+import { isOutage, openEpisode } from '@/lib/services/core/probes/impact/episodes';
 import {
   progressEvidence,
   seesAllWrites,
   serviceStateOf,
-} from '@/lib/services/core/probes/harm/service-state';
-import type { Stall } from '@/lib/services/core/probes/harm/stall-signs';
-import { downMsIn } from '@/lib/services/core/probes/harm/uptime';
+} from '@/lib/services/core/probes/impact/service-state';
+import type { Stall } from '@/lib/services/core/probes/impact/stall-signs';
+import { downMsIn } from '@/lib/services/core/probes/impact/uptime';
 import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
@@ -85,14 +85,14 @@ export const stalledRequests: ProblemDetector<Kind> = (facts) => {
 const recent = { withinMs: 5 * minuteMs, downMinMs: 20_000, stallsMin: 3 };
 
 /** A cluster that has just failed its clients is not healthy, even if it works right now. */
-export const recentOutage: ProblemDetector<'recentOutage'> = ({ harm, now, availability }) => {
+export const recentOutage: ProblemDetector<'recentOutage'> = ({ impact, now, availability }) => {
   const from = now - recent.withinMs;
-  const outages = harm.episodes.filter((one) => isOutage(one) && one.to > from);
-  const value = Math.round(downMsIn(outages, harm.observed, { from, to: now }));
+  const outages = impact.episodes.filter((one) => isOutage(one) && one.to > from);
+  const value = Math.round(downMsIn(outages, impact.observed, { from, to: now }));
   const stalls = outages.filter(({ kind }) => kind === 'stall').length;
   const hasSuffered = value >= recent.downMinMs || (value > 0 && stalls >= recent.stallsMin);
   if (!hasSuffered || serviceStateOf(availability) !== 'up') return [];
-  if (openEpisode(harm.episodes, 'vanished', null) !== undefined) return [];
+  if (openEpisode(impact.episodes, 'vanished', null) !== undefined) return [];
   const since = Math.min(...outages.map((one) => one.from));
   return [{ kind: 'recentOutage', tone: 'note', member: null, since, value, against: null, isCertain: true }];
 };

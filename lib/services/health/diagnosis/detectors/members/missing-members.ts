@@ -3,7 +3,7 @@ import type { ProblemOf } from '@/lib/api/problems';
 import type { Availability } from '@/lib/services/core/probes/quorum';
 import type { Facts } from '../../facts/facts';
 
-/** Decides the severity of a missing member or leader by the harm to clients. Pure. */
+/** Decides the severity of a missing member or leader by the impact on clients. Pure. */
 
 /** An election that takes longer than this has failed at least once. */
 export const electionMs = 20_000;

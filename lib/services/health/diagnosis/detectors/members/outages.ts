@@ -1,7 +1,7 @@
 import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
-import { lengthOf, outageAt } from '@/lib/services/core/probes/harm/episodes';
+import { lengthOf, outageAt } from '@/lib/services/core/probes/impact/episodes';
 import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
   hasJustLooked,
@@ -146,7 +146,7 @@ function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<
   const { availability, trails, now, logs } = facts;
   const { quorum, members, evidence } = availability;
   // Members whose disks hang first stall, and then lose their leader.
-  const [onset] = outageAt(facts.harm.episodes, Math.max(...members.map(({ contact }) => contact.at)));
+  const [onset] = outageAt(facts.impact.episodes, Math.max(...members.map(({ contact }) => contact.at)));
   const stall = onset?.kind === 'stall' ? onset : null;
   const since = Math.min(servedUntil(trails), stall?.from ?? Infinity);
   const stalled =

@@ -1,7 +1,7 @@
 import { minuteRuns } from '@/components/overview/availability-minutes';
 import type { EpisodeView } from '@/lib/api/availability';
-import { coveredMs, isOutage, isShownKind } from '@/lib/services/core/probes/harm/episodes';
-import type { Harm } from '@/lib/services/core/probes/harm/record';
+import { coveredMs, isOutage, isShownKind } from '@/lib/services/core/probes/impact/episodes';
+import type { Impact } from '@/lib/services/core/probes/impact/record';
 import { Random } from '../../../../../../sim/random';
 import { Balancer, type Balancing } from '../balancer';
 import { plainSetup } from '../faults';
@@ -33,7 +33,7 @@ const firstSecond = 2 * sampleSeconds;
 /** After these, the console cannot determine whether the clients have left or are locked out. It says so in grey. */
 const mayBeGrey: ReadonlySet<string> = new Set(['deployment', 'scaledDown', 'batchJobs', 'heavyReads']);
 
-function stripOf({ episodes, observed }: Harm, to: number): string[] {
+function stripOf({ episodes, observed }: Impact, to: number): string[] {
   const shown = episodes.filter(({ kind }) => isShownKind(kind));
   const views = shown.map((one) => ({ ...one, isOutage: isOutage(one) }) as EpisodeView);
   const hour = { from: to - 3_600_000, to, observed: [...observed], episodes: views };

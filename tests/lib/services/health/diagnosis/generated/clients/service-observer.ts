@@ -2,8 +2,8 @@ import { criteriaIn } from '@/lib/api/health-criteria';
 import type { Problem } from '@/lib/api/problems';
 import { verdictOf } from '@/lib/api/verdict';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
-import { withProgress } from '@/lib/services/core/probes/harm/progress';
-import { HarmRecord } from '@/lib/services/core/probes/harm/record';
+import { withProgress } from '@/lib/services/core/probes/impact/progress';
+import { ImpactRecord } from '@/lib/services/core/probes/impact/record';
 import type { Measurement, ProbeResults } from '@/lib/services/core/latency/measurements';
 import { servesInEnsemble } from '@/lib/services/core/probes/observations';
 import { lacksFollowers } from '@/lib/services/core/probes/shared-probe';
@@ -22,7 +22,7 @@ import { Observer, timeOf } from '../observer';
 import type { Member } from '../world';
 import type { ServiceWorld } from './service-world';
 
-/** Adds the latency probe, the comparison of data, and the records of harm and elections. Only their schedules are simplified. */
+/** Adds the latency probe, the comparison of data, and the records of impact and elections. Only their schedules are simplified. */
 
 export interface Said {
   readonly tone: string;
@@ -35,7 +35,7 @@ export interface Said {
 const silentMs = 20_000;
 
 export class ServiceObserver extends Observer {
-  readonly record = new HarmRecord((name) => (kind) => this.resultsOf(name)(kind));
+  readonly record = new ImpactRecord((name) => (kind) => this.resultsOf(name)(kind));
   private readonly syncs = new Map<string, Measurement[]>();
   private readonly comparison = new DataComparison(this.watched.map(({ row }) => row.name));
   private readonly startedAt: number;
@@ -195,7 +195,7 @@ export class ServiceObserver extends Observer {
     return (this.facts = {
       ...facts,
       availability,
-      harm: record,
+      impact: record,
       agreement: this.comparison.view(),
       elections: this.elections.recent,
       ownSessions: { main: { state: 'connected', since: this.startedAt }, probes: [] },

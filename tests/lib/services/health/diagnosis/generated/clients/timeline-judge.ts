@@ -1,5 +1,5 @@
-import { isOutage, unionOf } from '@/lib/services/core/probes/harm/episodes';
-import type { Harm } from '@/lib/services/core/probes/harm/record';
+import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
+import type { Impact } from '@/lib/services/core/probes/impact/record';
 import { timeOf } from '../observer';
 
 /** Compares a cluster's timeline with what its simulated clients experienced. Unknown is always allowed. */
@@ -24,7 +24,7 @@ const at = (now: number): number => timeOf({ now });
 
 /** Returns the first period that the timeline gets wrong, or null. */
 export function wrongPeriod(
-  { episodes, observed }: Harm,
+  { episodes, observed }: Impact,
   experience: Experience,
   shares: Shares,
 ): string | null {

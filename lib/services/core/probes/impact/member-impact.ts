@@ -18,7 +18,7 @@ const sameStallMs = 2_000;
 const timesOut = ({ silence }: ProbeReading): boolean =>
   silence === 'hangs' || silence === 'unreachable' || silence === 'noRoute';
 
-export class MemberHarm {
+export class MemberImpact {
   stall: Stall | null = null;
   /** When a request last waited for a second or more. */
   signAt = -Infinity;

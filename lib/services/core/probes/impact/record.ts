@@ -6,25 +6,25 @@ import type { Availability } from '../quorum';
 import type { ProbeReading } from '../reading';
 import { ClientSigns } from './client-signs';
 import { episode, type Episode, EpisodeLog } from './episodes';
-import { MemberHarm } from './member-harm';
+import { MemberImpact } from './member-impact';
 import { hasWritten, isWorking, serviceStateOf, sharedStall } from './service-state';
 import { answeredAt, type Stall, syncedAt } from './stall-signs';
 import { type Finding, Timeline } from './timeline';
 import { storedUptime, Uptime } from './uptime';
 
 /**
- * One cluster's record of harm: the episodes in which its clients suffered, and its timeline. The problems of stalls,
+ * One cluster's impact record: the episodes in which its clients suffered, and its timeline. The problems of stalls,
  * slowness and vanished clients, the availability and the charts' bands all follow from it. Pure.
  */
 
-export const storedHarm = storedUptime.extend({
+export const storedImpact = storedUptime.extend({
   episodes: z.array(episode),
   lows: z.array(z.tuple([z.number(), z.number()])),
 });
-export type StoredHarm = z.infer<typeof storedHarm>;
+export type StoredImpact = z.infer<typeof storedImpact>;
 
 /** What the diagnosis needs. */
-export interface Harm {
+export interface Impact {
   readonly episodes: readonly Episode[];
   readonly observed: readonly Span[];
   /** The members that the console reads have lost all their clients. */
@@ -40,18 +40,18 @@ const ownReturnMs = minuteMs;
 /** A smaller step back is a correction of the clock. */
 const clockSlackMs = 5_000;
 
-export class HarmRecord implements Harm {
+export class ImpactRecord implements Impact {
   private readonly log: EpisodeLog;
   private readonly uptime: Uptime;
   private clients: ClientSigns;
-  private readonly members = new Map<string, MemberHarm>();
+  private readonly members = new Map<string, MemberImpact>();
   private readonly readings = new Map<string, ProbeReading>();
   private timeline: Timeline;
   private waveAt = -Infinity;
 
   constructor(
     private readonly resultsOf: (member: string) => ProbeResults,
-    stored?: StoredHarm,
+    stored?: StoredImpact,
     now = 0,
   ) {
     const resumes = ({ member, to }: Episode) => member === null && Math.abs(now - to) <= resumedWithinMs;
@@ -82,7 +82,7 @@ export class HarmRecord implements Harm {
   }
 
   addReading(name: string, reading: ProbeReading): void {
-    const member = this.members.get(name) ?? new MemberHarm(name, this.log, this.resultsOf(name));
+    const member = this.members.get(name) ?? new MemberImpact(name, this.log, this.resultsOf(name));
     this.members.set(name, member);
     const before = this.readings.get(name);
     this.readings.set(name, reading);
@@ -171,7 +171,7 @@ export class HarmRecord implements Harm {
     return this.uptime.figure(this.log.all, this.timeline.last?.at ?? now);
   }
 
-  toJSON(): StoredHarm {
+  toJSON(): StoredImpact {
     return { ...this.uptime.toJSON(), episodes: [...this.log.all], lows: [...this.clients.lows] };
   }
 }

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { metricsDatabase, openDatabase } from '@/lib/services/core/databases/database';
-import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
+import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import { cluster, startServices } from '../../../../../support/console-host';
 import { factsWith } from '../../../../../support/facts';
@@ -18,7 +18,7 @@ async function run(
   from: string | undefined,
   work: (shop: ReturnType<typeof cluster>) => void,
 ): Promise<string> {
-  const dir = await tempDir('harm');
+  const dir = await tempDir('impact');
   onTestFinished(() => removeDir(dir));
   const shop = cluster('shop', [1]);
   const host = startServices([shop], from);
@@ -33,18 +33,18 @@ async function run(
 
 function addOutage(shop: ReturnType<typeof cluster>): void {
   for (const agoMs of [20_000, 0])
-    harmRecordOf(shop).conclude(Date.now() - agoMs, leaderless.availability, 30_000, true);
+    impactRecordOf(shop).conclude(Date.now() - agoMs, leaderless.availability, 30_000, true);
 }
 
 test('the downtime survives a restart of the console', async () => {
   let downMs = 0;
   const folder = await run(undefined, (shop) => {
     addOutage(shop);
-    ({ downMs } = harmRecordOf(shop).figure(Date.now()));
+    ({ downMs } = impactRecordOf(shop).figure(Date.now()));
   });
   expect(downMs).toBeGreaterThanOrEqual(20_000);
   await run(folder, (shop) =>
-    expect(harmRecordOf(shop).figure(Date.now())).toMatchObject({ downMs, ratio: 0 }),
+    expect(impactRecordOf(shop).figure(Date.now())).toMatchObject({ downMs, ratio: 0 }),
   );
 });
 
@@ -54,7 +54,7 @@ test('a record that cannot be read is unknown time, and is not overwritten', asy
     metricsDatabase().prepare("INSERT INTO harmRecords VALUES ('shop', ?)").run(later),
   );
   const second = await run(first, (shop) => {
-    expect(harmRecordOf(shop).figure(Date.now()).ratio).toBeNull();
+    expect(impactRecordOf(shop).figure(Date.now()).ratio).toBeNull();
     addOutage(shop);
   });
   await run(second, () =>

@@ -7,32 +7,32 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { metricsDatabase } from '../../databases/database';
 import { flushWrites, writeLater } from '../../databases/write-batch';
 import { probeResultsOf } from '../../latency/own-probes';
-import { HarmRecord, storedHarm, type StoredHarm } from './record';
+import { ImpactRecord, storedImpact, type StoredImpact } from './record';
 
-/** Keeps each cluster's record of harm across restarts of the console. After a crash, the lost time is unknown. */
+/** Keeps each cluster's impact record across restarts of the console. After a crash, the lost time is unknown. */
 
-const storeEveryMs = { quiet: 300_000, harmed: 30_000 };
+const storeEveryMs = { quiet: 300_000, eventful: 30_000 };
 
 class StoredRecord {
-  readonly record: HarmRecord;
+  readonly record: ImpactRecord;
   private readonly db = metricsDatabase();
   private storedAt = clock.now();
-  private storedEpisodes: HarmRecord['episodes'];
+  private storedEpisodes: ImpactRecord['episodes'];
   /** A row that cannot be read may be a later release's, and is not overwritten. */
   private isWritable = true;
 
   constructor(private readonly cluster: ClusterSettings) {
-    this.record = new HarmRecord((member) => probeResultsOf(cluster, member), this.read(), this.storedAt);
+    this.record = new ImpactRecord((member) => probeResultsOf(cluster, member), this.read(), this.storedAt);
     this.storedEpisodes = this.record.episodes;
   }
 
-  private read(): StoredHarm | undefined {
+  private read(): StoredImpact | undefined {
     const { id } = this.cluster;
     try {
       const row = this.db.prepare('SELECT record FROM harmRecords WHERE cluster = ?').get(id);
       return row === undefined
         ? undefined
-        : parseStored(storedHarm, (row as { record: string }).record, 'record of harm');
+        : parseStored(storedImpact, (row as { record: string }).record, 'record of harm');
     } catch (err) {
       this.isWritable = false;
       consoleHost().log.warn(
@@ -44,7 +44,7 @@ class StoredRecord {
   }
 
   storeIfDue(now: number): void {
-    const pace = this.record.episodes === this.storedEpisodes ? 'quiet' : 'harmed';
+    const pace = this.record.episodes === this.storedEpisodes ? 'quiet' : 'eventful';
     if (Math.abs(now - this.storedAt) >= storeEveryMs[pace]) this.store(now);
   }
 
@@ -72,4 +72,4 @@ export const storedRecordOf = perCluster(
   (stored) => stored.end(),
 );
 
-export const harmRecordOf = (cluster: ClusterSettings): HarmRecord => storedRecordOf(cluster).record;
+export const impactRecordOf = (cluster: ClusterSettings): ImpactRecord => storedRecordOf(cluster).record;

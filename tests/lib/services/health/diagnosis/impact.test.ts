@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { HarmRecord, storedHarm } from '@/lib/services/core/probes/harm/record';
+import { ImpactRecord, storedImpact } from '@/lib/services/core/probes/impact/record';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { ongoingOutage } from '@/lib/services/health/alerts/ongoing-outage';
@@ -43,11 +43,11 @@ function watch(minutes: number, { read, waits = () => [], restartAt, facts }: Sc
   let now = 0;
   const resultsOf = (member: string) => (kind: string) =>
     kind === 'sync' ? syncs.get(member)!.filter(({ to }) => to <= now) : [];
-  let record = new HarmRecord(resultsOf);
+  let record = new ImpactRecord(resultsOf);
   const found = times.map((at, index): Problem[] => {
     now = at;
     if (at === restartAt)
-      record = new HarmRecord(resultsOf, storedHarm.parse(JSON.parse(JSON.stringify(record))), at);
+      record = new ImpactRecord(resultsOf, storedImpact.parse(JSON.parse(JSON.stringify(record))), at);
     for (const { name, readings } of all) record.addReading(name, readings[index]!);
     const trails = all.map(({ name, readings }) => ({
       name,
@@ -55,7 +55,7 @@ function watch(minutes: number, { read, waits = () => [], restartAt, facts }: Sc
     }));
     const known = factsWith({ now, trails, ...facts });
     record.conclude(at, known.availability, 30_000, true);
-    return diagnose({ ...known, harm: record });
+    return diagnose({ ...known, impact: record });
   });
   return { at: (seconds: number) => found[seconds / 10]!, ever: found.flat(), record };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
-import { HarmRecord, storedHarm } from '@/lib/services/core/probes/harm/record';
+import { ImpactRecord, storedImpact } from '@/lib/services/core/probes/impact/record';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../../support/facts';
 import { forSeeds, trailsAt } from '../../../health/diagnosis/readings-model';
@@ -20,17 +20,17 @@ const conclusions = new Map(Object.keys(states).map((state) => [state, conclusio
 
 const start = 1_700_000_000_000;
 const noProbe = () => () => [];
-const restarted = (record: HarmRecord, now: number) =>
-  new HarmRecord(noProbe, storedHarm.parse(JSON.parse(JSON.stringify(record))), now);
+const restarted = (record: ImpactRecord, now: number) =>
+  new ImpactRecord(noProbe, storedImpact.parse(JSON.parse(JSON.stringify(record))), now);
 
-function watch(record: HarmRecord, state: State, from: number, forMs: number, everyMs = 10_000): void {
+function watch(record: ImpactRecord, state: State, from: number, forMs: number, everyMs = 10_000): void {
   for (let at = from; at < from + forMs; at += everyMs)
     record.conclude(at, conclusions.get(state)!, 3 * everyMs, true);
 }
 
 test('each outage is recorded within one sample, and time without an answer or a console is left out', () => {
   forSeeds(25, (random, seed) => {
-    let record = new HarmRecord(noProbe);
+    let record = new ImpactRecord(noProbe);
     const truth = { observedMs: 0, downMs: 0, changes: 0 };
     let now = start + random.int(0, hourMs);
     for (let step = 0; step < 30; step += 1) {
@@ -52,7 +52,7 @@ test('each outage is recorded within one sample, and time without an answer or a
 });
 
 test('an outage leaves the figure after seven days, and the record does not grow', () => {
-  const record = new HarmRecord(noProbe);
+  const record = new ImpactRecord(noProbe);
   watch(record, 'noLeader', start, 10 * minuteMs, minuteMs);
   watch(record, 'up', start + 10 * minuteMs, 6.9 * dayMs, minuteMs);
   expect(record.figure(0).downMs).toBe(9.5 * minuteMs);
@@ -63,7 +63,7 @@ test('an outage leaves the figure after seven days, and the record does not grow
 });
 
 test('a clock that jumps a year ahead and back loses no downtime, and adds none', () => {
-  const record = new HarmRecord(noProbe);
+  const record = new ImpactRecord(noProbe);
   watch(record, 'noLeader', start, minuteMs);
   watch(record, 'up', start + minuteMs, minuteMs);
   const { downMs } = record.figure(0);
@@ -74,14 +74,14 @@ test('a clock that jumps a year ahead and back loses no downtime, and adds none'
 });
 
 test('time counts again after a clock that was ahead while no member answered', () => {
-  const record = new HarmRecord(noProbe);
+  const record = new ImpactRecord(noProbe);
   watch(record, 'unreachable', start + dayMs, minuteMs);
   watch(record, 'up', start, minuteMs);
   expect(record.figure(0)).toEqual({ ratio: 1, observedMs: 50_000, downMs: 0 });
 });
 
 test('an outage begins when a connection was lost, if that is known', () => {
-  const record = new HarmRecord(noProbe);
+  const record = new ImpactRecord(noProbe);
   watch(record, 'up', start, minuteMs);
   record.noteLoss(start + minuteMs - 1_000);
   watch(record, 'noLeader', start + minuteMs, 20_000);

@@ -3,16 +3,16 @@ import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { harmMonitor } from '@/lib/services/core/probes/harm/harm-monitor';
-import type { Harm } from '@/lib/services/core/probes/harm/record';
-import { harmRecordOf } from '@/lib/services/core/probes/harm/stored-record';
+import { impactMonitor } from '@/lib/services/core/probes/impact/impact-monitor';
+import type { Impact } from '@/lib/services/core/probes/impact/record';
+import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 
 /** Reads what clients have experienced. It queries no member. */
 
-export function harmOf(cluster: ClusterSettings): Harm {
-  harmMonitor(cluster);
-  const { episodes, observed, isDeserted } = harmRecordOf(cluster);
+export function impactOf(cluster: ClusterSettings): Impact {
+  impactMonitor(cluster);
+  const { episodes, observed, isDeserted } = impactRecordOf(cluster);
   return { episodes, observed, isDeserted };
 }
 

@@ -1,6 +1,6 @@
 import { servingRole, zxidAdvance } from '../observations';
 import type { Availability, JudgedMember, QuorumView } from '../quorum';
-import type { HarmRecord } from './record';
+import type { ImpactRecord } from './record';
 import type { Stall } from './stall-signs';
 
 /** Corrects what the members' roles suggest by whether their requests complete. Pure. */
@@ -35,7 +35,7 @@ function quorumWithout(quorum: QuorumView, voters: number): QuorumView {
   return { ...quorum, canLose, canLoseAtLeast: undefined };
 }
 
-export function withProgress(found: Availability, record: HarmRecord): Availability {
+export function withProgress(found: Availability, record: ImpactRecord): Availability {
   const serving = found.members.filter((one) => servingRole(one) !== null && !one.isRemoved);
   const stalls = new Map(
     [...record.stalls].filter(([member]) => serving.some(({ name }) => name === member)),

@@ -18,24 +18,24 @@ import type { Availability } from '../quorum';
 import { availabilityNow } from '../quorum-now';
 import { readingListeners } from '../reading-listeners';
 import { type Episode, isBand, isOutage, isShownKind, overlap } from './episodes';
-import type { HarmRecord } from './record';
+import type { ImpactRecord } from './record';
 import { serves } from './stall-signs';
-import { harmRecordOf, storedRecordOf } from './stored-record';
+import { impactRecordOf, storedRecordOf } from './stored-record';
 
-/** Brings a cluster's record of harm up to date after each reading, and looks closely after a sign. At rest it sends nothing. */
+/** Brings a cluster's impact record up to date after each reading, and looks closely after a sign. At rest it sends nothing. */
 
 const lookEveryMs = { usual: 1_000, largeFleet: 2_000 };
 /** The time between two readings counts as observed for this many samples. */
 const gapMax = { samples: 3, leastMs: 30_000 };
 
-class HarmMonitor {
-  private readonly record: HarmRecord;
+class ImpactMonitor {
+  private readonly record: ImpactRecord;
   private loop: Loop | null = null;
   private isStopped = false;
   private calm: { readonly at: number; readonly roles: string; readonly found: Availability } | null = null;
 
   constructor(private readonly cluster: ClusterSettings) {
-    this.record = harmRecordOf(cluster);
+    this.record = impactRecordOf(cluster);
     readingListeners(cluster.id).subscribe((at) => this.conclude(at));
   }
 
@@ -108,9 +108,9 @@ class HarmMonitor {
   }
 }
 
-export const harmMonitor = perCluster(
-  'harmMonitors',
-  (cluster: ClusterSettings) => new HarmMonitor(cluster),
+export const impactMonitor = perCluster(
+  'impactMonitors',
+  (cluster: ClusterSettings) => new ImpactMonitor(cluster),
   (monitor) => monitor.stop(),
 );
 
@@ -136,7 +136,7 @@ export const bandsOf = (cluster: ClusterSettings, range: Span): EpisodeView[] =>
 export function availabilityViewOf(cluster: ClusterSettings): AvailabilityView | undefined {
   const figure = availabilityFigureOf(cluster);
   if (figure === undefined) return undefined;
-  const { episodes, observed } = harmRecordOf(cluster);
+  const { episodes, observed } = impactRecordOf(cluster);
   const to = clock.now();
   const from = to - hourMs;
   const lastHour = {
