@@ -165,10 +165,10 @@ function Action({ action, isActionImplied, path, onOpen, href, ...props }: Chang
   const subject = path ?? props.subject;
   const words = typeof subject === 'string' && subject.startsWith('/') ? readable(subject) : subject;
   const name = typeof words === 'string' ? t('open', { action: label, subject: words }) : undefined;
-  const look = 'flex max-w-full shrink-0 items-center gap-1.5 text-left';
+  const classes = 'flex max-w-full shrink-0 items-center gap-1.5 text-left';
   // The control's ::before covers the row, so that a click anywhere opens it.
   const control = cx(
-    look,
+    classes,
     'before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text',
   );
   const content = (
@@ -185,7 +185,7 @@ function Action({ action, isActionImplied, path, onOpen, href, ...props }: Chang
     );
   if (onOpen === undefined)
     return (
-      <span title={label} className={look}>
+      <span title={label} className={classes}>
         {content}
       </span>
     );

@@ -89,7 +89,7 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
       ) : (
         props.onExit === null && (
           <div className="flex gap-x-2 max-sm:contents">
-            {columns.figures.map(([figure, look]) => {
+            {columns.figures.map(([figure, classes]) => {
               const content = figureOf(figure, row?.stat ?? null, size);
               return (
                 <span
@@ -97,7 +97,7 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
                   role="gridcell"
                   className={cx(
                     'relative shrink-0 truncate text-right text-xs text-ink-2 sm:leading-5',
-                    look,
+                    classes,
                   )}
                 >
                   {content !== null && figure !== 'modified' && (

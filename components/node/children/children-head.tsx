@@ -72,8 +72,8 @@ export function ChildrenHead(props: {
             {t('value')}
           </span>
         )}
-        {columns.figures.map(([figure, look]) =>
-          sortable(figure, t(figure), cx('flex shrink-0 justify-end', look)),
+        {columns.figures.map(([figure, classes]) =>
+          sortable(figure, t(figure), cx('flex shrink-0 justify-end', classes)),
         )}
       </div>
     </div>

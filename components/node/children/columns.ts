@@ -51,7 +51,7 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   ];
   return {
     hasValues,
-    figures: figures.flatMap(([figure, isShown, look]) => (isShown ? [[figure, look] as const] : [])),
+    figures: figures.flatMap(([figure, isShown, classes]) => (isShown ? [[figure, classes] as const] : [])),
   };
 }
 

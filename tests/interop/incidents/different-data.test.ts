@@ -140,7 +140,7 @@ test.each(scenes)(
     const beganAt = Date.now();
     for (let round = 0; isBusy && (round < 30 || Date.now() - beganAt < 5_000); round += 1) {
       await agreementMonitor(settings).compareWith(new Map());
-      expect(agreementMonitor(settings).look(Date.now()).differences).toEqual([]);
+      expect(agreementMonitor(settings).poll(Date.now()).differences).toEqual([]);
     }
 
     // A follower that misses many writes gets a snapshot, which would repair it.

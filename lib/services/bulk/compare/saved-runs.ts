@@ -68,7 +68,7 @@ class SavedRuns {
 
   request(waiting: QueuedComparison): void {
     if (this.current !== waiting.saved.id) this.requested.set(waiting.saved.id, waiting);
-    this.look();
+    this.tryStartNext();
   }
 
   private next(): QueuedComparison | undefined {
@@ -105,7 +105,7 @@ class SavedRuns {
   }
 
   /** Starts the next comparison. If that fails, the loop tries again and reports the error. */
-  look(): void {
+  tryStartNext(): void {
     try {
       this.startNext();
     } catch {
@@ -128,7 +128,7 @@ class SavedRuns {
     // It may have been removed or changed in the meantime.
     const now = savedComparisons(cluster.id).find(({ id }) => id === saved.id);
     if (now?.changedAt === saved.changedAt) addRun(cluster.id, saved.id, run);
-    this.look();
+    this.tryStartNext();
   }
 
   stop(): void {
@@ -151,7 +151,7 @@ const runs = singleton('savedComparisons', () => {
 export function startSavedComparisons(): void {
   // Deletes the data that an earlier process left.
   comparisonFolder();
-  runs().look();
+  runs().tryStartNext();
 }
 
 export const savedOf = (cluster: ClusterSettings): SavedResponse => listSaved(cluster, runs().running);
@@ -163,6 +163,6 @@ export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
 
 /** Call this after saving a comparison, because it may be due now. */
 export function runDueAndListSaved(cluster: ClusterSettings): SavedResponse {
-  runs().look();
+  runs().tryStartNext();
   return savedOf(cluster);
 }

@@ -58,7 +58,7 @@ export const reasonSentence = (why: OutcomeEvidence): string => reasons[why];
 
 export interface OutcomeCheckOptions {
   /** A custom reader, for a change whose outcome the znode alone does not show. */
-  readonly look?: (client: ZooKeeperClient) => Promise<ObservedState<ObservedNodeWithStat>>;
+  readonly observe?: (client: ZooKeeperClient) => Promise<ObservedState<ObservedNodeWithStat>>;
   /** The path to show to the user, if it differs from the znode that is written. */
   readonly about?: string;
 }
@@ -70,7 +70,7 @@ function asSaved({ found, why }: Outcome): OutcomeEvidence {
   return why === 'existed' || why === 'overtaken' ? 'overtaken' : 'notSaved';
 }
 
-async function look(
+async function readOutcome(
   session: ClusterSession,
   change: SentChange,
   options: OutcomeCheckOptions,
@@ -80,7 +80,7 @@ async function look(
     try {
       const client = session.use();
       await client.sync(change.path);
-      return outcomeOf(change, await (options.look?.(client) ?? observeChange(client, change)));
+      return outcomeOf(change, await (options.observe?.(client) ?? observeChange(client, change)));
     } catch (error) {
       if (!isConnectionFault(error) || performance.now() + retryEveryMs > deadline) return error as Error;
       await pause(retryEveryMs);
@@ -100,7 +100,7 @@ export async function withOutcome<T>(
   } catch (error) {
     if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
     const path = options.about ?? change.path;
-    const outcome = await look(session, change, options);
+    const outcome = await readOutcome(session, change, options);
     const why =
       outcome instanceof Error ? 'unreachable' : options.about === undefined ? outcome.why : asSaved(outcome);
     const check: OutcomeCheck =

@@ -137,7 +137,7 @@ class ClusterProbe {
   }
 
   /** Sends an extra sync to each member. Only those that stall are kept, so that the samples remain comparable. */
-  look(): void {
+  sendExtraSync(): void {
     if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
     for (const probe of memberProbes(this.cluster).values()) {
       const connection = holdings().get(probe)?.session.open ?? null;

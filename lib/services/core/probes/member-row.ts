@@ -12,7 +12,7 @@ import type { TimeLag } from './zxid-clock';
 
 /** Tracks a member over time: its row in the overview, and the events between two readings. */
 
-interface Looked {
+interface LookingReply {
   readonly at: number;
   /** When it last closed a connection between two such replies. */
   readonly closedAt: number | null;
@@ -40,7 +40,7 @@ export interface MemberRow {
   /** It closed the last two probes without an answer. A running member does so once when it loses its quorum. */
   readonly keepsClosing?: boolean;
   /** Its last reply that it does not serve, if all probes since were closed or timed out. See `isFlapping`. */
-  readonly looked?: Looked | null;
+  readonly lastLooking?: LookingReply | null;
   /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: ProbeReading | null;
 }
@@ -113,20 +113,23 @@ function timed(last: ProbeReading | null, reading: ProbeReading): ProbeReading |
 /** A member that cannot join closes about every second probe, so a dozen samples in a row rarely all fail. */
 const flapGapMaxMs = 180_000;
 
-function lookedAfter({ looked = null, reading: before }: MemberRow, reading: ProbeReading): Looked | null {
-  const isRecent = looked !== null && Math.abs(reading.at - looked.at) <= flapGapMaxMs;
+function lastLookingAfter(
+  { lastLooking = null, reading: before }: MemberRow,
+  reading: ProbeReading,
+): LookingReply | null {
+  const isRecent = lastLooking !== null && Math.abs(reading.at - lastLooking.at) <= flapGapMaxMs;
   const isUnanswered = closes(reading) || reading.silence === 'hangs' || reading.silence === 'unreachable';
-  if (reading.role !== 'looking') return isRecent && isUnanswered ? looked : null;
+  if (reading.role !== 'looking') return isRecent && isUnanswered ? lastLooking : null;
   if (!isRecent) return { at: reading.at, closedAt: null };
-  return { at: reading.at, closedAt: closes(before!) ? before!.at : looked.closedAt };
+  return { at: reading.at, closedAt: closes(before!) ? before!.at : lastLooking.closedAt };
 }
 
 /**
  * Whether it closed the last probe only because it failed to join once more. Such a member alternates between that and
  * replying that it does not serve, and both mean the same.
  */
-export const isFlapping = ({ looked, reading }: MemberRow): boolean =>
-  (looked?.closedAt ?? null) !== null && closes(reading!);
+export const isFlapping = ({ lastLooking, reading }: MemberRow): boolean =>
+  (lastLooking?.closedAt ?? null) !== null && closes(reading!);
 
 export const roleOf = (row: MemberRow): MemberRole =>
   isFlapping(row) ? 'looking' : (row.reading ?? unread).role;
@@ -192,7 +195,7 @@ export function advanceMemberRow(
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,
       sharedAt,
       keepsClosing: before !== null && closes(before) && closes(reading),
-      looked: lookedAfter(row, reading),
+      lastLooking: lastLookingAfter(row, reading),
       beforeHop: isHopDown ? known : null,
     },
     events,

@@ -229,7 +229,7 @@ export const hasNoLeader = ({ contact }: ObservedMember): boolean =>
 /** A member that cannot join closes most connections, so an earlier reply that it does not serve remains valid. */
 const replyValidMs = 30_000;
 
-export function hasJustLooked({ readings, contact, served }: ObservedMember): boolean {
+export function wasJustLooking({ readings, contact, served }: ObservedMember): boolean {
   const at = readings.findLast(({ role }) => role === 'looking')?.at ?? -Infinity;
   return contact.at - at <= replyValidMs && at > (served?.at ?? -Infinity);
 }
@@ -238,7 +238,7 @@ export function hasJustLooked({ readings, contact, served }: ObservedMember): bo
 export const isLooking = (one: ObservedMember): boolean =>
   hasNoLeader(one) ||
   ((one.contact.kind === 'closes' || (one.contact.kind === 'silent' && one.row.sharedAt !== null)) &&
-    hasJustLooked(one));
+    wasJustLooking(one));
 
 /** Whether its answers come from all members that the address leads to. */
 export const isSpread = ({ row }: ObservedMember): boolean => row.reading?.shared?.isSpread === true;

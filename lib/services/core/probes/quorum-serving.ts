@@ -2,7 +2,7 @@ import { tolerableFailures } from './ensemble-config';
 import {
   areCoherent,
   distinctProcesses,
-  hasJustLooked,
+  wasJustLooking,
   hasNoLeader,
   isRefused,
   isTimeout,
@@ -155,7 +155,7 @@ function tallyOf(voters: Voters): Tally {
       followers.includes(one) ||
       hasNoLeader(one) ||
       isBetweenRuns(one, voters) ||
-      (one.quietSince !== null && hasJustLooked(one)) ||
+      (one.quietSince !== null && wasJustLooking(one)) ||
       (servingRole(one) === 'follower' && !countsOnlyVoters),
   );
   // Only a follower that was read after the leader adds to its count. One that was read before it may have left.

@@ -3,7 +3,7 @@ import type { Progress } from './impact/stall-signs';
 import type { EnsembleConfig, EnsembleServer } from './ensemble-config';
 import { formerMembersOf } from './former-members';
 import {
-  hasJustLooked,
+  wasJustLooking,
   hasNoLeader,
   isKeeper,
   isRefused,
@@ -107,7 +107,7 @@ function withoutLeader(voters: Voters): Conclusion {
     (config !== null || (looking.length === members.length && !voters.isPartial));
   const standingOf = (one: ObservedMember): Standing => {
     // If no quorum can exist, a member behind a proxy is in none.
-    if (isDown(one) || (isStopped && one.contact.kind === 'closes' && !hasJustLooked(one)))
+    if (isDown(one) || (isStopped && one.contact.kind === 'closes' && !wasJustLooking(one)))
       return { presence: 'down', because: looking.map(({ contact }) => contact) };
     const hasAnswered = hasNoLeader(one) || one.contact.kind === 'serves';
     return { presence: hasAnswered ? 'notServing' : 'unknown', because: [] };

@@ -21,7 +21,7 @@ import { SharedStall } from './shared-stall';
 const triesMax = 13;
 /** An outage that is known needs less proof. */
 const triesInOutage = 4;
-const queueLooks = 7;
+const queueTries = 7;
 /** Words go out together, because each one that meets a silent host waits for its timeout. */
 const batch = 3;
 const withinMs = 2_000;
@@ -61,7 +61,7 @@ export class SharedProbe {
   private readonly record = new SharedRecord();
   private readonly stall: SharedStall;
   private last: ProbeReading | null = null;
-  private lookedAt = -Infinity;
+  private queueTriedAt = -Infinity;
   private soughtAt = -Infinity;
   private missedSearches = 0;
 
@@ -88,11 +88,11 @@ export class SharedProbe {
   private async askStates(at: number, first: WordResult, ask: Ask, isSpread: boolean): Promise<WordResult[]> {
     const replies = [first];
     const startedAt = performance.now();
-    const mayLook = isSpread && Math.abs(at - this.lookedAt) >= extraEveryMs;
+    const mayTryQueue = isSpread && Math.abs(at - this.queueTriedAt) >= extraEveryMs;
     const wanted = (): number => {
       const states = statesOf(replies);
       if (states.length > 0)
-        return mayLook && !states.some((one) => this.record.isAhead(one)) ? queueLooks : 0;
+        return mayTryQueue && !states.some((one) => this.record.isAhead(one)) ? queueTries : 0;
       if (replies.some(isRefusal)) return 0;
       const isKnown =
         this.last?.role === 'looking' || this.last?.role === 'readOnly'
@@ -102,7 +102,7 @@ export class SharedProbe {
     };
     while (replies.length < wanted() && performance.now() - startedAt < withinMs)
       replies.push(...(await Promise.all(Array.from({ length: batch }, () => ask('srvr')))));
-    if (replies.length >= queueLooks) this.lookedAt = at;
+    if (replies.length >= queueTries) this.queueTriedAt = at;
     return replies;
   }
 

@@ -99,7 +99,7 @@ class AgreementMonitor {
   }
 
   /** Returns the current result, and starts a round if the last probes give a reason for one. */
-  look(now: number): AgreementView {
+  poll(now: number): AgreementView {
     const situation = this.readProbes(now);
     const isNew = situation !== this.situation;
     const isDue = isNew || (this.undecided === 0 && this.comparison.isSuspicious);

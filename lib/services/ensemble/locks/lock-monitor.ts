@@ -118,7 +118,7 @@ class LockMonitor {
     return clusterSession(this.cluster).view().state === 'connected';
   }
 
-  look(now: number): void {
+  poll(now: number): void {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
     const canRest = this.uses.size === 0 && this.known.size === 0 && isLargeFleet();
@@ -332,7 +332,7 @@ export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLoc
 /** Returns the locks with unusually long waits as last read, and starts any background reads that are due. */
 export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[] {
   const monitor = monitorOf(cluster);
-  monitor.look(now);
+  monitor.poll(now);
   return monitor.list(now);
 }
 

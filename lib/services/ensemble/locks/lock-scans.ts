@@ -60,7 +60,7 @@ class Scan extends Run {
     };
   }
 
-  async look(): Promise<void> {
+  async scanAndFollow(): Promise<void> {
     await this.scan.run();
     for (const { path, queue } of this.scan.progress.found)
       if (queue.entries.some(({ holds }) => !holds)) followLock(this.cluster, path);
@@ -83,7 +83,7 @@ export function startLockScan(cluster: ClusterSettings, path: string): ScanView 
     throw new ApiError('TOO_MANY', message, { id: running.share().id });
   }
   const scan = new Scan(cluster, path);
-  return scans.start(scan, () => scan.look()).view;
+  return scans.start(scan, () => scan.scanAndFollow()).view;
 }
 
 export const readLockScan = (cluster: ClusterSettings, id: string): ScanView => scans.find(cluster, id).view;

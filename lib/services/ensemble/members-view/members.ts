@@ -51,7 +51,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     };
   });
   const sessions = clusterSessions(cluster).current();
-  const agreement = agreementMonitor(cluster).look(clock.now());
+  const agreement = agreementMonitor(cluster).poll(clock.now());
   // The digests from an address that leads to several members belong to none of them.
   const isShared = (member: string): boolean =>
     clusterProber(cluster)

@@ -199,7 +199,7 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
         { kind: 'reconfig', path: configPath, before: image },
         () =>
           withOutcome(session, sent, (client) => client.reconfig(change), {
-            async look(client) {
+            async observe(client) {
               const now = await readConfig(client);
               const node = { ...found(now), isAsRequested: matchesRequest(now.text, before.text, request) };
               return { nodes: [node], births: null };

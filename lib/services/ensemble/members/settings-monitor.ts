@@ -94,7 +94,7 @@ class SettingsMonitor {
   constructor(private readonly cluster: ClusterSettings) {}
 
   /** Returns the last result, and starts a reading if one is due. */
-  look(now: number): SettingsSeen {
+  poll(now: number): SettingsSeen {
     const rows = clusterProber(this.cluster).list();
     if (this.reading === null && isDue(this.before, this.last, rows, now))
       this.reading = this.read(rows, now).finally(() => (this.reading = null));
@@ -109,7 +109,7 @@ class SettingsMonitor {
 
   /** Waits at most `waitMs` for the first reading. */
   async first(now: number, waitMs: number): Promise<void> {
-    this.look(now);
+    this.poll(now);
     if (this.last !== undefined || this.reading === null) return;
     await waitAtMost(waitMs, this.reading);
   }
@@ -149,7 +149,7 @@ class SettingsMonitor {
 const monitorOf = perCluster('settingsMonitor', (cluster: ClusterSettings) => new SettingsMonitor(cluster));
 
 export const settingsSeen = (cluster: ClusterSettings, now: number): SettingsSeen =>
-  monitorOf(cluster).look(now);
+  monitorOf(cluster).poll(now);
 
 export const settingsCoverage = (cluster: ClusterSettings): SettingsCoverage => monitorOf(cluster).coverage();
 

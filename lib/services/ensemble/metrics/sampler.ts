@@ -227,7 +227,7 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   async timeRequests(readings, turn) {
     await clusterProbe(cluster).run(readings, {
       ...turn,
-      onOverdue: () => impactMonitor(cluster).lookClosely(),
+      onOverdue: () => impactMonitor(cluster).pollFaster(),
       onLost: (member, what) => impactMonitor.made(cluster.id)?.noteLoss(member, what),
     });
     const mode = probeModeOf(cluster);

@@ -77,7 +77,7 @@ async function medianWriteMs(stage: Stage<never>, client: ZooKeeperClient, forMs
     const startedMs = performance.now();
     await client.setData(guidePath, Buffer.from(`write ${took.length + 1}`), -1);
     took.push(performance.now() - startedMs);
-    await stage.look();
+    await stage.probe();
     await stage.pause(writeEveryMs);
   }
   return took.toSorted((one, other) => one - other)[took.length >> 1]!;

@@ -50,12 +50,12 @@ export class Stage<EventId extends string = string> {
   }
 
   /** Returns fresh readings, which all pages share. */
-  look(): Promise<Readings> {
+  probe(): Promise<Readings> {
     return clusterProber(this.cluster).refresh(pollEveryMs / 2);
   }
 
   until<Found>(find: (readings: Readings) => Found | null, what: string): Promise<Found> {
-    return this.waitFor(async () => find(await this.look()), what);
+    return this.waitFor(async () => find(await this.probe()), what);
   }
 
   async waitFor<Found>(

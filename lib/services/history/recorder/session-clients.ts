@@ -61,7 +61,7 @@ class SessionTracker {
   constructor(private readonly cluster: ClusterSettings) {}
 
   /** Schedules a read, because sessions were opened or the current ones are unknown. */
-  look(): void {
+  scheduleRead(): void {
     if (this.timer !== null) return;
     const bytes = connectionsBytes(
       clusterProber(this.cluster)
@@ -85,7 +85,7 @@ class SessionTracker {
       if (this.isStopped) return;
       this.note(reading);
       // The reading was cached, so it may lack the newest sessions.
-      if (reading.at < askedAtMs) this.look();
+      if (reading.at < askedAtMs) this.scheduleRead();
       await this.prune(reading.at);
     } catch (error) {
       const { log } = consoleHost();
@@ -141,7 +141,7 @@ const trackerOf = perCluster(
 );
 
 /** Schedules a read of the connections, because sessions were opened or the recorder has just caught up. */
-export const noteSessions = (cluster: ClusterSettings): void => trackerOf(cluster).look();
+export const noteSessions = (cluster: ClusterSettings): void => trackerOf(cluster).scheduleRead();
 
 export function clientOf(cluster: string, session: string): SessionClient | null {
   const db = journalDatabase();

@@ -210,7 +210,7 @@ export async function createNodeWithParents(
         return { ...done, value: { made, births: await readInitialStats(client, made, done.zxid) } };
       },
       {
-        async look(client) {
+        async observe(client) {
           const { parents: found, ...now } = await observeWithParents(client, change, parents);
           madeParents = found;
           return now;

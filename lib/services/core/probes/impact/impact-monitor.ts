@@ -22,9 +22,9 @@ import type { ImpactRecord } from './record';
 import { serves } from './stall-signs';
 import { impactRecordOf, storedRecordOf } from './stored-record';
 
-/** Brings a cluster's impact record up to date after each reading, and looks closely after a sign. At rest it sends nothing. */
+/** Brings a cluster's impact record up to date after each reading, and polls faster after a sign. At rest it sends nothing. */
 
-const lookEveryMs = { usual: 1_000, largeFleet: 2_000 };
+const pollEveryMs = { usual: 1_000, largeFleet: 2_000 };
 /** The time between two readings counts as observed for this many samples. */
 const gapMax = { samples: 3, leastMs: 30_000 };
 
@@ -48,7 +48,7 @@ class ImpactMonitor {
     record.conclude(at, this.availabilityAt(at), gapMaxMs, hasSession);
     storedRecordOf(cluster).storeIfDue(at);
     if (record.needsReadings(hasProbe)) clusterProber(cluster).probeEarly();
-    if (record.isSuspicious(at)) this.lookClosely();
+    if (record.isSuspicious(at)) this.pollFaster();
   }
 
   /** Judging the quorum costs as much as a probe, and gives the same result while all members serve in the same roles. */
@@ -76,25 +76,25 @@ class ImpactMonitor {
   }
 
   /** Call this when a request of the latency probe is overdue. */
-  lookClosely(): void {
+  pollFaster(): void {
     if (this.loop !== null || this.isStopped) return;
     this.loop = every(
       'probing',
-      () => lookEveryMs[isLargeFleet() ? 'largeFleet' : 'usual'],
-      () => this.look(),
+      () => pollEveryMs[isLargeFleet() ? 'largeFleet' : 'usual'],
+      () => this.poll(),
     );
     this.loop.runIn(0);
   }
 
   /** A sync is cheaper than a four-letter word, and members do not log it. */
-  private look(): void {
+  private poll(): void {
     const { cluster, record } = this;
     record.addProbes();
     if (!record.isSuspicious(clock.now())) return this.pause();
     if (overload() !== null) return;
     const hasProbe = openProbeSessions(cluster) > 0;
-    if (hasProbe) clusterProbe(cluster).look();
-    if (!hasProbe || record.needsReadings(true)) void clusterProber(cluster).refresh(lookEveryMs.usual / 2);
+    if (hasProbe) clusterProbe(cluster).sendExtraSync();
+    if (!hasProbe || record.needsReadings(true)) void clusterProber(cluster).refresh(pollEveryMs.usual / 2);
   }
 
   private pause(): void {

@@ -31,7 +31,7 @@ export interface Impact {
   readonly isDeserted?: boolean;
 }
 
-/** Stalls that are further apart are separate events. After each sign, the console looks closely for this long. */
+/** Stalls that are further apart are separate events. After each sign, the console polls faster for this long. */
 export const recurrenceMaxMs = 2.5 * minuteMs;
 /** Clients that had vanished when the console stopped count as gone, unless it was away for longer. */
 const resumedWithinMs = 15 * minuteMs;

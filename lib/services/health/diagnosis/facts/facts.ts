@@ -125,7 +125,7 @@ const sources = {
   }),
   openIdentity: fact({ read: openIdentityOf, within: everybody }),
   /** The comparison of the members' data. `problemWithin` removes zxids from the evidence. */
-  agreement: fact({ read: (cluster, now) => agreementMonitor(cluster).look(now), within: everybody }),
+  agreement: fact({ read: (cluster, now) => agreementMonitor(cluster).poll(now), within: everybody }),
   elections: fact({ read: (cluster, now) => electionMonitor(cluster).recent(now), within: everybody }),
   /** Since when members have been missing, and when that becomes critical. */
   absences: fact({

@@ -67,7 +67,7 @@ class QueueMonitor {
     this.reads = new BackgroundReads(cluster, { event: 'queuesNotFollowed', message }, 'checks');
   }
 
-  look(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
+  poll(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
     if (!this.reads.isBusy) {
       const since = Math.abs(now - this.searchedAt) >= this.pauseMs ? backlogSince(trails, now) : null;
       const isDue = this.uses.length > 0 && Math.abs(now - this.followedAt) >= followEveryMs;
@@ -168,7 +168,7 @@ export const growingQueues = (
   cluster: ClusterSettings,
   trails: readonly MemberTrail[],
   now: number,
-): readonly QueueUse[] => monitorOf(cluster).look(trails, now);
+): readonly QueueUse[] => monitorOf(cluster).poll(trails, now);
 
 export const whyQueueUnchecked = (
   cluster: ClusterSettings,

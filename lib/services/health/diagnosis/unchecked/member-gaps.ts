@@ -84,7 +84,7 @@ export const serverIdGap: ReadingGap = (cluster, { member }) => {
 
 export const comparedDataGap: ReadingGap = (cluster, { member }, now) => {
   if (cluster.members.length < 2 || answering(cluster, member).length === 0) return null;
-  const { result, withoutDigest } = agreementMonitor(cluster).look(now);
+  const { result, withoutDigest } = agreementMonitor(cluster).poll(now);
   // Without digests on some members, equal counts are the best evidence that there will be.
   const isOpen = result === 'alone' || (result === 'pending' && withoutDigest === undefined);
   return isOpen ? localize('whyUnchecked.comparedData') : null;

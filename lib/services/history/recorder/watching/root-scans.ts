@@ -127,11 +127,11 @@ export class RootScans {
     const step = async <T>(work: () => Promise<T>) => reads.inStep(() => (isOver() ? undefined : work()));
     const gap = (root.compared = root.gap);
     const reader = this.reader(gap !== null || root.isUnlimited);
-    const look = async (paths: readonly string[]): Promise<void> => {
+    const readPaths = async (paths: readonly string[]): Promise<void> => {
       for (let at = 0; at < paths.length && !isOver(); at += readBatchSize) {
         const batch = paths.slice(at, at + readBatchSize);
         await reader.reads.wait(batch.length * 2);
-        await step(() => reads.look(this.client, batch, gap));
+        await step(() => reads.readBatch(this.client, batch, gap));
       }
     };
     root.lapse = null;
@@ -150,11 +150,11 @@ export class RootScans {
       if (next === undefined || next.done === true || isOver()) break;
       exists ||= next.value.length > 0;
       isFull = !this.sift(root, next.value, changed);
-      if (gap === null) await look(changed.splice(0));
+      if (gap === null) await readPaths(changed.splice(0));
     }
     if (!exists) root.unseen.add(root.path);
     // Deletions come first. Otherwise a provider that restarted in a gap would seem to have joined, and then left.
-    await look([...[...root.unseen].sort().reverse(), ...changed]);
+    await readPaths([...[...root.unseen].sort().reverse(), ...changed]);
     if (isOver()) return false;
     root.unseen.clear();
     root.isLoaded = true;

@@ -203,7 +203,7 @@ export class WatchReads {
     const limited = nodes.filter((node) => !this.roots.isRecorded(node));
     this.spentMs = Math.max(this.spentMs, performance.now()) + limited.length * readMs;
     await reads.wait(nodes.length * 2);
-    if (nodes.length > 0) await this.look(client, nodes, null);
+    if (nodes.length > 0) await this.readBatch(client, nodes, null);
     if (parents.length > 0) {
       await reads.wait(parents.length);
       await this.inTurn(() => this.asLive(() => Promise.all(parents.map((one) => this.relist(client, one)))));
@@ -236,10 +236,10 @@ export class WatchReads {
   }
 
   /** Reads one batch and records its changes. `gap` is that of the scan which asks. */
-  look(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<void> {
+  readBatch(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<void> {
     return this.inTurn(() => {
       this.reading = batch;
-      return this.lookNow(client, batch, gap).finally(() => {
+      return this.readBatchNow(client, batch, gap).finally(() => {
         this.reading = [];
         this.waiting.closeReads();
       });
@@ -257,7 +257,7 @@ export class WatchReads {
     );
   }
 
-  private async lookNow(
+  private async readBatchNow(
     client: ZooKeeperClient,
     batch: readonly string[],
     scanned: Gap | null,

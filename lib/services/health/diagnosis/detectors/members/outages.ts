@@ -4,7 +4,7 @@ import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { lengthOf, outageAt } from '@/lib/services/core/probes/impact/episodes';
 import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
-  hasJustLooked,
+  wasJustLooking,
   hasNoLeader,
   isLooking,
   isRefused,
@@ -64,7 +64,7 @@ function isQuiet(one: JudgedMember): boolean {
   const { contact, quietSince, presence } = one;
   if (quietSince === null) return false;
   if (contact.kind === 'silent') return !isLooking(one);
-  return contact.at - quietSince >= closesForMs && (presence === 'serving' || !hasJustLooked(one));
+  return contact.at - quietSince >= closesForMs && (presence === 'serving' || !wasJustLooking(one));
 }
 
 function quietProblem(one: JudgedMember, facts: Facts): ProblemOf<Kind> {
@@ -102,7 +102,7 @@ function idleMembers(facts: Facts): ProblemOf<Kind>[] {
       (presence !== 'serving' &&
         contact.kind !== 'serves' &&
         contact.kind !== 'unread' &&
-        hasJustLooked(one));
+        wasJustLooking(one));
     return isIdle ? [idleProblem(one, idle, facts)] : [];
   });
 }
@@ -110,7 +110,7 @@ function idleMembers(facts: Facts): ProblemOf<Kind>[] {
 /** A standalone server has no leader to find. It does not serve while it loads its data. */
 function starting(one: JudgedMember, facts: Facts): ProblemOf<Kind>[] {
   const { name: member, contact, row } = one;
-  if (!hasNoLeader(one) && !hasJustLooked(one)) return [];
+  if (!hasNoLeader(one) && !wasJustLooking(one)) return [];
   const words = { after: 'start', readOnly: 'no', standalone: 'yes' };
   const problem = outageProblem(facts.now, { kind: 'notServing', member, since: row.since, words });
   return [withReasoning(asAbsence(problem, facts), [contact], [], facts.logs)];
