@@ -50,11 +50,11 @@ export function referenceZxid({
     : newestZxid(members.map(({ zxid }) => zxid));
 }
 
-export function epochOf(zxid: string | null): string | null {
+export function epochTextOf(zxid: string | null): string | null {
   return zxid === null ? null : String(BigInt(zxid) >> epochShift);
 }
 
 /** Returns a member's epoch: the newest epoch if it is in sync (even with no writes yet), or else that of its zxid. */
 export function epochIn(zxid: string | null, newest: string | null): string | null {
-  return epochOf(lagOf(zxid, newest)?.kind === 'inStep' ? newest : zxid);
+  return epochTextOf(lagOf(zxid, newest)?.kind === 'inStep' ? newest : zxid);
 }

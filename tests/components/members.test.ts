@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { epochIn, epochOf, lagOf, lagOfMember, newestZxid, referenceZxid } from '@/components/members/lag';
+import {
+  epochIn,
+  epochTextOf,
+  lagOf,
+  lagOfMember,
+  newestZxid,
+  referenceZxid,
+} from '@/components/members/lag';
 import { downsample } from '@/components/members/latency';
 import { memberStateOf } from '@/components/members/member-state';
 import { layoutOf, picturedMax } from '@/components/members/picture/layout';
@@ -51,9 +58,9 @@ test('reports ensemble-wide blind spots: unlisted servers, missing ids, missing 
 });
 
 test('the epoch is read from the upper half of a zxid', () => {
-  expect(epochOf('0x200000007')).toBe('2');
-  expect(epochOf('0xffffffff00000001')).toBe(String(0xffffffffn));
-  expect(epochOf(null)).toBeNull();
+  expect(epochTextOf('0x200000007')).toBe('2');
+  expect(epochTextOf('0xffffffff00000001')).toBe(String(0xffffffffn));
+  expect(epochTextOf(null)).toBeNull();
 });
 
 test('a member in sync with a new leader is in its epoch; a lagging one is in its last zxid’s epoch', () => {

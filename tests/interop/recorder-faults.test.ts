@@ -128,8 +128,8 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
   });
 
   test('keeps recording after the leader is killed, and does not affect the epoch', async () => {
-    const epochOf = async (): Promise<bigint> => (await ensemble.settled()) >> 32n;
-    const before = await epochOf();
+    const settledEpoch = async (): Promise<bigint> => (await ensemble.settled()) >> 32n;
+    const before = await settledEpoch();
     const leader = await ensemble.leader();
     await client.create('/l', null, openAcl, 'persistent');
     await leader.kill();
@@ -138,14 +138,14 @@ describe.each(mixtures)('ensemble: %s', (_name, kinds) => {
     await untilCaughtUp();
     await leader.start();
     await ensemble.allServing();
-    expect(await epochOf()).toBe(before + 1n);
+    expect(await settledEpoch()).toBe(before + 1n);
     // The recorder polls all members during the election.
     await Promise.all(ensemble.members.map((member) => member.halt()));
     await Promise.all(ensemble.members.map((member) => member.start()));
     await ensemble.allServing();
     const { zxid } = await ensemble.client().create('/l/2', null, openAcl, 'persistent');
     await recorder.reached(zxid);
-    expect(await epochOf()).toBe(before + 2n);
+    expect(await settledEpoch()).toBe(before + 2n);
     expect(reported('/l')).toEqual(['create /l', 'create /l/1', 'create /l/2']);
     expect(recorder.changes({ kinds: ['gap'] }).length).toBeLessThan(2);
   });

@@ -41,7 +41,7 @@ const vanishedMin = 2;
 
 export const overlaps = (one: readonly string[], other: readonly string[]): boolean =>
   one.some((item) => other.includes(item));
-const epochOf = ({ zxid }: Evidence): bigint => zxid >> 32n;
+const epochOfEvidence = ({ zxid }: Evidence): bigint => zxid >> 32n;
 const hostsOf = ({ endpoints }: Evidence): string[] => endpoints.map((one) => one.replace(/:\d+$/, ''));
 
 /** Returns the quorum address of each server line, without the wildcard with which a member may list itself. */
@@ -100,7 +100,7 @@ function haveOtherPasts(before: Evidence, now: Evidence, timing: Timing): boolea
 
 /** For concurrent readings that no single member has answered. */
 function runSideBySide(one: Evidence, other: Evidence): boolean {
-  if (epochOf(one) !== epochOf(other)) return true;
+  if (epochOfEvidence(one) !== epochOfEvidence(other)) return true;
   if (somePair(one, other, (a, b) => issuerOf(a) === issuerOf(b))) return true;
   if (one.peers === null || other.peers === null) return false;
   if (one.peers.length === 0 || other.peers.length === 0) return true;
@@ -137,6 +137,7 @@ export function compareEvidence(before: Evidence, now: Evidence, timing: Timing)
   if (timing === 'later' && now.zxid < before.zxid) return 'unsure';
   if (overlaps(before.endpoints, now.endpoints)) return 'same';
   // A copy in another network can have the same short names in its list, but it has elected a leader of its own.
-  const isInPlace = epochOf(before) === epochOf(now) || overlaps(hostsOf(before), hostsOf(now));
+  const isInPlace =
+    epochOfEvidence(before) === epochOfEvidence(now) || overlaps(hostsOf(before), hostsOf(now));
   return sharePast(before, now) && sharePeers(before, now) && isInPlace ? 'same' : 'unsure';
 }

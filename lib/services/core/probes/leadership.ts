@@ -24,7 +24,7 @@ export interface LeadershipState {
 
 export const noLeadership: LeadershipState = { term: null, seenAt: 0 };
 
-function epochOf(zxid: string | null): number | null {
+function parseEpoch(zxid: string | null): number | null {
   // not wide: the epoch is the upper 32 bits.
   return zxid === null ? null : Number(BigInt(zxid) >> 32n);
 }
@@ -44,7 +44,7 @@ export function observe(
     if (term === null || term.leader !== member || term.to !== null) return { state, closed: null };
     return { state: { ...state, term: { ...term, to: state.seenAt } }, closed: null };
   }
-  const epoch = epochOf(reading.zxid);
+  const epoch = parseEpoch(reading.zxid);
   if (term !== null && epoch !== null && epoch < (term.epoch ?? 0) && isDeposed(term, member, reading))
     return { state, closed: null };
   if (term !== null && isSame(term, member, epoch, reading)) {

@@ -40,14 +40,14 @@ export function reportsList({ version }: ProbeReading): boolean {
   return kind?.product === 'zookeeper' && isAtLeast(kind.release, [3, 5, 0]);
 }
 
-const epochOf = ({ zxid }: ProbeReading): bigint => BigInt(zxid ?? 0) >> 32n;
+const epochOfReading = ({ zxid }: ProbeReading): bigint => BigInt(zxid ?? 0) >> 32n;
 
 /** Whether it may have restarted with another list. With only `srvr`, a quick restart shows only in its counters. */
 export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReading): boolean =>
   before === null ||
   before.role !== reading.role ||
   before.quorumSize !== reading.quorumSize ||
-  epochOf(before) !== epochOf(reading) ||
+  epochOfReading(before) !== epochOfReading(reading) ||
   isLower(before.uptimeMs, reading.uptimeMs) ||
   isLower(before.packetsReceived, reading.packetsReceived);
 

@@ -175,7 +175,7 @@ function omitsVoters({ members, leaders, synced, listed }: Omit<Voters, 'isParti
 /** An overloaded console drops probes. Readings that are further apart than this describe different ensembles. */
 const comparableMs = 4_000;
 
-const epochOf = ({ row }: ObservedMember): bigint => BigInt(row.reading?.zxid ?? 0) >> 32n;
+const epochOfMember = ({ row }: ObservedMember): bigint => BigInt(row.reading?.zxid ?? 0) >> 32n;
 
 export function votersOf(
   sources: readonly MemberSources[],
@@ -189,7 +189,7 @@ export function votersOf(
   const direct = directMembers(members);
   const isShared = members.every(({ row }) => row.sharedAt !== null);
   const leaders = isShared ? [] : distinctProcesses(direct.filter((one) => servingRole(one) === 'leader'));
-  leaders.sort((left, right) => (epochOf(left) < epochOf(right) ? 1 : -1));
+  leaders.sort((left, right) => (epochOfMember(left) < epochOfMember(right) ? 1 : -1));
   const synced = isShared ? sharedSynced(members) : syncedOf(leaders[0]);
   const readAt = Math.max(0, ...members.map(({ contact }) => contact.at));
   const reported =

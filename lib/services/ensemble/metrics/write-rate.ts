@@ -14,7 +14,7 @@ const behindMax = 12;
 /** A longer interval includes a time without readings, and its mean is not the present rate. */
 const intervalsMax = 4;
 
-const epochOf = (zxid: bigint): bigint => zxid >> 32n;
+const epochBitsOf = (zxid: bigint): bigint => zxid >> 32n;
 
 export class WriteRate {
   /** The highest zxid, and when it was last read. */
@@ -37,7 +37,7 @@ export class WriteRate {
     // A member that lags says nothing about this interval. The next rate covers it.
     if (zxid < highest.zxid) return (this.behind += 1) < behindMax ? null : this.begin(read);
     // The previous epoch's last zxid is unknown.
-    if (epochOf(zxid) !== epochOf(highest.zxid)) return this.begin(read);
+    if (epochBitsOf(zxid) !== epochBitsOf(highest.zxid)) return this.begin(read);
     const elapsedMs = read.at - highest.at;
     if (elapsedMs < intervalMinMs) return null;
     this.begin({ zxid, at: read.at });
