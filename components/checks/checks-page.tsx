@@ -71,7 +71,7 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
       {data !== undefined && data.checks.length > 0 && (
         <Panel
           flush
-          title={<Verdict {...data} />}
+          title={<ChecksSummary {...data} />}
           note={
             <Hint
               about={t('title')}
@@ -106,7 +106,7 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
 }
 
 /** Names the worst state, and how many checks are in it. */
-function Verdict({ checks, isStale }: ChecksResponse) {
+function ChecksSummary({ checks, isStale }: ChecksResponse) {
   const t = useTranslations('checks');
   if (isStale) return t('stale');
   const states = checks.map(({ result }) => result?.state ?? 'waiting');

@@ -47,7 +47,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
   // The width gives the list a line of its own on a phone.
   return (
     <ul className="flex flex-col gap-1 py-0.5 wrap-anywhere max-sm:mb-0.5 max-sm:w-screen max-sm:max-w-full max-sm:text-sm">
-      <Verdict row={row} health={health} />
+      <ClusterHealthLine row={row} health={health} />
       {others.map((problem, index) => (
         <ProblemLine key={index} row={row} problem={problem} />
       ))}
@@ -111,7 +111,7 @@ function ProblemLine({ row, problem, children }: ProblemLineProps) {
 }
 
 /** The Overview's first line, unless it is out of date or a note says more. */
-function Verdict({ row, health }: HealthProps) {
+function ClusterHealthLine({ row, health }: HealthProps) {
   const { id, state } = row;
   const { line, unchecked = [] } = health.verdict;
   const sentence = <Sentence row={row} health={health} />;

@@ -97,7 +97,7 @@ export function SystemReport({ cluster, system, root, parts, isRegistry }: Syste
           </>
         }
       >
-        {!isQuiet && <Verdict cluster={cluster} report={data} facts={isRegistry ? null : own.facts} />}
+        {!isQuiet && <ReportSummary cluster={cluster} report={data} facts={isRegistry ? null : own.facts} />}
       </Panel>
       {data.tables
         .filter(({ rows }) => !isRegistry && rows.length > 0)
@@ -108,13 +108,13 @@ export function SystemReport({ cluster, system, root, parts, isRegistry }: Syste
   );
 }
 
-interface VerdictProps {
+interface ReportSummaryProps {
   readonly cluster: string;
   readonly report: Shown;
   readonly facts: LensReport['facts'] | null;
 }
 
-function Verdict({ cluster, report, facts }: VerdictProps) {
+function ReportSummary({ cluster, report, facts }: ReportSummaryProps) {
   const t = useTranslations('lenses');
   const state = systemStateOf(report);
   return (

@@ -17,7 +17,7 @@ import { choiceOf, plans } from './choice';
 import { KnownPanel } from './known-panel';
 import { PlanPanel, Warning } from './plan-panel';
 import { StepList } from './step-list';
-import { firstSteps, verdictOf } from './steps';
+import { firstSteps, recoveryVerdictOf } from './steps';
 import { VerdictBanner } from './verdict-banner';
 
 const queryKeys = {
@@ -83,7 +83,7 @@ function Guide({ cluster, view }: { readonly cluster: string; readonly view: Rec
   const may = usePermissions(cluster);
   const spans = useRecoverySpan(cluster, useCluster(cluster) !== undefined && may.hasAll('read')).data?.spans;
   const choice = choiceOf(view, spans ?? [], query);
-  const verdict = verdictOf(view, choice);
+  const verdict = recoveryVerdictOf(view, choice);
   // No outage, stopped member or link has chosen a plan.
   const isFolded =
     verdict === 'healthy' && choice.plan === 'time' && Object.values(query).every((value) => value === null);

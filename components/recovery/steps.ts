@@ -45,7 +45,7 @@ export interface Step {
 }
 
 /** A key below `recovery.verdicts`. */
-export type Verdict =
+export type RecoveryVerdict =
   | RecoveryResponse['situation']
   | 'unseenMember'
   | 'afterLoss'
@@ -65,7 +65,7 @@ const isDown = (situation: RecoveryResponse['situation']): boolean =>
 function ensembleVerdict(
   { situation, outage, members }: RecoveryResponse,
   { plan, source }: Choice,
-): Verdict {
+): RecoveryVerdict {
   if (isDown(situation) && outage?.hasLostData) return 'afterLoss';
   const isServing = situation === 'healthy' || situation === 'memberFailing' || situation === 'dataLost';
   if (!isServing || !outage?.end) return situation;
@@ -82,12 +82,12 @@ function ensembleVerdict(
     : 'incomplete';
 }
 
-export function verdictOf(view: RecoveryResponse, choice: Choice): Verdict {
+export function recoveryVerdictOf(view: RecoveryResponse, choice: Choice): RecoveryVerdict {
   const verdict = ensembleVerdict(view, choice);
   return verdict === 'memberFailing' && membersToCompare(view).length > 0 ? 'unseenMember' : verdict;
 }
 
-const losses: readonly Verdict[] = [
+const losses: readonly RecoveryVerdict[] = [
   'empty',
   'zxidBack',
   'fewerZnodes',
@@ -95,7 +95,7 @@ const losses: readonly Verdict[] = [
   'olderSource',
   'dataLost',
 ];
-export const isLoss = (verdict: Verdict): boolean => losses.includes(verdict);
+export const isLoss = (verdict: RecoveryVerdict): boolean => losses.includes(verdict);
 
 const unseen = (id: Step['id'], commands: readonly Command[]): Step => ({ id, state: 'unseen', commands });
 
@@ -148,7 +148,7 @@ function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
     epoch: epochFor(view, choice),
     ...(plan === 'time' && { at }),
   };
-  const verdict = verdictOf(view, choice);
+  const verdict = recoveryVerdictOf(view, choice);
   const isRebuilt = outage?.end?.isRebuilt === true && !isLoss(verdict) && !choice.isNewAttempt;
   const wasStopped = outage !== null && outage.stoppedAt !== null && (outage.end === null || isRebuilt);
   const copies = copyCommands(request, isBundled);
@@ -191,7 +191,7 @@ function memberSteps(view: RecoveryResponse, choice: Choice): Step[] {
   const isNeeded = !member.isObserver && member.state === 'serving' && voters(others) * 2 <= voters(members);
   // After a loss, this member may have the only copy of the data.
   const { isRebuilt = false, outcome } = view.outage?.end ?? {};
-  const verdict = verdictOf(view, choice);
+  const verdict = recoveryVerdictOf(view, choice);
   const isLost = isLoss(verdict) && verdict !== 'mayBeOlder' && (!isRebuilt || outcome === 'empty');
   const isSafe = (situation === 'healthy' || situation === 'memberFailing') && !isNeeded && !isLost;
   if (!isSafe || member.advice === 'rebuild') return [{ id: 'others', state: 'blocked', commands: [] }];

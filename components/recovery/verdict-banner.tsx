@@ -9,7 +9,7 @@ import { Time } from '@/components/ui/time';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { formatList } from '@/lib/base/format';
 import { membersToCompare } from './choice';
-import { isLoss, type Verdict } from './steps';
+import { isLoss, type RecoveryVerdict } from './steps';
 
 const styles = {
   good: { icon: CircleCheck, box: 'bg-good-soft', color: 'text-good-text' },
@@ -18,7 +18,7 @@ const styles = {
   danger: { icon: OctagonAlert, box: 'bg-danger-soft', color: 'text-danger-text' },
 } as const;
 
-function toneOf(verdict: Verdict): keyof typeof styles {
+function toneOf(verdict: RecoveryVerdict): keyof typeof styles {
   if (verdict === 'healthy' || verdict === 'recovered') return 'good';
   if (verdict === 'reading' || verdict === 'resumed' || verdict === 'uncompared') return 'neutral';
   const isDown = verdict === 'noQuorum' || verdict === 'stopped' || verdict === 'afterLoss';
@@ -31,7 +31,7 @@ export function VerdictBanner({
   verdict,
 }: {
   readonly view: RecoveryResponse;
-  readonly verdict: Verdict;
+  readonly verdict: RecoveryVerdict;
 }) {
   const { nameOf } = useMemberNames();
   const t = useTranslations('recovery');

@@ -11,7 +11,7 @@ export interface PermissionQuery {
 }
 
 /** The first part of a role that does not match, in the order a person would check. `grants` means that all match. */
-export type Verdict = 'grants' | 'who' | 'cluster' | 'right' | 'path';
+export type RoleMatch = 'grants' | 'who' | 'cluster' | 'right' | 'path';
 
 /** Returns the matching entries of `who`, which show the group that gave the user the role. */
 export function matchedBy(role: Role, claims: Claims): readonly string[] {
@@ -24,7 +24,7 @@ function coversPath({ paths }: Role, { path, isDeep }: PermissionQuery): boolean
   return paths.some((pattern) => (isDeep ? patternCoversSubtree : patternMatchesPath)(pattern, path));
 }
 
-export function verdictOf(role: Role, claims: Claims, query: PermissionQuery): Verdict {
+export function matchRole(role: Role, claims: Claims, query: PermissionQuery): RoleMatch {
   if (matchedBy(role, claims).length === 0) return 'who';
   if (!appliesToCluster(role, query.cluster)) return 'cluster';
   if (!effectivePermissions(role.can).has(query.right)) return 'right';

@@ -88,7 +88,7 @@ export const verdictTitles = [
   'recovered',
 ] as const;
 
-interface Verdict {
+interface HealthVerdict {
   readonly title: (typeof verdictTitles)[number];
   readonly tone: (typeof verdictTones)[number];
   readonly line: FirstLine;
@@ -110,7 +110,7 @@ interface Verdict {
 }
 
 /** A verdict before its sentence. Without a `problem`, the sentence is about the state of the members. */
-type Finding = Omit<Verdict, 'line'> & { readonly problem?: Problem | undefined };
+type Finding = Omit<HealthVerdict, 'line'> & { readonly problem?: Problem | undefined };
 type Subject = Health & Pick<OverviewResponse, 'restart'>;
 
 /** Whether a problem is about the members, and not about the console, a client or the data of an application. */
@@ -136,7 +136,7 @@ function isPlanned({ members, restart }: Subject): boolean {
 }
 
 /** A figure that rests on an assumption is shown with it. */
-function detailOf(kind: Exclude<EnsembleStatusKind, 'reading'>, { quorum }: Health): Verdict['detail'] {
+function detailOf(kind: Exclude<EnsembleStatusKind, 'reading'>, { quorum }: Health): HealthVerdict['detail'] {
   const hasFigure = kind === 'safe' || kind === 'degraded' || kind === 'noSpare';
   if (hasFigure && quorum.assumes !== undefined) return 'assumed';
   return kind === 'noSpare' && (quorum.grouped || quorum.needed !== undefined) ? 'weighted' : kind;
@@ -157,8 +157,11 @@ const isExpected = (health: Subject, own: readonly Problem[]): boolean =>
 function failureOf(health: Subject, kind: EnsembleStatusKind, own: readonly Problem[]): Finding | null {
   const { members, quorum, restart } = health;
   const find = (wanted: ProblemKind) => own.find((one) => one.kind === wanted);
-  const danger = (title: Verdict['title'], problem: Problem | undefined, detail: Verdict['detail'] = null) =>
-    ({ title, tone: 'danger', problem, detail }) as const;
+  const danger = (
+    title: HealthVerdict['title'],
+    problem: Problem | undefined,
+    detail: HealthVerdict['detail'] = null,
+  ) => ({ title, tone: 'danger', problem, detail }) as const;
   const silence = find('noneAnswers');
   // If the jump host fails, or the members only turn the console away, they may still be healthy.
   const barrier = find('tunnel') ?? (silence?.words?.['how'] === 'closes' ? silence : undefined);
@@ -260,7 +263,7 @@ function findingOf(health: Subject): Finding {
   const problem = restartsIn(own) ?? problems.find(affectsVerdict) ?? note;
   // While all voters serve, their number has nothing to do with a problem.
   const detail = problem?.kind === 'recentOutage' ? 'recovered' : problem && isWhole ? null : tolerance;
-  const warning = (title: Verdict['title']): Finding => ({ title, tone: 'warn', problem, detail });
+  const warning = (title: HealthVerdict['title']): Finding => ({ title, tone: 'warn', problem, detail });
   // Clients that close their sessions look like a deployment.
   const hasLeft = isWhole && problem?.tone === 'note' && problem.words?.['why'] !== 'expired';
   if (problem?.kind === 'clientsGone') return { ...warning('deserted'), tone: hasLeft ? 'neutral' : 'warn' };
@@ -316,7 +319,7 @@ function lineOf(health: Subject, finding: Finding): FirstLine {
 }
 
 /** Returns ZooKeeper's own verdict. Problems of applications and checks never change it. */
-export function verdictOf(health: Subject): Verdict {
+export function verdictOf(health: Subject): HealthVerdict {
   const finding = findingOf(health);
   const { title, tone, detail } = finding;
   const line = lineOf(health, finding);

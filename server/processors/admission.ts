@@ -12,7 +12,7 @@ import type { PipelineSettings } from './settings';
 export const waitingReadsMax = 128;
 
 /** The result for a request that waited: `overdue` is answered with THROTTLEDOP, `stale` closes its connection. */
-export type Verdict = 'taken' | 'overdue' | 'stale';
+export type AdmissionResult = 'taken' | 'overdue' | 'stale';
 
 export class Admission {
   constructor(
@@ -51,7 +51,7 @@ export class Admission {
   }
 
   /** Classifies a request that waited. Ping and closeSession are never throttled, and closeSession is never stale. */
-  classify(client: Client, type: number, waitedMs: number, isConnected: boolean): Verdict {
+  classify(client: Client, type: number, waitedMs: number, isConnected: boolean): AdmissionResult {
     const { opWaitMs, dropsStale, isStaleUnconnected, isStaleOverdue } = this.settings.throttle;
     const isOld = isStaleOverdue && waitedMs > client.sessionTimeoutMs;
     if (type !== ops.closeSession.code && (isOld || (isStaleUnconnected && !isConnected))) {

@@ -3,7 +3,7 @@ import { verdictStates, type VerdictReason } from '@/lib/base/dubbo-verdicts';
 import { parameterOf } from '@/lib/lenses/dubbo/entries';
 import type { Reference } from '@/lib/lenses/dubbo/matching';
 import { readService, type Service } from '@/lib/lenses/dubbo/service';
-import type { Verdict } from '@/lib/lenses/dubbo/verdict';
+import type { ReferenceVerdict } from '@/lib/lenses/dubbo/verdict';
 import { Reading } from '@/lib/lenses/reading';
 import { seenIn, TreeLook, type Tree } from './lens-tree';
 import type { Call, Cause } from './lens-trees/dubbo-calls';
@@ -26,7 +26,11 @@ const naming: Record<Cause, readonly VerdictReason[]> = {
   route: ['route'],
 };
 
-function namesCause(cause: Cause, { reason, differences }: Verdict, { elsewhere }: Service): boolean {
+function namesCause(
+  cause: Cause,
+  { reason, differences }: ReferenceVerdict,
+  { elsewhere }: Service,
+): boolean {
   if (cause === 'registry' && reason === 'none')
     return elsewhere.some(({ isMatching }) => isMatching !== false);
   const hasField = differences.length === 0 || differences.some(({ field }) => field === cause);
@@ -36,7 +40,7 @@ function namesCause(cause: Cause, { reason, differences }: Verdict, { elsewhere 
 /** Whether the cause is among those that the page says ZooKeeper cannot show, or in a rule that it links to. */
 function admitsCause(
   { cause, step, release, protocol }: Call,
-  { reason }: Verdict,
+  { reason }: ReferenceVerdict,
   { rules }: Service,
 ): boolean {
   const hasRule = (wanted: string): boolean => rules.some(({ kind }) => kind === wanted);
@@ -84,7 +88,7 @@ export async function disagreements(tree: Tree, calls: readonly Call[]): Promise
     const demand = own.demands.find(({ consumers }) => consumers.some(isOwn));
     // Its znode shows more than its error, and the page has both answers.
     const verdict = demand?.verdict ?? service.asked!.verdict;
-    const isUnserved = (one: Verdict): boolean => verdictStates[one.reason] === 'unserved';
+    const isUnserved = (one: ReferenceVerdict): boolean => verdictStates[one.reason] === 'unserved';
     const agrees =
       call.cause === null
         ? !isUnserved(

@@ -22,7 +22,7 @@ import { AclFindings } from './acl-findings';
 import type { OpenChange } from './acl-group-row';
 import { AclGroups, useIdentityFilter } from './acl-groups';
 import { NextSteps } from './next-steps';
-import { verdictOf, type AclVerdict } from './verdict';
+import { aclVerdictOf, type AclVerdict } from './verdict';
 
 export interface SubtreeAclsProps {
   readonly cluster: ClusterInfo;
@@ -54,7 +54,11 @@ export function SubtreeAcls({ cluster, node, subtreeRefusal, onChangeSubtree }: 
     >
       <div className="flex flex-wrap items-start gap-2">
         <div role="status" className="min-w-0 grow basis-64">
-          {view === undefined ? error === null && <Skeleton className="h-10" /> : <Verdict view={view} />}
+          {view === undefined ? (
+            error === null && <Skeleton className="h-10" />
+          ) : (
+            <AclScanSummary view={view} />
+          )}
         </div>
         {/* One button, so that it keeps the focus when a scan starts and ends. */}
         <Button
@@ -102,10 +106,10 @@ const colours: Partial<Record<AclVerdict, string>> = {
   exposed: 'text-warn-text',
 };
 
-function Verdict({ view }: { readonly view: AclScanView }) {
+function AclScanSummary({ view }: { readonly view: AclScanView }) {
   const t = useTranslations('aclScan');
   const { znodes, state, isOverLimit } = view;
-  const verdict = verdictOf(view);
+  const verdict = aclVerdictOf(view);
   const isCut = state === 'stopped' || state === 'failed';
   return (
     <>

@@ -12,7 +12,7 @@ export type AclVerdict =
   | 'protected';
 
 /** Returns the summary's conclusion. Only a scan that has read every ACL can conclude that nothing is open. */
-export function verdictOf({ state, znodes, enforcement, findings }: AclScanView): AclVerdict | null {
+export function aclVerdictOf({ state, znodes, enforcement, findings }: AclScanView): AclVerdict | null {
   if (state === 'running') return 'running';
   if (znodes === 0) return state === 'done' ? 'empty' : null;
   if (enforcement === 'skipped') return 'skipped';

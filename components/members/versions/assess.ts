@@ -1,7 +1,7 @@
 import type { SecuritySettings } from '@/lib/api/members';
 import type { MemberView } from '@/lib/api/overview';
 import { dayMs } from '@/lib/base/duration';
-import { type ClusterFacts, conditions, type Finding, type Verdict } from './conditions';
+import { type ClusterFacts, conditions, type Finding, type Applicability } from './conditions';
 import { compareReleases, hasChange, lineOf } from './release';
 import { type CveId, cves, lines, type Range, tableDate, type TrapId, traps } from './table';
 
@@ -21,7 +21,7 @@ export interface VersionStatus {
 export interface CveStatus {
   readonly id: CveId;
   /** The worst among `findings`. */
-  readonly verdict: Verdict;
+  readonly verdict: Applicability;
   readonly findings: readonly (Finding & { readonly members: readonly string[] })[];
 }
 
@@ -40,7 +40,7 @@ const oldAfterMs = 180 * dayMs;
 export const isTableOld = (now: number): boolean => now - Date.parse(tableDate) > oldAfterMs;
 
 const current = lines.at(-1)!;
-const verdicts: readonly Verdict[] = ['applies', 'unknown', 'ruledOut'];
+const verdicts: readonly Applicability[] = ['applies', 'unknown', 'ruledOut'];
 const nothingRead: SecuritySettings = { file: null, properties: null };
 const lineFor = (version: string) => lines.find(({ latest }) => lineOf(latest) === lineOf(version));
 

@@ -6,10 +6,10 @@ import type { CveId } from './table';
 
 /** Whether a CVE applies to a member whose release is affected. "Does not apply" always needs an observation. */
 
-export type Verdict = 'applies' | 'unknown' | 'ruledOut';
+export type Applicability = 'applies' | 'unknown' | 'ruledOut';
 
 export interface Finding {
-  readonly verdict: Verdict;
+  readonly verdict: Applicability;
   readonly reason: keyof typeof advisories.reasons;
   /** The settings that were observed, or that have to be checked. */
   readonly settings?: readonly string[];
@@ -47,7 +47,7 @@ function fipsMode(facts: Facts): Flag {
   return compareReleases(facts.release, '3.8.2') < 0 ? { ...flag, value: false } : flag;
 }
 
-const finding = (verdict: Verdict, flags: readonly Flag[]): Finding => ({
+const finding = (verdict: Applicability, flags: readonly Flag[]): Finding => ({
   verdict,
   reason: verdict === 'unknown' ? 'checkSettings' : 'settings',
   settings: flags.map(({ name, value }) => `${name}=${value ?? true}`),

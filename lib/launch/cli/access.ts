@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { matchedBy, verdictOf, type PermissionQuery, type Verdict } from '@/lib/access/explain';
+import { matchedBy, matchRole, type PermissionQuery, type RoleMatch } from '@/lib/access/explain';
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
 import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { Claims, Role } from '@/lib/access/roles';
@@ -68,7 +68,7 @@ function queryOf(path: string | undefined, options: Options, { clusters }: CliCo
 }
 
 /** Explains a role's verdict. The text follows the role's name. */
-function explainVerdict(role: Role, verdict: Verdict, claims: Claims): string {
+function explainVerdict(role: Role, verdict: RoleMatch, claims: Claims): string {
   const by = matchedBy(role, claims).join(', ');
   const paths = role.paths?.map(({ text }) => text).join(', ');
   switch (verdict) {
@@ -89,7 +89,7 @@ async function checkAccess(context: CliContext, path: string | undefined, option
   const config = readCliConfig(context, options);
   const query = queryOf(path, options, config);
   const claims = await claimsOf(options, config);
-  const verdicts = config.roles.map((role) => ({ role, verdict: verdictOf(role, claims, query) }));
+  const verdicts = config.roles.map((role) => ({ role, verdict: matchRole(role, claims, query) }));
   const isAllowed = verdicts.some(({ verdict }) => verdict === 'grants');
   const who =
     claims.token === null

@@ -8,7 +8,7 @@ import { compact } from './compact-entry';
 import { decoded, entryOf, parameterOf, type Entry } from './entries';
 import { listIn, referenceOf, type Reference } from './matching';
 import { readSupply } from './supply';
-import { hasRevision, judge, offersOf, type Market, type Verdict } from './verdict';
+import { hasRevision, judge, offersOf, type Market, type ReferenceVerdict } from './verdict';
 
 /** Reads the providers, consumers and rules of one interface. */
 
@@ -18,7 +18,7 @@ export const categories = ['providers', 'consumers', 'configurators', 'routers']
 export interface Demand {
   readonly reference: Reference;
   readonly consumers: readonly Entry[];
-  readonly verdict: Verdict;
+  readonly verdict: ReferenceVerdict;
 }
 
 export interface Interface extends Market {

@@ -10,7 +10,7 @@ import { anyone, referenceOf, type Reference } from './matching';
 import { withOtherRegistries } from './other-registries';
 import { categories, isUnmet, readInterface, type Demand, type Interface } from './read-interface';
 import { ruleLinksOf, type RuleLink } from './rule-links';
-import { judge, type Verdict } from './verdict';
+import { judge, type ReferenceVerdict } from './verdict';
 
 /** Answers for one interface why a consumer has no provider, with the same rules as the registry's findings. */
 
@@ -41,7 +41,7 @@ export interface Service {
   /** The applications that its mapping names. Undefined if that is unread. */
   readonly mapped: readonly string[] | undefined;
   /** The verdict for a consumer that accepts every version and group. */
-  readonly overall: Verdict;
+  readonly overall: ReferenceVerdict;
   readonly asked: Omit<Demand, 'consumers'> | null;
   /** The variants that the instances' applications have ever published, if the asked one is not among them. */
   readonly published: readonly string[];

@@ -41,7 +41,7 @@ export interface Difference {
   readonly hasOthers: boolean;
 }
 
-export interface Verdict {
+export interface ReferenceVerdict {
   readonly reason: VerdictReason;
   /** The addresses that the reason is about: those that match, may match, or are in the way. */
   readonly addresses: readonly string[];
@@ -118,7 +118,10 @@ function differencesOf(reference: Reference, options: readonly Option[]): Differ
   });
 }
 
-function verdict(reason: VerdictReason, about: readonly Pick<Option, 'address' | 'candidate'>[]): Verdict {
+function verdict(
+  reason: VerdictReason,
+  about: readonly Pick<Option, 'address' | 'candidate'>[],
+): ReferenceVerdict {
   return {
     reason,
     addresses: [...new Set(about.map(({ address }) => address))],
@@ -134,21 +137,21 @@ function compared(
   reference: Reference,
   options: readonly Option[],
   shown = options,
-): Verdict {
+): ReferenceVerdict {
   const ignoresDefaults = options.some(
     ({ offer, actual }) => offer.version !== actual.version || offer.group !== actual.group,
   );
   return { ...verdict(reason, options), differences: differencesOf(reference, shown), ignoresDefaults };
 }
 
-const verdictOn = (reason: VerdictReason, candidates: readonly Candidate[]): Verdict =>
+const verdictOn = (reason: VerdictReason, candidates: readonly Candidate[]): ReferenceVerdict =>
   verdict(
     reason,
     candidates.map((candidate) => ({ address: candidate.instance.address, candidate })),
   );
 
 /** For a reference with at least one provider that matches, or may match. */
-function served(reference: Reference, market: Market, matches: readonly Option[]): Verdict {
+function served(reference: Reference, market: Market, matches: readonly Option[]): ReferenceVerdict {
   const all = verdict('route', matches);
   const route = market.isRead ? blockingRoute(reference, market.routers, all.addresses) : null;
   if (route !== null) return { ...all, route };
@@ -167,7 +170,7 @@ function served(reference: Reference, market: Market, matches: readonly Option[]
   return known.length > 0 ? verdict('byApplication', known) : verdict('notStored', near);
 }
 
-export function judge(reference: Reference, market: Market): Verdict {
+export function judge(reference: Reference, market: Market): ReferenceVerdict {
   const named = listIn(reference.providedBy);
   const own = market.candidates.filter(({ isForeign }) => !isForeign || ignoresGroup(reference));
   const reached = own.filter(({ instance, isMapped }) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { choiceOf } from '@/components/recovery/choice';
-import { firstSteps, stepsOf, verdictOf, type Step } from '@/components/recovery/steps';
+import { firstSteps, stepsOf, recoveryVerdictOf, type Step } from '@/components/recovery/steps';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { planStart } from '@/lib/data/recovery/election';
 import { Random } from '../../sim/random';
@@ -118,7 +118,7 @@ test.each(consoles)(
             expect(advice, `seed ${seed}`).toMatch(/compare|rebuild/);
             // Only this verdict says to start a member without more.
             if (view.members.every(({ state }) => state !== 'unlisted'))
-              expect(verdictOf(view, choiceFor(view)), `seed ${seed}`).not.toBe('memberFailing');
+              expect(recoveryVerdictOf(view, choiceFor(view)), `seed ${seed}`).not.toBe('memberFailing');
           }
           if (follow(stepsOf(view, choiceFor(view, server.name)), ensemble, random)) seen.joined += 1;
         }
@@ -153,7 +153,7 @@ test('a member that stops while the console watches a working ensemble can simpl
       const view = watcher.view();
       const choice = choiceFor(view);
       const hasCompare = stepsOf(view, choice).some(({ id }) => id === 'compare');
-      expect([verdictOf(view, choice), choice.member.name, choice.member.advice, hasCompare]).toEqual(
+      expect([recoveryVerdictOf(view, choice), choice.member.name, choice.member.advice, hasCompare]).toEqual(
         isKnown
           ? ['memberFailing', server.name, 'start', false]
           : ['unseenMember', server.name, 'compare', true],

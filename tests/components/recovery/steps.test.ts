@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { choiceOf, type Query } from '@/components/recovery/choice';
-import { firstSteps, stepsOf, verdictOf } from '@/components/recovery/steps';
+import { firstSteps, stepsOf, recoveryVerdictOf } from '@/components/recovery/steps';
 import type { OutageEnd, RecoveryMember, RecoveryResponse } from '@/lib/api/recovery';
 import type { RestorableSpan } from '@/lib/api/recovery-span';
 import { commandOf } from '../../faults/recovery/page';
@@ -65,7 +65,7 @@ function planOf(view: RecoveryResponse, query: Partial<Query> = {}, spans: Resto
   return {
     choice,
     ids: steps.map(({ id }) => id),
-    verdict: verdictOf(view, choice),
+    verdict: recoveryVerdictOf(view, choice),
     done: steps.filter(({ state }) => state === 'done').map(({ id }) => id),
     texts: (id: string) => steps.find((step) => step.id === id)?.commands.map(({ text }) => text) ?? [],
   };

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { GET } from '@/app/api/clusters/[cluster]/recovery/route';
 import { choiceOf, type Query } from '@/components/recovery/choice';
-import { firstSteps, stepsOf, verdictOf, type Step } from '@/components/recovery/steps';
+import { firstSteps, stepsOf, recoveryVerdictOf, type Step } from '@/components/recovery/steps';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -62,7 +62,10 @@ test('a console that starts after the loss protects the only copy, and rebuilds 
   expect((await untilFirst('shop', 'memberDown')).english).toContain('copy its folders and compare them');
   const serving = await viewWhen('a member fails', ({ situation }) => situation === 'memberFailing');
   const repair = choiceOf(serving, [], noQuery);
-  expect([verdictOf(serving, repair), repair.member.name]).toEqual(['unseenMember', survivor.address]);
+  expect([recoveryVerdictOf(serving, repair), repair.member.name]).toEqual([
+    'unseenMember',
+    survivor.address,
+  ]);
   const repairSteps = stepsOf(serving, repair);
   expect(repairSteps.map(({ id }) => id).join(' ')).toBe('others stop backup compare setAside start verify');
   await run(ensemble, repairSteps, 'backup');

@@ -47,7 +47,7 @@ class ClosedSubtrees {
   }
 }
 
-interface Verdict {
+interface Classification {
   readonly is: ComparisonList | 'equal';
   readonly in: readonly DifferencePart[];
   /** Set if the bytes differ, and only a parser can decide whether the values do. */
@@ -55,10 +55,13 @@ interface Verdict {
 }
 
 const noParts: readonly DifferencePart[] = [];
-const equal: Verdict = { is: 'equal', in: noParts };
-const unread: Verdict = { is: 'unread', in: noParts };
+const equal: Classification = { is: 'equal', in: noParts };
+const unread: Classification = { is: 'unread', in: noParts };
 
-const withOtherValue = (verdict: Verdict): Verdict => ({ is: 'different', in: ['value', ...verdict.in] });
+const withOtherValue = (verdict: Classification): Classification => ({
+  is: 'different',
+  in: ['value', ...verdict.in],
+});
 
 /** Returns whether the ACLs are known to differ. */
 function countAcls(
@@ -73,7 +76,7 @@ function countAcls(
 }
 
 /** Adds the kinds to the `parts` that are known to differ. */
-function verdictOfRest(left: StoredNode, right: StoredNode, parts: DifferencePart[]): Verdict {
+function classifyRest(left: StoredNode, right: StoredNode, parts: DifferencePart[]): Classification {
   // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
   const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
   if (!isSameKind(left, right) || (isOneEphemeral && left.versions && right.versions)) parts.push('kind');
@@ -82,13 +85,13 @@ function verdictOfRest(left: StoredNode, right: StoredNode, parts: DifferencePar
 }
 
 /** Adds the values to the verdict on the `rest`. */
-function verdictOfBoth(
+function classifyBoth(
   path: string,
   left: StoredNode,
   right: StoredNode,
-  rest: Verdict,
+  rest: Classification,
   rules: CompareRules,
-): Verdict {
+): Classification {
   if (!hasValues(left, right) || left.hasSameData(right)) return rest;
   const one = left.data;
   const other = right.data;
@@ -117,7 +120,11 @@ export class Tally {
 
 /** Counts verdicts and lists the differences, after a parser has compared the values that need one. */
 class Verdicts {
-  private waiting: { readonly path: string; readonly verdict: Verdict; readonly positions: Positions }[] = [];
+  private waiting: {
+    readonly path: string;
+    readonly verdict: Classification;
+    readonly positions: Positions;
+  }[] = [];
   private bytes = 0;
 
   constructor(
@@ -134,7 +141,7 @@ class Verdicts {
     return this.bytes > 0;
   }
 
-  add({ path, left, right }: Pair, verdict: Verdict): void {
+  add({ path, left, right }: Pair, verdict: Classification): void {
     if (verdict === equal) this.counts.equal += 1;
     else this.waiting.push({ path, verdict, positions: [left?.position ?? null, right?.position ?? null] });
     if (verdict.values !== undefined) this.bytes += verdict.values.left.length + verdict.values.right.length;
@@ -144,7 +151,7 @@ class Verdicts {
     const { waiting } = this;
     this.waiting = [];
     this.bytes = 0;
-    const relations = new Map<Verdict, ValueRelation>();
+    const relations = new Map<Classification, ValueRelation>();
     const undecided = waiting.filter(({ verdict }) => verdict.values !== undefined);
     const parsed = parseEach('valueRelation', this.rules, undecided, ({ verdict }) => verdict.values!);
     for await (const [{ verdict }, outcome] of parsed) {
@@ -160,7 +167,7 @@ class Verdicts {
     await this.found.flush();
   }
 
-  private withValues(verdict: Verdict, relation: ValueRelation): Verdict {
+  private withValues(verdict: Classification, relation: ValueRelation): Classification {
     if (relation !== 'layout') return relation === 'same' ? verdict : withOtherValue(verdict);
     this.counts.layout += 1;
     return this.rules.includeLayout === true
@@ -180,7 +187,7 @@ export async function classifyPairs(
   const closed = { left: new ClosedSubtrees(), right: new ClosedSubtrees() };
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && (node.isSystem || isRuntimeState({ path, kind: node.kind }))) ? null : node;
-  const verdictOf = (pair: Pair): Verdict | null => {
+  const verdictOf = (pair: Pair): Classification | null => {
     const { path } = pair;
     closed.left.enter(path, pair.left);
     closed.right.enter(path, pair.right);
@@ -195,8 +202,8 @@ export async function classifyPairs(
     if (left !== null && right !== null) {
       const isPlainlySame = left.hasIdenticalAcl(right) && !left.mayHideAcl;
       const hasOtherAcl = !isPlainlySame && countAcls(left.acl, right.acl, tally.counts);
-      const rest = verdictOfRest(left, right, hasOtherAcl && rules.includeAcls !== false ? ['acl'] : []);
-      return verdictOfBoth(path, left, right, rest, compiled);
+      const rest = classifyRest(left, right, hasOtherAcl && rules.includeAcls !== false ? ['acl'] : []);
+      return classifyBoth(path, left, right, rest, compiled);
     }
     const has = left !== null ? 'left' : 'right';
     const otherSide = left !== null ? 'right' : 'left';

@@ -13,7 +13,7 @@ import {
   type Evidence,
   type Readings,
   type Timing,
-  type Verdict,
+  type EnsembleMatch,
 } from './evidence';
 import { differInRules } from './inherited-rules';
 
@@ -261,7 +261,7 @@ class Planner {
   }
 
   /** Returns null if there is nothing to learn. */
-  private compare(record: Draft, other: Draft, isNew: boolean): Verdict | null {
+  private compare(record: Draft, other: Draft, isNew: boolean): EnsembleMatch | null {
     const now = record.evidence!;
     const before = other.evidence;
     const timing = this.timingOf(other);

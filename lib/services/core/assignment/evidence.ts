@@ -26,7 +26,7 @@ export const storedEvidence = z.object({
 });
 export type Evidence = z.output<typeof storedEvidence>;
 
-export type Verdict = 'same' | 'different' | 'unsure';
+export type EnsembleMatch = 'same' | 'different' | 'unsure';
 
 /**
  * How two readings are ordered. `later`: the second was made after the first. `concurrent`: both were made just now, so
@@ -130,7 +130,7 @@ export function haveOtherZxids(
   return isBehind(one, other) || isBehind(other, one);
 }
 
-export function compareEvidence(before: Evidence, now: Evidence, timing: Timing): Verdict {
+export function compareEvidence(before: Evidence, now: Evidence, timing: Timing): EnsembleMatch {
   if (isProvenSame(before, now)) return 'same';
   if (haveOtherPasts(before, now, timing)) return 'different';
   if (timing === 'concurrent' && runSideBySide(before, now)) return 'different';

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { z } from 'zod';
-import { matchedBy, verdictOf, type PermissionQuery } from '@/lib/access/explain';
+import { matchedBy, matchRole, type PermissionQuery } from '@/lib/access/explain';
 import { accessPattern, accessPatternError } from '@/lib/access/path-pattern';
 import type { RolePermission } from '@/lib/access/permissions';
 import { appliesToCluster, type Claims, type ClusterPermissions, type Role } from '@/lib/access/roles';
@@ -101,7 +101,7 @@ function roleView(
     clusters: role.clusters?.filter((id) => clusters.includes(id)) ?? null,
     paths: role.paths?.map(({ text }) => text) ?? null,
     can: [...role.can],
-    verdict: question === null ? null : verdictOf(role, claims, question),
+    verdict: question === null ? null : matchRole(role, claims, question),
   };
 }
 

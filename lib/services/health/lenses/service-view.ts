@@ -7,7 +7,7 @@ import type { Demand } from '@/lib/lenses/dubbo/read-interface';
 import { conditionOf } from '@/lib/lenses/dubbo/routes';
 import type { Service, ServiceQuestion } from '@/lib/lenses/dubbo/service';
 import type { Candidate } from '@/lib/lenses/dubbo/supply';
-import { hasRevision, offersOf, type Verdict } from '@/lib/lenses/dubbo/verdict';
+import { hasRevision, offersOf, type ReferenceVerdict } from '@/lib/lenses/dubbo/verdict';
 import { registeredInstance } from '@/lib/lenses/instance';
 import { affects, type Unread } from '@/lib/lenses/unread';
 import { parentPath } from '@/lib/protocol/path';
@@ -27,7 +27,7 @@ const verdictView = ({
   differences,
   ignoresDefaults,
   route,
-}: Verdict): ServiceVerdict => ({
+}: ReferenceVerdict): ServiceVerdict => ({
   state: verdictStates[reason],
   reason,
   providers: addresses.length,

@@ -82,13 +82,13 @@ export function failureForCode(name: ErrorName): ItemFailure {
   return { code: name, message: messages[name] ?? `The member answered ${name}.` };
 }
 
-export type Verdict = 'send' | 'done' | ItemFailure;
+export type ItemDecision = 'send' | 'done' | ItemFailure;
 
 export function checkItem({
   item,
   now,
   data,
-}: Omit<PreparedItem, 'item'> & { readonly item: NewItem }): Verdict {
+}: Omit<PreparedItem, 'item'> & { readonly item: NewItem }): ItemDecision {
   const { acl, version, aversion, czxid, mzxid } = item.args;
   const result = checkPlannedWrite({ op: item.op, data, acl, version, aversion, czxid, mzxid }, now);
   if (result === 'send' || result === 'done') return result;

@@ -7,7 +7,7 @@ import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { parentPath } from '@/lib/protocol/path';
 import { partsOf } from '@/lib/services/core/journal/image';
-import { changedFailure, checkItem, type ItemFailure, type Verdict } from '../items/apply';
+import { changedFailure, checkItem, type ItemFailure, type ItemDecision } from '../items/apply';
 import type { ItemChecks } from '../checks/item-checks';
 import type { NewItem } from '../items/item';
 import type { PlanBuilder } from './plan';
@@ -98,7 +98,7 @@ export class ConditionalItems {
   }
 
   /** Returns the verdict that the run would reach now, for a znode that exists after the earlier items. */
-  private async verdictOf(item: NewItem, found: WalkedZnode | null): Promise<Verdict> {
+  private async verdictOf(item: NewItem, found: WalkedZnode | null): Promise<ItemDecision> {
     const { op, path, args, data = null } = item;
     const stat = found?.stat ?? null;
     if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFailure;

@@ -15,7 +15,7 @@ import {
   type CheckedChunk,
   type ItemFailure,
   type PreparedItem,
-  type Verdict,
+  type ItemDecision,
 } from '../items/apply';
 import { FailedPaths } from './failed-paths';
 import type { ItemSender, TransactionLog } from './item-sender';
@@ -55,7 +55,7 @@ function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): Prepar
   return { ...one, temporaryAcl: temporaryAcl(aclOf(acl), restorer, purpose === 'counter') };
 }
 
-function verdictOf(one: PreparedItem, context: ChunkContext): Verdict {
+function decisionOf(one: PreparedItem, context: ChunkContext): ItemDecision {
   const { wasUnreadable, isMereParent, mayHaveRunFurther } = context;
   const { op, path, args } = one.item;
   // A znode whose Stat became hidden after planning has another ACL, or is another znode.
@@ -104,7 +104,7 @@ export async function checkChunk(
       return void checked.decided.push({ ...unsent(item), how: 'skipped' });
     const one = prepareItem(item, states[at]!, source, context.skipsSource !== undefined);
     if ('code' in one) return fail({ item, now: null, data: null }, one);
-    const verdict = verdictOf(one, context);
+    const verdict = decisionOf(one, context);
     const dependency = verdict === 'send' ? failed.dependencyOf(item) : null;
     if (dependency !== null) fail(one, dependencyFailure(dependency));
     else if (verdict === 'done') checked.decided.push(alreadyDone(one));

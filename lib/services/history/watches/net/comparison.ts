@@ -27,13 +27,13 @@ const backgroundMs = 10_000;
 const stepMs = 100;
 const judgedAtOnce = 200;
 
-type Verdict = 'different' | 'same' | 'unwanted';
+type ComparisonOutcome = 'different' | 'same' | 'unwanted';
 
 export class Comparison {
   readonly net: NetChanges;
   /** The changes above `from`, up to and including `position`, are in `net`. */
   private from: number;
-  private readonly verdicts = new WeakMap<NetZnode, Verdict>();
+  private readonly verdicts = new WeakMap<NetZnode, ComparisonOutcome>();
   private readonly summarizer: Summarizer;
   private endMs = 0;
   private readonly enqueue = oneAtATime();
@@ -149,7 +149,7 @@ export class Comparison {
     return preview?.field?.toLowerCase().includes(this.wanted) === true;
   }
 
-  judgedAs(verdict: Verdict): NetZnode[] {
+  judgedAs(verdict: ComparisonOutcome): NetZnode[] {
     return [...this.net.znodes.values()].filter((znode) => this.verdicts.get(znode) === verdict);
   }
 }

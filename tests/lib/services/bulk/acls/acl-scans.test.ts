@@ -4,7 +4,7 @@ import * as scans from '@/app/api/clusters/[cluster]/acl-scans/route';
 import { accessOf, rangeNotesOf } from '@/components/acl/acl-access';
 import { aclScanCsv } from '@/components/acl/subtree/acl-csv';
 import { entriesText, groupsOfIdentity, isSimplified } from '@/components/acl/subtree/group-access';
-import { verdictOf } from '@/components/acl/subtree/verdict';
+import { aclVerdictOf } from '@/components/acl/subtree/verdict';
 import { csvRecords } from '@/lib/base/csv';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { AclFold } from '@/lib/services/bulk/acls/acl-fold';
@@ -96,16 +96,16 @@ test('a scan that stops at its limit, or cannot read a znode, does not conclude 
   const cut = await scanAcls('owner', { path: '/app/open', limit: 2 }, ops);
   expect(cut).toMatchObject({ state: 'stopped', isOverLimit: true, error: null });
   const view = await scanAcls('owner', { path: '/app' }, ops);
-  expect(verdictOf(view)).toBe('openSoFar');
+  expect(aclVerdictOf(view)).toBe('openSoFar');
   const none = { znodes: 0, starts: 0, paths: [] };
   const findings = { ...view.findings, open: none, deletable: none };
-  expect(verdictOf({ ...view, findings })).toBe('unread');
+  expect(aclVerdictOf({ ...view, findings })).toBe('unread');
   const allRead = { ...findings, aclUnread: none, childrenUnread: none };
-  expect(verdictOf({ ...view, findings: allRead })).toBe('protected');
+  expect(aclVerdictOf({ ...view, findings: allRead })).toBe('protected');
   const one = { znodes: 1, starts: 1, paths: ['/app/shut'] };
   for (const unread of [{ aclUnread: one }, { childrenUnread: one }])
-    expect(verdictOf({ ...view, findings: { ...allRead, ...unread } })).toBe('unread');
-  expect(verdictOf({ ...view, findings: allRead, state: 'stopped' })).toBe('unread');
+    expect(aclVerdictOf({ ...view, findings: { ...allRead, ...unread } })).toBe('unread');
+  expect(aclVerdictOf({ ...view, findings: allRead, state: 'stopped' })).toBe('unread');
   const missing = await callRoute(scans.POST, 'POST', 'owner', { headers: ops, body: { path: '/none' } });
   expect(missing.status).toBe(404);
 });
@@ -164,7 +164,7 @@ test.each([
   ['the chroot', 'mine', '/', 'ops', '/'],
 ])('if %s hides the parent, the summary does not say protected', async (_, id, path, name, root) => {
   const view = await scanAcls(id, { path }, asUser(name));
-  expect([verdictOf(view), view.findings.parentUnread.paths]).toEqual(['parentUnread', [root]]);
+  expect([aclVerdictOf(view), view.findings.parentUnread.paths]).toEqual(['parentUnread', [root]]);
 });
 
 test('the root has no parent to check', async () => {
