@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-export function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
+export function ConsoleFactList({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
   return (
     <dl className="grid grid-cols-[1fr_auto] gap-x-6 gap-y-1 text-sm">
       {facts.map(([name, value]) => (

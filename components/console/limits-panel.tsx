@@ -5,7 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Bytes, Duration, Num } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
-import { Facts } from './facts';
+import { ConsoleFactList } from './facts';
 import { FoldedPanel } from './folded-panel';
 
 export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleResponse }) {
@@ -15,7 +15,7 @@ export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleRespons
   const perSecond = (count: number) => t('perSecond', { count: formatNumber(count, locale) });
   return (
     <FoldedPanel title={t('bounds')} note={t('boundsNote')}>
-      <Facts
+      <ConsoleFactList
         facts={[
           [t('limits.watches'), <Num key="watches" value={limits.watches} />],
           [t('limits.streams'), <Num key="streams" value={limits.streams} />],
@@ -29,7 +29,7 @@ export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleRespons
         ]}
       />
       <h3 className="mt-4 mb-1 text-xs text-ink-3">{t('kept')}</h3>
-      <Facts
+      <ConsoleFactList
         facts={[
           [t('retention.samples'), <Duration key="samples" ms={retention.samplesMs} />],
           [t('retention.minutes'), <Duration key="minutes" ms={retention.minutesMs} />],

@@ -7,7 +7,7 @@ import { formatMeasure, formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Bytes, Num, Since } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
-import { Facts } from './facts';
+import { ConsoleFactList } from './facts';
 
 export function ProcessPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
@@ -15,7 +15,7 @@ export function ProcessPanel({ report }: { readonly report: ConsoleResponse }) {
   const { process: usage, databases } = report;
   return (
     <Panel title={t('process')}>
-      <Facts
+      <ConsoleFactList
         facts={[
           [t('facts.running'), <Since key="running" at={report.startedAt} />],
           [t('facts.resident'), <Bytes key="resident" value={usage.residentBytes} />],

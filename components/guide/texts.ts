@@ -26,10 +26,10 @@ export interface SceneTexts {
 
 export const sceneTexts = (texts: GuideTexts, scene: SceneId): SceneTexts => texts.scenes[scene];
 
-export type Facts = Readonly<Record<string, string | number>>;
+export type SceneValues = Readonly<Record<string, string | number>>;
 
 /** Fills a text's placeholders. Numbers whose name ends in `ms` are formatted as durations. */
-export function fill(text: string, facts: Facts, locale: string): string {
+export function fill(text: string, facts: SceneValues, locale: string): string {
   return text.replace(/\{(\w+)\}/g, (slot, name: string) => {
     const fact = facts[name];
     if (fact === undefined) return slot;

@@ -10,7 +10,7 @@ const styles = {
   danger: { icon: OctagonAlert, color: 'text-danger-text' },
 } as const;
 
-interface LineProps {
+interface ComparisonLineProps {
   readonly tone: keyof typeof styles;
   readonly title: string;
   /** A caveat or the next step, which stays visible. */
@@ -21,7 +21,7 @@ interface LineProps {
 }
 
 /** One result of the comparison of the members. */
-export function Line({ tone, title, note, hint, children }: LineProps) {
+export function ComparisonLine({ tone, title, note, hint, children }: ComparisonLineProps) {
   const { icon: Icon, color } = styles[tone];
   return (
     <li className={cx('flex gap-2.5 px-3 py-1 wrap-anywhere', tone === 'danger' && 'bg-danger-soft')}>

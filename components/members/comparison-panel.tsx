@@ -8,7 +8,7 @@ import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
 import type { MembersView, PaceView } from '@/lib/api/members';
 import { formatDuration, formatMeasure } from '@/lib/base/format';
-import { Line } from './comparison-line';
+import { ComparisonLine } from './comparison-line';
 import { DataAgreement } from './data-agreement';
 import { DriftTable } from './drift-table';
 import type { MembersUrlState } from './use-members-url-state';
@@ -49,19 +49,19 @@ export function ComparisonPanel({ reading, down, shownLines, url }: ComparisonPa
       }
     >
       <ul className="py-1">
-        {down.length > 0 && <Line tone="unknown" title={t('down', { members: listOf(down) })} />}
+        {down.length > 0 && <ComparisonLine tone="unknown" title={t('down', { members: listOf(down) })} />}
         <DataAgreement reading={reading} shownLines={shownLines} />
         <Findings reading={reading} />
         <Pace pace={reading.pace} />
         {differing.length > 0 ? (
-          <Line tone="warn" title={t('differing', { count: differing.length })} />
+          <ComparisonLine tone="warn" title={t('differing', { count: differing.length })} />
         ) : isCompared ? (
-          <Line tone="good" title={t('none')} hint={t('noneNext')} />
+          <ComparisonLine tone="good" title={t('none')} hint={t('noneNext')} />
         ) : (
-          <Line tone="unknown" title={t('unknown')} />
+          <ComparisonLine tone="unknown" title={t('unknown')} />
         )}
         {isCompared && missing.length > 0 && (
-          <Line tone="unknown" title={t('missing', { members: listOf(missing) })} />
+          <ComparisonLine tone="unknown" title={t('missing', { members: listOf(missing) })} />
         )}
       </ul>
       {shown.length > 0 && <DriftTable members={members} rows={shown} />}
@@ -74,16 +74,22 @@ function Findings({ reading: { findings, unjudged, members } }: { readonly readi
   const t = useTranslations('members.findings');
   if (findings.length > 0)
     return findings.map(({ kind, member, is, expected }) => (
-      <Line
+      <ComparisonLine
         key={`${kind} ${member}`}
         tone="warn"
         title={t(kind, { member, is: is ?? '', expected: expected ?? '' })}
       />
     ));
-  if (unjudged.length === 0) return <Line tone="good" title={t('none')} hint={t('noneNext')} />;
+  if (unjudged.length === 0) return <ComparisonLine tone="good" title={t('none')} hint={t('noneNext')} />;
   const note = t('unjudged', { members: listOf(unjudged) });
   const isChecked = unjudged.length < members.length;
-  return <Line tone={isChecked ? 'good' : 'unknown'} title={t(isChecked ? 'none' : 'unknown')} note={note} />;
+  return (
+    <ComparisonLine
+      tone={isChecked ? 'good' : 'unknown'}
+      title={t(isChecked ? 'none' : 'unknown')}
+      note={note}
+    />
+  );
 }
 
 function Pace({ pace: { blamed, judged, windowMs } }: { readonly pace: PaceView }) {
@@ -93,9 +99,9 @@ function Pace({ pace: { blamed, judged, windowMs } }: { readonly pace: PaceView 
   const note = windowMs === null ? t('sinceStart') : t('window', { time: formatDuration(windowMs, locale) });
   if (blamed.length === 0)
     return judged ? (
-      <Line tone="good" title={t('nobody')} hint={note} />
+      <ComparisonLine tone="good" title={t('nobody')} hint={note} />
     ) : (
-      <Line tone="unknown" title={t('notJudged')} />
+      <ComparisonLine tone="unknown" title={t('notJudged')} />
     );
   return blamed.map(({ member, what, value, others }) => {
     const format = (figure: number) => (what === 'behind' ? formatDuration : formatMeasure)(figure, locale);
@@ -104,6 +110,8 @@ function Pace({ pace: { blamed, judged, windowMs } }: { readonly pace: PaceView 
       value: format(value),
       others: others === null ? '' : format(others),
     };
-    return <Line key={`${member} ${what}`} tone="warn" title={t(`blame.${what}`, values)} hint={note} />;
+    return (
+      <ComparisonLine key={`${member} ${what}`} tone="warn" title={t(`blame.${what}`, values)} hint={note} />
+    );
   });
 }

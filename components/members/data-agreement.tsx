@@ -8,7 +8,7 @@ import { CopyId, CopyLine } from '@/components/ui/values';
 import type { DigestView, MembersView } from '@/lib/api/members';
 import { differenceProblem } from '@/lib/api/data-difference';
 import { formatSentences } from '@/lib/base/punctuation';
-import { Line } from './comparison-line';
+import { ComparisonLine } from './comparison-line';
 
 interface DataAgreementProps {
   readonly reading: Pick<MembersView, 'agreement' | 'digests'>;
@@ -26,12 +26,12 @@ export function DataAgreement({ reading: { agreement, digests }, shownLines }: D
   const why = digests.why === null ? '' : t(digests.why);
   if (result === 'different')
     return (
-      <Line tone="danger" title={t('diverged')} note={t('divergedNext')}>
+      <ComparisonLine tone="danger" title={t('diverged')} note={t('divergedNext')}>
         {differences.map((difference) => (
           <p key={difference.member}>{is(differenceProblem(difference))}</p>
         ))}
         <OldestDivergence digests={digests} />
-      </Line>
+      </ComparisonLine>
     );
   const pending =
     withoutDigest === undefined ? t('pending') : t('withoutDigest', { members: listOf(withoutDigest) });
@@ -52,9 +52,9 @@ export function DataAgreement({ reading: { agreement, digests }, shownLines }: D
     } as const
   )[result];
   return (
-    <Line tone={tone} title={t(title)} {...(tone === 'good' ? { hint: note } : { note })}>
+    <ComparisonLine tone={tone} title={t(title)} {...(tone === 'good' ? { hint: note } : { note })}>
       <Refusals digests={digests} shownLines={shownLines} />
-    </Line>
+    </ComparisonLine>
   );
 }
 

@@ -1,6 +1,6 @@
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { lastIndexOf, latestValue, totalOf, withNewPoint, type Values } from './chart-data';
-import { combined, reportingMembers, type MemberState } from './summary-data';
+import { combined, reportingMembers, type LiveMemberState } from './summary-data';
 
 /** The figure and the line of a tile that counts. The figure is always the last point of its line. */
 
@@ -16,7 +16,7 @@ type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sharedAdd
 type Counted = 'receivedPerSecond' | 'writesPerSecond' | 'latencyAvg' | 'connections' | 'znodes';
 
 /** A reading that is newer than the last sample extends the line. A rate has no such reading. */
-export function countTrace(samples: Samples, states: readonly MemberState[], name: Counted): CountTrace {
+export function countTrace(samples: Samples, states: readonly LiveMemberState[], name: Counted): CountTrace {
   const { times, members, sharedAddresses = [] } = samples;
   const isSummed = name === 'receivedPerSecond' || name === 'connections';
   const lines = members.map(({ series }) => series[name] ?? []);

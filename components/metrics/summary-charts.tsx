@@ -7,13 +7,13 @@ import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MemberView } from '@/lib/api/overview';
 import { useMetrics } from '@/lib/queries/metrics';
-import type { MemberState } from './summary-data';
+import type { LiveMemberState } from './summary-data';
 
 export interface SummaryChartsProps {
   readonly cluster: string;
   /** Shows this member instead of the whole cluster. */
   readonly member?: string;
-  readonly states: readonly (MemberState & Pick<MemberView, 'blindSpots'>)[];
+  readonly states: readonly (LiveMemberState & Pick<MemberView, 'blindSpots'>)[];
 }
 
 const grid = onDemand(() => import('./summary-grid'));

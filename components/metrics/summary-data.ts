@@ -36,11 +36,11 @@ export function firstLatency(members: Members): LatencyKind {
 }
 
 /** A member's state as the Overview knows it, which is sooner than its samples do. */
-export type MemberState = Pick<
+export type LiveMemberState = Pick<
   MemberView,
   'name' | 'role' | 'source' | 'latency' | 'probedAt' | 'connections' | 'znodes'
 >;
-type Presence = Pick<MemberState, 'name' | 'role' | 'source'>;
+type Presence = Pick<LiveMemberState, 'name' | 'role' | 'source'>;
 
 /** Leaves out the members that report no figures now. Their last samples are not current values. */
 export function reportingMembers(members: Members, states: readonly Presence[]): Members {

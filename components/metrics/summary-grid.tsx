@@ -21,7 +21,7 @@ import type { CountTrace } from './count-trace';
 import type { LatencyTrace } from './latency-trace';
 import { withOutages } from './outages';
 import { stallBands } from './stalls';
-import { isMarked, reportingMembers, type MemberState } from './summary-data';
+import { isMarked, reportingMembers, type LiveMemberState } from './summary-data';
 import { summaryTiles, type Count } from './summary-tiles';
 import { Tile, type TileProps } from './tile';
 import { valueText } from './value-axis';
@@ -29,7 +29,7 @@ import { valueText } from './value-axis';
 interface SummaryGridProps {
   readonly cluster: string;
   readonly member: string | undefined;
-  readonly states: readonly MemberState[];
+  readonly states: readonly LiveMemberState[];
   readonly metrics: MetricsResponse | undefined;
   readonly error: unknown;
   readonly onRetry: () => void;
@@ -96,7 +96,7 @@ export function SummaryGrid({ cluster, member, states, metrics, error, onRetry }
 
 interface SharedProps extends Omit<TileProps, 'title' | 'figure' | 'notes' | 'lines' | 'unit'> {
   readonly members: MetricsResponse['members'];
-  readonly states: readonly MemberState[];
+  readonly states: readonly LiveMemberState[];
   readonly color: string;
   /** The last note of each tile. */
   readonly period: string;

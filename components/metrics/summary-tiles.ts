@@ -4,7 +4,7 @@ import { hasValue } from './chart-data';
 import { countTrace, type CountTrace } from './count-trace';
 import { latencyTrace, type LatencyTrace } from './latency-trace';
 import { attributedMembers, isAllShared } from './shared-series';
-import type { MemberState } from './summary-data';
+import type { LiveMemberState } from './summary-data';
 
 /** Chooses the tiles of a cluster or a member: only those for which its installation has values. */
 
@@ -40,7 +40,7 @@ export interface SummaryTiles {
 /** `metrics` and `states` contain only the shown members. `isProbed` is whether the latency probe is on. */
 export function summaryTiles(
   metrics: MetricsResponse,
-  states: readonly MemberState[],
+  states: readonly LiveMemberState[],
   current: CurrentLatency,
   isProbed: boolean,
 ): SummaryTiles {

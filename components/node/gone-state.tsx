@@ -16,7 +16,7 @@ import { useMissingParents } from '@/lib/queries/znodes';
 import { LastChange, useLastChange } from './last-change';
 import { NoticeBar } from './notice-bar';
 import type { BookmarkState } from './use-bookmark';
-import type { Refusal } from './use-refusal';
+import type { RefusalLookup } from './use-refusal';
 
 export interface GoneStateProps {
   readonly cluster: string;
@@ -24,7 +24,7 @@ export interface GoneStateProps {
   /** Whether the znode was deleted while on screen. Its last content then stays visible below. */
   readonly seen: boolean;
   readonly bookmark: BookmarkState;
-  readonly refusal: Refusal;
+  readonly refusal: RefusalLookup;
   readonly onCreate: (parent: string, name: string) => void;
   readonly onGo: (path: string) => void;
 }

@@ -14,7 +14,7 @@ const writes: readonly Permission[] = ['edit', 'delete', 'acl', 'jobs'];
  * Returns why the user cannot use a permission on a znode (`at`), on its subtree (`below`) or on any child (`child`),
  * or null if they can. Menus show the reason beside the disabled item.
  */
-export type Refusal = (
+export type RefusalLookup = (
   permission: Permission,
   scope: 'at' | 'below' | 'child',
   path: string,
@@ -24,7 +24,7 @@ export function useRefusal(
   { id, refusesChanges }: Pick<ClusterInfo, 'id' | 'refusesChanges'>,
   /** Checks against the live tree, even if the page shows a point in time. */
   ignoresPointInTime = false,
-): Refusal {
+): RefusalLookup {
   const may = usePermissions(id);
   const t = useTranslations('node.actions');
   const isPast = usePointInTime() !== null && !ignoresPointInTime;

@@ -14,7 +14,7 @@ import type { RestorableSpan } from '@/lib/api/recovery-span';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { isNewestUnknown, knownOf, memberSources } from './choice';
-import { MemberState } from './member-state';
+import { RecoveryMemberState } from './member-state';
 
 export interface KnownPanelProps {
   readonly cluster: string;
@@ -92,7 +92,7 @@ function useColumns(view: RecoveryResponse): Column<RecoveryMember>[] {
       cell: ({ serverId, isObserver }) =>
         serverId === null ? <Unknown /> : isObserver ? t('observer', { id: serverId }) : `server.${serverId}`,
     },
-    { key: 'state', head: t('state'), cell: ({ state }) => <MemberState state={state} /> },
+    { key: 'state', head: t('state'), cell: ({ state }) => <RecoveryMemberState state={state} /> },
     { key: 'zxid', head: t(view.outage === null ? 'zxid' : 'zxidBefore'), cell: zxidCell },
     {
       key: 'at',

@@ -12,7 +12,7 @@ const tones = {
   unlisted: 'neutral',
 } as const;
 
-export function MemberState({ state }: Pick<RecoveryMember, 'state'>) {
+export function RecoveryMemberState({ state }: Pick<RecoveryMember, 'state'>) {
   const t = useTranslations('recovery.memberStates');
   return <Badge tone={tones[state]}>{t(state)}</Badge>;
 }

@@ -7,8 +7,8 @@ import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
 import { CopyButton } from '@/components/ui/values';
 import { placeholderOf, type Command } from './commands';
-import { MemberState } from './member-state';
-import type { Step } from './steps';
+import { RecoveryMemberState } from './member-state';
+import type { RecoveryStep } from './steps';
 
 const styles = {
   done: { tone: 'good', icon: Check, mark: 'bg-good-soft text-good-text' },
@@ -19,13 +19,13 @@ const styles = {
 } as const;
 
 /** The steps whose commands change the state of their member. */
-const showsState: readonly Step['id'][] = ['restart', 'stopAll', 'startAll', 'stop', 'start'];
+const showsState: readonly RecoveryStep['id'][] = ['restart', 'stopAll', 'startAll', 'stop', 'start'];
 
 export interface StepListProps {
   readonly label: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly RecoveryStep[];
   /** Controls to show above the commands of a step. */
-  readonly fields?: Partial<Record<Step['id'], ReactNode>>;
+  readonly fields?: Partial<Record<RecoveryStep['id'], ReactNode>>;
 }
 
 export function StepList({ label, steps, fields }: StepListProps) {
@@ -96,7 +96,7 @@ function CommandBlock({ command, hasState }: { readonly command: Command; readon
   return (
     <div data-command className="flex gap-x-3 gap-y-1 max-lg:flex-col lg:items-start">
       <p className="flex shrink-0 flex-wrap content-start items-center gap-x-2 text-xs text-ink-2 wrap-anywhere lg:w-76 lg:pt-1">
-        {where} {hasState && typeof on !== 'string' && <MemberState state={on.state} />}
+        {where} {hasState && typeof on !== 'string' && <RecoveryMemberState state={on.state} />}
       </p>
       <div className="flex min-w-0 grow items-start gap-1 rounded-base bg-sunken py-1 pr-1 pl-2 ring-1 ring-line ring-inset">
         <code className="min-w-0 grow font-mono text-xs leading-5 whitespace-pre-wrap wrap-anywhere">

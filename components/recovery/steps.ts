@@ -18,7 +18,7 @@ import {
 
 /** The steps of each plan. A step is done only if the console has observed its result. Pure. */
 
-export interface Step {
+export interface RecoveryStep {
   /** A key below `recovery.steps`. */
   readonly id:
     | 'backup'
@@ -97,21 +97,25 @@ const losses: readonly RecoveryVerdict[] = [
 ];
 export const isLoss = (verdict: RecoveryVerdict): boolean => losses.includes(verdict);
 
-const unseen = (id: Step['id'], commands: readonly Command[]): Step => ({ id, state: 'unseen', commands });
+const unseen = (id: RecoveryStep['id'], commands: readonly Command[]): RecoveryStep => ({
+  id,
+  state: 'unseen',
+  commands,
+});
 
 /** The console starts and stops the members of its bundled ensemble. */
 const serverCommands = (view: RecoveryResponse, action: 'start' | 'stop', hosts: readonly Command['on'][]) =>
   view.isBundled ? [] : hosts.map((on) => serverCommand(action, on));
 
 /** A step that concerns all members cannot be seen completely if the connection string leaves one out. */
-const observed = (isDone: boolean, members: readonly RecoveryMember[]): Step['state'] =>
+const observed = (isDone: boolean, members: readonly RecoveryMember[]): RecoveryStep['state'] =>
   members.some(({ state }) => state === 'unlisted') ? 'unseen' : isDone ? 'done' : 'waiting';
 
 /**
  * The first attempt, for members that are only stopped. Empty while members serve, and after a loss. The console cannot
  * see which member would win the election, so the order comes from `inspect`.
  */
-export function firstSteps(view: RecoveryResponse): Step[] {
+export function firstSteps(view: RecoveryResponse): RecoveryStep[] {
   const { situation, members, outage, kind } = view;
   if (!isDown(situation) || outage?.hasLostData) return [];
   const backup = unseen('backup', members.map(backupCommand));
@@ -135,7 +139,7 @@ function epochFor({ epochs }: RecoveryResponse, { source }: Choice): number | nu
   return isCurrent && BigInt(source.zxid) >> 32n >= epochs.highest ? null : (epochs?.suggested ?? null);
 }
 
-function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
+function rebuildSteps(view: RecoveryResponse, choice: Choice): RecoveryStep[] {
   const { outage, situation, kind, isBundled } = view;
   const { source, plan, at } = choice;
   const out = choice.out ?? '';
@@ -152,7 +156,7 @@ function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
   const isRebuilt = outage?.end?.isRebuilt === true && !isLoss(verdict) && !choice.isNewAttempt;
   const wasStopped = outage !== null && outage.stoppedAt !== null && (outage.end === null || isRebuilt);
   const copies = copyCommands(request, isBundled);
-  const withOut = (id: Step['id'], commands: readonly Command[]) =>
+  const withOut = (id: RecoveryStep['id'], commands: readonly Command[]) =>
     unseen(id, choice.out === null ? [] : commands);
   const made =
     source.key === downloadKey
@@ -183,7 +187,7 @@ function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
   ];
 }
 
-function memberSteps(view: RecoveryResponse, choice: Choice): Step[] {
+function memberSteps(view: RecoveryResponse, choice: Choice): RecoveryStep[] {
   const { situation, members } = view;
   const { member } = choice;
   const others = members.filter((one) => one !== member && one.state === 'serving');
@@ -215,5 +219,5 @@ function memberSteps(view: RecoveryResponse, choice: Choice): Step[] {
   ];
 }
 
-export const stepsOf = (view: RecoveryResponse, choice: Choice): Step[] =>
+export const stepsOf = (view: RecoveryResponse, choice: Choice): RecoveryStep[] =>
   choice.plan === 'member' ? memberSteps(view, choice) : rebuildSteps(view, choice);

@@ -3,13 +3,13 @@
 import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
 import { scrollInDialog } from '@/components/ui/scroll-in-dialog';
-import { PathList, type Line } from './path-list';
+import { PathList, type PathLine } from './path-list';
 
 export interface NoteProps {
   readonly text: string;
   readonly tone?: keyof typeof tones;
   readonly role?: 'alert';
-  readonly paths?: readonly (Line | string)[];
+  readonly paths?: readonly (PathLine | string)[];
   /** The consequence or the next step. */
   readonly next?: string | false;
   readonly children?: ReactNode;

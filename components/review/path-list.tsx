@@ -2,7 +2,7 @@
 
 import { ReadablePath } from '@/components/ui/readable-path';
 
-export interface Line {
+export interface PathLine {
   readonly path: string;
   readonly note?: string | null;
 }
@@ -13,7 +13,7 @@ export function PathList({
   paths,
 }: {
   readonly label: string;
-  readonly paths: readonly (Line | string)[];
+  readonly paths: readonly (PathLine | string)[];
 }) {
   return (
     <ul
@@ -22,7 +22,7 @@ export function PathList({
       className="mt-1 max-h-28 overflow-auto rounded-base bg-sunken px-2 py-1 font-mono text-xs"
     >
       {paths
-        .map((line): Line => (typeof line === 'string' ? { path: line } : line))
+        .map((line): PathLine => (typeof line === 'string' ? { path: line } : line))
         .map(({ path, note }, index) => (
           <li key={`${index} ${path}`} className="flex flex-wrap gap-x-2">
             {note && <span className="max-w-full shrink-0 text-ink-3">{note}</span>}

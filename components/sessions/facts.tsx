@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-export function Facts({ children }: { readonly children: ReactNode }) {
+export function SessionFactList({ children }: { readonly children: ReactNode }) {
   return (
     <dl className="grid grid-cols-[128px_minmax(0,1fr)] gap-x-3 gap-y-1 px-3 py-2 text-sm">{children}</dl>
   );

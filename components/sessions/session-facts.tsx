@@ -14,7 +14,7 @@ import type { SessionResponse, SessionRow, TruncatedPaths } from '@/lib/api/sess
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
 import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
-import { Fact, Facts } from './facts';
+import { Fact, SessionFactList } from './facts';
 import { PathList } from './path-list';
 
 export function SessionFacts({
@@ -36,7 +36,7 @@ export function SessionFacts({
       {session?.state === 'unknown' && !isSnapshot && (
         <p className="px-3 pt-2 text-sm text-ink-2">{t('connectionUnknown')}</p>
       )}
-      <Facts>
+      <SessionFactList>
         <Fact name={t('decimal')}>
           <span className="tnum inline-flex items-center gap-0.5 font-mono text-xs">
             {details.decimal}
@@ -46,7 +46,7 @@ export function SessionFacts({
         {session !== null && (
           <ConnectionFacts cluster={cluster} session={session} readAt={details.head?.at ?? null} />
         )}
-      </Facts>
+      </SessionFactList>
       <SessionPaths
         cluster={cluster}
         title={<Term id="ephemeral">{t('ephemerals')}</Term>}

@@ -8,7 +8,7 @@ import type { Terminal, TerminalState } from './commands/terminal';
 
 type Key = KeyboardEvent<HTMLTextAreaElement>;
 
-export interface Line {
+export interface InputLine {
   readonly text: string;
   readonly choices: readonly string[];
   readonly change: (text: string) => void;
@@ -21,7 +21,7 @@ export function useLine(
   cluster: ClusterInfo,
   terminal: Terminal,
   { history, isBusy, question }: TerminalState,
-): Line {
+): InputLine {
   const [command, setCommand] = useState('');
   const [answer, setAnswer] = useState('');
   const [choices, setChoices] = useState<readonly string[]>([]);

@@ -10,13 +10,13 @@ import type { UsageView } from '@/lib/api/usage';
 import { pagePaths } from '@/lib/queries/paths';
 import { isRecorderActive, useRecorder } from '@/lib/queries/recorder';
 
-interface ProgressProps {
+interface MeasuringProgressProps {
   readonly run: NonNullable<UsageView['run']>;
   readonly isStopping: boolean;
   readonly onStop: () => void;
 }
 
-export function Progress({ run: { read, expected }, isStopping, onStop }: ProgressProps) {
+export function MeasuringProgress({ run: { read, expected }, isStopping, onStop }: MeasuringProgressProps) {
   const t = useTranslations('usage.run');
   const total = expected === null ? null : Math.max(expected, read);
   return (

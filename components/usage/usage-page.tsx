@@ -11,7 +11,7 @@ import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import { useUsage } from '@/lib/queries/usage';
 import { Breadcrumbs } from './breadcrumbs';
-import { Offer, Progress } from './measuring';
+import { Offer, MeasuringProgress } from './measuring';
 import { useUsageUrlState } from './use-usage-url-state';
 
 const loading = () => (
@@ -49,7 +49,9 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
         <h1 className="text-xl">{t('title')}</h1>
         <Breadcrumbs url={url} />
         <div className="ml-auto flex items-center gap-2">
-          {isRunning && <Progress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />}
+          {isRunning && (
+            <MeasuringProgress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />
+          )}
         </div>
         <SpeedNote speed={run?.speed} className="w-full text-right" />
       </header>

@@ -32,7 +32,7 @@ export interface ReadReport extends Report {
   readonly unread: readonly Unread[];
 }
 
-export interface ReadOptions {
+export interface ReadReportOptions {
   /** The root was recognised earlier. */
   readonly wasSeen?: boolean;
   readonly memory?: Memory | undefined;
@@ -95,7 +95,7 @@ export async function readReport(
   lens: Lens,
   reading: Reading,
   root: string,
-  { wasSeen = false, memory = new Map(), role }: ReadOptions = {},
+  { wasSeen = false, memory = new Map(), role }: ReadReportOptions = {},
 ): Promise<ReadReport | null> {
   const nothing: Report = { title: root, facts: [], findings: [], tables: [], warnings: [], memory };
   const found = await ifRead(() => lens.report(reading.reader(role), root, wasSeen, memory), nothing);

@@ -10,7 +10,7 @@ import { withBundledLabel } from './bundled-label';
 import { request, type RequestOptions } from './fetcher';
 import { basePath, withQuery, type Query } from './paths';
 import type {
-  Address,
+  RouteAddress,
   ClusterRoute,
   InputArgument,
   Params,
@@ -24,7 +24,7 @@ import type {
 /** The browser's client for the console's HTTP API. A route's name determines its URL, its types and its query key. */
 
 type Options = Pick<RequestOptions, 'reason' | 'signal' | 'timeoutMs'>;
-type Input<Name extends Route> = Address<Name> & Payload<Name> & Options;
+type Input<Name extends Route> = RouteAddress<Name> & Payload<Name> & Options;
 
 /** Selects cached replies by the leading parameters of their route. With all of them, also by a part of the query. */
 type Scope<Name extends Route> = Partial<Params<Name>> & { readonly query?: Partial<RouteQuery<Name>> };
@@ -61,7 +61,7 @@ export const api = send as <Name extends Route>(
 /** Returns a route's URL, for links, downloads and event streams. */
 export const apiUrl = urlOf as <Name extends Route>(
   route: Name,
-  ...address: InputArgument<Address<NoInfer<Name>>>
+  ...address: InputArgument<RouteAddress<NoInfer<Name>>>
 ) => string;
 
 /** Returns `[route, ...parameters, query]`, as far as they are given. For a cluster's route, `key[1]` is the cluster. */
@@ -87,7 +87,7 @@ interface ApiQuery<Data> {
  */
 export function apiQuery<Name extends ReadRoute>(
   route: Name,
-  address: Address<NoInfer<Name>> | null,
+  address: RouteAddress<NoInfer<Name>> | null,
   ...variants: readonly unknown[]
 ): ApiQuery<Reply<Name>> {
   const input = address as Checked | null;

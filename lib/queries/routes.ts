@@ -46,7 +46,7 @@ type QueryPart<Query> = [Query] extends [undefined]
     : { readonly query: Query };
 
 /** Everything that goes into a route's URL. */
-export type Address<Name extends Route> = Params<Name> & QueryPart<RouteQuery<Name>>;
+export type RouteAddress<Name extends Route> = Params<Name> & QueryPart<RouteQuery<Name>>;
 
 /** A route that changes something and has no schema for its body may take a file. */
 export type Payload<Name extends Route> = [RouteBody<Name>] extends [undefined]

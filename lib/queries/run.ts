@@ -30,7 +30,7 @@ type RunPath = {
     : never;
 }[keyof RouteModules];
 
-export interface Run<Path extends RunPath> {
+export interface RunHandle<Path extends RunPath> {
   readonly query: UseQueryResult<Reply<ViewRoute<Path>>>;
   readonly start: UseMutationResult<Reply<StartRoute<Path>>, Error, RouteBody<StartRoute<Path>>>;
   /** Takes the run's id. */
@@ -74,7 +74,7 @@ export function useRun<Path extends RunPath>(
   cluster: string,
   id: string | null,
   options?: RunOptions<Path>,
-): Run<Path>;
+): RunHandle<Path>;
 export function useRun(
   anyPath: RunPath,
   cluster: string,
@@ -97,7 +97,7 @@ export function useRun(
     staleTime: ({ state }) => (keepsResult && !isActive(state.data) ? Infinity : 0),
     refetchInterval: ({ state }) => runPollMs(state, pollMaxMs),
   });
-  const show: Run<typeof path>['show'] = (view) => {
+  const show: RunHandle<typeof path>['show'] = (view) => {
     const { queryKey } = viewQuery(view.id);
     client.setQueryData(queryKey, view);
     // This replaces a poll that is under way, which could bring back the earlier state.

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { archiveFileName, type ArchiveFailure, type ArchiveTask } from '@/lib/data/history/archive-messages';
-import { readSpan, readSpans, spanFiles, spansWith, type Span } from '@/lib/data/history/spans';
+import { readSpan, readSpans, spanFiles, spansWith, type HistorySpan } from '@/lib/data/history/spans';
 import { epochOf } from '@/lib/protocol/zxid';
 import { build, type BuildPlan } from '@/server/recover/build';
 import type { LoadOptions } from '@/server/source/source';
@@ -26,7 +26,7 @@ export class ArchiveError extends Error {
 
 const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1_048_576)} MiB`;
 
-const isSameSpan = (one: Span, other: Span): boolean =>
+const isSameSpan = (one: HistorySpan, other: HistorySpan): boolean =>
   one.bases.some((base) => other.bases.some(({ zxid, atMs }) => zxid === base.zxid && atMs === base.atMs));
 
 /** Returns false if the file is gone. */
@@ -43,7 +43,7 @@ function link(file: string, folder: string): boolean {
 }
 
 /** The recorder gives up old files when the disk gets full, so a build must leave its reserve alone. */
-function requireSpace(span: Span, { folder, ids }: ArchiveTask): void {
+function requireSpace(span: HistorySpan, { folder, ids }: ArchiveTask): void {
   const bases = sizedBases(span);
   const treeBytes = Math.max(...bases.map(({ snapshotBytes }) => snapshotBytes));
   const needed = treeBytes * (ids.length + 1) + reservedBytes(treeBytes);
@@ -56,7 +56,7 @@ function requireSpace(span: Span, { folder, ids }: ArchiveTask): void {
 }
 
 /** Links the span's files into `folder`, where the recorder cannot remove or move them. */
-function pin(task: ArchiveTask, folder: string): Span {
+function pin(task: ArchiveTask, folder: string): HistorySpan {
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
     const spans = readSpans(task.tree);
     // A folder of an earlier release has no description until its recorder starts.

@@ -12,7 +12,7 @@ import {
   spanFiles,
   spanText,
   writeSpanEnd,
-  type Span,
+  type HistorySpan,
   type SpanBase,
 } from '@/lib/data/history/spans';
 import { logsAfter } from '@/lib/protocol/txn';
@@ -25,7 +25,7 @@ import type { SizedBase } from './retention';
 
 /** Moves and removes the files of spans, in an order that leaves a usable history after a crash at any step. */
 
-export function saveSpan(span: Span): void {
+export function saveSpan(span: HistorySpan): void {
   writeSpanEnd(span.folder, span.end);
   replaceFile(path.join(span.folder, spanFileName), spanText(span), undefined, 0o600);
 }
@@ -37,7 +37,7 @@ const staysInPlace = (name: string): boolean => name === lockName || name.endsWi
  * Empties the current folder for a new tree, at once. Its span, if it has one, becomes the newest earlier one. Resolves
  * when that span's files end where it does.
  */
-export function retireSpan(tree: string, span: Span | null): Promise<void> {
+export function retireSpan(tree: string, span: HistorySpan | null): Promise<void> {
   const current = currentSpanFolder(tree);
   if (span === null) {
     // Logs go first, because a recovery would replay them on an empty tree.
@@ -77,7 +77,7 @@ export function undoRetirement(tree: string): void {
   renameSync(newest, current);
 }
 
-export function sizedBases({ folder, bases }: Span): (SpanBase & SizedBase)[] {
+export function sizedBases({ folder, bases }: HistorySpan): (SpanBase & SizedBase)[] {
   const snapshots = spanFiles(folder, 'snapshot');
   const logs = spanFiles(folder, 'log');
   const bytesFrom = (base: SpanBase | undefined): number =>
@@ -89,14 +89,14 @@ export function sizedBases({ folder, bases }: Span): (SpanBase & SizedBase)[] {
   }));
 }
 
-export function withBases(span: Span, kept: readonly SpanBase[]): Span {
+export function withBases(span: HistorySpan, kept: readonly SpanBase[]): HistorySpan {
   const bases = kept.map(({ snapshot, zxid, atMs }) => ({ snapshot, zxid, atMs }));
   const first = span.offsets.findLastIndex(({ zxid }) => zxid <= bases[0]!.snapshot);
   return { ...span, bases, offsets: span.offsets.slice(Math.max(first, 0)) };
 }
 
 /** Removes the files that the span's bases do not need. Snapshots after the last base are still to become bases. */
-export function removeUnneeded({ folder, bases }: Span): void {
+export function removeUnneeded({ folder, bases }: HistorySpan): void {
   const logs = spanFiles(folder, 'log');
   const isNeeded = (zxid: bigint): boolean =>
     zxid > bases.at(-1)!.snapshot || bases.some(({ snapshot }) => snapshot === zxid);

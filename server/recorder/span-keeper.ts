@@ -14,7 +14,7 @@ import {
   spanOfNewestSnapshot,
   writeSpanEnd,
   type ClockOffset,
-  type Span,
+  type HistorySpan,
   type SpanBase,
 } from '@/lib/data/history/spans';
 import { isWorthSnapshot, retainedBases } from './retention';
@@ -72,7 +72,7 @@ export class SpanKeeper {
     if (stored !== null) this.adopt(stored);
   }
 
-  private adopt({ bases, offsets, end, ending }: Span): void {
+  private adopt({ bases, offsets, end, ending }: HistorySpan): void {
     this.bases = bases;
     this.offsets = offsets;
     this.hasMismatch = ending !== null;
@@ -86,7 +86,7 @@ export class SpanKeeper {
     return this.hasMismatch;
   }
 
-  private get span(): Span | null {
+  private get span(): HistorySpan | null {
     const { folder, bases, offsets, znodes } = this;
     const end = { zxid: this.endZxid, atMs: this.endMs, znodes };
     return bases.length === 0
@@ -179,7 +179,7 @@ export class SpanKeeper {
     if (this.hasMismatch || this.bases.length > 0) return;
     const previous = this.earlierSpans().at(-1);
     // After a watch, there is no tree to compare. One that has not shrunk was not emptied.
-    const isKept = (span: Span): boolean =>
+    const isKept = (span: HistorySpan): boolean =>
       isContinued ||
       (isClosedSpan(span.folder) && this.parts.znodes() >= 0.9 * (span.end.znodes ?? Infinity));
     if (previous !== undefined && isKept(previous) && previous.end.zxid <= this.endZxid)
@@ -189,7 +189,7 @@ export class SpanKeeper {
     this.addBase();
   }
 
-  private earlierSpans(): Span[] {
+  private earlierSpans(): HistorySpan[] {
     return earlierSpanFolders(this.parts.tree).flatMap((folder) => readSpan(folder) ?? []);
   }
 
@@ -264,7 +264,7 @@ export class SpanKeeper {
     };
   }
 
-  private trim(span: Span, kept: readonly SpanBase[]): void {
+  private trim(span: HistorySpan, kept: readonly SpanBase[]): void {
     if (kept.length === 0) return removeSpan(span.folder);
     const isChanged = kept.length < span.bases.length;
     const trimmed = isChanged ? withBases(span, kept) : span;

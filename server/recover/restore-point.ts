@@ -7,7 +7,7 @@ import {
   readSpans,
   spanFileName,
   spansWith,
-  type Span,
+  type HistorySpan,
   type SpanPoint,
 } from '@/lib/data/history/spans';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
@@ -28,7 +28,7 @@ export interface RecordedPoint {
   /** The end of the newest span. */
   readonly newestMs: number;
   /** This span and those after it, whose transactions are lost too. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly HistorySpan[];
 }
 
 /** The recorder does not have exactly one state at the requested point. */
@@ -45,7 +45,7 @@ export class RecordingGapError extends SourceError {
 const reservedZnodes = 4;
 
 /** Returns the last transaction at `point`, which must be in the span, and its time. */
-export function transactionAt(span: Span, point: Point): SpanPoint {
+export function transactionAt(span: HistorySpan, point: Point): SpanPoint {
   const isReached = ({ zxid, atMs }: SpanPoint): boolean =>
     'zxid' in point ? zxid <= point.zxid : atMs <= point.timeMs;
   let last: SpanPoint = span.bases.findLast(isReached) ?? span.bases[0]!;
@@ -59,7 +59,7 @@ export function transactionAt(span: Span, point: Point): SpanPoint {
 }
 
 /** Leaves out the snapshots that may have traces of transactions after `zxid`. */
-function filesUpTo(span: Span, zxid: bigint | null, name: string): ServerFiles {
+function filesUpTo(span: HistorySpan, zxid: bigint | null, name: string): ServerFiles {
   const snapshots = listSnapshots(span.folder).filter(
     (file) => zxid === null || span.bases.some((base) => base.snapshot === file.zxid && base.zxid <= zxid),
   );
@@ -67,19 +67,19 @@ function filesUpTo(span: Span, zxid: bigint | null, name: string): ServerFiles {
 }
 
 /** Accepts the recorder's folder, its `tree`, or the folder of one span. */
-function spansIn(given: string): Span[] {
+function spansIn(given: string): HistorySpan[] {
   if (existsSync(path.join(given, spanFileName))) return [readSpan(given) ?? []].flat();
   return readSpans(existsSync(path.join(given, 'tree')) ? path.join(given, 'tree') : given);
 }
 
-const listOf = (spans: readonly Span[]): string =>
+const listOf = (spans: readonly HistorySpan[]): string =>
   spans
     .map((span) => `\n  ${describeSpan(span)}, ${span.end.znodes ?? '?'} znodes, in ${span.folder}`)
     .join('');
 
-function newestSpan(given: string, spans: readonly Span[]): Span {
+function newestSpan(given: string, spans: readonly HistorySpan[]): HistorySpan {
   const newest = spans.at(-1)!;
-  const isRebuiltFrom = ({ end }: Span): boolean =>
+  const isRebuiltFrom = ({ end }: HistorySpan): boolean =>
     epochOf(newest.end.zxid) - epochOf(end.zxid) >= rebuiltEpochsMin &&
     (newest.end.znodes ?? 0) > reservedZnodes;
   const replaced = spans.slice(0, -1).findLast((span) => span.ending === 'replaced' && !isRebuiltFrom(span));
@@ -91,7 +91,7 @@ function newestSpan(given: string, spans: readonly Span[]): Span {
   );
 }
 
-function spanAt(given: string, spans: readonly Span[], at: Point): Span {
+function spanAt(given: string, spans: readonly HistorySpan[], at: Point): HistorySpan {
   const asked = 'zxid' in at ? formatZxid(at.zxid) : timeText(at.timeMs);
   const found = spansWith(spans, at);
   const isSameHistory = found.slice(0, -1).every(({ ending }) => ending === 'gap');
@@ -112,7 +112,7 @@ function spanAt(given: string, spans: readonly Span[], at: Point): Span {
 }
 
 /** A span has no gap unless its files were damaged. Then a time after the last readable transaction is unknown. */
-function zxidAtTime(span: Span, timeMs: number): bigint {
+function zxidAtTime(span: HistorySpan, timeMs: number): bigint {
   const { zxid, atMs } = transactionAt(span, { timeMs });
   let isFollowed = false;
   readLogs(listLogs(span.folder), zxid, (_, jump) => {

@@ -23,7 +23,7 @@ import { compareRules } from '@/lib/data/compare/rules';
 import type { PrintRecorded } from './data/recorded-history';
 import { runPurge } from './data/run-purge';
 import { printSnapshot } from './data/snapshot-print';
-import { verify, type Finding } from './data/verify';
+import { verify, type VerifyFinding } from './data/verify';
 import { addRecoverCommands } from './recover/command';
 import { toolkits } from './toolkits/toolkits';
 
@@ -309,7 +309,7 @@ async function runVerify(
   options: LogDirOption & { readonly checksumsOnly?: boolean; readonly json?: boolean },
 ): Promise<void> {
   const counts = { error: 0, warning: 0, note: 0 };
-  const found = ({ level, message }: Finding): void => {
+  const found = ({ level, message }: VerifyFinding): void => {
     counts[level] += 1;
     out.line(options.json ? JSON.stringify({ level, message }) : `${level}: ${message}`);
     out.flush();

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import type { StoreConfig, TlsConfig, TlsPrefix } from '@/server/config/ensemble-config';
 import { CredentialsError } from './credentials-error';
-import type { Identity, StoreContents } from './key-stores/contents';
+import type { TlsIdentity, StoreContents } from './key-stores/contents';
 import { readJksStore } from './key-stores/jks-store';
 import { spellingsOf } from './key-stores/passwords';
 import { readPemStore } from './key-stores/pem-store';
@@ -91,9 +91,9 @@ export function readStore(
  * Picks one identity per key type (RSA, EC), because a TLS handshake chooses by type. As in Java, a currently valid
  * certificate is preferred over an expired one.
  */
-function usedIdentities(identities: readonly Identity[]): readonly Identity[] {
+function usedIdentities(identities: readonly TlsIdentity[]): readonly TlsIdentity[] {
   const now = new Date();
-  const used = new Map<string | undefined, { readonly identity: Identity; readonly isValid: boolean }>();
+  const used = new Map<string | undefined, { readonly identity: TlsIdentity; readonly isValid: boolean }>();
   for (const identity of identities) {
     const { validFrom, validTo } = new X509Certificate(identity.chain[0]!);
     const isValid = new Date(validFrom) <= now && now <= new Date(validTo);

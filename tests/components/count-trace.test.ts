@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { figureOf } from '@/components/metrics/chart-data';
 import { countTrace } from '@/components/metrics/count-trace';
-import type { MemberState } from '@/components/metrics/summary-data';
+import type { LiveMemberState } from '@/components/metrics/summary-data';
 
 const times = [0, 10_000, 20_000, 30_000];
 const samplesOf = (...lines: (number | null)[][]) => ({
@@ -14,7 +14,7 @@ const samplesOf = (...lines: (number | null)[][]) => ({
   })),
 });
 /** A member without a count is down. */
-const statesOf = (probedAt: number, ...counts: (number | null)[]): MemberState[] =>
+const statesOf = (probedAt: number, ...counts: (number | null)[]): LiveMemberState[] =>
   counts.map((count, index) => ({
     name: `zk${index}`,
     probedAt,

@@ -1,13 +1,13 @@
-import type { Plan, Step } from '@/lib/services/ensemble/restarts/plan';
+import type { Plan, RestartStep } from '@/lib/services/ensemble/restarts/plan';
 
 /** Rolling restarts as the diagnosis and the timeline read them. */
 
 export function stepOf(
   member: string,
-  role: Step['role'],
+  role: RestartStep['role'],
   beganAt: number,
   doneAt: number | null = null,
-): Step {
+): RestartStep {
   const attempt = {
     beganAt,
     before: { began: null, packets: null, joins: null, counters: [] },
@@ -22,7 +22,7 @@ export function stepOf(
   return { member, role, command: null, output: '', attempt, doneAt };
 }
 
-export const planWith = (steps: Step[], more: Partial<Plan> = {}): Plan => ({
+export const planWith = (steps: RestartStep[], more: Partial<Plan> = {}): Plan => ({
   id: 'plan',
   by: 'sam',
   startedAt: steps[0]?.attempt?.beganAt ?? 0,

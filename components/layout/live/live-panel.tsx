@@ -10,7 +10,7 @@ import type { ClusterView } from '@/lib/api/clusters';
 import { loginGate } from '@/lib/queries/login-gate';
 import { setPaused, usePaused } from '@/lib/queries/refresh';
 import type { LiveStatus } from './live-state';
-import { SessionFacts } from './session-facts';
+import { ConsoleSessionFacts } from './session-facts';
 
 interface LivePanelProps {
   readonly cluster: ClusterView | undefined;
@@ -51,7 +51,7 @@ export function LivePanel({ cluster, status: { kind, at }, readings, onRefresh }
         </Fragment>
       ))}
       {cluster !== undefined && kind !== 'offline' && kind !== 'loginExpired' && (
-        <SessionFacts cluster={cluster} />
+        <ConsoleSessionFacts cluster={cluster} />
       )}
     </div>
   );

@@ -8,7 +8,7 @@ import { Time } from '@/components/ui/time';
 import { CopyId, Duration } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 
-export function SessionFacts({ cluster }: { readonly cluster: ClusterView }) {
+export function ConsoleSessionFacts({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('frame.session');
   const common = useTranslations('common');
   const { nameOf } = useMemberNames(cluster.id);

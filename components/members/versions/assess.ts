@@ -1,7 +1,7 @@
 import type { SecuritySettings } from '@/lib/api/members';
 import type { MemberView } from '@/lib/api/overview';
 import { dayMs } from '@/lib/base/duration';
-import { type ClusterFacts, conditions, type Finding, type Applicability } from './conditions';
+import { type ClusterFacts, conditions, type ConditionResult, type Applicability } from './conditions';
 import { compareReleases, hasChange, lineOf } from './release';
 import { type CveId, cves, lines, type Range, tableDate, type TrapId, traps } from './table';
 
@@ -22,7 +22,7 @@ export interface CveStatus {
   readonly id: CveId;
   /** The worst among `findings`. */
   readonly verdict: Applicability;
-  readonly findings: readonly (Finding & { readonly members: readonly string[] })[];
+  readonly findings: readonly (ConditionResult & { readonly members: readonly string[] })[];
 }
 
 export interface Assessment {
@@ -68,7 +68,11 @@ function grouped<Value>(pairs: readonly (readonly [string, Value])[]): (Value & 
 }
 
 /** Returns null if the release is outside the range. */
-function findingFor(range: Range, version: string, bySettings: () => Finding): Finding | null {
+function findingFor(
+  range: Range,
+  version: string,
+  bySettings: () => ConditionResult,
+): ConditionResult | null {
   const { from, fixedIn, unassessedFrom = from } = range;
   if (compareReleases(version, unassessedFrom) < 0 || hasChange(version, fixedIn)) return null;
   const finding = bySettings();

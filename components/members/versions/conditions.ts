@@ -8,7 +8,7 @@ import type { CveId } from './table';
 
 export type Applicability = 'applies' | 'unknown' | 'ruledOut';
 
-export interface Finding {
+export interface ConditionResult {
   readonly verdict: Applicability;
   readonly reason: keyof typeof advisories.reasons;
   /** The settings that were observed, or that have to be checked. */
@@ -22,7 +22,7 @@ export interface ClusterFacts {
   readonly usesKerberos: boolean;
 }
 
-export interface Facts extends ClusterFacts, SecuritySettings {
+export interface AdvisoryFacts extends ClusterFacts, SecuritySettings {
   readonly release: string;
   readonly isStandalone: boolean;
 }
@@ -33,44 +33,44 @@ interface Flag {
   readonly value: boolean | null;
 }
 
-const flagOf = (name: string, from: Facts['file'], fallback: boolean): Flag => ({
+const flagOf = (name: string, from: AdvisoryFacts['file'], fallback: boolean): Flag => ({
   name,
   value: from === null ? null : (from[name]?.trim().toLowerCase() ?? String(fallback)) === 'true',
 });
-const fileFlag = (facts: Facts, name: string): Flag => flagOf(name, facts.file, false);
-const property = (facts: Facts, name: string, fallback: boolean): Flag =>
+const fileFlag = (facts: AdvisoryFacts, name: string): Flag => flagOf(name, facts.file, false);
+const property = (facts: AdvisoryFacts, name: string, fallback: boolean): Flag =>
   flagOf(`zookeeper.${name}`, facts.properties, fallback);
 
 /** FIPS mode exists from 3.8.2, and is on by default from 3.9.0. */
-function fipsMode(facts: Facts): Flag {
+function fipsMode(facts: AdvisoryFacts): Flag {
   const flag = property(facts, 'fips-mode', compareReleases(facts.release, '3.9.0') >= 0);
   return compareReleases(facts.release, '3.8.2') < 0 ? { ...flag, value: false } : flag;
 }
 
-const finding = (verdict: Applicability, flags: readonly Flag[]): Finding => ({
+const finding = (verdict: Applicability, flags: readonly Flag[]): ConditionResult => ({
   verdict,
   reason: verdict === 'unknown' ? 'checkSettings' : 'settings',
   settings: flags.map(({ name, value }) => `${name}=${value ?? true}`),
 });
 
-function ifAllOn(...flags: readonly Flag[]): Finding {
+function ifAllOn(...flags: readonly Flag[]): ConditionResult {
   const off = flags.filter(({ value }) => value === false);
   if (off.length > 0) return finding('ruledOut', off);
   const unread = flags.filter(({ value }) => value === null);
   return unread.length > 0 ? finding('unknown', unread) : finding('applies', flags);
 }
 
-const always = (): Finding => ({ verdict: 'applies', reason: 'always' });
-const ifClientsWrite = (): Finding => ({ verdict: 'applies', reason: 'writers' });
-const standalone: Finding = { verdict: 'ruledOut', reason: 'standalone' };
+const always = (): ConditionResult => ({ verdict: 'applies', reason: 'always' });
+const ifClientsWrite = (): ConditionResult => ({ verdict: 'applies', reason: 'writers' });
+const standalone: ConditionResult = { verdict: 'ruledOut', reason: 'standalone' };
 
-function ifAclsAreChecked({ properties }: Facts): Finding {
+function ifAclsAreChecked({ properties }: AdvisoryFacts): ConditionResult {
   return properties?.['zookeeper.skipACL'] === 'yes'
     ? { verdict: 'ruledOut', reason: 'settings', settings: ['zookeeper.skipACL=yes'] }
     : { verdict: 'applies', reason: 'acls' };
 }
 
-function ifEnsembleProvider({ properties }: Facts): Finding {
+function ifEnsembleProvider({ properties }: AdvisoryFacts): ConditionResult {
   const classes = Object.entries(properties ?? {}).flatMap(([name, value]) =>
     name.startsWith('zookeeper.authProvider.') ? [value] : [],
   );
@@ -82,7 +82,7 @@ function ifEnsembleProvider({ properties }: Facts): Finding {
     : { verdict: 'unknown', reason: 'checkEnsembleProvider' };
 }
 
-function ifHostNamesAreChecked(facts: Facts): Finding {
+function ifHostNamesAreChecked(facts: AdvisoryFacts): ConditionResult {
   const fips = fipsMode(facts);
   // FIPS mode replaces the affected trust manager with Java's.
   if (fips.value === true) return finding('ruledOut', [fips]);
@@ -96,7 +96,10 @@ function ifHostNamesAreChecked(facts: Facts): Finding {
 }
 
 /** The AdminServer checks the root's ACL only for `snapshot` and `restore`. `isExposed` judges that ACL. */
-function ifAdminCommands(facts: Facts, isExposed: (acl: readonly AclEntry[]) => boolean): Finding {
+function ifAdminCommands(
+  facts: AdvisoryFacts,
+  isExposed: (acl: readonly AclEntry[]) => boolean,
+): ConditionResult {
   const commands = ['snapshot', 'restore'].map((name) => property(facts, `admin.${name}.enabled`, true));
   if (commands.every(({ value }) => value === false)) return finding('ruledOut', commands);
   if (facts.rootAcl === null) return { verdict: 'unknown', reason: 'checkRootAcl' };
@@ -109,7 +112,7 @@ function ifAdminCommands(facts: Facts, isExposed: (acl: readonly AclEntry[]) => 
 
 const permissionCount = 5;
 
-export const conditions: Readonly<Record<CveId, (facts: Facts) => Finding>> = {
+export const conditions: Readonly<Record<CveId, (facts: AdvisoryFacts) => ConditionResult>> = {
   'CVE-2026-115448': ifClientsWrite,
   'CVE-2026-100302': always,
   'CVE-2026-100300': ifClientsWrite,

@@ -26,7 +26,7 @@ import { OwnMovesContext } from '@/lib/queries/own-moves';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { isValueRecord } from '../value/value-record';
 import { cellValueOf } from './cell-value';
-import { nameClass, rowClass, type Columns, type Figure } from './columns';
+import { nameClass, rowClass, type Columns, type ChildColumn } from './columns';
 import { InstanceCells } from './instance-cells';
 import type { InstanceRow } from './instance-rows';
 import { DraftMark, ValueInput, ValueText, type CellExit } from './value-cell';
@@ -207,7 +207,7 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
   );
 }
 
-function figureOf(figure: Figure, stat: StatView | null, size: SubtreeSize | undefined): ReactNode {
+function figureOf(figure: ChildColumn, stat: StatView | null, size: SubtreeSize | undefined): ReactNode {
   switch (figure) {
     case 'znodes':
       return size ? <Num value={size.znodes} /> : null;

@@ -4,12 +4,12 @@ import type { InstanceLayout } from './instance-columns';
 
 /** The table's columns. A column appears when the first row has something for it, and then stays. */
 
-export type Figure = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
+export type ChildColumn = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
 
 export interface Columns {
   readonly hasValues: boolean;
   /** The figures, with their classes. */
-  readonly figures: readonly (readonly [Figure, string])[];
+  readonly figures: readonly (readonly [ChildColumn, string])[];
   /** Set if the children are shown as instances. It replaces all other columns. */
   readonly instances?: InstanceLayout;
 }
@@ -36,7 +36,7 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   const hasValues = contents.hasValues && !isMeasured;
   // The value needs the room on a phone and in a narrow pane.
   const besideValue = (hidden: string): string => (hasValues ? hidden : '');
-  const figures: readonly (readonly [Figure, boolean, string])[] = [
+  const figures: readonly (readonly [ChildColumn, boolean, string])[] = [
     ['znodes', isMeasured, 'sm:w-19'],
     ['bytes', isMeasured, 'sm:w-19'],
     ['added', isMeasured, 'w-21 max-sm:hidden'],

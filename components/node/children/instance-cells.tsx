@@ -8,7 +8,7 @@ import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { Instance } from '@/lib/api/instances';
 import type { InstanceColumn, InstanceLayout } from './instance-columns';
-import { textOf, type Field, type InstanceRow } from './instance-rows';
+import { textOf, type InstanceField, type InstanceRow } from './instance-rows';
 import { useFieldWords } from './use-instances';
 
 interface InstanceCellsProps {
@@ -18,9 +18,9 @@ interface InstanceCellsProps {
 }
 
 /** On a phone, these values do not explain themselves without their header. */
-const labelled: readonly Field[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
+const labelled: readonly InstanceField[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
 /** On a phone, the cells share one line, and these give way first. */
-const minor: readonly Field[] = ['id', 'otherListeners', 'application'];
+const minor: readonly InstanceField[] = ['id', 'otherListeners', 'application'];
 const uncutCharacters = 8;
 
 /** The cells after the address, or why a child has none. */

@@ -4,13 +4,13 @@ import {
   fieldNames,
   isInNames,
   textOf,
-  type Field,
+  type InstanceField,
   type FieldWords,
   type InstanceKind,
 } from './instance-rows';
 
 export interface InstanceColumn {
-  readonly field: Field;
+  readonly field: InstanceField;
   /** Aligned to the right, and never cut. */
   readonly isFigure: boolean;
   readonly style: CSSProperties;
@@ -42,7 +42,7 @@ const uncutPx = 64;
 /** Room for the arrow of the sort order, and for the mark of a rule. */
 const markCharacters = 2;
 /** An id is usually a UUID, whose beginning is enough to recognise it. */
-const shrinkOf: Partial<Record<Field, number>> = {
+const shrinkOf: Partial<Record<InstanceField, number>> = {
   id: 20,
   otherListeners: 20,
   weight: 0,
@@ -58,11 +58,11 @@ export function layoutOf(
   kind: InstanceKind,
   instances: readonly Instance[],
   words: FieldWords,
-  headOf: (field: Field) => string,
+  headOf: (field: InstanceField) => string,
 ): InstanceLayout {
   const widest = (of: (instance: Instance) => string): number =>
     instances.reduce((most, instance) => Math.max(most, widthOf(of(instance))), 0);
-  const basisOf = (field: Field): number => {
+  const basisOf = (field: InstanceField): number => {
     if (field === 'since') return sincePx;
     // Most lists have only Dubbo's own protocol.
     if (field === 'protocol' && instances.every(({ fields }) => (fields[field] ?? 'dubbo') === 'dubbo'))

@@ -27,7 +27,7 @@ export const fieldNames = [
   'weight',
   'since',
 ] as const;
-export type Field = (typeof fieldNames)[number];
+export type InstanceField = (typeof fieldNames)[number];
 
 /** Dubbo's names say everything, so its rows need not be read. */
 export const isInNames = (kind: InstanceKind): boolean =>
@@ -80,7 +80,11 @@ export interface FieldWords {
 }
 
 /** Returns a cell's text, which the filter searches too. */
-export function textOf(instance: Instance, field: Exclude<Field, 'since'>, words: FieldWords): string {
+export function textOf(
+  instance: Instance,
+  field: Exclude<InstanceField, 'since'>,
+  words: FieldWords,
+): string {
   if (field === 'weight' && hasDefaultWeight(instance)) return words.defaultWeight;
   const text = instance.fields[field] ?? '';
   if (field === 'level' && instance.kind === 'dubboProvider')

@@ -13,7 +13,7 @@ import { useToast } from '@/components/ui/toast';
 import type { IntendedWrite } from '@/lib/api/advice';
 import type { ClusterInfo } from '@/lib/api/clusters';
 import type { AclEntry, StatView } from '@/lib/api/common';
-import type { Identity } from '@/lib/data/editing/edit';
+import type { ZnodeIdentity } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
 import { nodeName } from '@/lib/protocol/path';
 import type { DraftKey } from '@/lib/queries/draft-store';
@@ -145,7 +145,7 @@ function Review(props: ReviewProps) {
 }
 
 /** Replaces the value of `current`, or creates the znode if it is null. */
-function useWrite(save: Save, current: Identity | null, acl: AclEntry[] | null): (value: Value) => void {
+function useWrite(save: Save, current: ZnodeIdentity | null, acl: AclEntry[] | null): (value: Value) => void {
   const t = useTranslations('node.save');
   const { cluster, path } = save.key;
   const setData = useSetData(cluster);

@@ -4,7 +4,7 @@ import {
   formsOf,
   readValue,
   textAs,
-  type ReadOptions,
+  type ReadValueOptions,
 } from '@/lib/data/values/read';
 import type { Packing, ValueForm } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
@@ -32,7 +32,10 @@ export interface EditableDecoding {
 }
 
 /** Decodes a value that is not plain text. This module is loaded on first use. */
-export async function decodeForEditing(stored: Uint8Array, options: ReadOptions): Promise<EditableDecoding> {
+export async function decodeForEditing(
+  stored: Uint8Array,
+  options: ReadValueOptions,
+): Promise<EditableDecoding> {
   const { path = '', schema = null } = options;
   const reading = await readValue(stored, options);
   const { layers, inner, form, text, stuck } = reading;

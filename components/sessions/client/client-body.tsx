@@ -12,7 +12,7 @@ import type { TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen, useWatchesBytes } from '@/lib/queries/read-on-open';
 import { useReadWatches } from '@/lib/queries/watches';
-import { Facts } from '../facts';
+import { SessionFactList } from '../facts';
 import { PathList } from '../path-list';
 import { ConnectionFacts } from '../session-facts';
 import { ClientIdentity } from './client-identity';
@@ -65,9 +65,9 @@ export function ClientBody({ cluster, client, changes }: ClientBodyProps) {
           </Panel>
           {row !== null && (
             <Panel flush title={t('connection')}>
-              <Facts>
+              <SessionFactList>
                 <ConnectionFacts cluster={cluster} session={row} readAt={head?.at ?? null} />
-              </Facts>
+              </SessionFactList>
             </Panel>
           )}
         </div>

@@ -8,7 +8,7 @@ import { CopyButton, CopyId } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ClientResponse, KnownName } from '@/lib/api/clients';
 import { pagePaths } from '@/lib/queries/paths';
-import { Fact, Facts } from '../facts';
+import { Fact, SessionFactList } from '../facts';
 
 interface ClientIdentityProps {
   readonly cluster: string;
@@ -20,7 +20,7 @@ export function ClientIdentity({ cluster, client }: ClientIdentityProps) {
   const t = useTranslations('clients');
   const { names, address, session } = client;
   return (
-    <Facts>
+    <SessionFactList>
       {names.map((name) => (
         <NameFact key={name.source} cluster={cluster} name={name} />
       ))}
@@ -45,7 +45,7 @@ export function ClientIdentity({ cluster, client }: ClientIdentityProps) {
           <CopyId id={session} what={t('session')} />
         </Fact>
       )}
-    </Facts>
+    </SessionFactList>
   );
 }
 

@@ -34,15 +34,15 @@ export function summaryOf(result: ConnectionTestResponse) {
 export const needsAttention = (result: ConnectionTestResponse): boolean =>
   result.hostKey !== null || summaryOf(result) !== 'all';
 
-export interface Finding {
+export interface ConnectionFinding {
   /** They have the same status and fix. */
   readonly steps: readonly ConnectionStep[];
   readonly members: readonly string[];
 }
 
 /** Lists the failures and then the warnings. Steps with the same fix share one entry, and so do members with the same finding. */
-export function findingsOf({ members }: ConnectionTestResponse): Finding[] {
-  const findings = new Map<string, Finding>();
+export function findingsOf({ members }: ConnectionTestResponse): ConnectionFinding[] {
+  const findings = new Map<string, ConnectionFinding>();
   for (const status of ['failed', 'warning'] as const)
     for (const { member, steps: all } of members) {
       const found = all.filter((one) => one.status === status);
@@ -55,7 +55,7 @@ export function findingsOf({ members }: ConnectionTestResponse): Finding[] {
 }
 
 /** Returns the finding that explains best why the result needs attention. Advice on four-letter words never does. */
-export function causeOf(result: ConnectionTestResponse): Finding | undefined {
+export function causeOf(result: ConnectionTestResponse): ConnectionFinding | undefined {
   const findings = findingsOf(result);
   return (
     findings.find(({ steps }) => steps.some(isFailedLogin)) ??

@@ -9,7 +9,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { ConnectionStep, ConnectionTestResponse, MemberTest } from '@/lib/api/managed-clusters';
 import { inLanguage } from '@/lib/base/localized-text';
 import type { Draft } from './draft';
-import { findingsOf, isUsable, summaryOf, type Finding } from './test-outcome';
+import { findingsOf, isUsable, summaryOf, type ConnectionFinding } from './test-outcome';
 
 const marks = {
   ok: { icon: CircleCheck, color: 'text-good-text' },
@@ -107,7 +107,7 @@ function FindingRow({
   finding,
   isEveryMember,
 }: {
-  readonly finding: Finding;
+  readonly finding: ConnectionFinding;
   readonly isEveryMember: boolean;
 }) {
   const t = useTranslations('settings.test');

@@ -15,7 +15,7 @@ export interface TerminalNote {
   readonly href?: string;
 }
 
-export type Span = string | { readonly text: string; readonly href: string };
+export type OutputSpan = string | { readonly text: string; readonly href: string };
 
 /** A review, which has no job for a direct write, or the progress of a job. */
 export interface JobOutput {
@@ -25,7 +25,7 @@ export interface JobOutput {
 
 export type Output =
   | TerminalNote
-  | { readonly text: readonly Span[]; readonly hasColumns?: boolean }
+  | { readonly text: readonly OutputSpan[]; readonly hasColumns?: boolean }
   | { readonly failure: unknown }
   | { readonly help: readonly string[] }
   | JobOutput;
@@ -56,7 +56,7 @@ export interface TerminalContext {
   reason(): Promise<string>;
 }
 
-export type Run = (context: TerminalContext, args: Arguments) => Promise<void>;
+export type CommandHandler = (context: TerminalContext, args: Arguments) => Promise<void>;
 
 const pauseMaxMs = 400;
 

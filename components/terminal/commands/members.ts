@@ -4,7 +4,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { usageOf } from '@/lib/shell/grammar';
 import { CommandError } from '@/lib/shell/words';
 import { consent } from './consent';
-import { TerminalRefusal, type TerminalContext, type Run } from './context';
+import { TerminalRefusal, type TerminalContext, type CommandHandler } from './context';
 import { printLong, printStat } from './output';
 import { nodeAt, reads } from './reads';
 
@@ -25,7 +25,7 @@ function joiningOf(line: string): ReconfigRequest['joining'][number] {
   return { id, peers: peers!, role: role as ConfigRole, client: client! };
 }
 
-export const config: Run = async (context, args) => {
+export const config: CommandHandler = async (context, args) => {
   const { cluster, send, print, watches, signal } = context;
   const { flags } = args;
   if (cluster.chroot === '' && !flags.has('c'))
@@ -39,7 +39,7 @@ export const config: Run = async (context, args) => {
   if (flags.has('w')) await watches.add(configPath, 'data', signal);
 };
 
-export const reconfig: Run = async (context, { values, flags }) => {
+export const reconfig: CommandHandler = async (context, { values, flags }) => {
   const { cluster, send, print } = context;
   const href = pagePaths.members(cluster.id);
   if (values.has('file') || values.has('members')) throw new TerminalRefusal({ note: 'stepwise', href });

@@ -6,18 +6,18 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import { pagePaths } from '@/lib/queries/paths';
 import { failureText, statText } from '@/lib/shell/text';
 import { CommandError } from '@/lib/shell/words';
-import type { TerminalContext, Span } from './context';
+import type { TerminalContext, OutputSpan } from './context';
 
 /** Formats API responses as zkCli prints them, with links. */
 
 export const namesShownMax = 1_000;
 const charactersShownMax = 65_536;
 
-export function linkTo(cluster: string, path: string, text = path): Span {
+export function linkTo(cluster: string, path: string, text = path): OutputSpan {
   return { text: visibleName(text), href: pagePaths.tree(cluster, path) };
 }
 
-export const joinSpans = (spans: readonly Span[], gap: string): Span[] =>
+export const joinSpans = (spans: readonly OutputSpan[], gap: string): OutputSpan[] =>
   spans.flatMap((span) => [gap, span]).slice(1);
 
 /** Prints a text and truncates it if it is too long. `href` links to the full text. */

@@ -4,7 +4,7 @@ import { usageOf } from '@/lib/shell/grammar';
 import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
 import { CommandError, type Arguments } from '@/lib/shell/words';
 import { consent } from './consent';
-import type { TerminalContext, Run } from './context';
+import type { TerminalContext, CommandHandler } from './context';
 import { printChanged } from './writes';
 
 const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
@@ -54,4 +54,4 @@ export const quotas = {
     const cleared = Object.fromEntries([...args.flags].map((letter) => [fieldOf[letter]!, null]));
     await save(context, quota, args.flags.size === 0 ? none : cleared);
   },
-} satisfies Record<string, Run>;
+} satisfies Record<string, CommandHandler>;

@@ -7,7 +7,7 @@ import { aclText } from '@/lib/shell/text';
 import { encodedValue } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
 import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
-import { pollUntilDone, TerminalRefusal, type TerminalContext, type Run } from './context';
+import { pollUntilDone, TerminalRefusal, type TerminalContext, type CommandHandler } from './context';
 import {
   joinSpans,
   keeperFailure,
@@ -64,7 +64,7 @@ async function listBelow(context: TerminalContext, path: string): Promise<void> 
   if (unreadable > 0) print({ note: 'unreadable', values: { count: unreadable } });
 }
 
-const ls: Run = async (context, args) => {
+const ls: CommandHandler = async (context, args) => {
   const { cluster, send, print } = context;
   const path = pathOf(args);
   if (args.flags.has('R') && args.flags.has('w'))
@@ -80,7 +80,7 @@ const ls: Run = async (context, args) => {
   if (args.flags.has('s') && stat !== null) printStat(context, stat);
 };
 
-const get: Run = async (context, args) => {
+const get: CommandHandler = async (context, args) => {
   const path = pathOf(args);
   const { data, dataOmitted, stat } = await withWatch(context, args, 'data', () => nodeAt(context, path));
   if (dataOmitted === 'noAuth') throw keeperFailure('NOAUTH', path);
@@ -141,4 +141,4 @@ export const reads = {
     if (!watches.remove(path, watchKindOf(args))) throw keeperFailure('NOWATCHER', path);
     print({ note: 'unwatched' });
   },
-} satisfies Record<string, Run>;
+} satisfies Record<string, CommandHandler>;

@@ -7,7 +7,13 @@ import { apacheWords, netcatLine, terminalLines, zkCliLines } from '@/lib/shell/
 import { NeedsShell } from '@/lib/shell/posix';
 import { readRunbook, type Runbook } from '@/lib/shell/runbook';
 import { CommandError, trimLine } from '@/lib/shell/words';
-import { TerminalRefusal, type TerminalContext, type TerminalNote, type Output, type Run } from './context';
+import {
+  TerminalRefusal,
+  type TerminalContext,
+  type TerminalNote,
+  type Output,
+  type CommandHandler,
+} from './context';
 import { isOfferedWord, sessionCommands, usages } from './help';
 import { historyMax } from './history';
 import { config, reconfig, sendWord } from './members';
@@ -48,7 +54,7 @@ const entriesMax = 100;
 const eventsMax = 100;
 export const inputLengthMax = 1_000_000;
 
-const handlers: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, Run>> = {
+const handlers: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, CommandHandler>> = {
   ...reads,
   ...writes,
   ...quotas,

@@ -13,7 +13,7 @@ import { valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
 import { encodeText, fromBase64, toBase64 } from '@/lib/data/values/bytes';
 import { confirm, consent, review, runPlan } from './consent';
-import { TerminalRefusal, type TerminalContext, type Run } from './context';
+import { TerminalRefusal, type TerminalContext, type CommandHandler } from './context';
 import { keeperFailure, linkTo, printStat } from './output';
 import { nodeAt } from './reads';
 
@@ -42,7 +42,7 @@ async function writeOrPlan(
   }
 }
 
-const create: Run = async (context, args) => {
+const create: CommandHandler = async (context, args) => {
   const { path, mode, ttlMs, ...typed } = creationOf(args);
   const after = typed.data === null ? null : encodeText(typed.data);
   const data = after && toBase64(after);
@@ -83,7 +83,7 @@ async function expectedOf(
   }
 }
 
-const set: Run = async (context, args) => {
+const set: CommandHandler = async (context, args) => {
   const path = pathOf(args);
   const wanted = versionOf(args, 2);
   const { node, ...expected } = await expectedOf(context, path, 'version', wanted);
@@ -99,7 +99,7 @@ const set: Run = async (context, args) => {
   );
 };
 
-const setAcl: Run = async (context, args) => {
+const setAcl: CommandHandler = async (context, args) => {
   const path = pathOf(args);
   const acl = aclView(parseAcl(args.operands[1]!));
   if (args.flags.has('R')) {
@@ -128,7 +128,7 @@ const setAcl: Run = async (context, args) => {
   });
 };
 
-const remove: Run = async (context, args) => {
+const remove: CommandHandler = async (context, args) => {
   const path = pathOf(args);
   const version = versionOf(args, 1);
   const checkDeletable = async (planned: number): Promise<StatView> => {
@@ -142,6 +142,7 @@ const remove: Run = async (context, args) => {
   await runPlan(context, { kind: 'deleteTree', paths: [path], czxid }, ({ read }) => checkDeletable(read));
 };
 
-const deleteall: Run = (context, args) => runPlan(context, { kind: 'deleteTree', paths: [pathOf(args)] });
+const deleteall: CommandHandler = (context, args) =>
+  runPlan(context, { kind: 'deleteTree', paths: [pathOf(args)] });
 
 export const writes = { create, set, setAcl, delete: remove, deleteall };

@@ -52,20 +52,20 @@ const transientCodes = [
 /** Not implemented, HTTP version not supported, and no space left. */
 const permanentStatuses = [501, 505, 507];
 
-export interface Refusal {
+export interface S3ErrorResponse {
   readonly status: number;
   readonly headers: { get(name: string): string | null };
   readonly body: Buffer;
   readonly code: string | null;
 }
 
-export function isTransient({ status, code }: Refusal): boolean {
+export function isTransient({ status, code }: S3ErrorResponse): boolean {
   if (status >= 500) return !permanentStatuses.includes(status);
   if (status < 300) return code !== 'AccessDenied';
   return status === 408 || status === 429 || transientCodes.includes(code ?? '');
 }
 
-export const detailOf = ({ status, code }: Refusal): string =>
+export const detailOf = ({ status, code }: S3ErrorResponse): string =>
   `HTTP ${status}${code === null ? '' : `, ${code}`}`;
 
 export const notLikeS3 = 'the server does not respond like S3; check endpoint and pathStyle';
@@ -73,7 +73,7 @@ export const notLikeS3 = 'the server does not respond like S3; check endpoint an
 function reasonOf(
   { bucket, region, credentials }: BackupDestination,
   method: string,
-  refusal: Refusal,
+  refusal: S3ErrorResponse,
 ): string {
   const { status, headers, body, code } = refusal;
   const skewMs = Math.abs(Date.parse(headers.get('date') ?? '') - clock.now());
@@ -105,7 +105,11 @@ function reasonOf(
   return code === null && status < 500 && !isTransient(refusal) ? notLikeS3 : 'the server reported an error';
 }
 
-export function refusalError(destination: BackupDestination, method: string, refusal: Refusal): ApiError {
+export function refusalError(
+  destination: BackupDestination,
+  method: string,
+  refusal: S3ErrorResponse,
+): ApiError {
   if (refusal.code === 'NoSuchKey')
     return new ApiError('UNKNOWN_BACKUP', `The bucket ${destination.bucket} no longer has this backup.`);
   const reason = `${reasonOf(destination, method, refusal)} (${detailOf(refusal)})`;

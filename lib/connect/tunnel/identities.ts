@@ -7,7 +7,7 @@ import { readIfExists } from './ssh-files';
 
 /** Collects the keys and certificates to offer, from files and the agent. */
 
-export interface Identity {
+export interface SshIdentity {
   /** A public key or a certificate. */
   readonly key: Buffer;
   /** Resolves with the signature in SSH's encoding. */
@@ -15,7 +15,7 @@ export interface Identity {
 }
 
 export interface Offers {
-  readonly identities: Identity[];
+  readonly identities: SshIdentity[];
   /** The files and the agent that they come from. */
   readonly names: string[];
   /** Why other keys cannot be used. */
@@ -23,7 +23,7 @@ export interface Offers {
 }
 
 /** An identity with the public key that it stands for. */
-type Signer = Identity & { readonly plain: Buffer };
+type Signer = SshIdentity & { readonly plain: Buffer };
 
 class Collector {
   readonly offers: Offers = { identities: [], names: [], faults: [] };
@@ -40,7 +40,7 @@ class Collector {
     }
   }
 
-  offer(identity: Identity, name: string): void {
+  offer(identity: SshIdentity, name: string): void {
     const { identities, names } = this.offers;
     if (!identities.some(({ key }) => key.equals(identity.key))) identities.push(identity);
     if (!names.includes(name)) names.push(name);

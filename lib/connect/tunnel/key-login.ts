@@ -1,6 +1,6 @@
 import type { BaseAgent, Client, ParsedKey, SigningRequestOptions } from 'ssh2';
 import { certificateSuffix, plainKeyOf } from './certificate';
-import type { Identity } from './identities';
+import type { SshIdentity } from './identities';
 import { keyTypeOf, SshReader, sshStrings } from './ssh-encoding';
 
 /**
@@ -39,11 +39,11 @@ export function sendWholeSignatures(client: Client): void {
 }
 
 /** Presents the identities to ssh2 as an agent. */
-export async function keyringOf(identities: readonly Identity[]): Promise<BaseAgent> {
+export async function keyringOf(identities: readonly SshIdentity[]): Promise<BaseAgent> {
   const { default: ssh2 } = await import('ssh2');
   // ssh2 accepts only keys that it has parsed, so each identity inherits from one.
   const parsed = ssh2.utils.parseKey(sshStrings('ssh-ed25519', Buffer.alloc(32, 1))) as ParsedKey;
-  const byKey = new Map<unknown, Identity>(
+  const byKey = new Map<unknown, SshIdentity>(
     identities.map((identity) => {
       const type = keyTypeOf(identity.key).replace(
         `ssh-rsa${certificateSuffix}`,

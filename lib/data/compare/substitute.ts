@@ -1,6 +1,6 @@
 import type { Substitution } from '@/lib/api/comparisons';
 import { applyEdits } from '@/lib/data/formats/edits';
-import type { Field, Span } from '@/lib/data/formats/field';
+import type { Field, TextSpan } from '@/lib/data/formats/field';
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { structureOf } from '@/lib/data/formats/structure';
 import type { Misread } from '@/lib/data/formats/write/misread';
@@ -42,7 +42,7 @@ export const replaceWords = (text: string, rules: readonly Replacement[]): strin
 function find(
   stored: StoredText,
   rules: readonly Replacement[],
-  [start, end]: Span = [0, stored.source.length],
+  [start, end]: TextSpan = [0, stored.source.length],
 ): Insertion[] {
   if (rules.length === 0) return [];
   return Array.from(stored.matches(patternFor(rules), { start, end }), (match) => ({

@@ -5,12 +5,12 @@
  */
 
 /** A version counts only within one `czxid`, because a znode that is created again starts at version 0. */
-export interface Identity {
+export interface ZnodeIdentity {
   readonly czxid: string;
   readonly version: number;
 }
 
-export interface Revision<Content> extends Identity {
+export interface Revision<Content> extends ZnodeIdentity {
   readonly content: Content;
 }
 
@@ -25,7 +25,7 @@ export type Current<Content> = Revision<Content | undefined> | null;
 /** How the znode differs from the base. */
 export type Drift = 'none' | 'changed' | 'recreated' | 'deleted';
 
-export function driftOf(base: Identity, current: Identity | null): Drift {
+export function driftOf(base: ZnodeIdentity, current: ZnodeIdentity | null): Drift {
   if (current === null) return 'deleted';
   if (current.czxid !== base.czxid) return 'recreated';
   return current.version === base.version ? 'none' : 'changed';

@@ -1,9 +1,9 @@
-import { isAttribute, type Field, type Span } from './field';
+import { isAttribute, type Field, type TextSpan } from './field';
 
 /** Replaces parts of a text and leaves every other character as it is. Pure. */
 
 export interface Edit {
-  readonly span: Span;
+  readonly span: TextSpan;
   readonly text: string;
 }
 
@@ -28,7 +28,7 @@ export function removalEdits({ children, kind }: Field, removed: ReadonlySet<Fie
   return children.flatMap((child, index) => {
     if (!removed.has(child)) return [];
     const [start, end] = child.entry!;
-    let span: Span = [children[index - 1]?.entry![1] ?? start, end];
+    let span: TextSpan = [children[index - 1]?.entry![1] ?? start, end];
     if (kind === 'element') span = [isAttribute(child) ? start - 1 : start, end];
     else if (index < lastKept) span = [start, children[index + 1]!.entry![0]];
     return [{ span, text: '' }];

@@ -1,6 +1,6 @@
 /** The tree that every format is parsed into: the meaning of each field, and its position in the text. Pure. */
 
-export type Span = readonly [start: number, end: number];
+export type TextSpan = readonly [start: number, end: number];
 
 export interface Field {
   /** A key, a list index, or an XML name such as `host`, `@id` or `#text`. */
@@ -15,11 +15,11 @@ export interface Field {
   readonly text: string;
   readonly children: readonly Field[];
   /** The text of the field with its key. Null if the text is elsewhere, as below a YAML alias. */
-  readonly entry: Span | null;
+  readonly entry: TextSpan | null;
   /** Where the key ends. It starts with the entry. */
   readonly keyEnd?: number;
   /** The text of the value alone. */
-  readonly value: Span | null;
+  readonly value: TextSpan | null;
   /** The text between two children. Without it, children cannot be added. */
   readonly separator?: string;
   /** The index of an XML element among its siblings of the same name. */

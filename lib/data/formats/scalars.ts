@@ -1,7 +1,7 @@
 import { entryOffsets } from '@/lib/base/properties';
 import type { Format } from './detect';
 import { decodeEscape, escapeSources, isWindowsPath, propertyEscapes } from './escapes';
-import { isBeforeComment, type Span } from './field';
+import { isBeforeComment, type TextSpan } from './field';
 import { envEntries, envQuoteOf } from './read/env';
 import { xmlScalars } from './read/xml';
 import type { Escape, Range } from './text-view';
@@ -16,7 +16,7 @@ export type Style = 'plain' | 'single' | 'double' | 'literal' | 'folded' | 'key'
 export interface Scalar extends Range {
   readonly style: Style;
   /** With them. */
-  readonly outer: Span;
+  readonly outer: TextSpan;
   readonly isInBrackets?: boolean;
   readonly isBeforeComment?: boolean;
 }

@@ -29,7 +29,7 @@ export function* matchesIn(view: TextView, pattern: RegExp, within?: Range): Gen
   }
 }
 
-export interface ReadOptions {
+export interface StoredTextOptions {
   /** The znode's path, whose name can decide the format. */
   readonly path?: string;
   /** What a `keyValue` text is. */
@@ -49,7 +49,7 @@ export class StoredText {
 
   constructor(
     readonly source: string,
-    private readonly options: ReadOptions = {},
+    private readonly options: StoredTextOptions = {},
   ) {
     const { isIndented = false, decodesUrls = false } = options;
     this.inUrl = this.inFields = this.inEditor = this.stored = new TextView(source, []);

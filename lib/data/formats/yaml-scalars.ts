@@ -1,5 +1,5 @@
 import { CST, Lexer } from 'yaml';
-import type { Span } from './field';
+import type { TextSpan } from './field';
 import { breaksOldParsers } from './yaml-plain';
 
 /** Locates the keys and values of YAML without parsing it, which is many times faster. Pure. */
@@ -9,7 +9,7 @@ export interface YamlScalar {
   /** Without quotes, and without the header of a block. */
   readonly start: number;
   readonly end: number;
-  readonly outer: Span;
+  readonly outer: TextSpan;
   readonly isInBrackets: boolean;
 }
 

@@ -1,11 +1,11 @@
-import type { Span } from './spans';
+import type { HistorySpan } from './spans';
 
 /** The messages between the console and the process that builds an archive of data folders (server/recorder/archive-main.ts). */
 
 export interface ArchiveTask {
   /** The recorder's `tree` folder. */
   readonly tree: string;
-  readonly span: Span;
+  readonly span: HistorySpan;
   readonly point: { readonly zxid: bigint } | { readonly timeMs: number };
   readonly ids: readonly string[];
   /** The new epoch is far above this zxid's. */

@@ -36,7 +36,7 @@ export interface SpanEnd extends SpanPoint {
  */
 export type SpanEnding = 'mismatch' | 'gap' | 'replaced';
 
-export interface Span {
+export interface HistorySpan {
   readonly folder: string;
   /** Oldest first, and never empty. The first one is the start of the span. */
   readonly bases: readonly SpanBase[];
@@ -122,7 +122,8 @@ function readJson<Value>(file: string): Partial<Value> | null {
 const isPoint = (point: Partial<SpanPoint> | null): boolean =>
   typeof point?.zxid === 'bigint' && typeof point.atMs === 'number';
 
-export const spanText = ({ bases, offsets, ending }: Span): string => textOf({ bases, offsets, ending });
+export const spanText = ({ bases, offsets, ending }: HistorySpan): string =>
+  textOf({ bases, offsets, ending });
 
 export function writeSpanEnd(folder: string, end: SpanEnd): void {
   const descriptor = openSync(path.join(folder, endFileName), constants.O_WRONLY | constants.O_CREAT, 0o600);
@@ -134,8 +135,8 @@ export function writeSpanEnd(folder: string, end: SpanEnd): void {
 }
 
 /** Returns null if the folder has no exact tree yet, or is from a release before 0.5. */
-export function readSpan(folder: string): Span | null {
-  const { bases, offsets, ending = null } = readJson<Span>(path.join(folder, spanFileName)) ?? {};
+export function readSpan(folder: string): HistorySpan | null {
+  const { bases, offsets, ending = null } = readJson<HistorySpan>(path.join(folder, spanFileName)) ?? {};
   if (!Array.isArray(bases) || bases.length === 0 || !bases.every(isPoint) || !Array.isArray(offsets))
     return null;
   const { zxid, atMs } = bases.at(-1) as SpanBase;
@@ -145,12 +146,12 @@ export function readSpan(folder: string): Span | null {
 }
 
 /** Oldest first. */
-export function readSpans(tree: string): Span[] {
+export function readSpans(tree: string): HistorySpan[] {
   return [...earlierSpanFolders(tree), currentSpanFolder(tree)].flatMap((folder) => readSpan(folder) ?? []);
 }
 
 /** For a folder from a release before 0.5. Its older snapshots may belong to another history, so only the newest counts. */
-export function spanOfNewestSnapshot(folder: string, end: SpanEnd, offsetMs: number): Span | null {
+export function spanOfNewestSnapshot(folder: string, end: SpanEnd, offsetMs: number): HistorySpan | null {
   const newest = spanFiles(folder, 'snapshot').at(-1);
   if (newest === undefined || end.zxid <= 0n || newest.zxid > end.zxid) return null;
   const base = { snapshot: newest.zxid, zxid: newest.zxid, atMs: Math.min(newest.writtenMs, end.atMs) };
@@ -161,7 +162,10 @@ export const offsetAt = (offsets: readonly ClockOffset[], zxid: bigint): number 
   offsets.findLast((offset) => offset.zxid <= zxid)?.offsetMs ?? 0;
 
 /** A zxid may be in several spans. */
-export function spansWith(spans: readonly Span[], point: { zxid: bigint } | { timeMs: number }): Span[] {
+export function spansWith(
+  spans: readonly HistorySpan[],
+  point: { zxid: bigint } | { timeMs: number },
+): HistorySpan[] {
   return spans.filter(({ bases: [start], end }) =>
     'zxid' in point
       ? start!.zxid <= point.zxid && point.zxid <= end.zxid
@@ -172,4 +176,5 @@ export function spansWith(spans: readonly Span[], point: { zxid: bigint } | { ti
 const pointText = ({ zxid, atMs }: SpanPoint): string =>
   `${formatZxid(zxid)} (${new Date(atMs).toISOString()})`;
 
-export const describeSpan = ({ bases, end }: Span): string => `${pointText(bases[0]!)} to ${pointText(end)}`;
+export const describeSpan = ({ bases, end }: HistorySpan): string =>
+  `${pointText(bases[0]!)} to ${pointText(end)}`;

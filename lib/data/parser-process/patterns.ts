@@ -3,7 +3,12 @@ import { createContext, Script } from 'node:vm';
 import { ApiError } from '@/lib/api/errors';
 import { searchFields, type ValueMatch } from '@/lib/api/searches';
 import { compilePattern, groupsMax, needsIndentedJson } from '@/lib/base/search-pattern';
-import { matchesIn, StoredText, type ReadOptions, type TextMatch } from '@/lib/data/formats/stored-text';
+import {
+  matchesIn,
+  StoredText,
+  type StoredTextOptions,
+  type TextMatch,
+} from '@/lib/data/formats/stored-text';
 import type { Encoding, Schema } from '@/lib/data/values/decoded-value';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { readValue } from '@/lib/data/values/read';
@@ -64,7 +69,7 @@ const bufferOf = (data: Uint8Array): Buffer => Buffer.from(data.buffer, data.byt
 
 export async function textsOf(
   { path, data, schema }: SearchedZnode,
-  { text: wanted, keyValueFormat }: Pick<ReadOptions, 'keyValueFormat'> & { readonly text: string },
+  { text: wanted, keyValueFormat }: Pick<StoredTextOptions, 'keyValueFormat'> & { readonly text: string },
 ): Promise<ValueTexts> {
   const options = { path, isIndented: needsIndentedJson(wanted), keyValueFormat, decodesUrls: true };
   if (data === null) return { texts: [], encoding: null };

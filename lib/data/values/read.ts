@@ -39,7 +39,7 @@ import type { UnpackZstd } from './zstd';
  * small multiple of that for text, and terminates on any input.
  */
 
-export interface ReadOptions {
+export interface ReadValueOptions {
   /** The znode's path. Some formats can only be recognized by it. */
   readonly path?: string;
   /** The format that the user chose. */
@@ -50,7 +50,7 @@ export interface ReadOptions {
   readonly schema?: Schema | null;
 }
 
-export async function readValue(stored: Uint8Array, options: ReadOptions = {}): Promise<DecodedValue> {
+export async function readValue(stored: Uint8Array, options: ReadValueOptions = {}): Promise<DecodedValue> {
   const { path = '', form: chosen = null, bytesMax = unpackedBytesMax, schema = null } = options;
   const { layers, inner, stuck } = await unpack(stored, bytesMax, options.zstd);
   const bySchema = chosen === null || chosen === 'schema' ? (schema?.read(inner) ?? null) : null;

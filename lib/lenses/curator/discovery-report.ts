@@ -12,7 +12,7 @@ import {
 } from '../lens';
 import { figure, listSome, shorten } from '../phrases';
 import { loopbackFindings, persistentFindings } from '../references';
-import type { Flavour, Instance } from './discovery';
+import type { Flavour, CuratorInstance } from './discovery';
 import { readServices } from './read-services';
 import { remember, unservedFindings } from './vanished';
 
@@ -21,7 +21,7 @@ import { remember, unservedFindings } from './vanished';
 /** Each write is compared with all warnings, so further instances share one. */
 const ownWarningsMax = 1_000;
 
-function outOfService(instances: readonly Instance[]): Finding[] {
+function outOfService(instances: readonly CuratorInstance[]): Finding[] {
   const off = [...groupBy(instances, ({ service }) => service)].filter(([, own]) =>
     own.every(({ isOff }) => isOff),
   );
@@ -52,7 +52,7 @@ function outOfService(instances: readonly Instance[]): Finding[] {
   ];
 }
 
-function sameHost(root: string, instances: readonly Instance[]): Finding[] {
+function sameHost(root: string, instances: readonly CuratorInstance[]): Finding[] {
   const byService = groupBy(instances, ({ service }) => service);
   const risky = [...byService].filter(
     ([, own]) => own.length > 1 && own[0]!.host !== '' && own.every(({ host }) => host === own[0]!.host),
@@ -82,7 +82,7 @@ const addressSettings: Readonly<Record<Flavour, string>> = {
   springcloud: 'spring.cloud.zookeeper.discovery.instance-host',
 };
 
-function registrationFindings(flavour: Flavour, instances: readonly Instance[]): Finding[] {
+function registrationFindings(flavour: Flavour, instances: readonly CuratorInstance[]): Finding[] {
   const dynamic = instances.filter(({ isDynamic }) => isDynamic);
   return [
     ...persistentFindings(
@@ -100,7 +100,7 @@ function registrationFindings(flavour: Flavour, instances: readonly Instance[]):
   ];
 }
 
-function instanceTable(instances: readonly Instance[]): Report['tables'][number] {
+function instanceTable(instances: readonly CuratorInstance[]): Report['tables'][number] {
   return {
     name: 'instances',
     label: say('Instances', '实例'),
@@ -126,7 +126,7 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
   };
 }
 
-function warningsOf(root: string, instances: readonly Instance[]): Warning[] {
+function warningsOf(root: string, instances: readonly CuratorInstance[]): Warning[] {
   const warning = (at: string, en: string, zh: string): Warning => ({
     at,
     tone: 'warn',

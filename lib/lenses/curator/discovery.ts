@@ -85,7 +85,7 @@ export function discoveredInstanceOf(path: string, fields: Fields): RegisteredIn
   });
 }
 
-export interface Instance {
+export interface CuratorInstance {
   readonly service: string;
   readonly path: string;
   readonly flavour: Flavour;
@@ -102,7 +102,7 @@ export interface Instance {
 }
 
 /** Returns null if the value is not that of an instance. */
-export function instanceOf({ path, stat }: Znode, fields: Fields): Instance | null {
+export function instanceOf({ path, stat }: Znode, fields: Fields): CuratorInstance | null {
   if (!isInstanceAt(path, fields)) return null;
   return {
     service: nodeName(parentPath(path)),

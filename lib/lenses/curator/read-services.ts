@@ -3,12 +3,12 @@ import type { LensReader } from '../lens';
 import { readListing } from '../listing';
 import { readEach } from '../lists';
 import { objectIn } from '../values';
-import { instanceOf, looksLikeInstances, type Instance } from './discovery';
+import { instanceOf, looksLikeInstances, type CuratorInstance } from './discovery';
 
 /** Reads the services below a root, and their instances of all flavours. */
 
 export interface Services {
-  readonly instances: readonly Instance[];
+  readonly instances: readonly CuratorInstance[];
   /** The children of the root. */
   readonly names: readonly string[];
   /** Services whose znode has no instance. */
@@ -23,7 +23,7 @@ interface Service {
   readonly name: string;
   readonly ids: readonly string[];
   readonly isListed: boolean;
-  readonly instances: readonly Instance[];
+  readonly instances: readonly CuratorInstance[];
   readonly unread: readonly string[];
   readonly damaged: readonly string[];
 }
@@ -36,7 +36,7 @@ async function readService(reader: LensReader, root: string, name: string): Prom
   const { names: ids, isAll } = await readListing(reader, parent);
   const paths = ids.map((id) => joinPath(parent, id));
   const znodes = await reader.someZnodes(paths);
-  const instances: Instance[] = [];
+  const instances: CuratorInstance[] = [];
   const damaged: string[] = [];
   for (const znode of znodes.flatMap((one) => one ?? [])) {
     const fields = await objectIn({ text: reader.text }, znode);

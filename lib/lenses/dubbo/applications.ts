@@ -15,7 +15,7 @@ export const servicesOf = (root: string): string => joinPath(parentPath(root), '
 export const defaultRootOf = (root: string): string =>
   root === '/' ? root : joinPath(parentPath(root), 'dubbo');
 
-export interface Instance extends InstanceValue {
+export interface DubboInstance extends InstanceValue {
   /** Null unless its metadata is in ZooKeeper. By default, consumers get it from the instance itself. */
   readonly services: Services | null;
   /** The parent of its application's znode. */
@@ -25,7 +25,7 @@ export interface Instance extends InstanceValue {
 }
 
 export interface Instances {
-  readonly instances: readonly Instance[];
+  readonly instances: readonly DubboInstance[];
   /** The znodes that lead to them. */
   readonly sources: readonly string[];
   /** One of the sources is unread. */

@@ -1,6 +1,6 @@
 import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
-import type { Instance } from './applications';
+import type { DubboInstance } from './applications';
 import type { Directory, InterfaceSummary, Registered } from './directory';
 import { isEnabled, parameterOf, type Entry } from './entries';
 import { isUnserved, type Interface } from './read-interface';
@@ -47,7 +47,7 @@ function rowOf(name: string, entry: Entry, isProvider: boolean): Registered {
   };
 }
 
-const fromInstance = (name: string, { application, address, path }: Instance): Registered => ({
+const fromInstance = (name: string, { application, address, path }: DubboInstance): Registered => ({
   path,
   interface: name,
   application,

@@ -3,7 +3,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readListing } from '../listing';
-import type { Applications, Instance } from './applications';
+import type { Applications, DubboInstance } from './applications';
 import { compact } from './compact-entry';
 import { decoded, entryOf, parameterOf, type Entry } from './entries';
 import { listIn, referenceOf, type Reference } from './matching';
@@ -35,7 +35,7 @@ export interface Interface extends Market {
   /** The addresses of the providers, whether they are registered by interface or by application. */
   readonly addresses: readonly string[];
   /** The providers that are registered only by application. */
-  readonly instances: readonly Instance[];
+  readonly instances: readonly DubboInstance[];
   /** One of its counts may be too low. */
   readonly isPartial: boolean;
   readonly providerCount: number;

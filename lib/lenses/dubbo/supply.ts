@@ -1,6 +1,12 @@
 import { groupBy } from '@/lib/base/group-by';
 import { isName } from '../values';
-import { defaultRootOf, servicesOf, type Applications, type Instance, type Instances } from './applications';
+import {
+  defaultRootOf,
+  servicesOf,
+  type Applications,
+  type DubboInstance,
+  type Instances,
+} from './applications';
 import { readDefinitions } from './definitions';
 import { parameterOf, type Entry } from './entries';
 import { hostAndPortOf } from './instance';
@@ -8,7 +14,7 @@ import { hostAndPortOf } from './instance';
 /** Finds the instances that may provide an interface, and pairs them with the providers that are registered by interface. */
 
 export interface Candidate {
-  readonly instance: Instance;
+  readonly instance: DubboInstance;
   /** The providers that the same process has registered by interface. */
   readonly twins: readonly Entry[];
   /** Whether the mapping names its application. */
@@ -42,7 +48,8 @@ async function readAll(applications: Applications, query: SupplyQuery): Promise<
   const names = new Set([...(mapped ?? []), ...named.filter(isName), ...publishers]);
   const found = await Promise.all([...names].map((one) => applications.instancesOf(one)));
   const instances = found.flatMap((one) => one.instances);
-  const isShared = ({ isElsewhere, folder }: Instance): boolean => isElsewhere && folder === servicesOf(root);
+  const isShared = ({ isElsewhere, folder }: DubboInstance): boolean =>
+    isElsewhere && folder === servicesOf(root);
   const taken = instances.some(isShared) ? await applications.whole.mappedTo(name, defaultRootOf(root)) : [];
   const byAddress = groupBy(instances.length === 0 ? [] : providers, hostAndPortOf);
   return {

@@ -32,7 +32,7 @@ export interface Market {
   readonly isRead: boolean;
 }
 
-export interface Difference {
+export interface FieldMismatch {
   readonly field: MatchedField;
   readonly asked: string;
   /** The values of the providers that come closest. */
@@ -47,7 +47,7 @@ export interface ReferenceVerdict {
   readonly addresses: readonly string[];
   /** The applications of those that register by application. */
   readonly applications: readonly string[];
-  readonly differences: readonly Difference[];
+  readonly differences: readonly FieldMismatch[];
   /** The consumer's release ignores the `default.version` or `default.group` of a provider. */
   readonly ignoresDefaults: boolean;
   readonly route: Entry | null;
@@ -105,7 +105,7 @@ function optionsOf(
   ];
 }
 
-function differencesOf(reference: Reference, options: readonly Option[]): Difference[] {
+function differencesOf(reference: Reference, options: readonly Option[]): FieldMismatch[] {
   const least = options.reduce((fewest, { differing }) => Math.min(fewest, differing.length), Infinity);
   const closest = options.filter(({ differing }) => differing.length === least);
   return matchedFields.flatMap((field) => {

@@ -4,7 +4,7 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { digestId } from '@/lib/services/core/acls/digest';
-import type { Identity } from '@/lib/services/core/acls/lockout';
+import type { AclIdentity } from '@/lib/services/core/acls/lockout';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
@@ -34,7 +34,7 @@ export interface ClusterClientHandle {
   readonly name: string;
   readonly pace: Pacer;
   /** The identities that the client logs in with, as far as it knows them. */
-  readonly logins: readonly Identity[];
+  readonly logins: readonly AclIdentity[];
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   /** Tries `multiRead` once, so that walks can use it. A member without it closes the connection, and the session resumes. */
   readonly tryMultiRead: () => Promise<void>;
@@ -67,7 +67,7 @@ function credentialsIn(file: string): Credential[] {
   });
 }
 
-function digestLogins(credentials: readonly Credential[]): Identity[] {
+function digestLogins(credentials: readonly Credential[]): AclIdentity[] {
   return credentials.flatMap(({ scheme, auth }) => {
     const [user = '', ...password] = auth.toString().split(':');
     return scheme === 'digest' ? [{ scheme, id: digestId(user, password.join(':')) }] : [];

@@ -32,7 +32,7 @@ export interface ComparedTree {
   records(): Iterable<NodeRecord>;
 }
 
-export type Difference =
+export type TreeDifference =
   | { readonly kind: 'onlyA' | 'onlyB'; readonly path: string }
   | { readonly kind: 'differs'; readonly path: string; readonly fields: readonly FieldDifference[] };
 
@@ -94,7 +94,7 @@ function firstDifference(a: Buffer, b: Buffer): number {
 export async function compareTrees(
   a: ComparedTree,
   b: AsyncIterable<NodeRecord> | Iterable<NodeRecord>,
-  differs: (difference: Difference) => void,
+  differs: (difference: TreeDifference) => void,
 ): Promise<{ readonly compared: number }> {
   const inB = new Set<string>();
   let compared = 0;

@@ -54,13 +54,13 @@ function hasSameAcl(node: BackupNode, now: LiveZnode): boolean {
   return view.map(shown).join() === node.acl.map(shown).join();
 }
 
-export interface Difference {
+export interface DifferingParts {
   readonly data: boolean;
   readonly acl: boolean;
 }
 
 /** Returns null if the readable parts of the znode match the backup. An empty value and no value count as equal. */
-export function differenceOf(node: BackupNode, now: LiveZnode): Difference | null {
+export function differenceOf(node: BackupNode, now: LiveZnode): DifferingParts | null {
   const wanted = dataOf(node) ?? Buffer.alloc(0);
   const hasSameData =
     now.data === 'noAuth'
@@ -88,7 +88,7 @@ export async function replace(
   path: string,
   node: BackupNode,
   now: LiveZnode,
-  difference: Difference,
+  difference: DifferingParts,
 ): Promise<void> {
   if (now.stat === null) throw new KeeperError('NOAUTH', { path });
   const { version, aversion } = now.stat;

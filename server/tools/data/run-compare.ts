@@ -3,7 +3,7 @@ import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
-import { compareTrees, type ComparedTree, type Difference, type NodeRecord } from './compare';
+import { compareTrees, type ComparedTree, type TreeDifference, type NodeRecord } from './compare';
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
@@ -78,14 +78,14 @@ async function loadTree(records: AsyncIterable<NodeRecord>): Promise<ComparedTre
   };
 }
 
-function differenceText(difference: Difference): string {
+function differenceText(difference: TreeDifference): string {
   if (difference.kind !== 'differs')
     return `only ${difference.kind === 'onlyA' ? 'A' : 'B'}  ${difference.path}`;
   const fields = difference.fields.map(({ field, a, b }) => `${field} (${a} | ${b})`);
   return `differs ${difference.path}: ${fields.join(', ')}`;
 }
 
-function swapped(difference: Difference): Difference {
+function swapped(difference: TreeDifference): TreeDifference {
   if (difference.kind !== 'differs')
     return { ...difference, kind: difference.kind === 'onlyA' ? 'onlyB' : 'onlyA' };
   return { ...difference, fields: difference.fields.map(({ field, a, b }) => ({ field, a: b, b: a })) };

@@ -20,7 +20,7 @@ import type { Level } from './verify-names';
  * and checks the tree against every stored digest. This needs memory for one tree, or none with `checksumsOnly`.
  */
 
-export interface Finding {
+export interface VerifyFinding {
   readonly level: Level;
   readonly message: string;
 }
@@ -45,7 +45,7 @@ interface SnapshotDigest {
 export async function verify(
   location: DataLocation,
   checksumsOnly: boolean,
-  found: (finding: Finding) => void,
+  found: (finding: VerifyFinding) => void,
 ): Promise<Verified> {
   const report: Report = (level, message) => found({ level, message });
   const snapshots = listSnapshots(location.snapDir);

@@ -19,7 +19,7 @@ export interface Caller {
 }
 
 /** The state of a search. It passes through the shell as JSON. */
-export interface Progress {
+export interface ConfigSearchState {
   /** The command and its arguments, without `--config`. */
   readonly words: readonly string[];
   /** Whether an argument or a variable named a configuration. */
@@ -38,7 +38,7 @@ export interface Pause {
   /** The values of ZOOCFGDIR and ZOOCFG for zkEnv.sh. */
   readonly folder: string;
   readonly name: string;
-  readonly progress: Progress;
+  readonly progress: ConfigSearchState;
 }
 
 export type SearchStep =
@@ -81,7 +81,7 @@ function locate(named: string, namedFolder: string, caller: Caller): { file: str
   return { file: below(folder, named), folder };
 }
 
-function enter(folder: string, progress: Progress, env: Environment, caller: Caller): SearchStep {
+function enter(folder: string, progress: ConfigSearchState, env: Environment, caller: Caller): SearchStep {
   const name = env.ZOOCFG ?? '';
   const envFile = envFileNames.map((one) => below(folder, one)).find(isFile);
   if (envFile !== undefined) return { kind: 'load', envFile, folder, name, progress };
@@ -95,7 +95,7 @@ export function beginSearch(args: readonly string[], env: Environment, caller: C
   const namedFolder = (hasOption ? args[1] : env.ZOOCFGDIR) ?? '';
   // Two or more arguments are PORT DATADIR, or begin with -D.
   const located = words.length === 2 ? locate(words[1]!, namedFolder, caller) : null;
-  const progress: Progress = {
+  const progress: ConfigSearchState = {
     words,
     isNamed: args.length > 1 || Boolean(env.ZOOCFG || env.ZOOCFGDIR),
     isFolderNamed: namedFolder !== '',
@@ -107,7 +107,7 @@ export function beginSearch(args: readonly string[], env: Environment, caller: C
 }
 
 /** Returns the default zoo.cfg, or a copy beside it that has the given name. Null if the missing file has no substitute. */
-function fallbackFor(progress: Progress, env: Environment, caller: Caller): string | null {
+function fallbackFor(progress: ConfigSearchState, env: Environment, caller: Caller): string | null {
   const { words, isNamed, isFolderNamed, file } = progress;
   const [command = '', named = ''] = words;
   const invocation: Invocation = {
@@ -133,12 +133,12 @@ function fallbackFor(progress: Progress, env: Environment, caller: Caller): stri
   return found;
 }
 
-function finish({ words }: Progress, file: string): SearchStep {
+function finish({ words }: ConfigSearchState, file: string): SearchStep {
   return { kind: 'run', words: words.length > 2 ? words : [words[0] ?? '', file.replace(/^\.[\\/]/, '')] };
 }
 
 /** `env` has the variables as zkEnv.sh left them, so ZOOCFG includes its folder. */
-export function resumeSearch(progress: Progress, env: Environment, caller: Caller): SearchStep {
+export function resumeSearch(progress: ConfigSearchState, env: Environment, caller: Caller): SearchStep {
   const [command = ''] = progress.words;
   const file = progress.file ?? env.ZOOCFG ?? '';
   const needsConfig = command === '' || commandsWithConfig.includes(command);

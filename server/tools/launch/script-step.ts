@@ -2,7 +2,13 @@ import path from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { shellLine, shellWord } from '@/lib/base/shell-line';
-import { beginSearch, resumeSearch, type Caller, type Progress, type SearchStep } from './config-search';
+import {
+  beginSearch,
+  resumeSearch,
+  type Caller,
+  type ConfigSearchState,
+  type SearchStep,
+} from './config-search';
 import { nodeCommand } from './node-command';
 
 /**
@@ -38,5 +44,5 @@ const caller: Caller = {
 const step =
   progress === ''
     ? beginSearch(args, process.env, caller)
-    : resumeSearch(JSON.parse(progress) as Progress, process.env, caller);
+    : resumeSearch(JSON.parse(progress) as ConfigSearchState, process.env, caller);
 process.stdout.write(`${codeFor(step).join('\n')}\n`);

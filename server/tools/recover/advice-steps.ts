@@ -34,7 +34,7 @@ type StepKind =
 /** `compared` and `notCompared` depend on the last step `compare`. Only the operator can decide about `chosen`. */
 export type Condition = 'always' | 'compared' | 'notCompared' | 'chosen';
 
-export interface Step {
+export interface AdviceStep {
   readonly kind: StepKind;
   readonly when: Condition;
   /** Positions in the report's `members`. */
@@ -43,7 +43,11 @@ export interface Step {
   readonly commands: readonly string[];
 }
 
-export const under = (when: Condition, opening: string, [first, ...rest]: readonly Step[]): Step[] =>
+export const under = (
+  when: Condition,
+  opening: string,
+  [first, ...rest]: readonly AdviceStep[],
+): AdviceStep[] =>
   first === undefined
     ? []
     : [
@@ -62,7 +66,7 @@ export class Steps {
     readonly out: string,
   ) {}
 
-  step(kind: StepKind, members: readonly MemberReport[], text: string, ...commands: string[]): Step {
+  step(kind: StepKind, members: readonly MemberReport[], text: string, ...commands: string[]): AdviceStep {
     const positions = members.map((one) => this.ensemble.all.indexOf(one));
     return { kind, when: 'always', members: positions, text, commands };
   }
@@ -80,7 +84,7 @@ export class Steps {
     return isCopied && !member.isRunning && !hasFault(member, 'diskFull');
   }
 
-  copy(): Step[] {
+  copy(): AdviceStep[] {
     const { copied } = this;
     if (copied.length === 0) return [];
     const room = copied.some((one) => hasFault(one, 'diskFull'))
@@ -93,9 +97,9 @@ export class Steps {
     return [this.step('copy', copied, text, ...copied.flatMap(copyCommands))];
   }
 
-  fixes(): Step[] {
+  fixes(): AdviceStep[] {
     const { all, members } = this.ensemble;
-    const steps: Step[] = [];
+    const steps: AdviceStep[] = [];
     const needed = Math.max(0, ...all.map((one) => one.neededMaxBuffer ?? 0));
     if (needed > 0)
       steps.push(
@@ -135,7 +139,7 @@ export class Steps {
   }
 
   /** Files that the operator may have forgotten. `isBuilding`: data is about to be given up. */
-  inspectMore(isBuilding: boolean): Step[] {
+  inspectMore(isBuilding: boolean): AdviceStep[] {
     const { members, all } = this.ensemble;
     const withoutLogs = members.filter(({ mayHaveLogDir }) => mayHaveLogDir);
     const isGiven = (folder: string): boolean => all.some(({ snapDir }) => snapDir === folder);
@@ -152,7 +156,7 @@ export class Steps {
     return texts.flatMap((text) => (text === false ? [] : this.step('inspect', [], text)));
   }
 
-  inspectOthers(): Step {
+  inspectOthers(): AdviceStep {
     const { configured, voters, size } = this.ensemble;
     const covered =
       configured.length > 0
@@ -166,7 +170,7 @@ export class Steps {
   }
 
   /** `without` are the members that are known not to serve. */
-  compare(newest: MemberReport, without: readonly MemberReport[]): Step {
+  compare(newest: MemberReport, without: readonly MemberReport[]): AdviceStep {
     const { all, members } = this.ensemble;
     const stopped = all.filter((one) => hasData(one) && !one.isPartial && !one.isRunning);
     const member = stopped.includes(newest) || newest.isRecorder ? newest : null;
@@ -177,15 +181,15 @@ export class Steps {
     return this.step('compare', member ? [member] : [], text, command);
   }
 
-  stop(members: readonly MemberReport[], text: string): Step {
+  stop(members: readonly MemberReport[], text: string): AdviceStep {
     return this.step('stop', members, text);
   }
 
-  start(members: readonly MemberReport[], text: string): Step[] {
+  start(members: readonly MemberReport[], text: string): AdviceStep[] {
     return members.length === 0 ? [] : [this.step('start', members, text)];
   }
 
-  resync(): Step[] {
+  resync(): AdviceStep[] {
     return this.ensemble.broken.map((one) => {
       const moves = moveCommands(one);
       const task =
@@ -197,19 +201,19 @@ export class Steps {
     });
   }
 
-  build(source: MemberReport, text: string, at?: string): Step {
+  build(source: MemberReport, text: string, at?: string): AdviceStep {
     const { ids, isStandalone } = this.ensemble;
     const guess =
       ids === null && !isStandalone ? ' Use --ids if the server ids in zoo.cfg are different.' : '';
     return this.step('build', [source], text + guess, buildCommand(this.ensemble, source, this.out, at));
   }
 
-  buildFromElsewhere(text: string, ...options: string[]): Step {
+  buildFromElsewhere(text: string, ...options: string[]): AdviceStep {
     const words = ['zkData recover build SOURCE', ...options, '--out', this.out, ...idOptions(this.ensemble)];
     return this.step('build', [], text, words.join(' '));
   }
 
-  install(): Step {
+  install(): AdviceStep {
     const { members } = this.ensemble;
     return this.step(
       'install',
@@ -220,7 +224,7 @@ export class Steps {
   }
 
   /** For a member whose last writes the others' files neither show nor rule out. The serving tree may show it. */
-  lateCheck(member: MemberReport): Step[] {
+  lateCheck(member: MemberReport): AdviceStep[] {
     if (!this.hasCopy(member)) return [];
     const { ensemble } = this;
     const copy = asCopied(member);
@@ -241,7 +245,7 @@ export class Steps {
   }
 
   /** `kept` is the member whose data the ensemble must have afterwards. */
-  verify(kept: MemberReport | null): Step {
+  verify(kept: MemberReport | null): AdviceStep {
     const member =
       kept !== null && this.hasCopy(kept) && kept.faults.length === 0 && kept.logs !== 0 ? kept : null;
     const command = verifyCommand(this.ensemble, [], member && asCopied(member));

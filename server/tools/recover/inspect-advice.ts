@@ -3,7 +3,7 @@ import type { StartOrder } from '@/lib/data/recovery/election';
 import { counted } from '../data/progress';
 import { stampOf, verifyCommand } from './advice-commands';
 import { Ensemble } from './advice-ensemble';
-import { Steps, under, type Step } from './advice-steps';
+import { Steps, under, type AdviceStep } from './advice-steps';
 import {
   conflictWarning,
   dataWarnings,
@@ -22,7 +22,7 @@ export interface Advice {
   /** `check` means that the operator must choose the data. `restore` means that no folder has any. */
   readonly action: 'start' | 'resync' | 'resyncOrBuild' | 'build' | 'restore' | 'check';
   readonly warnings: readonly string[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly AdviceStep[];
 }
 
 type Plan = Pick<Advice, 'action' | 'steps'> & { readonly warnings?: readonly string[] };
@@ -121,7 +121,7 @@ class Planner {
   }
 
   /** One build for each tree that another one has replaced. */
-  private earlierTrees(): Step[] {
+  private earlierTrees(): AdviceStep[] {
     const trees = this.ensemble.all.flatMap((one) =>
       one.earlierTrees.slice(-1).map((tree) => ({ one, ...tree })),
     );
@@ -133,7 +133,7 @@ class Planner {
   }
 
   /** Data that the plan gives up, although the operator may want it. */
-  private alternatives(newest: MemberReport, dropped: readonly DroppedWrites[]): Step[] {
+  private alternatives(newest: MemberReport, dropped: readonly DroppedWrites[]): AdviceStep[] {
     const { steps } = this;
     const builds = dropped.map(({ member }) =>
       steps.build(
@@ -200,7 +200,7 @@ class Planner {
   }
 
   /** For an ensemble in which no leader serves, or only one that must go. */
-  private coldStart(newest: MemberReport, order: StartOrder<MemberReport>): Step[] {
+  private coldStart(newest: MemberReport, order: StartOrder<MemberReport>): AdviceStep[] {
     const { ensemble, steps } = this;
     const { members, broken, unseenCount, configured, isStandalone, size } = ensemble;
     const assumption = isStandalone
@@ -237,7 +237,7 @@ class Planner {
     ];
   }
 
-  private rebuild(newest: MemberReport): Step[] {
+  private rebuild(newest: MemberReport): AdviceStep[] {
     const { ensemble, steps } = this;
     const { members, intactVoters, quorum, size, isStandalone } = ensemble;
     const reason = isStandalone
@@ -274,7 +274,7 @@ class Planner {
     };
   }
 
-  private withoutData(): Step[] {
+  private withoutData(): AdviceStep[] {
     const { steps, ensemble } = this;
     const text =
       'No given folder has data that can be read. Check the paths and mounts, and inspect the other members.';

@@ -1,11 +1,11 @@
 /** The content of a key or trust store of any format, as PEM text. */
 export interface StoreContents {
-  readonly identities: readonly Identity[];
+  readonly identities: readonly TlsIdentity[];
   /** The CA certificates. */
   readonly trusted: readonly string[];
 }
 
-export interface Identity {
+export interface TlsIdentity {
   /** Not encrypted. */
   readonly key: string;
   /** The key's own certificate, followed by its issuers. */

@@ -1,7 +1,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { createRequire } from 'node:module';
 import type Forge from 'node-forge';
-import { toPem, type Identity, type StoreContents } from './contents';
+import { toPem, type TlsIdentity, type StoreContents } from './contents';
 
 /**
  * PKCS12 files, including those with Java 8's ciphers (RC2 and Triple DES), which OpenSSL 3 no longer reads. Java
@@ -58,7 +58,7 @@ export function readPkcs12Store(content: Buffer, password: string): StoreContent
 }
 
 /** Builds the chain from the key's certificate upwards, as far as the store has it. */
-function chainOf(key: string, certificates: readonly string[]): Identity['chain'] {
+function chainOf(key: string, certificates: readonly string[]): TlsIdentity['chain'] {
   const all = certificates.map((text) => ({ text, certificate: new X509Certificate(text) }));
   const own = createPrivateKey(key);
   const chain: string[] = [];

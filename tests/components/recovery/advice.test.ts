@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { choiceOf } from '@/components/recovery/choice';
-import { firstSteps, stepsOf, recoveryVerdictOf, type Step } from '@/components/recovery/steps';
+import { firstSteps, stepsOf, recoveryVerdictOf, type RecoveryStep } from '@/components/recovery/steps';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { planStart } from '@/lib/data/recovery/election';
 import { Random } from '../../sim/random';
@@ -79,7 +79,7 @@ function startAsInspected(ensemble: Ensemble, reported: ReadonlySet<Server>, ran
 }
 
 /** Runs the commands in the order of the page. Returns false if one of them says to rebuild instead. */
-function follow(steps: readonly Step[], ensemble: Ensemble, random: Random): boolean {
+function follow(steps: readonly RecoveryStep[], ensemble: Ensemble, random: Random): boolean {
   const copied = new Set<Server>();
   const reported = new Set<Server>();
   for (const { on, text } of steps.flatMap(({ commands }) => commands)) {

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { GET } from '@/app/api/clusters/[cluster]/recovery/route';
 import { choiceOf, type Query } from '@/components/recovery/choice';
-import { firstSteps, stepsOf, recoveryVerdictOf, type Step } from '@/components/recovery/steps';
+import { firstSteps, stepsOf, recoveryVerdictOf, type RecoveryStep } from '@/components/recovery/steps';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -32,7 +32,11 @@ async function fill(ensemble: MixedEnsemble, id: number, parent: string, count: 
 }
 
 /** Runs the commands of a step on their hosts, and returns the output of the last. */
-async function run(ensemble: MixedEnsemble, steps: readonly Step[], id: Step['id']): Promise<string> {
+async function run(
+  ensemble: MixedEnsemble,
+  steps: readonly RecoveryStep[],
+  id: RecoveryStep['id'],
+): Promise<string> {
   const { commands } = steps.find((step) => step.id === id)!;
   expect(commands).not.toEqual([]);
   let output = '';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { vi } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { RestoreRetention } from '@/lib/data/history/recorder-messages';
-import { readSpans, type Span } from '@/lib/data/history/spans';
+import { readSpans, type HistorySpan } from '@/lib/data/history/spans';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import { openAcl } from '@/lib/protocol/data';
 import type { Database } from '@/server/processors/database';
@@ -70,7 +70,7 @@ export class SpanScene {
     return new SpanScene(await tempDir('spans'), await freePorts(3));
   }
 
-  get spans(): Span[] {
+  get spans(): HistorySpan[] {
     return readSpans(path.join(this.folder, 'tree'));
   }
 

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { quorumOf } from '@/lib/data/recovery/election';
 import { build } from '@/server/recover/build';
-import type { Step } from '@/server/tools/recover/advice-steps';
+import type { AdviceStep } from '@/server/tools/recover/advice-steps';
 import { pointOf } from '@/server/tools/recover/build-options';
 import { inspectionLines, inspectionOf } from '@/server/tools/recover/inspect';
 import { foldersOf, type Stage } from './stage';
@@ -51,7 +51,7 @@ export class Operator {
     return this.all.filter((id) => this.stage.isRunning(id));
   }
 
-  private run({ commands }: Step): void {
+  private run({ commands }: AdviceStep): void {
     if (commands.length > 0)
       execFileSync('sh', ['-ec', commands.join(' || exit\n')], { cwd: this.stage.home, stdio: 'pipe' });
   }
@@ -70,7 +70,7 @@ export class Operator {
     }
   }
 
-  private async build({ commands }: Step): Promise<string> {
+  private async build({ commands }: AdviceStep): Promise<string> {
     const words = commands[0]!.split(' ');
     const at = optionOf(words, '--at');
     const epoch = optionOf(words, '--epoch');
@@ -90,7 +90,7 @@ export class Operator {
   }
 
   /** The advice has no commands for members that it has not seen. */
-  private async install(step: Step, out: string, unseen: readonly number[]): Promise<void> {
+  private async install(step: AdviceStep, out: string, unseen: readonly number[]): Promise<void> {
     this.run(step);
     for (const place of this.stage.places.filter(({ id }) => unseen.includes(id))) {
       for (const folder of foldersOf(place).filter((one) => fs.existsSync(one)))
@@ -100,7 +100,7 @@ export class Operator {
     await this.start(this.all);
   }
 
-  private verify({ commands }: Step): Promise<boolean> {
+  private verify({ commands }: AdviceStep): Promise<boolean> {
     const isServing = this.running.length >= quorumOf(this.all.length);
     return isServing ? this.stage.verify(commands[0]!.split(' ').slice(4)) : Promise.resolve(false);
   }
@@ -134,7 +134,7 @@ export class Operator {
     const { stage, all } = this;
     const { steps, action } = await this.inspect(ids);
     const unseen = all.filter((id) => !ids.includes(id));
-    const idsOf = ({ members }: Step): number[] => members.map((at) => ids[at]!);
+    const idsOf = ({ members }: AdviceStep): number[] => members.map((at) => ids[at]!);
     const options = steps.filter(
       ({ kind, when, members }) => kind === 'build' && when === 'chosen' && members.length > 0,
     );

@@ -10,12 +10,12 @@ import type { TextSpot } from '@/components/ui/found-text';
 import { useNow } from '@/components/ui/now';
 import type { Meaning } from '@/lib/data/values/meanings';
 import { piecesOf, slicePieces, type Piece } from './marks';
-import { tokenColors, type Run } from './tokens';
+import { tokenColors, type TokenRun } from './tokens';
 
 export interface LineProps {
   /** 0-based. */
   readonly index: number;
-  readonly runs: readonly Run[];
+  readonly runs: readonly TokenRun[];
   /** The match of a search. */
   readonly found: TextSpot | null;
   readonly wrapLines: boolean;

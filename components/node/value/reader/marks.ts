@@ -1,5 +1,5 @@
 import { meaningsIn, type Meaning } from '@/lib/data/values/meanings';
-import type { Run } from './tokens';
+import type { TokenRun } from './tokens';
 
 /** An annotation in a line: invisible white space, or a recognized time, size or address. */
 export interface Mark {
@@ -21,12 +21,12 @@ export function marksOf(line: string): Mark[] {
   return [...meanings, ...blanks].sort((one, other) => one.from - other.from);
 }
 
-export interface Piece extends Run {
+export interface Piece extends TokenRun {
   readonly mark: Mark | null;
 }
 
 /** Splits the runs of a line at the boundaries of its marks. */
-export function piecesOf(runs: readonly Run[]): Piece[] {
+export function piecesOf(runs: readonly TokenRun[]): Piece[] {
   const marks = marksOf(runs.map(({ text }) => text).join(''));
   if (marks.length === 0) return runs.map((run) => ({ ...run, mark: null }));
   const pieces: Piece[] = [];

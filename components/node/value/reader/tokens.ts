@@ -19,7 +19,7 @@ export const tokenColors: Readonly<Record<TokenKind, string>> = {
 };
 
 /** A part of a line in one color. A null kind means the default color. */
-export interface Run {
+export interface TokenRun {
   readonly text: string;
   readonly kind: TokenKind | null;
 }
@@ -31,8 +31,8 @@ export interface Token {
 }
 
 /** Splits a text into lines of runs. Joining them with the line separator reproduces the text. */
-export function linesOf(text: string, shape: Shape): Run[][] {
-  const lines: Run[][] = [[]];
+export function linesOf(text: string, shape: Shape): TokenRun[][] {
+  const lines: TokenRun[][] = [[]];
   const separator = lineSeparatorOf(text);
   const add = (part: string, kind: TokenKind | null): void => {
     part.split(separator).forEach((piece, index) => {

@@ -1,5 +1,5 @@
 import type { Edit } from '@/lib/data/formats/edits';
-import { isBeforeComment, type Span } from '@/lib/data/formats/field';
+import { isBeforeComment, type TextSpan } from '@/lib/data/formats/field';
 import { isBracketed, readDocument, type Field, type FieldDocument, type FieldNode } from './document';
 import { isReadDifferently } from './two-readings';
 import { typeOf, type ScalarType } from './scalar-type';
@@ -119,7 +119,7 @@ export function keySource(
 
 export function keyEdit(document: FieldDocument, node: FieldNode, key: string): Edit | null {
   if (isShared(node) || node.field.hasAnnotatedKey === true) return null;
-  const span: Span = [node.field.entry![0], node.field.keyEnd!];
+  const span: TextSpan = [node.field.entry![0], node.field.keyEnd!];
   const text = keySource(document, node.parent!.field, node.field, key);
   return text === undefined ? null : { span, text };
 }

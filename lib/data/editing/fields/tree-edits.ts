@@ -1,5 +1,5 @@
 import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from '@/lib/data/formats/edits';
-import { indentAt, lineEndOf, noChildren, type Span } from '@/lib/data/formats/field';
+import { indentAt, lineEndOf, noChildren, type TextSpan } from '@/lib/data/formats/field';
 import {
   isBracketed,
   isSameField,
@@ -15,11 +15,11 @@ import { typeOf } from './scalar-type';
 
 const comments = /\/\*[^]*?\*\/|(?:\/\/|#).*/g;
 const isBareGap = (gap: string): boolean => /^[\s,]*$/.test(gap);
-const deletion = (...span: Span): Edit => ({ span, text: '' });
+const deletion = (...span: TextSpan): Edit => ({ span, text: '' });
 const insertion = (at: number, text: string): Edit => ({ span: [at, at], text });
 const emptyOf = (kind: Field['kind']): string => (kind === 'map' ? '{}' : '[]');
 
-function lineAround(text: string, offset: number): Span {
+function lineAround(text: string, offset: number): TextSpan {
   let start = offset;
   let end = offset;
   while (start > 0 && !'\r\n'.includes(text[start - 1]!)) start -= 1;
@@ -67,7 +67,7 @@ function lineRemoval(text: string, from: number, to: number): Edit {
 }
 
 /** The offset of a mark between two fields, outside comments. */
-function markIn(text: string, [from, to]: Span, mark: string): number | null {
+function markIn(text: string, [from, to]: TextSpan, mark: string): number | null {
   const at = text
     .slice(from, to)
     .replace(comments, (one) => ' '.repeat(one.length))
@@ -78,8 +78,8 @@ function markIn(text: string, [from, to]: Span, mark: string): number | null {
 function bracketedRemoval(text: string, parent: Field, index: number): Edit[] {
   const { children, value } = parent;
   const [start, end] = children[index]!.entry!;
-  const before: Span = [children[index - 1]?.entry![1] ?? value![0] + 1, start];
-  const after: Span = [end, children[index + 1]?.entry![0] ?? value![1] - 1];
+  const before: TextSpan = [children[index - 1]?.entry![1] ?? value![0] + 1, start];
+  const after: TextSpan = [end, children[index + 1]?.entry![0] ?? value![1] - 1];
   if (isBareGap(text.slice(...before) + text.slice(...after)))
     return children.length === 1
       ? [deletion(before[0], after[1])]

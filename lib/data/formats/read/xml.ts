@@ -1,4 +1,11 @@
-import { AmbiguousText, noChildren, withUniqueNames, type Documents, type Field, type Span } from '../field';
+import {
+  AmbiguousText,
+  noChildren,
+  withUniqueNames,
+  type Documents,
+  type Field,
+  type TextSpan,
+} from '../field';
 
 /**
  * XML. The children of an element are its attributes (`@name`), its elements, its text (`#text`) and its processing instructions (`?`).
@@ -34,7 +41,7 @@ function unescaped(text: string): string {
   );
 }
 
-function scalar(name: string, text: string, entry: Span, value: Span = entry): Field {
+function scalar(name: string, text: string, entry: TextSpan, value: TextSpan = entry): Field {
   return {
     name,
     id: name,
@@ -66,7 +73,7 @@ function attributesOf(text: string, offset: number): readonly Field[] {
   );
 }
 
-function addText({ content }: OpenElement, text: string, span: Span): void {
+function addText({ content }: OpenElement, text: string, span: TextSpan): void {
   const before = content.at(-1)?.name === '#text' ? content.pop()! : null;
   content.push(scalar('#text', (before?.text ?? '') + text, [before?.entry?.[0] ?? span[0], span[1]]));
 }
@@ -133,14 +140,14 @@ interface XmlScalar {
   readonly style: 'plain' | 'single' | 'double' | 'literal';
   readonly start: number;
   readonly end: number;
-  readonly outer: Span;
+  readonly outer: TextSpan;
 }
 
 /** Locates the texts and the values of attributes, also in XML that is not well-formed. */
 export function* xmlScalars(source: string): Generator<XmlScalar> {
   for (const { 0: whole, index, groups } of source.matchAll(token)) {
     const { data, opened = '', attributes = '', words } = groups!;
-    const outer: Span = [index, index + whole.length];
+    const outer: TextSpan = [index, index + whole.length];
     if (words !== undefined) yield { style: 'plain', start: index, end: outer[1], outer };
     if (data !== undefined)
       yield { style: 'literal', start: outer[1] - 3 - data.length, end: outer[1] - 3, outer };

@@ -7,7 +7,7 @@ import {
   withUniqueNames,
   type Documents,
   type Field,
-  type Span,
+  type TextSpan,
 } from '../field';
 
 /** YAML with all its documents. Scalars are not converted, because YAML 1.1 and 1.2 read `0755` and `no` differently. Pure. */
@@ -110,7 +110,7 @@ class YamlReader {
   }
 
   /** Without the line break that ends a block scalar. */
-  private spanOf({ range: [start, end] }: ParsedNode): Span {
+  private spanOf({ range: [start, end] }: ParsedNode): TextSpan {
     return [start, start + this.source.slice(start, end).replace(/\r?\n$/, '').length];
   }
 

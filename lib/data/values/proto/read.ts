@@ -5,7 +5,7 @@ import { decodeText, fromBase64 } from '../bytes';
 import { wholeNumber, type Plain } from '../plain';
 import { ValueFormatError, attempt } from '../decoded-value';
 import { wellKnown } from './well-known';
-import { readWireValue, scalarOf, wireOf, wires, type Field, type WireValue } from './wire';
+import { readWireValue, scalarOf, wireOf, wires, type ProtoField, type WireValue } from './wire';
 
 /**
  * Decodes a message with its descriptor into protobuf's JSON form: 64-bit numbers are strings, and bytes are base64.
@@ -35,7 +35,7 @@ class Decoder {
   readonly budget = { parts: partsMax };
   known = 0;
   unknown = 0;
-  private readonly fields = new Map<DescMessage, ReadonlyMap<number, Field>>();
+  private readonly fields = new Map<DescMessage, ReadonlyMap<number, ProtoField>>();
 
   constructor(private readonly registry: Registry) {}
 
@@ -62,7 +62,13 @@ class Decoder {
     return found;
   }
 
-  private group(reader: ByteReader, field: Field | undefined, number: number, found: Found, depth: number) {
+  private group(
+    reader: ByteReader,
+    field: ProtoField | undefined,
+    number: number,
+    found: Found,
+    depth: number,
+  ) {
     const type = field?.message !== undefined && field.delimitedEncoding ? field.message : null;
     const inner = this.message(reader, type, depth, number);
     if (type === null) this.unknown += 1;
@@ -72,7 +78,7 @@ class Decoder {
 
   private field(
     raw: WireValue,
-    field: Field | undefined,
+    field: ProtoField | undefined,
     { number, wire }: { readonly number: number; readonly wire: number },
     found: Found,
     depth: number,
@@ -96,12 +102,17 @@ class Decoder {
     } else put(found, name, this.value(field, raw, depth), field.fieldKind === 'list');
   }
 
-  private *unpacked(field: Field, bytes: Uint8Array): Generator<WireValue> {
+  private *unpacked(field: ProtoField, bytes: Uint8Array): Generator<WireValue> {
     const reader = new ByteReader(bytes, this.budget);
     while (reader.left > 0) yield reader.part(() => readWireValue(reader, wireOf(field)));
   }
 
-  private entry(field: Field & { readonly fieldKind: 'map' }, raw: WireValue, entries: Found, depth: number) {
+  private entry(
+    field: ProtoField & { readonly fieldKind: 'map' },
+    raw: WireValue,
+    entries: Found,
+    depth: number,
+  ) {
     if (typeof raw === 'bigint') throw new ValueFormatError('a number where a map belongs');
     const reader = new ByteReader(raw, this.budget);
     const keyWire = wireOf({ scalar: field.mapKey, message: undefined });
@@ -117,7 +128,7 @@ class Decoder {
     entries.set(String(key), this.value(field, value, depth));
   }
 
-  private value(field: Field, raw: WireValue, depth: number): Plain {
+  private value(field: ProtoField, raw: WireValue, depth: number): Plain {
     if (field.message !== undefined) return this.inner(field.message, raw as Uint8Array, depth);
     if (field.enum === undefined) return scalarOf(field.scalar ?? ScalarType.BYTES, raw);
     const number = Number(BigInt.asIntN(32, raw as bigint));
@@ -155,7 +166,7 @@ class Decoder {
     return attempt(() => this.message(new ByteReader(raw, this.budget), null, depth)) ?? raw;
   }
 
-  private fieldOf(message: DescMessage, number: number): Field | undefined {
+  private fieldOf(message: DescMessage, number: number): ProtoField | undefined {
     let fields = this.fields.get(message);
     if (fields === undefined) {
       fields = new Map(message.fields.map((field) => [field.number, field]));
@@ -165,7 +176,7 @@ class Decoder {
   }
 }
 
-function nameOf(field: Field): string {
+function nameOf(field: ProtoField): string {
   return field.kind === 'extension' ? `[${field.typeName}]` : field.name;
 }
 

@@ -15,7 +15,7 @@ export const wires = {
   fixed32: 5,
 } as const;
 
-export type Field = DescField | DescExtension;
+export type ProtoField = DescField | DescExtension;
 export type WireValue = bigint | Uint8Array;
 
 export function readWireValue(reader: ByteReader, wire: number): WireValue {
@@ -33,7 +33,7 @@ export function readWireValue(reader: ByteReader, wire: number): WireValue {
   }
 }
 
-export function wireOf({ scalar, message }: Pick<Field, 'scalar' | 'message'>): number {
+export function wireOf({ scalar, message }: Pick<ProtoField, 'scalar' | 'message'>): number {
   if (message !== undefined) return wires.delimited;
   switch (scalar) {
     case ScalarType.DOUBLE:

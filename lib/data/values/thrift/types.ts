@@ -22,7 +22,7 @@ export type Type =
   | { readonly kind: 'list' | 'set'; readonly of: Type }
   | { readonly kind: 'map'; readonly key: Type; readonly value: Type };
 
-export interface Field {
+export interface ThriftField {
   readonly name: string;
   readonly type: Type;
   readonly required: boolean;
@@ -30,7 +30,7 @@ export interface Field {
 
 export interface Struct {
   readonly name: string;
-  readonly fields: ReadonlyMap<number, Field>;
+  readonly fields: ReadonlyMap<number, ThriftField>;
 }
 
 export function wireOf(type: Type): number {

@@ -4,13 +4,13 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from './digest';
-import { authenticating, type Identity } from './lockout';
+import { authenticating, type AclIdentity } from './lockout';
 import { restorerOf, type Restorer } from './temporary-acl';
 
 /** Returns the console's identities that it knows without querying a member. */
-export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient): Identity[] {
+export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient): AclIdentity[] {
   // A snapshot enforces no ACLs, in its history either.
-  const identities: Identity[] = isFrozen(cluster) ? [{ scheme: 'super', id: '' }] : [];
+  const identities: AclIdentity[] = isFrozen(cluster) ? [{ scheme: 'super', id: '' }] : [];
   for (const { scheme, secret } of cluster.credentials) {
     if (scheme !== 'digest') continue;
     const [user = '', ...password] = secret.reveal().split(':');
@@ -26,7 +26,7 @@ export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient)
  * Returns the identities that the member reports: the address that it sees, a certificate's subject, the superuser. The
  * list is empty before 3.7 and for ClickHouse Keeper.
  */
-export async function reportedIdentities(client: ZooKeeperClient): Promise<Identity[]> {
+export async function reportedIdentities(client: ZooKeeperClient): Promise<AclIdentity[]> {
   try {
     const { value } = await client.whoAmI();
     // The member reports only the user part of a digest, without the password hash.
@@ -46,11 +46,14 @@ export function restorerIn(cluster: ClusterSettings, client: ZooKeeperClient): P
 }
 
 /** Returns the identities for which `auth` is short. Before 3.7, those of Kerberos and certificates have an empty id. */
-export async function loginsIn(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {
+export async function loginsIn(cluster: ClusterSettings, client: ZooKeeperClient): Promise<AclIdentity[]> {
   const { identities } = await restorerIn(cluster, client);
   return identities.filter(({ scheme }) => authenticating.includes(scheme));
 }
 
-export async function identitiesOf(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {
+export async function identitiesOf(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+): Promise<AclIdentity[]> {
   return [...ownIdentities(cluster, client), ...(await reportedIdentities(client))];
 }

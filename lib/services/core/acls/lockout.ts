@@ -6,7 +6,7 @@ import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data'
  * matches one of the console's known identities.
  */
 
-export interface Identity {
+export interface AclIdentity {
   readonly scheme: string;
   /** In ACL form: `user:hash` for a digest. */
   readonly id: string;
@@ -33,7 +33,7 @@ function ipMatches(entryId: string, address: string): boolean {
   return (entryBits & mask) >>> 0 === (addressBits & mask) >>> 0;
 }
 
-function matches(entry: Acl, identities: readonly Identity[]): boolean {
+function matches(entry: Acl, identities: readonly AclIdentity[]): boolean {
   if (entry.scheme === 'world') return entry.id === 'anyone';
   if (entry.scheme === 'auth') return identities.some((identity) => authenticating.includes(identity.scheme));
   return identities.some((identity) => {
@@ -43,14 +43,18 @@ function matches(entry: Acl, identities: readonly Identity[]): boolean {
 }
 
 /** Whether the ACL grants a permission bit to one of the identities. The superuser may do everything. */
-export function aclGrants(acl: readonly Acl[], permission: number, identities: readonly Identity[]): boolean {
+export function aclGrants(
+  acl: readonly Acl[],
+  permission: number,
+  identities: readonly AclIdentity[],
+): boolean {
   if (identities.some((identity) => identity.scheme === 'super')) return true;
   return acl.some((entry) => (entry.perms & permission) !== 0 && matches(entry, identities));
 }
 
 export function permissionsLostUnder(
   acl: readonly Acl[],
-  identities: readonly Identity[],
+  identities: readonly AclIdentity[],
 ): EssentialPermission[] {
   return (['ADMIN', 'READ'] as const).filter((need) => !aclGrants(acl, permissions[need], identities));
 }
@@ -62,8 +66,8 @@ export function permissionsLostUnder(
 export function permissionsLostBy(
   before: readonly Acl[],
   after: readonly Acl[],
-  identities: readonly Identity[],
-  logins: readonly Identity[],
+  identities: readonly AclIdentity[],
+  logins: readonly AclIdentity[],
 ): EssentialPermission[] {
   const lacked = permissionsLostUnder(before, identities);
   return permissionsLostUnder(after, [...identities, ...logins]).filter((name) => {
@@ -81,7 +85,7 @@ export function permissionsLostBy(
 export function aclMayGrant(
   acl: readonly Acl[] | null,
   permission: PermissionName,
-  identities: readonly Identity[],
+  identities: readonly AclIdentity[],
 ): boolean {
   return acl === null || aclGrants(acl, permissions[permission], identities);
 }

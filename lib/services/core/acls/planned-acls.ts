@@ -5,7 +5,7 @@ import type { Acl, PermissionName } from '@/lib/protocol/data';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { clusterSession } from '../clusters/sessions';
-import type { Identity } from './lockout';
+import type { AclIdentity } from './lockout';
 import { identitiesOf } from './identities';
 import { aclMayGrant, authenticating } from './lockout';
 
@@ -13,7 +13,7 @@ import { aclMayGrant, authenticating } from './lockout';
 export class PlannedAcls {
   private constructor(
     private readonly tree: TreeSource,
-    readonly identities: readonly Identity[],
+    readonly identities: readonly AclIdentity[],
   ) {}
 
   static async of(cluster: ClusterSettings, tree: TreeSource): Promise<PlannedAcls> {

@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { aclGrants, type Identity } from './lockout';
+import { aclGrants, type AclIdentity } from './lockout';
 
 /**
  * The ACL of a restored parent whose own ACL would lock the restoring client out. It is that ACL plus one entry for the
@@ -10,15 +10,15 @@ import { aclGrants, type Identity } from './lockout';
  */
 
 export interface Restorer {
-  readonly identities: readonly Identity[];
+  readonly identities: readonly AclIdentity[];
   /** The narrowest id that is certain to match the client. */
-  readonly grantee: Identity;
+  readonly grantee: AclIdentity;
 }
 
-export const anyone: Identity = { scheme: 'world', id: 'anyone' };
+export const anyone: AclIdentity = { scheme: 'world', id: 'anyone' };
 
 /** `own` are the identities that the client logs in with. Those of Kerberos and certificates have no id. */
-export async function restorerOf(client: ZooKeeperClient, own: readonly Identity[]): Promise<Restorer> {
+export async function restorerOf(client: ZooKeeperClient, own: readonly AclIdentity[]): Promise<Restorer> {
   const reported = await client.whoAmI().then(
     ({ value }) => value,
     (error: unknown) => {

@@ -2,7 +2,7 @@ import type { ConnectionFacts } from './connections';
 import type { DumpFacts } from './dump';
 
 /** One session, merged from all command outputs. */
-export interface SessionFacts {
+export interface JoinedSession {
   /** Unsigned. */
   readonly id: bigint;
   /** Null if the client is disconnected, or is connected to a member that did not answer. */
@@ -16,7 +16,7 @@ export interface SessionFacts {
 }
 
 /** Whether the client looks dead. A live client pings within a third of its timeout, or half at the latest. */
-export function isSilent({ idleMs, timeoutMs }: Pick<SessionFacts, 'idleMs' | 'timeoutMs'>): boolean {
+export function isSilent({ idleMs, timeoutMs }: Pick<JoinedSession, 'idleMs' | 'timeoutMs'>): boolean {
   return idleMs !== null && timeoutMs !== null && idleMs > timeoutMs / 2;
 }
 
@@ -25,8 +25,8 @@ export interface MemberConnections {
   readonly connections: readonly ConnectionFacts[];
 }
 
-export function joinSessions(members: readonly MemberConnections[], dump: DumpFacts | null): SessionFacts[] {
-  const found = new Map<bigint, SessionFacts>();
+export function joinSessions(members: readonly MemberConnections[], dump: DumpFacts | null): JoinedSession[] {
+  const found = new Map<bigint, JoinedSession>();
   for (const { member, connections } of members) {
     const newest = connections.reduce((most, { answeredMs }) => Math.max(most, answeredMs ?? 0), 0);
     for (const connection of connections) {

@@ -1,5 +1,5 @@
 import type { OverviewResponse } from '@/lib/api/overview';
-import type { Progress } from './impact/stall-signs';
+import type { RequestProgress } from './impact/stall-signs';
 import type { EnsembleConfig, EnsembleServer } from './ensemble-config';
 import { formerMembersOf } from './former-members';
 import {
@@ -55,7 +55,7 @@ export interface Availability {
   /** The observations about the ensemble as a whole. */
   readonly evidence: readonly Observation[];
   /** Whether requests complete. `withProgress` adds it. */
-  readonly progress?: Progress;
+  readonly progress?: RequestProgress;
 }
 
 const nothingKnown: QuorumView = {

@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { credentialHint, mayBeCredential } from '@/lib/lenses/secrets';
 import { permissions } from '@/lib/protocol/data';
 import { shownImage, type KnownAcl } from './hidden-images';
-import { aclGrants, type Identity } from '../acls/lockout';
+import { aclGrants, type AclIdentity } from '../acls/lockout';
 import { recordAuditEvent } from '../audit/note';
 import { clusterSession } from '../clusters/sessions';
 import { knownIdentities, laterAcls } from './recorded-acls';
@@ -63,7 +63,7 @@ export const notHidden = Promise.resolve(false);
 export class ValueGate {
   private readonly access: ClusterPermissions;
   private readonly secrets: SystemSecrets;
-  private identities: Promise<Identity[]> | undefined;
+  private identities: Promise<AclIdentity[]> | undefined;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -136,7 +136,7 @@ export class ValueGate {
     return shownImage(image, await this.consoleIdentities(), acls ?? (await laterAcls(this.cluster, path)));
   }
 
-  private consoleIdentities(): Promise<Identity[]> {
+  private consoleIdentities(): Promise<AclIdentity[]> {
     return (this.identities ??= knownIdentities(this.cluster, clusterSession(this.cluster).use()));
   }
 

@@ -2,7 +2,7 @@ import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import { aclOf } from '@/lib/protocol/acl';
 import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data';
-import { aclGrants, type Identity } from '../acls/lockout';
+import { aclGrants, type AclIdentity } from '../acls/lockout';
 
 /**
  * A recorder sees every value and ACL. The console shows only what a member would have let it read: a value needs READ,
@@ -15,13 +15,13 @@ export type KnownAcl = readonly Acl[] | null;
 const hasAll = (
   acls: readonly KnownAcl[],
   permission: PermissionName,
-  identities: readonly Identity[],
+  identities: readonly AclIdentity[],
 ): boolean => acls.every((acl) => acl !== null && aclGrants(acl, permissions[permission], identities));
 
 /** `later` lists the znode's later ACLs. A value that has been restricted since is hidden too. */
 export function shownImage(
   image: NodeImage,
-  identities: readonly Identity[],
+  identities: readonly AclIdentity[],
   later: readonly KnownAcl[],
 ): NodeImage {
   const acls = [image.acl === null ? null : aclOf(image.acl), ...later];

@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { KnownAcl } from './hidden-images';
 import { ownIdentities, reportedIdentities } from '../acls/identities';
-import type { Identity } from '../acls/lockout';
+import type { AclIdentity } from '../acls/lockout';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
@@ -49,11 +49,12 @@ export const laterAcls = async (cluster: ClusterSettings, path: string): Promise
 
 const reportedByConnection = singleton(
   'reportedIdentities',
-  () => new WeakMap<ZooKeeperClient, { readonly since: number; readonly identities: Promise<Identity[]> }>(),
+  () =>
+    new WeakMap<ZooKeeperClient, { readonly since: number; readonly identities: Promise<AclIdentity[]> }>(),
 );
 
 /** They are fixed for a connection, and every user's view of every recorded change needs them. */
-function sharedIdentities(client: ZooKeeperClient): Promise<Identity[]> {
+function sharedIdentities(client: ZooKeeperClient): Promise<AclIdentity[]> {
   const { since } = client.status;
   const known = reportedByConnection().get(client);
   if (known?.since === since) return known.identities;
@@ -67,7 +68,7 @@ function sharedIdentities(client: ZooKeeperClient): Promise<Identity[]> {
 export async function knownIdentities(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
-): Promise<Identity[]> {
+): Promise<AclIdentity[]> {
   const own = ownIdentities(cluster, client);
   if (client.status.state !== 'connected') return own;
   const reported = await sharedIdentities(client).catch((error: unknown) => {

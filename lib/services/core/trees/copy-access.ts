@@ -6,7 +6,7 @@ import { hiddenDigest } from '@/lib/protocol/acl';
 import { permissions, type Acl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { ownIdentities, reportedIdentities } from '../acls/identities';
-import { aclGrants, type Identity } from '../acls/lockout';
+import { aclGrants, type AclIdentity } from '../acls/lockout';
 
 /**
  * Decides what members would let the console read of a znode in the copy. Only they know their superusers, `skipACL`,
@@ -82,7 +82,7 @@ export function foreignIdentities(cluster: ClusterSettings): (entry: Acl) => boo
 
 export class CopyAccess {
   private readonly known = new Map<string, ZnodeAccess>();
-  private reported: readonly Identity[] | undefined;
+  private reported: readonly AclIdentity[] | undefined;
   private readonly isForeign: (entry: Acl) => boolean;
 
   constructor(

@@ -1,11 +1,11 @@
 import type { DataDifference } from '@/lib/api/members';
 import type { Check } from './check';
-import type { Figure } from './figures';
+import type { TreeFigure } from './figures';
 
 /** Names the members that differ from the rest, given the results for each pair. Pure. */
 
 export type Pair = { readonly left: string; readonly right: string } & Readonly<
-  Record<Figure | 'digest', Check>
+  Record<TreeFigure | 'digest', Check>
 >;
 
 const bases = ['znodes', 'ephemerals', 'dataBytes', 'digest'] as const;

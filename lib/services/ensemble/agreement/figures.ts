@@ -4,10 +4,10 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 /** The figures that are equal on all members at one zxid, and how far they may differ on equal trees. Pure. */
 
 export const figureNames = ['znodes', 'ephemerals', 'dataBytes'] as const;
-export type Figure = (typeof figureNames)[number];
+export type TreeFigure = (typeof figureNames)[number];
 
 /** A member does not report its zxid and its figures atomically, so the figures may include later transactions. */
-export interface FigureSample extends Pick<ProbeReading, Figure> {
+export interface FigureSample extends Pick<ProbeReading, TreeFigure> {
   readonly zxid: string;
   /** The member reported the same zxid and number of znodes again afterwards. */
   readonly isSettled: boolean;
@@ -26,7 +26,12 @@ const ownZnodesMax = 3;
 const serverLineBytesMax = 256;
 
 /** Returns the largest difference that equal trees can show, or null if the figure cannot be compared. */
-export function toleranceOf(figure: Figure, left: Release, right: Release, servers: number): number | null {
+export function toleranceOf(
+  figure: TreeFigure,
+  left: Release,
+  right: Release,
+  servers: number,
+): number | null {
   const isSameRelease = left.version === right.version && left.product === right.product;
   if (figure === 'znodes') return isSameRelease ? 0 : ownZnodesMax;
   const kind = kindOfVersion(left.version);

@@ -1,13 +1,13 @@
 import 'server-only';
 import type { LockOwner, DeadlockCycle } from '@/lib/api/locks';
-import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { isSilent, type JoinedSession } from '@/lib/services/core/command-output/join';
 import { mayWarn } from '@/lib/base/readings';
 import type { WaitStep } from './model/deadlocks';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { SessionReading } from '../sessions/session-reading';
 import { connectionState, isKnownSilent } from '../sessions/session-state';
 
-function clientOf(reading: SessionReading, facts: SessionFacts, warns: boolean): LockOwner['client'] {
+function clientOf(reading: SessionReading, facts: JoinedSession, warns: boolean): LockOwner['client'] {
   const state = connectionState(reading, facts);
   if (state !== 'connected') return warns && state === 'disconnected' ? 'gone' : null;
   if (!warns || !isSilent(facts)) return 'live';

@@ -22,7 +22,7 @@ export interface Attempt {
   isRestarted: boolean;
 }
 
-export interface Step {
+export interface RestartStep {
   readonly member: string;
   role: RestartView['steps'][number]['role'];
   command: string | null;
@@ -41,14 +41,15 @@ export interface Plan {
   isClosed: boolean;
   endedAt: number | null;
   /** Finished steps come first. */
-  readonly steps: Step[];
+  readonly steps: RestartStep[];
   /** What the running plan is waiting for, or why it stopped. */
   reason: Reason | null;
 }
 
-export type OpenStep = Step & { readonly attempt: Attempt };
+export type OpenStep = RestartStep & { readonly attempt: Attempt };
 
-export const nextStep = ({ steps }: Plan): Step | undefined => steps.find(({ doneAt }) => doneAt === null);
+export const nextStep = ({ steps }: Plan): RestartStep | undefined =>
+  steps.find(({ doneAt }) => doneAt === null);
 
 /** Returns the step that has started but not finished. There is at most one. */
 export const openStep = ({ steps }: Plan): OpenStep | undefined =>

@@ -13,7 +13,7 @@ import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 import { fillPlaceholders } from './command';
 import { takeEnsembleSnapshot, type Targets, targetsOf } from './ensemble-snapshot';
-import { openStep, type Plan, type Step } from './plan';
+import { openStep, type Plan, type RestartStep } from './plan';
 import { isNewProcess, markOf } from './process-mark';
 import { type EnsembleSnapshot, serves, whyImpossible } from './readiness';
 import { reason, type Reason } from './reasons';
@@ -57,7 +57,11 @@ function refusalOf(snapshot: EnsembleSnapshot, continued: Plan | null): Reason |
 }
 
 /** Sets the commands of the remaining steps. Returns the reason for the first unknown placeholder, or null. */
-function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: Targets): Reason | null {
+function fillIn(
+  { restart }: ClusterSettings,
+  steps: readonly RestartStep[],
+  targets: Targets,
+): Reason | null {
   const run = 'run' in restart ? restart.run : 'url' in restart ? [restart.url.reveal()] : [];
   let fault: Reason | null = null;
   for (const step of steps.filter(({ doneAt }) => doneAt === null)) {

@@ -1,7 +1,7 @@
 import { restartRank, restartRole } from '../members/restart-advice';
 import { Bystanders } from './bystanders';
 import { DigestCheck } from './digest-check';
-import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step } from './plan';
+import { nextStep, openStep, type OpenStep, type Plan, type Settings, type RestartStep } from './plan';
 import { isNewProcess, markOf } from './process-mark';
 import { absence, type EnsembleSnapshot, serves, whyNotReady, whyUnhealthy } from './readiness';
 import { reason, type Reason } from './reasons';
@@ -59,19 +59,19 @@ function stopIf(why: Reason | null): void {
 }
 
 /** Sorts observers first, then followers, then the leader. Roles may change while a plan waits. */
-function sortSteps(steps: Step[], { members, config }: EnsembleSnapshot): void {
+function sortSteps(steps: RestartStep[], { members, config }: EnsembleSnapshot): void {
   for (const step of steps)
     if (step.doneAt === null)
       step.role = restartRole(
         members.find(({ name }) => name === step.member)!,
         config,
       );
-  const rank = ({ doneAt, role }: Step): number => (doneAt === null ? restartRank[role] : -1);
+  const rank = ({ doneAt, role }: RestartStep): number => (doneAt === null ? restartRank[role] : -1);
   steps.sort((left, right) => rank(left) - rank(right));
 }
 
-export function newSteps(snapshot: EnsembleSnapshot): Step[] {
-  const steps = snapshot.members.map(({ name }): Step => ({
+export function newSteps(snapshot: EnsembleSnapshot): RestartStep[] {
+  const steps = snapshot.members.map(({ name }): RestartStep => ({
     member: name,
     role: 'follower',
     command: null,
@@ -149,7 +149,7 @@ export class RollingRestart {
     if (step === undefined) return;
     this.observe(step);
     const isUntouched = serves(this.last.readings.get(step.member)) && !step.attempt.isRestarted;
-    if (isUntouched && this.last.now >= step.attempt.actsUntil) (step as Step).attempt = null;
+    if (isUntouched && this.last.now >= step.attempt.actsUntil) (step as RestartStep).attempt = null;
     else await this.awaitReturn(step, Promise.resolve({ output: step.output, fault: null }));
   }
 
@@ -160,7 +160,7 @@ export class RollingRestart {
     const others = plan.steps.some(({ doneAt }) => doneAt !== null)
       ? new Bystanders(this.last, null, true)
       : null;
-    let ready = null as { readonly step: Step; readonly settings: Settings | null } | null;
+    let ready = null as { readonly step: RestartStep; readonly settings: Settings | null } | null;
     for (;;) {
       const snapshot = await this.snapshot();
       stopIf(ports.forbidden() ?? others?.fault(snapshot) ?? null);
@@ -179,7 +179,7 @@ export class RollingRestart {
     }
   }
 
-  private open(step: Step, settings: Settings | null): OpenStep {
+  private open(step: RestartStep, settings: Settings | null): OpenStep {
     const { plan, last } = this;
     const reading = last.readings.get(step.member)!;
     const attempt = {

@@ -2,10 +2,10 @@ import type { RestartView } from '@/lib/api/restarts';
 import { inLanguage, type LocalizedText } from '@/lib/base/localized-text';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Targets } from './ensemble-snapshot';
-import { nextStep, type Plan, type Step } from './plan';
+import { nextStep, type Plan, type RestartStep } from './plan';
 import { leaderOf, type EnsembleSnapshot } from './readiness';
 
-function stepView({ attempt, ...step }: Step): RestartView['steps'][number] {
+function stepView({ attempt, ...step }: RestartStep): RestartView['steps'][number] {
   const open = attempt?.isRestarted === true ? 'checking' : 'restarting';
   const state = step.doneAt !== null ? 'done' : attempt === null ? 'waiting' : open;
   return { ...step, state, beganAt: attempt?.beganAt ?? null };

@@ -10,7 +10,7 @@ import {
   parseCons,
 } from '@/lib/services/core/command-output/connections';
 import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/services/core/command-output/dump';
-import { joinSessions, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { joinSessions, type JoinedSession } from '@/lib/services/core/command-output/join';
 import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberAnswer, type MemberQuery } from '@/lib/services/core/probes/query-member';
@@ -39,7 +39,7 @@ export interface SessionReading {
   /** The coverage of the connections. Use `connectionState` to find out whether a session has one. */
   readonly coverage: Coverage;
   /** By unsigned id. */
-  readonly sessions: ReadonlyMap<bigint, SessionFacts>;
+  readonly sessions: ReadonlyMap<bigint, JoinedSession>;
   /** Server-side paths by owner, or null if no member reported them. */
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]> | null;
   /** A member listed the ephemerals, and its reply was not truncated. */

@@ -1,6 +1,6 @@
 import type { ClientsHead } from '@/lib/api/reading';
 import type { SessionRow } from '@/lib/api/sessions';
-import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { isSilent, type JoinedSession } from '@/lib/services/core/command-output/join';
 import type { SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
 
@@ -14,13 +14,13 @@ export const headOf = ({ at, sources, coverage }: SessionReading | WatchReading)
   coverage,
 });
 
-export function connectionState(reading: Connections, facts: SessionFacts): SessionRow['state'] {
+export function connectionState(reading: Connections, facts: JoinedSession): SessionRow['state'] {
   if (facts.connection !== null) return 'connected';
   return reading.coverage === 'complete' && reading.isFrozen !== true ? 'disconnected' : 'unknown';
 }
 
 /** An idle connection may be one that the client has left for a member that was not read. */
-export const isKnownSilent = (reading: Connections, facts: SessionFacts): boolean =>
+export const isKnownSilent = (reading: Connections, facts: JoinedSession): boolean =>
   reading.coverage === 'complete' && isSilent(facts);
 
 /** A session's watches are all on one member, so one untruncated list that has the session is enough. */

@@ -12,7 +12,7 @@ import { mayWarn } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import type { SessionFacts } from '@/lib/services/core/command-output/join';
+import type { JoinedSession } from '@/lib/services/core/command-output/join';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -23,7 +23,7 @@ import { connectionState, hasAllWatchesOf, headOf, isKnownSilent } from './sessi
 import type { WatchReading } from './watch-reading';
 
 function rowOf(
-  facts: SessionFacts,
+  facts: JoinedSession,
   reading: SessionReading,
   watches: WatchReading | null,
   isOwn: boolean,

@@ -12,7 +12,7 @@ import {
 } from '@/lib/services/core/probes/ensemble-config';
 import { isHostAllowed } from './hosts';
 import type { TestedMember } from './member-test';
-import { type Address, type UnlistedServer, unlistedServersOf } from './other-members';
+import { type MemberAddress, type UnlistedServer, unlistedServersOf } from './other-members';
 import { type TestContext, testSession } from './session-test';
 
 /**
@@ -54,7 +54,7 @@ async function checkServer(
   config: EnsembleConfig,
   { id, address, neighbour }: UnlistedServer,
 ): Promise<CheckedMember> {
-  const check = async (at: Address): Promise<CheckedMember> => ({
+  const check = async (at: MemberAddress): Promise<CheckedMember> => ({
     id,
     member: memberName(at),
     isGuessed: at.isPortGuessed,
@@ -76,7 +76,7 @@ export async function checkOtherMembers(
   if (unlisted === null) return [];
   const taken = new Set(members.map(memberName));
   /** Keeps an address for the first server that has it, so that any choice is a valid connection string. */
-  const claim = (address: Address | null): Address | null => {
+  const claim = (address: MemberAddress | null): MemberAddress | null => {
     if (address === null || taken.has(memberName(address))) return null;
     taken.add(memberName(address));
     return address;

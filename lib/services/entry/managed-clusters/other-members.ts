@@ -11,16 +11,16 @@ import type { TestedMember } from './member-test';
 
 type Tested = Pick<TestedMember, 'member' | 'config'>;
 
-export interface Address extends Member {
+export interface MemberAddress extends Member {
   readonly isPortGuessed: boolean;
 }
 
 export interface UnlistedServer {
   readonly id: string;
   /** Null if it shares the tested member's host, and the configuration lacks its port. */
-  readonly address: Address | null;
+  readonly address: MemberAddress | null;
   /** The address that it has if one host's client ports ascend with the ids. Null where that is unlikely. */
-  readonly neighbour: Address | null;
+  readonly neighbour: MemberAddress | null;
 }
 
 interface Unlisted {
@@ -32,12 +32,12 @@ interface Unlisted {
 
 const neighbourDistanceMax = 9;
 
-function addressOf(given: Member, isPortGuessed: boolean): Address | null {
+function addressOf(given: Member, isPortGuessed: boolean): MemberAddress | null {
   const member = parseMember(memberName(given));
   return typeof member === 'string' ? null : { ...member, isPortGuessed };
 }
 
-function neighbourOf({ member, config }: Tested, distance: number): Address | null {
+function neighbourOf({ member, config }: Tested, distance: number): MemberAddress | null {
   const port = member.port + distance;
   // A guess must never reach a quorum or election port.
   const isForPeers = new RegExp(`:(?:${port}:\\d+|\\d+:${port})\\b`).test(config!.text);
@@ -74,7 +74,7 @@ export function unlistedServersOf(usesTls: boolean, tested: readonly Tested[]): 
 
 interface OtherMembers {
   /** Those whose address is known, or has the tested member's port. */
-  readonly found: readonly Address[];
+  readonly found: readonly MemberAddress[];
   /** How many there are at least, with or without an address. */
   readonly count: number;
 }

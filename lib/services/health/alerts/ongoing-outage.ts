@@ -9,18 +9,18 @@ import type { Condition } from './rounds';
  * only when its member and its cluster are seen to work. Pure.
  */
 
-export type MemberState = Pick<JudgedMember, 'name' | 'presence'> & {
+export type OutageMember = Pick<JudgedMember, 'name' | 'presence'> & {
   readonly contact: Pick<JudgedMember['contact'], 'kind'>;
   readonly isRemoved?: boolean;
 };
 
 /** A member that hides its role gives no better evidence than an answer. */
-const responds = ({ contact }: MemberState): boolean =>
+const responds = ({ contact }: OutageMember): boolean =>
   contact.kind === 'serves' || contact.kind === 'hidesRole';
 
 /** Returns a function that checks whether an outage keeps an alert of this cluster open. `current` are its problems. */
 export function ongoingOutage(
-  members: readonly MemberState[],
+  members: readonly OutageMember[],
   current: readonly Condition[],
 ): (alert: Condition) => boolean {
   const isClusterOut =
@@ -42,7 +42,7 @@ export function ongoingOutage(
 
 /** Returns a function that checks whether an alert's member or cluster is seen to work, without any other outage. */
 export function worksAgain(
-  members: readonly MemberState[],
+  members: readonly OutageMember[],
   current: readonly Condition[],
 ): (alert: Condition) => boolean {
   const hasOutage = current.some(({ kind }) => isOutageKind(kind) || kind === 'unlistedDown');

@@ -10,7 +10,7 @@ import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 import { countsOf, requestsByClient, type ConnectionCounts, type ConnectionList } from './attribution';
-import { OpenPeriod, type Step, type Waits, type WordBudget } from './pace';
+import { OpenPeriod, type RequestInterval, type Waits, type WordBudget } from './pace';
 import { entriesMax, sumOf, type LoadPeriod, type MemberGap } from './periods';
 
 /** Ends each period of a cluster's clients with a reading of all connections. */
@@ -44,7 +44,7 @@ export class ClientPeriods {
   ) {}
 
   /** Returns the period that this step has ended, if any. */
-  async advance(step: Step, rows: readonly MemberRow[], waits: Waits): Promise<LoadPeriod[]> {
+  async advance(step: RequestInterval, rows: readonly MemberRow[], waits: Waits): Promise<LoadPeriod[]> {
     const { open, cluster } = this;
     open?.add(step);
     const bytes = connectionsBytes(rows.map(({ reading }) => reading?.connections ?? null));

@@ -12,7 +12,7 @@ export interface RequestCount {
 }
 
 /** The requests between two rounds of probes. */
-export interface Step {
+export interface RequestInterval {
   readonly at: number;
   /** Whether any member reported a count. */
   readonly isKnown: boolean;
@@ -31,7 +31,7 @@ export class RequestLevel {
   private level: number | null = null;
   private at = 0;
 
-  advance(at: number, counts: readonly RequestCount[]): Step {
+  advance(at: number, counts: readonly RequestCount[]): RequestInterval {
     const step = { at, isKnown: false, requests: 0, own: 0, isBusy: false };
     let perSecond = 0;
     for (const count of counts) {
@@ -92,7 +92,7 @@ export class OpenPeriod {
     this.at = from;
   }
 
-  add(step: Step): void {
+  add(step: RequestInterval): void {
     if (step.isBusy && !this.isBusy && this.at > this.from)
       this.calm = { until: this.at, total: this.requests, own: this.own };
     this.requests = Math.max(0, this.requests + step.requests);

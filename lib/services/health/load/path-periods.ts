@@ -11,7 +11,7 @@ import { latestMonitors, type Monitor } from '@/lib/services/core/probes/monitor
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { requestsByNamespace, type MemberNamespaces } from './attribution';
-import { OpenPeriod, type Step, type Waits, type WordBudget } from './pace';
+import { OpenPeriod, type RequestInterval, type Waits, type WordBudget } from './pace';
 import { entriesMax, sumOf, type LoadPeriod, type MemberGap } from './periods';
 
 /** Ends each period of a cluster's top-level znodes with the members' counters, which the probes have already read. */
@@ -76,7 +76,7 @@ export class PathPeriods {
   ) {}
 
   /** Returns the periods that this step has ended. */
-  async advance(step: Step, rows: readonly MemberRow[], waits: Waits): Promise<LoadPeriod[]> {
+  async advance(step: RequestInterval, rows: readonly MemberRow[], waits: Waits): Promise<LoadPeriod[]> {
     const { open, last, cluster } = this;
     if (hasDeepChroot(cluster)) return [];
     // The counters are from the probes, which began a little earlier.

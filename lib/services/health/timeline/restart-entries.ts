@@ -1,5 +1,5 @@
 import type { TimelineEntry } from '@/lib/api/timeline';
-import type { Plan, Step } from '@/lib/services/ensemble/restarts/plan';
+import type { Plan, RestartStep } from '@/lib/services/ensemble/restarts/plan';
 
 /** Adds one entry for each rolling restart, and marks the entries that it caused. Pure. */
 
@@ -8,7 +8,7 @@ const slackMs = 3_000;
 /** The console's session needs a few attempts to find another member. */
 const reconnectMs = 15_000;
 
-function isCausedBy(entry: TimelineEntry, step: Step, plan: Plan, now: number): boolean {
+function isCausedBy(entry: TimelineEntry, step: RestartStep, plan: Plan, now: number): boolean {
   const { member, role, attempt, doneAt } = step;
   if (attempt === null) return false;
   if (entry.kind === 'change') return entry.change.id === attempt.change;

@@ -4,7 +4,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { median } from '@/lib/base/median';
 import type { KeyReading } from '@/lib/services/ensemble/metrics/key-history';
 import { isRestart } from '@/lib/services/ensemble/metrics/restarts';
-import { figuresOf, nameOf, type Figure } from './figures';
+import { figuresOf, nameOf, type ComparedMetric } from './figures';
 import { baselinePointsMin, shiftOf, type Point, type Shift } from './shift';
 
 /** Compares every figure of every member with its own baseline, and keeps the few that moved most. Pure. */
@@ -21,7 +21,7 @@ interface Range {
 }
 
 interface Moved extends Shift {
-  readonly figure: Figure;
+  readonly figure: ComparedMetric;
   readonly member: string;
   readonly points: readonly Point[];
 }
@@ -44,7 +44,7 @@ function levelsOf(readings: readonly KeyReading[], key: string): Point[] {
 }
 
 /** Returns a rate or an average for each interval, except across a restart or reset. */
-function intervalsOf(readings: readonly KeyReading[], { key, per, unit, znode }: Figure): Point[] {
+function intervalsOf(readings: readonly KeyReading[], { key, per, unit, znode }: ComparedMetric): Point[] {
   return readings.slice(1).flatMap((after, index): Point[] => {
     const before = readings[index]!;
     const elapsedMs = after.at - before.at;
@@ -60,7 +60,7 @@ function intervalsOf(readings: readonly KeyReading[], { key, per, unit, znode }:
 }
 
 /** A key of an unknown type is a counter if it falls only at restarts, and rises in most intervals. */
-function resolved(figure: Figure, readings: readonly KeyReading[]): Figure {
+function resolved(figure: ComparedMetric, readings: readonly KeyReading[]): ComparedMetric {
   if (figure.mode !== 'unknown') return figure;
   const values = levelsOf(readings, figure.key).map(([, value]) => value);
   const steps = values.slice(1).map((value, index) => value - values[index]!);

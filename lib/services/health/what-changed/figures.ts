@@ -8,7 +8,7 @@ import { kindOfKey, namesZnode } from '@/lib/services/ensemble/metrics/key-kinds
 type Unit = MetricChange['unit'];
 type NameKey = keyof ServerTexts['evidence']['figures'];
 
-export interface Figure {
+export interface ComparedMetric {
   /** Equal for both metrics providers. */
   readonly id: string;
   readonly key: string;
@@ -24,7 +24,7 @@ export interface Figure {
   readonly znode?: string;
 }
 
-type Form = Pick<Figure, 'mode' | 'unit' | 'floor'>;
+type Form = Pick<ComparedMetric, 'mode' | 'unit' | 'floor'>;
 
 const level = (floor: number, unit: Unit = 'count'): Form => ({ mode: 'level', unit, floor });
 const rate: Form = { mode: 'rate', unit: 'perSecond', floor: 2 };
@@ -92,7 +92,7 @@ function defaultNameOf(key: string, has: (key: string) => boolean): string {
   return `${part === 'sum' ? 'sum' : 'cnt'}_${label === undefined ? base + labels : `${label}_${base}`}`;
 }
 
-function formOf(id: string, key: string): (Form & Pick<Figure, 'name' | 'znode'>) | null {
+function formOf(id: string, key: string): (Form & Pick<ComparedMetric, 'name' | 'znode'>) | null {
   if (Object.hasOwn(named, id)) return { ...named[id as NameKey]!, name: id as NameKey };
   const [, part, znode, what] = /^(cnt|sum)_(.+)_(read|write)_per_namespace$/.exec(id) ?? [];
   if (znode !== undefined) {
@@ -106,9 +106,9 @@ function formOf(id: string, key: string): (Form & Pick<Figure, 'name' | 'znode'>
   return { ...level(5), mode: kind === 'gauge' ? 'level' : 'unknown' };
 }
 
-export function figuresOf(keys: ReadonlySet<string>): Figure[] {
+export function figuresOf(keys: ReadonlySet<string>): ComparedMetric[] {
   const byId = new Map([...keys].map((key) => [defaultNameOf(key, (other) => keys.has(other)), key]));
-  return [...byId].flatMap(([id, key]): Figure[] => {
+  return [...byId].flatMap(([id, key]): ComparedMetric[] => {
     const form = formOf(id, key);
     if (form?.mode !== 'mean') return form === null ? [] : [{ id, key, ...form }];
     const per = byId.get(`cnt_${id.slice('sum_'.length)}`);
@@ -116,5 +116,5 @@ export function figuresOf(keys: ReadonlySet<string>): Figure[] {
   });
 }
 
-export const nameOf = ({ name, znode = '' }: Figure): LocalizedText | null =>
+export const nameOf = ({ name, znode = '' }: ComparedMetric): LocalizedText | null =>
   name === undefined ? null : localizeKey(`evidence.figures.${name}`, { path: `/${znode}` });

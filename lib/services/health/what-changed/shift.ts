@@ -1,5 +1,5 @@
 import { median } from '@/lib/base/median';
-import type { Figure } from './figures';
+import type { ComparedMetric } from './figures';
 
 /** Measures how far a series moved from its own baseline. A single outlier in either period does not count. Pure. */
 
@@ -48,7 +48,7 @@ function shiftOfEvents(baseline: readonly Point[], range: readonly Point[], floo
 export function shiftOf(
   baseline: readonly Point[],
   range: readonly Point[],
-  { mode, floor }: Pick<Figure, 'mode' | 'floor'>,
+  { mode, floor }: Pick<ComparedMetric, 'mode' | 'floor'>,
 ): Shift | null {
   if (mode === 'events') return shiftOfEvents(baseline, range, floor);
   const before = median(baseline.map(([, value]) => value))!;

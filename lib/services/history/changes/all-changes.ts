@@ -22,7 +22,7 @@ import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 import type { ChangeSearch } from './change-search';
 import { completenessOf, type Completeness } from './completeness';
-import { merged, type Step } from './merge';
+import { merged, type MergeStep } from './merge';
 import { OwnRows } from './own-rows';
 import { withUndoAndJob } from './undone';
 import { inZxidOrder } from './zxid-order';
@@ -37,7 +37,7 @@ const journalPageRows = 200;
 /** Ids follow the time, except when there are many changes within one millisecond. */
 const slackMs = 1_000;
 
-type Steps = AsyncGenerator<Step<ChangeRow>, void>;
+type Steps = AsyncGenerator<MergeStep<ChangeRow>, void>;
 
 const isHiddenPath = ({ hide = [] }: ChangesQuery, path: string): boolean =>
   hide.some((root) => path === root || (root.startsWith('/') && isDescendant(path, root)));

@@ -1,7 +1,7 @@
 /** Merges lists that are sorted by descending id. Each may be long and slow to scan. Pure. */
 
 /** A row, or the lowest id that was scanned without finding one. Everything that follows has a lower id. */
-export type Step<Row> = Row | number;
+export type MergeStep<Row> = Row | number;
 
 export interface Merged<Row> {
   readonly rows: Row[];
@@ -10,14 +10,17 @@ export interface Merged<Row> {
 }
 
 /** Returns the highest id that a list may still yield. */
-const highest = <Row extends { readonly id: number }>({ done, value }: IteratorResult<Step<Row>>): number => {
+const highest = <Row extends { readonly id: number }>({
+  done,
+  value,
+}: IteratorResult<MergeStep<Row>>): number => {
   if (done === true) return -1;
   return typeof value === 'number' ? value - 1 : (value as Row).id;
 };
 
 /** Returns up to `limit` rows, or fewer if time runs out. */
 export async function merged<Row extends { readonly id: number }>(
-  lists: readonly AsyncGenerator<Step<Row>, void>[],
+  lists: readonly AsyncGenerator<MergeStep<Row>, void>[],
   limit: number,
   isLate: (found: number) => boolean,
 ): Promise<Merged<Row>> {

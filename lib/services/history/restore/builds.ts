@@ -12,7 +12,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { ArchiveTask } from '@/lib/data/history/archive-messages';
 import { marginAt } from '@/lib/data/history/leader-clock';
-import { describeSpan, spansWith, type Span } from '@/lib/data/history/spans';
+import { describeSpan, spansWith, type HistorySpan } from '@/lib/data/history/spans';
 import { callerKey, callerValidator } from '@/lib/services/core/access/caller';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
@@ -74,13 +74,14 @@ function requireWholeTree(cluster: ClusterSettings): void {
 }
 
 function spanAt(
-  spans: readonly Span[],
+  spans: readonly HistorySpan[],
   point: ArchiveTask['point'],
   { at, near }: RecoveryBuildRequest,
-): Span {
+): HistorySpan {
   const all = spansWith(spans, point);
   // A change's time may be a few milliseconds outside its span.
-  const distance = ({ bases, end }: Span): number => Math.max(bases[0]!.atMs - near!, near! - end.atMs, 0);
+  const distance = ({ bases, end }: HistorySpan): number =>
+    Math.max(bases[0]!.atMs - near!, near! - end.atMs, 0);
   const nearest = Math.min(...spans.map(distance));
   const found = near === undefined ? all : all.filter((span) => distance(span) === nearest);
   const asked = typeof at === 'string' ? at : new Date(at).toISOString();

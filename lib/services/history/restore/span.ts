@@ -11,7 +11,7 @@ import {
   readSpans,
   spanFiles,
   spanOfNewestSnapshot,
-  type Span,
+  type HistorySpan,
   type SpanPoint,
 } from '@/lib/data/history/spans';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
@@ -32,7 +32,7 @@ const estimateAfterMs = 10 * minuteMs;
 /** A log grows in steps of this size, so each has half a step of unused space on average. */
 const logStepBytes = 1 << 20;
 
-export function recordedSpans(cluster: ClusterSettings): Span[] {
+export function recordedSpans(cluster: ClusterSettings): HistorySpan[] {
   if (cluster.snapshot !== undefined) return [];
   const tree = path.join(recorderFolder(cluster), 'tree');
   const spans = readSpans(tree);
@@ -45,7 +45,7 @@ export function recordedSpans(cluster: ClusterSettings): Span[] {
   return [spanOfNewestSnapshot(currentSpanFolder(tree), last, end.offsetMs) ?? []].flat();
 }
 
-export function newestZxidOf(cluster: ClusterSettings, spans: readonly Span[]): bigint {
+export function newestZxidOf(cluster: ClusterSettings, spans: readonly HistorySpan[]): bigint {
   const { newestZxid, setBack } = lineageOf(cluster.id);
   const reported = clusterProber(cluster)
     .list()
@@ -62,7 +62,7 @@ export function serverIdsOf(cluster: ClusterSettings): string[] | null {
   return config?.servers.map(({ id }) => id) ?? null;
 }
 
-function diskOf(spans: readonly Span[]): RecoverySpan['disk'] {
+function diskOf(spans: readonly HistorySpan[]): RecoverySpan['disk'] {
   const snapshots = spans.flatMap(({ folder }) => spanFiles(folder, 'snapshot'));
   const logs = spans.flatMap(({ folder }) => spanFiles(folder, 'log'));
   const spanMs = spans.reduce((sum, { bases, end }) => sum + end.atMs - bases[0]!.atMs, 0);

@@ -9,7 +9,11 @@ import type { Acl } from '@/lib/protocol/data';
 import { isEphemeral, nodeKindOf, type NodeKind } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
 import { loginsIn } from '@/lib/services/core/acls/identities';
-import { permissionsLostBy, type EssentialPermission, type Identity } from '@/lib/services/core/acls/lockout';
+import {
+  permissionsLostBy,
+  type EssentialPermission,
+  type AclIdentity,
+} from '@/lib/services/core/acls/lockout';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { alwaysAcceptedBytes, requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -55,7 +59,7 @@ export function expiringKindOf({ stat }: SeenZnode): NodeKind | undefined {
 
 export class ItemChecks {
   readonly parents: ParentStates;
-  private logins: Promise<Identity[]> | null = null;
+  private logins: Promise<AclIdentity[]> | null = null;
   /** The deletes below parents whose ACL denies CREATE. An undo restores them only together with the parent. */
   private readonly uncreatable = new Map<string, Deletes>();
   /** The deleted parents that an undo cannot restore, or that are among those deletes. */

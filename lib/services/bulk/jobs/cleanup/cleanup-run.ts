@@ -5,7 +5,7 @@ import { failureForCode } from '../items/apply';
 import { faultsMax } from '../running/job-run';
 import type { RunContext } from '../running/job-writer';
 import type { CleanupStore, Settlement, Skip } from '../store/cleanup-store';
-import { batchValueBytes, CleanupWriter, LostTransaction, type Refusal } from './cleanup-writer';
+import { batchValueBytes, CleanupWriter, LostTransaction, type FailedDelete } from './cleanup-writer';
 import { deleteLargeChild } from './large-child';
 import {
   findChange,
@@ -104,7 +104,7 @@ export class CleanupRun {
 
   private async deleteBatch(batch: readonly PlannedChild[]): Promise<void> {
     // After a refusal the children are read again, which shows whether a change was the cause.
-    let refusal: Refusal | null = null;
+    let refusal: FailedDelete | null = null;
     for (let left = batch; left.length > 0 && !this.mustEnd();) {
       const reads = await this.readChildren(left);
       const skipped = new Map<PlannedChild, Skip>();
@@ -142,7 +142,7 @@ export class CleanupRun {
     );
   }
 
-  private skip(children: readonly [PlannedChild, Skip][], refusal: Refusal | null = null): void {
+  private skip(children: readonly [PlannedChild, Skip][], refusal: FailedDelete | null = null): void {
     if (children.length === 0) return;
     const settlements: Settlement[] = [];
     const listed: SkippedChild[] = [];

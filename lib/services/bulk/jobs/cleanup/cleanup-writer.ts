@@ -39,7 +39,7 @@ const headerBytes = 1_024;
 const lossesMax = 8;
 
 /** The delete that made a transaction fail. */
-export interface Refusal {
+export interface FailedDelete {
   readonly item: JobItem;
   readonly code: ErrorName;
 }
@@ -141,7 +141,7 @@ export class CleanupWriter {
   }
 
   /** Deletes the znodes in one transaction. Those that no longer exist count as done. */
-  async send(reads: readonly ReadItem[]): Promise<Refusal | null> {
+  async send(reads: readonly ReadItem[]): Promise<FailedDelete | null> {
     const { cluster, context, journal, store } = this;
     const sending = reads.flatMap(({ item, now }) =>
       now === null ? [] : { item, before: imageWithKind(item, now) },

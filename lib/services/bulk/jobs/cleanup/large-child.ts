@@ -6,13 +6,13 @@ import type { Acl } from '@/lib/protocol/data';
 import { failureOf } from '@/lib/protocol/multi';
 import { parentPath } from '@/lib/protocol/path';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { aclMayGrant, type Identity } from '@/lib/services/core/acls/lockout';
+import { aclMayGrant, type AclIdentity } from '@/lib/services/core/acls/lockout';
 import { requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { meter } from '@/lib/services/core/meter/meter';
 import { failureForCode } from '../items/apply';
 import type { JobItem } from '../items/item';
 import type { SavedZnode, Skip } from '../store/cleanup-store';
-import { batchValueBytes, type CleanupWriter, type Refusal } from './cleanup-writer';
+import { batchValueBytes, type CleanupWriter, type FailedDelete } from './cleanup-writer';
 import { countBelow, deleteBytes, findChange, type PlannedChild, type ReadItem } from './planned-children';
 import { endPartial, restoreChild } from './restore-child';
 
@@ -44,7 +44,7 @@ class LargeChild {
   constructor(
     private readonly writer: CleanupWriter,
     private readonly child: PlannedChild,
-    private readonly identities: readonly Identity[],
+    private readonly identities: readonly AclIdentity[],
     private readonly limits: { readonly transaction: number; readonly request: number },
   ) {}
 
@@ -162,7 +162,7 @@ class LargeChild {
     return null;
   }
 
-  private fail({ item, code }: Refusal): Skip {
+  private fail({ item, code }: FailedDelete): Skip {
     const { store, context } = this.writer;
     const skip = { why: 'failed', znode: item.path } as const;
     const partial = { ...store.progress.partial!, skip };

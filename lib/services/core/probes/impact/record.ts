@@ -9,7 +9,7 @@ import { episode, type Episode, EpisodeLog } from './episodes';
 import { MemberImpact } from './member-impact';
 import { hasWritten, isWorking, serviceStateOf, sharedStall } from './service-state';
 import { answeredAt, type Stall, syncedAt } from './stall-signs';
-import { type Finding, Timeline } from './timeline';
+import { type ServiceObservation, Timeline } from './timeline';
 import { storedUptime, Uptime } from './uptime';
 
 /**
@@ -120,7 +120,7 @@ export class ImpactRecord implements Impact {
     const hasWorked =
       state === 'up' &&
       (clients.areInDoubt ? clients.haveRemained && hasWritten(found) : isWorking(found, hasOwnSession));
-    const finding: Finding = state !== 'up' ? state : hasWorked ? 'worked' : 'serves';
+    const finding: ServiceObservation = state !== 'up' ? state : hasWorked ? 'worked' : 'serves';
     timeline.add(at, finding, found, gapMaxMs);
     const isStated = (stall: Episode) => this.members.get(stall.member!)?.hasStated(stall) === true;
     for (const { fresh } of this.members.values())

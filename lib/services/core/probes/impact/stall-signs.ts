@@ -18,7 +18,7 @@ export interface Stall {
   readonly waitedMs: number | null;
 }
 
-export interface Progress {
+export interface RequestProgress {
   /** By member. */
   readonly stalls: ReadonlyMap<string, Stall>;
   /** Requests wait, and no member shows that writes still commit. */

@@ -12,20 +12,20 @@ import type { Uptime } from './uptime';
 
 type Failure = 'stall' | 'noLeader' | 'noAnswer';
 /** `serves`: members report a role, but nothing shows that requests complete. */
-export type Finding = 'worked' | Failure | 'serves' | 'silent' | null;
+export type ServiceObservation = 'worked' | Failure | 'serves' | 'silent' | null;
 
 /** Writes do not commit between every two readings, so a shorter time between two proofs has worked too. */
 const bridgedMs = 15_000;
 /** Members come back one by one, so a silence is judged again for this long. */
 const judgedForMs = minuteMs;
 
-const isFailure = (finding: Finding): finding is Failure =>
+const isFailure = (finding: ServiceObservation): finding is Failure =>
   finding === 'stall' || finding === 'noLeader' || finding === 'noAnswer';
-const isKnown = (finding: Finding): boolean => finding === 'worked' || isFailure(finding);
-const isServing = (finding: Finding): boolean => finding === 'worked' || finding === 'serves';
+const isKnown = (finding: ServiceObservation): boolean => finding === 'worked' || isFailure(finding);
+const isServing = (finding: ServiceObservation): boolean => finding === 'worked' || finding === 'serves';
 
 export class Timeline {
-  last: { readonly at: number; readonly finding: Finding } | null = null;
+  last: { readonly at: number; readonly finding: ServiceObservation } | null = null;
   /** Since when the console has run, and has had answers. */
   watchedSince = Infinity;
   lostAt = -Infinity;
@@ -38,7 +38,7 @@ export class Timeline {
   ) {}
 
   /** After more than `gapMaxMs`, the time since the last finding is unknown. */
-  add(at: number, finding: Finding, found: Availability, gapMaxMs: number): void {
+  add(at: number, finding: ServiceObservation, found: Availability, gapMaxMs: number): void {
     const last = this.last !== null && at >= this.last.at && at - this.last.at <= gapMaxMs ? this.last : null;
     this.last = { at, finding };
     if (last === null || finding === 'silent' || last.finding === 'silent') {

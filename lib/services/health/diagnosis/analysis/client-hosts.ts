@@ -1,5 +1,5 @@
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import type { SessionFacts } from '@/lib/services/core/command-output/join';
+import type { JoinedSession } from '@/lib/services/core/command-output/join';
 import { mainHolder } from './holders';
 
 /** Finds the host that reads a lot, opens short sessions or keeps reconnecting, from connection readings. Pure. */
@@ -9,7 +9,7 @@ export interface ClientsSnapshot {
   /** By unsigned id. */
   readonly sessions: ReadonlyMap<
     bigint,
-    Pick<SessionFacts, 'connection' | 'member'> & Partial<Pick<SessionFacts, 'expiresAt'>>
+    Pick<JoinedSession, 'connection' | 'member'> & Partial<Pick<JoinedSession, 'expiresAt'>>
   >;
 }
 

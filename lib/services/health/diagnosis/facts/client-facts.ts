@@ -21,7 +21,7 @@ import { growthTreeReader } from '../origins/find-origin';
 import { clientHints, keysOf, type ClientHints } from '../analysis/client-hints';
 import type { ClientsSnapshot } from '../analysis/client-hosts';
 import { largeAnswers, type LargeAnswer } from '../analysis/limits';
-import { sessionMonitorOf, type SessionFacts } from './session-facts';
+import { sessionMonitorOf, type SessionDiagnosisFacts } from './session-facts';
 import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } from '../origins/heavy-reads';
 
 /**
@@ -30,7 +30,7 @@ import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } f
  */
 
 /** Details about clients that were queried after a hint. Empty while nothing is wrong. */
-export interface ClientFacts extends SessionFacts {
+export interface ClientFacts extends SessionDiagnosisFacts {
   /** Oldest first. */
   readonly snapshots: readonly ClientsSnapshot[];
   readonly namespaces: readonly NamespaceSnapshot[];
@@ -74,7 +74,7 @@ class ClientMonitor {
     this.reads = new BackgroundReads(cluster, { event: 'clientsNotRead', message });
   }
 
-  facts(): Omit<ClientFacts, keyof SessionFacts> {
+  facts(): Omit<ClientFacts, keyof SessionDiagnosisFacts> {
     const { snapshots, namespaces, large } = this;
     const own = clusterSession(this.cluster).view().sessionId;
     return { snapshots, namespaces, large, ownSession: own === null ? null : parseSessionId(own) };

@@ -30,7 +30,7 @@ import { SessionEndings, type SessionEnding, type SessionSighting } from '../ana
 
 /** Reads the sessions while the regular readings suggest that some expire, or that one has too many ephemerals. */
 
-export interface SessionFacts {
+export interface SessionDiagnosisFacts {
   /** The sessions that ended while some were expiring, oldest first. */
   readonly endings: readonly SessionEnding[];
   /** Set only if its ephemerals are near the limit. */
@@ -82,7 +82,7 @@ class SessionMonitor {
     this.reads = new BackgroundReads(cluster, { event: 'sessionsNotRead', message });
   }
 
-  facts(trails: readonly MemberTrail[], limit: number, now: number): SessionFacts {
+  facts(trails: readonly MemberTrail[], limit: number, now: number): SessionDiagnosisFacts {
     if (expectsExpiries(trails, now)) this.followedSince ??= now;
     else if (this.followedSince !== null) {
       this.followedSince = null;

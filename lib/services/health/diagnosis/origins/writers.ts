@@ -1,11 +1,11 @@
-import type { SessionFacts } from '@/lib/services/core/command-output/join';
+import type { JoinedSession } from '@/lib/services/core/command-output/join';
 
 /** Identifies the client that writes a znode, from readings of all connections. Pure. */
 
 export interface ConnectionsSnapshot {
   readonly at: number;
   /** By unsigned id. */
-  readonly sessions: ReadonlyMap<bigint, Pick<SessionFacts, 'connection'>>;
+  readonly sessions: ReadonlyMap<bigint, Pick<JoinedSession, 'connection'>>;
 }
 
 export interface Writer {

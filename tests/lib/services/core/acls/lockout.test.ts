@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { permissions, type Acl } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
-import { permissionsLostUnder, type Identity } from '@/lib/services/core/acls/lockout';
+import { permissionsLostUnder, type AclIdentity } from '@/lib/services/core/acls/lockout';
 
 const both = permissions.ADMIN | permissions.READ;
 const entry = (scheme: string, id: string, perms: number = both): Acl => ({ scheme, id, perms });
-const me: Identity[] = [
+const me: AclIdentity[] = [
   { scheme: 'digest', id: digestId('ops', 'secret') },
   { scheme: 'ip', id: '10.1.2.3' },
 ];

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Attempt, Plan, Step } from '@/lib/services/ensemble/restarts/plan';
+import type { Attempt, Plan, RestartStep } from '@/lib/services/ensemble/restarts/plan';
 import { progressOf } from '@/lib/services/ensemble/restarts/progress';
 
 const attempt = { beganAt: 1 } as Attempt;
-const step = (member: string, more: Partial<Step> = {}): Step => ({
+const step = (member: string, more: Partial<RestartStep> = {}): RestartStep => ({
   member,
   role: 'follower',
   command: 'restart --password secret',
@@ -12,7 +12,7 @@ const step = (member: string, more: Partial<Step> = {}): Step => ({
   doneAt: null,
   ...more,
 });
-const planOf = (steps: Step[], state: Plan['state'] = 'running') =>
+const planOf = (steps: RestartStep[], state: Plan['state'] = 'running') =>
   ({ by: 'sam', startedAt: 1, state, steps }) as Plan;
 
 test('the progress names the current step, and contains no command or output', () => {

@@ -6,7 +6,7 @@ import { problemKindNames } from '@/lib/api/problem-kinds';
 import { Secret } from '@/lib/config/secret';
 import type { Recovery } from '@/lib/services/health/alerts/closing-message';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
-import { worksAgain, type MemberState } from '@/lib/services/health/alerts/ongoing-outage';
+import { worksAgain, type OutageMember } from '@/lib/services/health/alerts/ongoing-outage';
 import { pastSentenceOf } from '@/lib/services/health/alerts/past-sentences';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -44,12 +44,12 @@ const alert = (kind: string, from: number, to: number, more: Partial<Condition> 
   during: [from, to],
 });
 const zk1 = { member: 'zk1:2181', shortName: 'zk1', tone: 'warn' } as const;
-const serving: MemberState[] = [{ name: zk1.member, presence: 'serving', contact: { kind: 'serves' } }];
+const serving: OutageMember[] = [{ name: zk1.member, presence: 'serving', contact: { kind: 'serves' } }];
 
 interface Scene extends Partial<Recovery> {
   readonly type?: 'slack' | 'webhook';
   readonly least?: 'warn' | 'danger';
-  readonly members?: readonly MemberState[];
+  readonly members?: readonly OutageMember[];
   readonly uncheckedUntil?: number;
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import {
   ongoingConsoleOutage,
   ongoingOutage,
-  type MemberState,
+  type OutageMember,
 } from '@/lib/services/health/alerts/ongoing-outage';
 import { AlertRounds, keyOf, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
 
@@ -35,9 +35,9 @@ const isOut = (state: State): boolean => state !== 'well' && !state.startsWith('
 const lacksQuorum = (states: readonly State[]): boolean =>
   states.filter((state) => contacts[state] === 'serves').length < 2;
 
-function readingOf(states: readonly State[]): { members: MemberState[]; conditions: Condition[] } {
+function readingOf(states: readonly State[]): { members: OutageMember[]; conditions: Condition[] } {
   const isLost = lacksQuorum(states);
-  const members = states.map((state, index): MemberState => {
+  const members = states.map((state, index): OutageMember => {
     const kind = isLost && contacts[state] === 'serves' ? 'notServing' : contacts[state];
     return { name: names[index]!, contact: { kind }, presence: kind === 'serves' ? 'serving' : 'unknown' };
   });
@@ -179,7 +179,7 @@ test.each([1, 2, 10])('kinds that take turns every %i rounds send one alert each
 });
 
 test('an outage keeps no request for approval open, and no alert of a cluster that a session still reaches', () => {
-  const silent: MemberState = { name: 'zk1', contact: { kind: 'closes' }, presence: 'unknown' };
+  const silent: OutageMember = { name: 'zk1', contact: { kind: 'closes' }, presence: 'unknown' };
   const alerts = [problem('approval-12345678', null), problem('stuckLock', null), problem('hangs', 'zk9')];
   expect(alerts.map(ongoingOutage([silent], []))).toEqual([false, true, true]);
   expect(alerts.map(ongoingOutage([{ ...silent, presence: 'serving' }], []))).toEqual([false, false, false]);

@@ -1,19 +1,22 @@
 import { expect, test } from 'vitest';
-import { merged, type Step } from '@/lib/services/history/changes/merge';
+import { merged, type MergeStep } from '@/lib/services/history/changes/merge';
 import { Random } from '../../../../sim/random';
 
 interface Row {
   readonly id: number;
 }
 
-async function* listOf(steps: readonly Step<Row>[], before: number): AsyncGenerator<Step<Row>, void> {
+async function* listOf(
+  steps: readonly MergeStep<Row>[],
+  before: number,
+): AsyncGenerator<MergeStep<Row>, void> {
   for (const step of steps) if ((typeof step === 'number' ? step : step.id) < before) yield step;
 }
 
 /** Descending ids, mixed with markers that say how far the list has been scanned. */
-function stepsOf(ids: readonly number[], random: Random): Step<Row>[] {
+function stepsOf(ids: readonly number[], random: Random): MergeStep<Row>[] {
   const sorted = [...ids].sort((a, b) => b - a);
-  return sorted.flatMap((id): Step<Row>[] => (random.chance(0.4) ? [{ id }, id] : [{ id }]));
+  return sorted.flatMap((id): MergeStep<Row>[] => (random.chance(0.4) ? [{ id }, id] : [{ id }]));
 }
 
 test('pages return each row once and in order, however short the pages are', async () => {
