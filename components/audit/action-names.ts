@@ -19,7 +19,7 @@ import type { Tone } from '@/components/ui/badge';
 import { actionKindOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import type { AuditLineView } from '@/lib/api/audit';
 import type { Messages } from '@/lib/i18n/messages';
-import { numberOf, textOf } from './line-details';
+import { numberOf, textDetailOf } from './line-details';
 
 type Act = keyof Messages['audit']['acts'];
 
@@ -66,7 +66,8 @@ export function useAuditAction(): (line: AuditLineView) => ChangeAction {
   const changeAction = useChangeAction();
   const actionOf = (line: AuditLineView): ChangeAction => {
     const { act } = line;
-    const request = textOf(line, 'route') ?? (act === 'settings' ? textOf(line, 'command') : null);
+    const request =
+      textDetailOf(line, 'route') ?? (act === 'settings' ? textDetailOf(line, 'command') : null);
     if (has(audit.requests, request))
       return { label: t(`requests.${request}`), icon: Settings2, tone: 'neutral' };
     if (act === 'import' && numberOf(line, 'restoredTo') !== null) return changeAction('restoreBackup');
@@ -83,7 +84,7 @@ export function useAuditAction(): (line: AuditLineView) => ChangeAction {
     const action = actionOf(line);
     if (line.result !== 'refused' && line.result !== 'failed') return action;
     // "Logged in" or "Deleted" would claim something that did not happen.
-    const isAttempt = has(audit.attempts, line.act) && textOf(line, 'route') === null;
+    const isAttempt = has(audit.attempts, line.act) && textDetailOf(line, 'route') === null;
     return {
       label: isAttempt ? t(`attempts.${line.act as keyof typeof audit.attempts}`) : action.label,
       icon: Ban,

@@ -1,7 +1,7 @@
 import type { AuditLineView } from '@/lib/api/audit';
 
 /** Returns a detail only if it has the expected type, because a later version may have written the entry. */
-export function textOf(line: AuditLineView, name: string): string | null {
+export function textDetailOf(line: AuditLineView, name: string): string | null {
   const value = line.details?.[name];
   return typeof value === 'string' && value !== '' ? value : null;
 }
@@ -14,7 +14,7 @@ export function numberOf(line: AuditLineView, name: string): number | null {
 /** A job has one entry when it starts and one when it ends. This drops the first if the list has the second. */
 export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLineView[] {
   const keyOf = (line: AuditLineView): string | null => {
-    const change = numberOf(line, 'change') ?? textOf(line, 'job');
+    const change = numberOf(line, 'change') ?? textDetailOf(line, 'job');
     return change === null ? null : `${change} ${line.act} ${line.who} ${line.cluster}`;
   };
   const finished = new Set(lines.filter(({ result }) => result !== 'started').map(keyOf));

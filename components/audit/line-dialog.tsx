@@ -19,7 +19,7 @@ import { isApiError } from '@/lib/api/errors';
 import { useChange } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useAuditAction } from './action-names';
-import { differingChangeOf, numberOf, textOf } from './line-details';
+import { differingChangeOf, numberOf, textDetailOf } from './line-details';
 import { useLineTexts } from './use-line-texts';
 
 export interface LineDialogProps {
@@ -35,7 +35,7 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
   const { who, cluster, subject, facts } = useLineTexts()(line);
   const { label } = useAuditAction()(line);
   const change = numberOf(line, 'change');
-  const job = textOf(line, 'job');
+  const job = textDetailOf(line, 'job');
   const author = line.who ?? line.from;
   const reasonText = useReasonText();
   const differing = differingChangeOf(line);

@@ -6,7 +6,7 @@ import { useCodeText } from '@/components/ui/use-code-text';
 import type { AuditLineView } from '@/lib/api/audit';
 import { itemUnitOf } from '@/lib/api/job-kinds';
 import { useClusters } from '@/lib/queries/clusters';
-import { numberOf, textOf } from './line-details';
+import { numberOf, textDetailOf } from './line-details';
 
 export interface LineTexts {
   readonly who: string;
@@ -37,13 +37,13 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
     if (line.who !== null)
       return line.who === 'console' ? t('audit.console') : line.who.replace(/^user:/, '');
     // Without a login, a change has the author that the other lists of changes show.
-    if (line.act !== 'settings' || textOf(line, 'command') === null)
+    if (line.act !== 'settings' || textDetailOf(line, 'command') === null)
       return t(line.result === 'refused' || line.act === 'login' ? 'audit.unknownPerson' : 'audit.console');
-    const user = textOf(line, 'systemUser');
+    const user = textDetailOf(line, 'systemUser');
     return user === null ? t('audit.commandLine') : t('audit.commandLineOf', { user });
   };
   return (line) => {
-    const text = (name: string): string | null => textOf(line, name);
+    const text = (name: string): string | null => textDetailOf(line, name);
     const items = numberOf(line, 'items');
     const code = text('code');
     const way = text('way');

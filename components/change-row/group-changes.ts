@@ -214,7 +214,10 @@ function isOnlyWriter(
 }
 
 /** Returns the number of changes that a group represents, and whether there may be more. */
-export function countOf(group: ChangeGroup, loaded: LoadedChanges): { repeats: number; hasMore: boolean } {
+export function changeCountOf(
+  group: ChangeGroup,
+  loaded: LoadedChanges,
+): { repeats: number; hasMore: boolean } {
   const { kind, items } = group;
   if (kind === 'single') return { repeats: 1, hasMore: false };
   // The writes that were merged into a creation are not further creations.

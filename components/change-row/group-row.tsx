@@ -7,7 +7,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import { EventAuthor } from './change-author';
 import { ChangeEffect, EventDetail } from './change-detail';
 import { UndoneLink } from './change-status';
-import { countOf, mergedOf, type ChangeGroup, type LoadedChanges } from './group-changes';
+import { changeCountOf, mergedOf, type ChangeGroup, type LoadedChanges } from './group-changes';
 import { GapRow, RecordedChangeRow, WithActions, type RecordedChangeRowProps } from './recorded-change-row';
 
 type Passed =
@@ -36,7 +36,7 @@ export function GroupRow({ cluster, group, loaded, without, actions, ...row }: G
     const cause = t(`gaps.${reason}`);
     return <GapRow text={count === null ? cause : `${cause} · ${t('gaps.count', { count })}`} />;
   }
-  const count = countOf(group, loaded);
+  const count = changeCountOf(group, loaded);
   const subject = without === 'subject' ? null : group.subject;
   const znodes = (
     <CountChip expanded={row.expanded} onToggle={row.onToggle}>

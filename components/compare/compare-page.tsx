@@ -21,7 +21,7 @@ import { includedBy, type Included } from './included';
 import { Result } from './result';
 import { ruleFaultOf, type TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
-import { paramsOf, requestOf, useCompareParams } from './use-compare-address';
+import { paramsOf, comparisonRequestOf, useCompareParams } from './use-compare-address';
 
 const SaveDialog = lazyComponent(() => import('./save-dialog').then((module) => module.SaveDialog));
 
@@ -45,7 +45,7 @@ function useComparing(cluster: string) {
     (next: CompareChoice, keepOpen = false): void => {
       void setAddress({ ...paramsOf(next), run: null, ...(!keepOpen && { list: null, node: null }) });
       reset();
-      mutate(requestOf(next), { onSuccess: ({ id }) => void setAddress({ run: id }) });
+      mutate(comparisonRequestOf(next), { onSuccess: ({ id }) => void setAddress({ run: id }) });
     },
     [mutate, reset, setAddress],
   );
@@ -55,7 +55,7 @@ function useComparing(cluster: string) {
   const apply = (rules: Partial<TypedRules & Included>): void => {
     const next = { ...choice, ...rules };
     void setAddress(paramsOf(next));
-    const { left: _left, right: _right, ...body } = requestOf(next);
+    const { left: _left, right: _right, ...body } = comparisonRequestOf(next);
     if (view !== undefined) setRules.mutate({ id: view.id, body });
   };
   const add = ({ ignore = '', substitute = '' }: NewRule): void =>
@@ -155,7 +155,11 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
       )}
       <SavedList cluster={cluster} onOpen={open} />
       {isSaving && (
-        <SaveDialog cluster={cluster} comparison={requestOf(choice)} onClose={() => setSaving(false)} />
+        <SaveDialog
+          cluster={cluster}
+          comparison={comparisonRequestOf(choice)}
+          onClose={() => setSaving(false)}
+        />
       )}
     </Page>
   );

@@ -50,7 +50,7 @@ export function useCompareParams(cluster: string) {
   return { address, setAddress, choice, isAsked };
 }
 
-export const requestOf = (choice: CompareChoice): ComparisonRequest => ({
+export const comparisonRequestOf = (choice: CompareChoice): ComparisonRequest => ({
   left: choice.left,
   right: choice.right,
   ignore: nonBlankLines(choice.ignore),

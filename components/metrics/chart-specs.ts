@@ -237,7 +237,7 @@ export function headingFigure(
   return figureOf(figures.times, lines, held, spec.isSummed);
 }
 
-export function linesOf(
+export function plotLinesOf(
   member: Members[number],
   { color, dash }: Pick<PlotLine, 'color' | 'dash'>,
   spec: ChartSpec,

@@ -12,7 +12,7 @@ import { Store } from '@/lib/base/store';
 import { useMetrics, usePresentMetrics } from '@/lib/queries/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { drawnRange, latestValue } from './chart-data';
-import { hasData, linesOf, mainValues, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
+import { hasData, plotLinesOf, mainValues, seriesIn, sinceResetSpecs, type ChartSpec } from './chart-specs';
 import type { CursorStore } from './chart-view';
 import { chartColumns } from './charts-skeleton';
 import { Tile } from './tile';
@@ -78,7 +78,7 @@ function LifetimeChart({ spec, metrics, figure, ...props }: ChartProps) {
   const { locale } = useDisplay();
   const { nameOf, styleOf } = useMemberNames();
   const member = metrics.members[0]!;
-  const lines = linesOf(member, styleOf(member.name), spec).map((line, order) => ({
+  const lines = plotLinesOf(member, styleOf(member.name), spec).map((line, order) => ({
     ...line,
     label:
       spec.second === undefined ? nameOf(member.name) : t(`legend.${order === 0 ? 'most' : spec.second}`),

@@ -11,7 +11,7 @@ import {
   contradictedMembers,
   hasData,
   headingFigure,
-  linesOf,
+  plotLinesOf,
   ownShareOf,
   sourceOf,
   type ChartSpec,
@@ -51,7 +51,7 @@ export function SpecChart({ spec, metrics, view, tabs }: SpecChartProps) {
   const isScraped = metrics.source === 'prometheus' && inPrometheus.includes(source);
   const hasStalls = view.stalls.length > 0;
   const lines = members.flatMap((member) =>
-    linesOf(member, styleOf(member.name), spec).map((line) => ({
+    plotLinesOf(member, styleOf(member.name), spec).map((line) => ({
       ...line,
       label: nameOf(member.name) + (line.isSecond && spec.second ? ` · ${t(`legend.${spec.second}`)}` : ''),
     })),

@@ -24,7 +24,7 @@ import { useLiveSearch, type LiveSearch } from '@/lib/queries/searches';
 import { SearchForm } from './search-form';
 import { SearchResults, type ChosenResult } from './search-results';
 import { SearchStatus } from './search-status';
-import { keepInHistory, requestOf, useSearchChoice } from './use-search-choice';
+import { keepInHistory, searchRequestOf, useSearchChoice } from './use-search-choice';
 
 export interface SearchPaneProps {
   readonly cluster: ClusterInfo;
@@ -39,7 +39,7 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
   const [choice, setChoice] = useSearchChoice();
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLUListElement>(null);
-  const request = requestOf(choice);
+  const request = searchRequestOf(choice);
   const search = useLiveSearch(cluster.id, request, choice.run);
   const { view } = search;
   usePageReading({ at: view?.startedAt, busy: search.isRunning, onRefresh: search.refresh });

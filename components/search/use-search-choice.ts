@@ -47,7 +47,7 @@ export const subtreeOf = (choice: SearchChoice): string =>
   (choice.in ?? choice.path ?? '/').replace(/\/+$/, '') || '/';
 
 /** Returns null while the form is incomplete or invalid. */
-export function requestOf(choice: SearchChoice): SearchRequest | null {
+export function searchRequestOf(choice: SearchChoice): SearchRequest | null {
   const pattern = patternOf(choice);
   const path = subtreeOf(choice);
   const chosen = { name: choice.name, path: choice.whole, value: choice.value };

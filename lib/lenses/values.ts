@@ -76,7 +76,7 @@ export const fieldsIn = async (reader: LensReader, znode: Znode | null): Promise
   (await objectIn(reader, znode)) ?? none;
 
 /** Parses lines such as `host: a`. */
-export function linesOf(text: string): ReadonlyMap<string, string> {
+export function parseColonLines(text: string): ReadonlyMap<string, string> {
   const pairs = text.split('\n').flatMap((line): [string, string][] => {
     const at = line.indexOf(': ');
     return at < 0 ? [] : [[line.slice(0, at).trim(), line.slice(at + 2).trim()]];

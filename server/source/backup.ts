@@ -12,7 +12,7 @@ import {
   type BackupNode,
 } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
-import { isGzip, linesOf } from '@/lib/data/backup/text-lines';
+import { isGzip, readLineBatches } from '@/lib/data/backup/text-lines';
 import { aclOf } from '@/lib/protocol/acl';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
 import { absolutePath, parentPath, pathError } from '@/lib/protocol/path';
@@ -174,7 +174,7 @@ async function readWhole(file: string, { onProgress }: LoadOptions): Promise<Loa
 async function* readableRecords(file: string): AsyncGenerator<unknown> {
   const bytes = createReadStream(file);
   try {
-    for await (const lines of linesOf(isGzip(headOf(file)) ? gunzipUntilDamage(bytes) : bytes))
+    for await (const lines of readLineBatches(isGzip(headOf(file)) ? gunzipUntilDamage(bytes) : bytes))
       for (const line of lines) if (line.trim() !== '') yield JSON.parse(line);
   } catch (error) {
     if (!(error instanceof BackupError || error instanceof SyntaxError)) throw error;

@@ -3,7 +3,7 @@ import {
   contradictedMembers,
   firstLatencySpec,
   latencySpecs,
-  linesOf,
+  plotLinesOf,
   missingWrites,
   ownShareOf,
   sourceOf,
@@ -27,7 +27,7 @@ const writes = latencySpecs([counting])[0]!;
 
 describe('latency', () => {
   test('a point has the member’s own mean, and otherwise the probe', () => {
-    const valuesOf = (one: Member) => linesOf(one, { color: '', dash: undefined }, writes)[0]!.values;
+    const valuesOf = (one: Member) => plotLinesOf(one, { color: '', dash: undefined }, writes)[0]!.values;
     const partly = member('partly', { updateMean: [0, null], writeProbeMs: [9, 400] });
     expect([counting, probed, partly, onlySrvr].map(valuesOf)).toEqual([[10, 310], [11, 320], [0, 400], []]);
   });
@@ -39,7 +39,7 @@ describe('latency', () => {
     ['a slow interval that the member reported too', { updateWorst: [2, 700], writeProbeMs: [2, 900] }],
   ])('the mean is kept for %s', (_, series) => {
     const one = member('one', { updateMean: [2, 2], ...series });
-    expect(linesOf(one, { color: '' }, writes)[0]).toMatchObject({
+    expect(plotLinesOf(one, { color: '' }, writes)[0]).toMatchObject({
       values: one.series.updateMean,
       isProbe: [false, false],
     });
@@ -48,7 +48,7 @@ describe('latency', () => {
 
   test.each([0.2, 150])('a probe that contradicts the mean replaces it, %d ms away', (ms) => {
     const busy = member('busy', { updateMean: [0, 0], writeProbeMs: [1, 1_150], networkMs: [ms, ms] });
-    expect(linesOf(busy, { color: '' }, writes)[0]).toMatchObject({
+    expect(plotLinesOf(busy, { color: '' }, writes)[0]).toMatchObject({
       values: [0, 1_150],
       isProbe: [false, true],
     });
@@ -58,7 +58,7 @@ describe('latency', () => {
 
   test('without the write probe, a slow read replaces the writes’ mean, but fills no gap', () => {
     const busy = member('busy', { updateMean: [1, 2, null, 700], readProbeMs: [30, 800, 800, 800] });
-    expect(linesOf(busy, { color: '' }, writes)[0]!.values).toEqual([1, 800, null, 700]);
+    expect(plotLinesOf(busy, { color: '' }, writes)[0]!.values).toEqual([1, 800, null, 700]);
     expect(contradictedMembers([busy], writes)).toEqual(['busy']);
     expect(sourceOf([busy], writes)).toEqual({ source: 'counters', probed: [] });
   });
@@ -68,7 +68,7 @@ describe('latency', () => {
       updateMean: [0, 0, 0, 800, 0, 0, 0, 0],
       writeProbeMs: [900, null, 900, null, 900, null, null, null],
     });
-    expect(linesOf(busy, { color: '' }, writes)[0]!.values).toEqual([
+    expect(plotLinesOf(busy, { color: '' }, writes)[0]!.values).toEqual([
       900,
       null,
       900,

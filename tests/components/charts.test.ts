@@ -17,7 +17,7 @@ import {
   chartGroups,
   hasData,
   latencySpecs,
-  linesOf,
+  plotLinesOf,
   seriesIn,
   sinceResetSpecs,
   type ChartSpec,
@@ -34,7 +34,7 @@ const latency = sinceResetSpecs.find(({ id }) => id === 'latencyAll')!;
 function rowsOf(times: number[], members: MetricsResponse['members'], spec: ChartSpec) {
   return chartRows(
     times,
-    members.flatMap((member) => linesOf(member, { color: '' }, spec)),
+    members.flatMap((member) => plotLinesOf(member, { color: '' }, spec)),
   );
 }
 

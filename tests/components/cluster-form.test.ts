@@ -1,7 +1,18 @@
 import { expect, test } from 'vitest';
-import { defaultLabel, draftOf, emptyDraft, requestOf, withMembers } from '@/components/settings/form/draft';
+import {
+  defaultLabel,
+  draftOf,
+  emptyDraft,
+  clusterRequestOf,
+  withMembers,
+} from '@/components/settings/form/draft';
 import { draftErrors, serverErrors } from '@/components/settings/form/field-errors';
-import { causeOf, findingsOf, needsAttention, summaryOf } from '@/components/settings/form/test-outcome';
+import {
+  causeOf,
+  connectionFindingsOf,
+  needsAttention,
+  summaryOf,
+} from '@/components/settings/form/test-outcome';
 import { ApiError } from '@/lib/api/errors';
 import { clusterRequest, connectionTestResponse, type ManagedCluster } from '@/lib/api/managed-clusters';
 import { parsed } from '@/lib/services/http';
@@ -35,7 +46,7 @@ const draft = draftOf({ ...entry, source: 'form', storedSecrets, inactive: null,
 test('saving an unchanged form keeps every key that the API accepts', () => {
   expect(Object.keys(entry).sort()).toEqual(Object.keys(clusterRequest.shape).sort());
   expect(draftErrors(draft, storedSecrets)).toEqual({});
-  expect(clusterRequest.parse(requestOf(draft))).toEqual(entry);
+  expect(clusterRequest.parse(clusterRequestOf(draft))).toEqual(entry);
 });
 
 test.each(['15', '1 GiB', '-5'])('the history limit %j is refused with its range', (text) => {
@@ -45,7 +56,7 @@ test.each(['15', '1 GiB', '-5'])('the history limit %j is refused with its range
 });
 
 test('the fields of a switch that is off are not sent', () => {
-  const request = requestOf({ ...draft, 'sasl.secret': 'typed', sasl: false, tls: false, ssh: false });
+  const request = clusterRequestOf({ ...draft, 'sasl.secret': 'typed', sasl: false, tls: false, ssh: false });
   expect([request.sasl, request.tls, request.ssh]).toEqual([undefined, undefined, undefined]);
 });
 
@@ -55,7 +66,7 @@ test('a connection string alone is valid, and gives the cluster its label', () =
     connect: 'zookeeper.connect=zk1.example.org:2181,zk2.example.org:2181/kafka',
   };
   expect(draftErrors(pasted, [])).toEqual({});
-  expect(clusterRequest.parse(requestOf(pasted)).label).toBe('zk1.example.org/kafka');
+  expect(clusterRequest.parse(clusterRequestOf(pasted)).label).toBe('zk1.example.org/kafka');
 });
 
 test.each([
@@ -121,7 +132,7 @@ test('server errors appear at their fields', () => {
   } as const;
   let error: unknown;
   try {
-    parsed(clusterRequest, requestOf({ ...draft, ...wrong }), 'body');
+    parsed(clusterRequest, clusterRequestOf({ ...draft, ...wrong }), 'body');
   } catch (thrown) {
     error = thrown;
   }
@@ -166,7 +177,9 @@ test('advice on four-letter words is never the cause of a failure', () => {
 });
 
 test('a line of zoo.cfg is shown once for all steps and members that need it', () => {
-  const findings = findingsOf(testResult({ session: null, login: null, mntr: 'line', conf: 'line' }));
+  const findings = connectionFindingsOf(
+    testResult({ session: null, login: null, mntr: 'line', conf: 'line' }),
+  );
   expect(
     findings.map(({ steps, members }) => `${steps.map(({ step }) => step).join()} ${members.join()}`),
   ).toEqual(['session a,b', 'login a,b', 'mntr,conf a,b']);

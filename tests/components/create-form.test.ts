@@ -6,7 +6,7 @@ import {
   validateCreateForm,
   emptyForm,
   isValid,
-  requestOf,
+  createRequestOf,
   shapeOfForm,
   targetPath,
 } from '@/components/node/dialogs/create-form';
@@ -74,17 +74,17 @@ describe('the create form', () => {
 
   test('sends a TTL in milliseconds, whatever the unit', () => {
     const form = { ...emptyForm, name: 'x', mode: 'persistentWithTtl', ttl: '90' } as const;
-    expect(requestOf('/', { ...form, ttlUnit: 'seconds' }, false, []).ttlMs).toBe(90_000);
-    expect(requestOf('/', { ...form, ttlUnit: 'days' }, false, []).ttlMs).toBe(90 * 86_400_000);
-    expect(requestOf('/', { ...form, mode: 'container' }, false, []).ttlMs).toBeNull();
+    expect(createRequestOf('/', { ...form, ttlUnit: 'seconds' }, false, []).ttlMs).toBe(90_000);
+    expect(createRequestOf('/', { ...form, ttlUnit: 'days' }, false, []).ttlMs).toBe(90 * 86_400_000);
+    expect(createRequestOf('/', { ...form, mode: 'container' }, false, []).ttlMs).toBeNull();
   });
 
   test('sends null, empty and binary values unchanged', () => {
     const form = { ...emptyForm, name: 'x' };
-    expect(requestOf('/', { ...form, notation: 'null' }, false, []).data).toBeNull();
-    expect(requestOf('/', form, false, []).data).toBe('');
-    expect(requestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false, []).data).toBe('/wA=');
-    expect(requestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false, []).data).toBe('/wA=');
+    expect(createRequestOf('/', { ...form, notation: 'null' }, false, []).data).toBeNull();
+    expect(createRequestOf('/', form, false, []).data).toBe('');
+    expect(createRequestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false, []).data).toBe('/wA=');
+    expect(createRequestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false, []).data).toBe('/wA=');
     expect(isValid(validateCreateForm('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { madeItem, type ChangeItem } from '@/components/change-row/change-item';
-import { countOf, groupChanges, shareHeading } from '@/components/change-row/group-changes';
+import { changeCountOf, groupChanges, shareHeading } from '@/components/change-row/group-changes';
 import { pauseMaxMs, repeatsMin } from '@/lib/api/change-groups';
 import type { ChangeRow } from '@/lib/api/changes';
 
@@ -153,7 +153,7 @@ test('counts writes that the history dropped only if no other session could have
   const thinned = [set('/n'), set('/n', { recorded: { ...recorded, thinned: 58 } }), set('/n')];
   const count = (drafts: readonly Draft[], hasAllAuthors: boolean, hasOlder = false) => {
     const items = itemsOf(drafts);
-    return countOf(groupChanges(items)[0]!, { items, hasAllAuthors, hasOlder });
+    return changeCountOf(groupChanges(items)[0]!, { items, hasAllAuthors, hasOlder });
   };
   expect(count(thinned, true)).toEqual({ repeats: 61, hasMore: false });
   expect(count(thinned, true, true)).toEqual({ repeats: 61, hasMore: true });

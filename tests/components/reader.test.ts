@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shapes, type Shape } from '@/components/node/value/open-value';
 import { isPlain } from '@/components/node/value/reader/plain';
-import { linesOf } from '@/components/node/value/reader/tokens';
+import { tokenLinesOf } from '@/components/node/value/reader/tokens';
 
 /** `kind:text` of every coloured run. */
 function coloured(text: string, shape: Shape): string[] {
-  return linesOf(text, shape)
+  return tokenLinesOf(text, shape)
     .flat()
     .flatMap(({ kind, text: run }) => (kind === null || kind === 'mark' ? [] : [`${kind}:${run}`]));
 }
@@ -77,7 +77,7 @@ describe('read-only syntax highlighting', () => {
     fc.assert(
       fc.property(text, fc.constantFrom(...shapes), fc.constantFrom('\n', '\r\n'), (some, shape, end) => {
         const whole = some.replace(/\r\n|\r|\n/g, end);
-        const lines = linesOf(whole, shape).map((runs) => runs.map((run) => run.text).join(''));
+        const lines = tokenLinesOf(whole, shape).map((runs) => runs.map((run) => run.text).join(''));
         expect(lines.join(end)).toBe(whole);
       }),
       { numRuns: 2_000 },
@@ -98,7 +98,7 @@ describe('read-only syntax highlighting', () => {
     const text = start + part.repeat(Math.floor(200_000 / part.length));
     for (const shape of shapes)
       expect(
-        linesOf(text, shape)
+        tokenLinesOf(text, shape)
           .flat()
           .map((run) => run.text)
           .join(''),

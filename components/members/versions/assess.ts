@@ -2,7 +2,7 @@ import type { SecuritySettings } from '@/lib/api/members';
 import type { MemberView } from '@/lib/api/overview';
 import { dayMs } from '@/lib/base/duration';
 import { type ClusterFacts, conditions, type ConditionResult, type Applicability } from './conditions';
-import { compareReleases, hasChange, lineOf } from './release';
+import { compareReleases, hasChange, releaseLineOf } from './release';
 import { type CveId, cves, lines, type Range, tableDate, type TrapId, traps } from './table';
 
 /** Compares the members with the table. It sees only what the API has returned to this user, so it can reveal no more. */
@@ -42,7 +42,8 @@ export const isTableOld = (now: number): boolean => now - Date.parse(tableDate) 
 const current = lines.at(-1)!;
 const verdicts: readonly Applicability[] = ['applies', 'unknown', 'ruledOut'];
 const nothingRead: SecuritySettings = { file: null, properties: null };
-const lineFor = (version: string) => lines.find(({ latest }) => lineOf(latest) === lineOf(version));
+const lineFor = (version: string) =>
+  lines.find(({ latest }) => releaseLineOf(latest) === releaseLineOf(version));
 
 /** Apache's own builds add at most a stage and a revision. */
 const isVendorBuild = (version: string): boolean =>

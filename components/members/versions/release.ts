@@ -12,10 +12,10 @@ export function compareReleases(left: string, right: string): number {
   );
 }
 
-export const lineOf = (release: string): string => numbersOf(release).slice(0, 2).join('.');
+export const releaseLineOf = (release: string): string => numbersOf(release).slice(0, 2).join('.');
 
 /** Whether `release` has a change that came with these releases, one per line, oldest first. */
 export function hasChange(release: string, cameWith: readonly string[]): boolean {
-  const first = cameWith.find((one) => lineOf(one) === lineOf(release)) ?? cameWith.at(-1)!;
+  const first = cameWith.find((one) => releaseLineOf(one) === releaseLineOf(release)) ?? cameWith.at(-1)!;
   return compareReleases(release, first) >= 0;
 }

@@ -16,7 +16,7 @@ import { usePermissions } from '@/lib/queries/permissions';
 import { useRootAcl } from '@/lib/queries/root-acl';
 import { type Assessment, assessVersions, isTableOld, type VersionStatus } from './assess';
 import type { ClusterFacts } from './conditions';
-import { lineOf } from './release';
+import { releaseLineOf } from './release';
 import { tableDate } from './table';
 
 const AdvisoryList = lazyComponent(() => import('./advisory-list').then((module) => module.AdvisoryList));
@@ -78,7 +78,7 @@ export function VersionNote({ cluster, overview, reading, isLoading }: VersionNo
               <Status key={status.version} status={status} showsMembers={versions.length > 1} />
             ))
           ) : (
-            <span>{t('lineSupported', { line: lineOf(affected) })} </span>
+            <span>{t('lineSupported', { line: releaseLineOf(affected) })} </span>
           )}
           {open.length > 0 && (
             <span className="font-medium">

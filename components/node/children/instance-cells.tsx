@@ -8,7 +8,7 @@ import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { Instance } from '@/lib/api/instances';
 import type { InstanceColumn, InstanceLayout } from './instance-columns';
-import { textOf, type InstanceField, type InstanceRow } from './instance-rows';
+import { cellTextOf, type InstanceField, type InstanceRow } from './instance-rows';
 import { useFieldWords } from './use-instances';
 
 interface InstanceCellsProps {
@@ -59,7 +59,7 @@ interface CellProps {
 function Cell({ column: { field, style, isFigure }, instance, isOverridden }: CellProps) {
   const t = useTranslations('node.children.instances');
   const words = useFieldWords();
-  const text = field === 'since' ? '' : textOf(instance, field, words);
+  const text = field === 'since' ? '' : cellTextOf(instance, field, words);
   const isOff = field === 'status' && text !== 'UP';
   return (
     <span

@@ -3,7 +3,7 @@ import type { Instance } from '@/lib/api/instances';
 import {
   fieldNames,
   isInNames,
-  textOf,
+  cellTextOf,
   type InstanceField,
   type FieldWords,
   type InstanceKind,
@@ -70,7 +70,7 @@ export function layoutOf(
     if (field === 'level' && instances.every(({ fields }) => fields[field] === undefined)) return 0;
     const width = Math.min(
       fieldCharactersMax,
-      widest((instance) => textOf(instance, field, words)),
+      widest((instance) => cellTextOf(instance, field, words)),
     );
     const marked = field === 'weight' ? width + markCharacters : width;
     return width === 0 ? 0 : Math.ceil(characterPx * Math.max(marked, widthOf(headOf(field)) + 1));

@@ -80,7 +80,7 @@ export interface FieldWords {
 }
 
 /** Returns a cell's text, which the filter searches too. */
-export function textOf(
+export function cellTextOf(
   instance: Instance,
   field: Exclude<InstanceField, 'since'>,
   words: FieldWords,

@@ -14,7 +14,7 @@ import { groupChanges } from '@/lib/api/advice-rules';
 import { setValuesMax } from '@/lib/api/limits';
 import { nodeName } from '@/lib/protocol/path';
 import { ChangeView } from '../save/change-view';
-import { textOf } from '../save/value-review';
+import { syntaxInputOf } from '../save/value-review';
 import { decodingOf } from '../value/draft';
 import { useSaveValues, type PlannedValue, type SaveValuesProps } from './use-save-values';
 import type { ExcludedValue } from './values-review';
@@ -27,7 +27,7 @@ export function SaveValuesDialog(props: SaveValuesProps) {
   const advice = useAdvice(
     props.cluster.id,
     writes.map(({ key: { path } }) => ({ op: 'set', path })),
-    writes.map(({ draft }) => textOf(draft)),
+    writes.map(({ draft }) => syntaxInputOf(draft)),
   );
   const [accepted, setAccepted] = useState<readonly ExcludedValue[] | null>(null);
   if (review === null) return null;

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
 import { nameHas } from '@/lib/base/readable-names';
-import { textOf } from './instance-rows';
+import { cellTextOf } from './instance-rows';
 import { useAllInstances, useFieldWords, type Instances } from './use-instances';
 
 export interface FilteredNames {
@@ -41,7 +41,7 @@ export function useChildFilter(
         has(address) ||
         hasTime ||
         instances!.layout.columns.some(
-          ({ field }) => field !== 'since' && has(textOf(instance, field, words)),
+          ({ field }) => field !== 'since' && has(cellTextOf(instance, field, words)),
         )
       );
     };

@@ -31,7 +31,7 @@ import {
   isSequential,
   isValid,
   lookupPath,
-  requestOf,
+  createRequestOf,
   shapeOfForm,
   targetPath,
   ttlMax,
@@ -157,7 +157,7 @@ function useCreateAdvice(cluster: string, path: string | null, form: CreateForm)
 function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormState) {
   const acl = aclOf(form.acl, parentAcl);
   if (acl === null || !isValid(validateCreateForm(parent, form))) return null;
-  return createCommands(requestOf(parent, form, false, acl), missing);
+  return createCommands(createRequestOf(parent, form, false, acl), missing);
 }
 
 /** Names the parents that will be created too. */

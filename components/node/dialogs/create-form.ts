@@ -162,7 +162,7 @@ function dataOf(form: CreateForm): Parsed | null {
 }
 
 /** The form must be valid. */
-export function requestOf(
+export function createRequestOf(
   parent: string,
   form: CreateForm,
   parents: boolean,

@@ -10,7 +10,7 @@ import type { ClusterInfo } from '@/lib/api/clusters';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { useSubmission } from '@/lib/queries/submission';
 import { createModesQuery, missingParentsQuery, useCreateNode } from '@/lib/queries/znodes';
-import { aclOf, ancestorOf, isSequential, requestOf, targetPath } from './create-form';
+import { aclOf, ancestorOf, isSequential, createRequestOf, targetPath } from './create-form';
 import type { CreateFormState } from './use-create-form';
 
 export interface CreateDialogProps {
@@ -65,7 +65,7 @@ export function useCreate(
       if (acl === null) return 'incomplete';
       const shown = ancestor === state.ancestor ? aclOf(form.acl, state.parentAcl) : null;
       if (shown !== null && !sameAcl(shown, acl)) return 'aclChanged';
-      const request = requestOf(parent, form, missing.length > 0, acl);
+      const request = createRequestOf(parent, form, missing.length > 0, acl);
       if (submission.mode === 'direct')
         return direct.mutateAsync({ ...request, parentsBelow: ancestor, reason });
       await submission.submit({ op: 'create', path: request.path, data: request.data, acl: request.acl });

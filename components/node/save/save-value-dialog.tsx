@@ -24,7 +24,7 @@ import type { CaretPosition } from '../value/reader/caret-position';
 import type { ValueDraft } from '../value/use-value-draft';
 import { ChangeView } from './change-view';
 import type { Value } from './value-merger';
-import { reviewOf, textOf, type ValueReview } from './value-review';
+import { reviewOf, syntaxInputOf, type ValueReview } from './value-review';
 
 export interface SaveValueDialogProps {
   readonly cluster: ClusterInfo;
@@ -72,7 +72,7 @@ export function SaveValueDialog(props: SaveValueDialogProps) {
   const { path } = draft;
   const write: IntendedWrite =
     node === null ? { op: 'create', path, acl: props.acl ?? undefined } : { op: 'set', path };
-  const advice = useAdvice(props.cluster.id, [write], [textOf(draft)]);
+  const advice = useAdvice(props.cluster.id, [write], [syntaxInputOf(draft)]);
   if (prepared === null) return null;
   const isBusy = save.isBusy || prepared.draft !== draft || prepared.node !== node;
   return <Review {...props} {...prepared.review} save={{ ...save, isBusy }} advice={advice} />;

@@ -36,7 +36,7 @@ export async function reviewOf(draft: Draft, node: NodeResponse | null): Promise
 }
 
 /** Returns what the syntax check needs of a draft. */
-export const textOf = ({ path, shape, toNull, text, baseText }: Draft) => ({
+export const syntaxInputOf = ({ path, shape, toNull, text, baseText }: Draft) => ({
   path,
   shape: shape === 'text' && baseText === '' ? intendedShape(text) : syntaxFor(shape, baseText, path),
   text: toNull ? '' : text,

@@ -227,7 +227,7 @@ export function endpointsOf(draft: Draft): Pick<ClusterRequest, 'adminServer' | 
   return { adminServer: urlIn(draft.adminServer), metricsProvider: urlIn(draft.metricsProvider) };
 }
 
-export function requestOf(draft: Draft, takenLabels: readonly string[] = []): ClusterRequest {
+export function clusterRequestOf(draft: Draft, takenLabels: readonly string[] = []): ClusterRequest {
   const labels = draft.labels.map(([name, value]) => [name.trim(), value.trim()] as const);
   return {
     ...connectionOf(draft),

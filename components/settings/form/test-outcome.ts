@@ -41,7 +41,7 @@ export interface ConnectionFinding {
 }
 
 /** Lists the failures and then the warnings. Steps with the same fix share one entry, and so do members with the same finding. */
-export function findingsOf({ members }: ConnectionTestResponse): ConnectionFinding[] {
+export function connectionFindingsOf({ members }: ConnectionTestResponse): ConnectionFinding[] {
   const findings = new Map<string, ConnectionFinding>();
   for (const status of ['failed', 'warning'] as const)
     for (const { member, steps: all } of members) {
@@ -56,7 +56,7 @@ export function findingsOf({ members }: ConnectionTestResponse): ConnectionFindi
 
 /** Returns the finding that explains best why the result needs attention. Advice on four-letter words never does. */
 export function causeOf(result: ConnectionTestResponse): ConnectionFinding | undefined {
-  const findings = findingsOf(result);
+  const findings = connectionFindingsOf(result);
   return (
     findings.find(({ steps }) => steps.some(isFailedLogin)) ??
     findings.find(({ steps }) => steps.some((step) => !isOptional(step) && !step.isAdvisory))

@@ -9,7 +9,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { ConnectionStep, ConnectionTestResponse, MemberTest } from '@/lib/api/managed-clusters';
 import { inLanguage } from '@/lib/base/localized-text';
 import type { Draft } from './draft';
-import { findingsOf, isUsable, summaryOf, type ConnectionFinding } from './test-outcome';
+import { connectionFindingsOf, isUsable, summaryOf, type ConnectionFinding } from './test-outcome';
 
 const marks = {
   ok: { icon: CircleCheck, color: 'text-good-text' },
@@ -52,7 +52,7 @@ export function TestResult({ result }: { readonly result: ConnectionTestResponse
             {warning}
           </li>
         ))}
-        {findingsOf(result).map((finding, index) => (
+        {connectionFindingsOf(result).map((finding, index) => (
           <FindingRow
             key={index}
             finding={finding}

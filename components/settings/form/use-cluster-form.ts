@@ -3,7 +3,15 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ConnectionTestResponse, ManagedCluster } from '@/lib/api/managed-clusters';
 import { useClusterSave, useConnectionTest, useManagedClusters } from '@/lib/queries/settings';
-import { connectionOf, defaultLabel, draftOf, emptyDraft, endpointsOf, requestOf, type Draft } from './draft';
+import {
+  connectionOf,
+  defaultLabel,
+  draftOf,
+  emptyDraft,
+  endpointsOf,
+  clusterRequestOf,
+  type Draft,
+} from './draft';
 import { draftErrors, serverErrors, withoutFields, type FieldErrors } from './field-errors';
 import { useKeptInput } from './use-kept-input';
 import { useLanding } from './use-landing';
@@ -121,7 +129,7 @@ export function useClusterForm({ kind, cluster, unlock, stopsAt }: FormOptions) 
       if (action === 'test' || stopsAt(result, values) || connectionKey(latest.current) !== connection)
         return false;
     }
-    const request = requestOf(action === 'save' ? values : latest.current, await labels.load());
+    const request = clusterRequestOf(action === 'save' ? values : latest.current, await labels.load());
     const saved = await saving.mutateAsync(request);
     input.forget();
     await land(saved);

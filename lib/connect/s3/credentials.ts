@@ -6,7 +6,7 @@ import { Secret } from '@/lib/config/secret';
 import { isInFuture } from '@/lib/base/clock-history';
 import { detailOf, isTransient, storageError, TransientError } from './errors';
 import { exchange, type Reply } from './http';
-import { textOf } from './xml';
+import { elementText } from './xml';
 
 /** The keys that sign a destination's requests: those of its settings, or temporary ones for a web identity token. There is no other source. */
 
@@ -56,11 +56,13 @@ function stsReasonOf({ roleArn, tokenFile, sts }: WebIdentity, reply: Reply): st
 /** Returns null if the reply has no usable keys. */
 function sessionOf({ status, headers, body }: Reply): Session | null {
   const xml = body.toString();
-  const texts = ['AccessKeyId', 'SecretAccessKey', 'SessionToken'].map((name) => textOf(xml, name).trim());
+  const texts = ['AccessKeyId', 'SecretAccessKey', 'SessionToken'].map((name) =>
+    elementText(xml, name).trim(),
+  );
   const now = clock.now();
   // The server's clock decides when the keys expire.
   const lifetimeMs =
-    Date.parse(textOf(xml, 'Expiration').trim()) - (Date.parse(headers.get('date') ?? '') || now);
+    Date.parse(elementText(xml, 'Expiration').trim()) - (Date.parse(headers.get('date') ?? '') || now);
   // An invalid header value would be quoted in an error.
   if (status !== 200 || Number.isNaN(lifetimeMs) || !texts.every((text) => /^[\x21-\x7e]+$/.test(text)))
     return null;

@@ -2,7 +2,7 @@ import { ApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
 import type { BackupDestination, StorageServer } from '@/lib/config/backup-destinations';
 import { clock } from '@/lib/config/clock';
-import { textOf } from './xml';
+import { elementText } from './xml';
 
 /** Explains and classifies failed requests to a bucket. A server's own text is never quoted, because it can repeat keys and tokens. */
 
@@ -79,7 +79,7 @@ function reasonOf(
   const skewMs = Math.abs(Date.parse(headers.get('date') ?? '') - clock.now());
   if (code === 'RequestTimeTooSkewed' || (status === 403 && skewMs > skewMaxMs))
     return 'the clocks of the console and the server differ too much; synchronize them';
-  const actual = headers.get('x-amz-bucket-region') ?? textOf(body.toString(), 'Region');
+  const actual = headers.get('x-amz-bucket-region') ?? elementText(body.toString(), 'Region');
   if (actual !== region && /^[\w-]{1,60}$/.test(actual))
     return `the bucket ${bucket} is in the region ${actual}, not ${region}; correct region and endpoint`;
   const role = credentials.kind === 'webIdentity' ? `the role ${credentials.roleArn}` : null;

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { endsDocument, send, type BucketAccess } from './client';
 import { notLikeS3, storageError } from './errors';
 import { partBytes, type ByteRange, type Reply } from './http';
-import { elementsOf, textOf } from './xml';
+import { elementsOf, elementText } from './xml';
 
 /** Lists, reads and deletes the objects of a bucket. */
 
@@ -27,13 +27,14 @@ export async function listObjects(access: BucketAccess, folder: string): Promise
     const isComplete = endsDocument('ListBucketResult');
     const page = (await send(access, { method: 'GET', key: '', query, isComplete })).body.toString();
     for (const object of elementsOf(page, 'Contents')) {
-      const key = textOf(object, 'Key').replace(/%(2F|3D)/gi, (escape) => decodeURIComponent(escape));
+      const key = elementText(object, 'Key').replace(/%(2F|3D)/gi, (escape) => decodeURIComponent(escape));
       const name = key.slice(folder.length);
-      if (key.startsWith(folder) && /^[\w.-]+$/.test(name)) sizes.set(name, Number(textOf(object, 'Size')));
+      if (key.startsWith(folder) && /^[\w.-]+$/.test(name))
+        sizes.set(name, Number(elementText(object, 'Size')));
     }
-    token = textOf(page, 'NextContinuationToken');
+    token = elementText(page, 'NextContinuationToken');
     if (token !== '') continue;
-    if (textOf(page, 'IsTruncated') === 'true') throw storageError(access.destination(), notLikeS3);
+    if (elementText(page, 'IsTruncated') === 'true') throw storageError(access.destination(), notLikeS3);
     return sizes;
   }
   throw storageError(

@@ -9,7 +9,7 @@ import { endsDocument, send, type BucketAccess } from './client';
 import { storageError } from './errors';
 import { partBytes, type Reply } from './http';
 import { deleteObject, rangesOf } from './objects';
-import { elementsOf, escapeXml, textOf } from './xml';
+import { elementsOf, escapeXml, elementText } from './xml';
 
 /** Uploads a file or a stream, and verifies it by reading it back. Memory holds one part at a time. */
 
@@ -140,7 +140,8 @@ async function abortUploads(upload: Upload, openId: string | null): Promise<void
         isComplete,
       });
       for (const found of elementsOf(body.toString(), 'Upload'))
-        if (isOwn(textOf(found, 'Key'))) await abort(textOf(found, 'Key'), textOf(found, 'UploadId'));
+        if (isOwn(elementText(found, 'Key')))
+          await abort(elementText(found, 'Key'), elementText(found, 'UploadId'));
     }
   } catch (error) {
     const fields = { event: 'uploadsNotAborted', reason: isApiError(error) ? error.message : 'timeout' };
@@ -161,7 +162,7 @@ async function sendMultipart(upload: Upload, bodies: AsyncIterable<Buffer>): Pro
   const headers = objectHeadersOf(upload.destination(), key);
   let openId: string | null = null;
   try {
-    const idOf = ({ body }: Reply): string => textOf(body.toString(), 'UploadId');
+    const idOf = ({ body }: Reply): string => elementText(body.toString(), 'UploadId');
     const isComplete = (reply: Reply): boolean => idOf(reply) !== '';
     openId = idOf(await send(upload, { method: 'POST', key, query: { uploads: '' }, headers, isComplete }));
     if (await sendParts(upload, bodies, openId)) openId = null;

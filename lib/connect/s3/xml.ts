@@ -17,7 +17,7 @@ export const elementsOf = (xml: string, name: string): string[] =>
     .map((rest) => rest.slice(0, rest.indexOf(`</${name}>`)));
 
 /** Returns the text of the first element with this name, or an empty text. */
-export const textOf = (xml: string, name: string): string =>
+export const elementText = (xml: string, name: string): string =>
   (elementsOf(xml, name)[0] ?? '').replace(
     /&(amp|lt|gt|quot|apos|#\d{1,7}|#x[\da-fA-F]{1,6});/g,
     characterOf,
@@ -30,6 +30,6 @@ export const escapeXml = (text: string): string =>
 export function errorCodeIn(body: string): string | null {
   const start = body.trimStart().slice(0, 4_096);
   if (!start.startsWith('<') || !/<Error[\s>]/.test(start)) return null;
-  const code = textOf(start, 'Code');
+  const code = elementText(start, 'Code');
   return /^[\w.]{1,60}$/.test(code) ? code : null;
 }

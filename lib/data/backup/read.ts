@@ -11,7 +11,7 @@ import {
 } from './format';
 import { CommonNodes } from './common-nodes';
 import { requireLinePath } from './line-path';
-import { linesOf, type Chunks } from './text-lines';
+import { readLineBatches, type Chunks } from './text-lines';
 
 /** Backups are read as a stream, so the end of a file can still show that the whole file is invalid. */
 
@@ -138,7 +138,7 @@ class BackupParser {
 }
 
 export async function openBackup(file: Chunks): Promise<Backup> {
-  const lines = linesOf(file);
+  const lines = readLineBatches(file);
   const parser = new BackupParser();
   let first: BackupBatch = { nodes: [], unread: [] };
   try {
@@ -165,7 +165,7 @@ export async function openBackup(file: Chunks): Promise<Backup> {
 
 /** Returns the JSON object in the first line of a file, or null. The rest of the file may be missing. */
 async function firstObjectOf(file: Chunks): Promise<object | null> {
-  const lines = linesOf(file);
+  const lines = readLineBatches(file);
   try {
     for await (const batch of lines) {
       const first = batch.find((line) => line.trim() !== '');

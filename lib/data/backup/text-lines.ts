@@ -99,7 +99,7 @@ async function* texts(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> 
 }
 
 /** Yields batches of lines without line endings. Text after the last line ending is a line, unless it is empty. */
-export async function* linesOf(file: Chunks): AsyncGenerator<string[]> {
+export async function* readLineBatches(file: Chunks): AsyncGenerator<string[]> {
   const source = withHead(file);
   const first = await source.next();
   if (first.done === true) return;

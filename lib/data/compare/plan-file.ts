@@ -4,8 +4,8 @@ import { aclEntry, base64, hexId, znodePath, type AclEntry } from '@/lib/api/com
 import { sequenceMax } from '@/lib/base/sequence-numbers';
 import { BackupError } from '@/lib/data/backup/error';
 import { requireLinePath } from '@/lib/data/backup/line-path';
-import { linesOf, type Chunks } from '@/lib/data/backup/text-lines';
-import { textOf } from './value-text';
+import { readLineBatches, type Chunks } from '@/lib/data/backup/text-lines';
+import { utf8TextOf } from './value-text';
 
 /**
  * The plan file format: JSON lines that can be reviewed and run later. docs/use/compare.md describes it.
@@ -59,7 +59,7 @@ export const planEndLine = `${JSON.stringify({ end: true })}\n`;
 
 /** Uses `text` for readable values, so that people can review them, and base64 for others. */
 function valueFields(data: Buffer | null): Pick<PlanLine & { op: 'set' }, 'text' | 'data'> {
-  const text = data === null ? null : textOf(data);
+  const text = data === null ? null : utf8TextOf(data);
   // oxlint-disable-next-line no-control-regex -- people cannot read these characters
   if (data === null || text === null || /[\0-\x08\x0e-\x1f\x7f]/.test(text))
     return { data: data && data.toString('base64') };
@@ -115,7 +115,7 @@ function parsedLine<Line>(schema: z.ZodType<Line>, text: string, line: number): 
 /** Returns the header of a plan, or null for any other file. */
 export async function planHeadOf(file: Chunks): Promise<PlanHead | null> {
   try {
-    for await (const lines of linesOf(file)) {
+    for await (const lines of readLineBatches(file)) {
       const first = lines.find((line) => line.trim() !== '');
       if (first !== undefined) return planHead.safeParse(JSON.parse(first)).data ?? null;
     }
@@ -130,7 +130,7 @@ export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine
   let line = 0;
   let hasHead = false;
   let hasEnded = false;
-  for await (const batch of linesOf(file)) {
+  for await (const batch of readLineBatches(file)) {
     const found: PlanLine[] = [];
     for (const text of batch) {
       line += 1;

@@ -3,7 +3,7 @@ import type { Encoding } from '@/lib/data/values/decoded-value';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
 
 /** Null if the bytes are not UTF-8. */
-export function textOf(data: Uint8Array): string | null {
+export function utf8TextOf(data: Uint8Array): string | null {
   return isUtf8(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString() : null;
 }
 
@@ -26,7 +26,7 @@ export function valueText(data: Uint8Array | null): ValueText | null {
   const encoding = isAscii(data) ? null : 'utf-8';
   const legacy = encoding && legacyTextOf(data);
   if (legacy !== null) return { mark: '', ...legacy };
-  const whole = textOf(data);
+  const whole = utf8TextOf(data);
   if (whole === null || hasControlCharacter(whole)) return null;
   const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
   return { mark, text: whole.slice(mark.length), encoding };

@@ -22,7 +22,7 @@ function unpacked(file: Uint8Array): Uint8Array {
   }
 }
 
-export function textOf(file: Uint8Array, name = ''): FileText {
+export function decodeFile(file: Uint8Array, name = ''): FileText {
   const bytes = unpacked(file);
   rejectKnownFileTypes(bytes);
   try {

@@ -1,6 +1,6 @@
 import { isApiError } from '@/lib/api/errors';
 import { markdownFenceFault } from '@/lib/base/markdown-fence';
-import { textOf } from './decode';
+import { decodeFile } from './decode';
 import { parseJson } from './formats/json';
 import { parseProperties } from './formats/properties';
 import { parseText } from './formats/text';
@@ -38,7 +38,7 @@ export async function parseImport(
     return { format: 'files', nodes: [node], deletes: [], unread: [] };
   }
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
-  const { text, ...guess } = textOf(file, name);
+  const { text, ...guess } = decodeFile(file, name);
   try {
     return { ...(await parseAnyText(text, name)), ...guess };
   } catch (error) {

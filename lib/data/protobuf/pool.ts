@@ -19,7 +19,7 @@ import {
 import type { ProtoFileError } from './file-error';
 import { lowerSource } from './lower';
 import { descriptorWith, readFile, unitOf, type ProtoFile, type ProtoUnit } from './read-file';
-import { SourceError, lineOf, type Source } from './source';
+import { SourceError, lineNumberOf, type Source } from './source';
 
 /**
  * Builds one descriptor set from all uploaded `.proto` files and protoc sets. A file that is broken, or depends on a
@@ -154,8 +154,8 @@ function fullName(name: string, scope: string, types: Types): string | null {
 function missing({ text, imports }: Source, name: string, field: string): SourceError {
   const escaped = name.replaceAll('.', String.raw`\.`);
   const line =
-    lineOf(text, new RegExp(String.raw`\b${escaped}(?:\s*>)?\s+${field}\s*=`, 'i')) ??
-    lineOf(text, new RegExp(String.raw`\b${escaped}\b`));
+    lineNumberOf(text, new RegExp(String.raw`\b${escaped}(?:\s*>)?\s+${field}\s*=`, 'i')) ??
+    lineNumberOf(text, new RegExp(String.raw`\b${escaped}\b`));
   const hint = imports.filter((one) => !one.startsWith('google/protobuf/'));
   const next = hint.length === 0 ? '' : `. Add the files that it imports: ${hint.join(', ')}`;
   return new SourceError(line, `${name} is not defined${next}`);

@@ -109,7 +109,7 @@ function firstLineWith(text: string, message: string): number | null {
   return bad;
 }
 
-export function lineOf(text: string, pattern: RegExp): number | null {
+export function lineNumberOf(text: string, pattern: RegExp): number | null {
   const at = text.search(pattern);
   return at < 0 ? null : text.slice(0, at).split('\n').length;
 }

@@ -45,7 +45,7 @@ function writeField(writer: ByteWriter, number: number, value: Plain, kind: Kind
       kind === 'text'
         ? encodeText(asText(value))
         : kind === 'bytes'
-          ? bytesOf(asText(value))
+          ? parseHexOrText(asText(value))
           : writeMessage(value, kind as Message);
     tag(2).varint(BigInt(bytes.length)).raw(bytes);
   } else tag(0).varint(numberOf(value, kind));
@@ -66,7 +66,7 @@ function numberOf(value: Plain, kind: Kind): bigint {
 }
 
 /** Parses `0x…` as hex, and anything else as UTF-8. */
-export function bytesOf(text: string): Uint8Array {
+export function parseHexOrText(text: string): Uint8Array {
   const digits = /^0x((?:[0-9a-f]{2})*)$/.exec(text)?.[1];
   if (digits === undefined) return encodeText(text);
   return Uint8Array.from({ length: digits.length / 2 }, (_, at) =>

@@ -6,7 +6,7 @@ import { say, type Fact, type Finding, type LensReader, type Report, type Znode 
 import { exactly } from '../listing';
 import { backlogListMax, readEach } from '../lists';
 import { firstFindings } from '../references';
-import { createdAt, linesOf, utf8Text } from '../values';
+import { createdAt, parseColonLines, utf8Text } from '../values';
 import { listSome, figure, shorten } from '../phrases';
 import { quoted } from './sql';
 
@@ -49,7 +49,7 @@ const hostsIn = (text: string): string[] =>
   [...text.matchAll(/'((?:[^'\\]|\\.)*)'/g)].map(([, host]) => host!);
 
 async function queryOf(reader: LensReader, znode: Znode): Promise<Query | null> {
-  const lines = linesOf(utf8Text(znode));
+  const lines = parseColonLines(utf8Text(znode));
   const query = lines.get('query');
   if (query === undefined || !lines.has('version')) return null;
   const hosts = hostsIn(lines.get('hosts') ?? '');

@@ -2,7 +2,7 @@ import { joinPath, nodeName } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { say, type Finding, type LensReader, type Report } from '../lens';
 import { readListing } from '../listing';
-import { beganAt, linesOf, utf8Text } from '../values';
+import { beganAt, parseColonLines, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
 import { firstFindings } from '../references';
 import type { Replica } from './replica';
@@ -48,7 +48,7 @@ export async function readMutations(
   const mutations = znodes.flatMap((znode): Mutation[] => {
     if (!znode) return [];
     const name = nodeName(znode.path);
-    const lines = linesOf(utf8Text(znode));
+    const lines = parseColonLines(utf8Text(znode));
     return [
       {
         path: znode.path,

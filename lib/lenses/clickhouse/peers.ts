@@ -3,7 +3,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, figure, shorten } from '../phrases';
 import { addressFindings, persistentFindings } from '../references';
-import { createdAt, linesOf, numberOf, utf8Text } from '../values';
+import { createdAt, parseColonLines, numberOf, utf8Text } from '../values';
 import type { Replica } from './replica';
 import type { Table } from './sql';
 
@@ -51,7 +51,7 @@ export async function quorumFindings(
   if (!table.hasAllReplicas) return [];
   const active = replicas.filter(({ isActive }) => isActive).length;
   const [status = null] = await reader.someZnodes([joinPath(table.root, 'quorum/status')]);
-  const lines = linesOf(utf8Text(status));
+  const lines = parseColonLines(utf8Text(status));
   const required = numberOf(lines.get('required_number_of_replicas')) ?? 0;
   if (status === null || required <= active) return [];
   const part = shorten(lines.get('part_name') ?? '');

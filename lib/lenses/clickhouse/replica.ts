@@ -4,7 +4,7 @@ import { always, destructive, harmless, type Command, type Preconditions } from 
 import { say, type Finding, type LensReader } from '../lens';
 import { backlogNames } from '../lists';
 import { ifRead } from '../unread';
-import { createdAt, linesOf, numberOf, utf8Text } from '../values';
+import { createdAt, parseColonLines, numberOf, utf8Text } from '../values';
 import { counted, joinSentences, listSome, figure, shorten } from '../phrases';
 import { missingSource } from './parts';
 import { quoted, type Table } from './sql';
@@ -55,7 +55,7 @@ export async function readReplica(reader: LensReader, parent: string, name: stri
     ...['is_active', 'queue', 'parts', 'columns'].map(at),
   ]);
   if (active === undefined) return null;
-  const lines = linesOf(utf8Text(host));
+  const lines = parseColonLines(utf8Text(host));
   const port = lines.get('tcp_port');
   return {
     path,

@@ -65,7 +65,7 @@ export interface PrintedTxn extends Pick<Txn, 'timeMs' | 'zxid' | 'clientId'> {
   readonly isUncertain?: boolean;
 }
 
-export function lineOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {
+export function formatChange(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {
   const shown = kind === 'acl' ? aclText : valueText;
   const what =
     kind === 'create' ? shown(after) : after === null ? shown(before) : `${shown(before)} -> ${shown(after)}`;
@@ -151,7 +151,7 @@ export async function printHistory(
         isUncertain: commit === 'uncertain',
       };
       for (const change of commit === 'dropped' ? [] : changes)
-        out.line(options.isJson ? jsonOf(printed, change) : lineOf(printed, change));
+        out.line(options.isJson ? jsonOf(printed, change) : formatChange(printed, change));
       return true;
     },
   }).run();

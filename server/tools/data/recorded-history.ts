@@ -1,6 +1,6 @@
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import { HistoryReader } from '@/lib/data/history/reader';
-import { jsonOf, lineOf, type HistoryOptions } from './history-print';
+import { jsonOf, formatChange, type HistoryOptions } from './history-print';
 import type { LineOutput } from './output';
 import type { Content } from './znode-history';
 
@@ -35,7 +35,7 @@ export function printRecorded(
       const { before, after } = change.images();
       const printed = { path: change.path, kind, before: contentOf(before), after: contentOf(after) ?? null };
       const txn = { timeMs: atMs, zxid, clientId: session };
-      out.line(isJson ? jsonOf(txn, printed) : lineOf(txn, printed));
+      out.line(isJson ? jsonOf(txn, printed) : formatChange(txn, printed));
     }
   } finally {
     reader.close();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draftOf, requestOf } from '@/components/settings/form/draft';
+import { draftOf, clusterRequestOf } from '@/components/settings/form/draft';
 import { clusterRequest, managedCluster } from '@/lib/api/managed-clusters';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { resolveConfig } from '@/lib/config/resolve';
@@ -55,5 +55,5 @@ test('editing a cluster in the form keeps these settings', () => {
     inactive: null,
     yaml: null,
   });
-  expect(requestOf(draftOf(cluster))).toMatchObject(tuning);
+  expect(clusterRequestOf(draftOf(cluster))).toMatchObject(tuning);
 });

@@ -31,7 +31,7 @@ export interface Token {
 }
 
 /** Splits a text into lines of runs. Joining them with the line separator reproduces the text. */
-export function linesOf(text: string, shape: Shape): TokenRun[][] {
+export function tokenLinesOf(text: string, shape: Shape): TokenRun[][] {
   const lines: TokenRun[][] = [[]];
   const separator = lineSeparatorOf(text);
   const add = (part: string, kind: TokenKind | null): void => {

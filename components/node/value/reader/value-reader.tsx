@@ -7,7 +7,7 @@ import type { Shape } from '../open-value';
 import { foldsOf } from './folds';
 import { Line } from './line';
 import { hasFolds, type CaretPosition } from './caret-position';
-import { linesOf } from './tokens';
+import { tokenLinesOf } from './tokens';
 
 export interface ValueReaderProps {
   readonly text: string;
@@ -31,7 +31,7 @@ export function ValueReader(props: ValueReaderProps) {
   const { text, shape, wrapLines, label, busy, onPreload, onEdit } = props;
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void host.current?.scrollTo({ top: props.scrollTop }), [props.scrollTop]);
-  const lines = useMemo(() => linesOf(text, shape), [text, shape]);
+  const lines = useMemo(() => tokenLinesOf(text, shape), [text, shape]);
   const found = useFoundSpot(text);
   useLayoutEffect(
     () => void host.current?.querySelector('mark')?.scrollIntoView({ block: 'center', inline: 'nearest' }),

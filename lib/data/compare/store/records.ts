@@ -41,7 +41,7 @@ const chunkBytes = 4 * 1_048_576;
 const loopBytesMax = 48;
 
 /** These keys sort a path directly before its descendants, because no name contains such a low character. */
-export const keyOf = (path: string): string => (path === '/' ? '' : path.replaceAll('/', '\u0001'));
+export const pathSortKey = (path: string): string => (path === '/' ? '' : path.replaceAll('/', '\u0001'));
 const pathOf = (key: string): string => (key === '' ? '/' : key.replaceAll('\u0001', '/'));
 
 function flagsOf(node: SideNode): number {
@@ -107,7 +107,7 @@ export class ChunkBuilder {
   }
 
   private write({ path, data, acl, kind, ttlMs, versions }: SideNode, flags: number): void {
-    const key = keyOf(path);
+    const key = pathSortKey(path);
     const versionText =
       versions === undefined ? '' : `${versions.czxid} ${versions.version} ${versions.aversion}`;
     const entries = acl === null ? null : this.aclBytes(acl);

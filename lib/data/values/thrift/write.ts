@@ -1,7 +1,7 @@
 import { ByteWriter } from '../byte-writer';
 import type { Plain } from '../plain';
 import { asDouble, asList, asMap, asText, asWhole, inPart } from '../plain-parse';
-import { bytesOf } from '../protobuf-write';
+import { parseHexOrText } from '../protobuf-write';
 import { ValueFormatError } from '../decoded-value';
 import { wireOf, wires, type Struct, type Type } from './types';
 
@@ -42,7 +42,7 @@ function write(writer: ByteWriter, value: Plain, type: Type): void {
     case 'double':
       return void writer.double(asDouble(value));
     case 'string': {
-      const bytes = bytesOf(asText(value));
+      const bytes = parseHexOrText(asText(value));
       return void writer.i32(bytes.length).raw(bytes);
     }
     case 'enum': {

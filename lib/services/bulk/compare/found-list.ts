@@ -10,7 +10,7 @@ import { ApiError } from '@/lib/api/errors';
 import { parseStored } from '@/lib/base/stored-json';
 import type { ScratchFile } from '@/lib/data/backup/scratch-file';
 import { differencePart, type DifferencePart } from '@/lib/data/compare/contents';
-import { keyOf, StoredNode } from '@/lib/data/compare/store/records';
+import { pathSortKey, StoredNode } from '@/lib/data/compare/store/records';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
@@ -106,8 +106,8 @@ export class FoundList {
   }
 
   find(path: string): DifferenceRow | null {
-    const key = keyOf(path);
-    const block = this.blocks[this.lastIndexWhere((one) => keyOf(this.rowsOf(one)[0]![0]) <= key)];
+    const key = pathSortKey(path);
+    const block = this.blocks[this.lastIndexWhere((one) => pathSortKey(this.rowsOf(one)[0]![0]) <= key)];
     if (block === undefined) return null;
     const rows = this.rowsOf(block);
     const index = rows.findIndex((row) => row[0] === path);

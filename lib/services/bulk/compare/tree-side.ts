@@ -17,7 +17,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { countOf } from '@/lib/services/tree/edit/count';
+import { countZnodes } from '@/lib/services/tree/edit/count';
 import { newSideState, type SideWriter, type Side, type SideState } from './side';
 import { recordedOnly, rewindSides, type PastTree } from './tree-past';
 
@@ -112,7 +112,7 @@ async function expectedOf({ cluster, seen }: TreeRoot, into: SideWriter): Promis
   const tree = into.tree!;
   // The count would include hidden znodes.
   if (!seen.roots.every((root) => seen.visibility.seesBelow(root))) return null;
-  if (tree.count === undefined) return countOf(cluster, seen.roots);
+  if (tree.count === undefined) return countZnodes(cluster, seen.roots);
   let count = 0;
   for (const root of seen.roots) count += await tree.count(root);
   return count;

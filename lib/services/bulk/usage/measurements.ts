@@ -13,7 +13,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { openTree } from '@/lib/services/core/trees/source';
-import { countOf } from '@/lib/services/tree/edit/count';
+import { countZnodes } from '@/lib/services/tree/edit/count';
 import { storeSummary } from './summaries';
 
 /** Measures a subtree, for the sizes of its children and for the Usage page. */
@@ -42,7 +42,7 @@ export async function expectedZnodes(
 ): Promise<number | null> {
   if (tree.count !== undefined) return tree.count(path);
   const isAll = path === '/' && cluster.chroot === '';
-  return isAll || (reportedZnodes(cluster) ?? 0) <= countedTreeMax ? countOf(cluster, [path]) : null;
+  return isAll || (reportedZnodes(cluster) ?? 0) <= countedTreeMax ? countZnodes(cluster, [path]) : null;
 }
 
 export class Measurement extends Run {

@@ -1,4 +1,4 @@
-import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
+import { parseCount, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /** A client connection of one member, from `cons` or AdminServer's `connections`. */
 
@@ -82,7 +82,7 @@ const jsonNames: Readonly<Record<FieldName, string>> = {
 };
 
 function factsOf(address: string, field: (name: FieldName) => unknown, secure: boolean): ConnectionFacts {
-  const count = (name: FieldName) => countOf(field(name));
+  const count = (name: FieldName) => parseCount(field(name));
   const sessionId = sessionIdOf(field('session'));
   const last = count('lastLatency');
   const avg = count('avgLatency');

@@ -1,4 +1,4 @@
-import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
+import { parseCount, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /**
  * One member's view of all sessions, from `dump` or AdminServer. Every member reports all ephemerals, because they are
@@ -45,7 +45,7 @@ export function parseDump(text: string, truncated = false): DumpFacts {
       if (heading !== null) local = heading[1] === 'Local ';
       else if (expiry !== null) expiresAt = javaDate(expiry[1] ?? '');
       else if (member !== null) {
-        const timeoutMs = countOf(member[2] ?? '');
+        const timeoutMs = parseCount(member[2] ?? '');
         const known = { timeoutMs, expiresAt: timeoutMs === null ? expiresAt : null, local };
         sessions.set(BigInt(member[1]!), known);
       }

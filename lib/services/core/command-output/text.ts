@@ -13,7 +13,7 @@ export function sessionIdOf(value: unknown): bigint | null {
   return BigInt.asUintN(64, BigInt(value));
 }
 
-export function countOf(value: unknown): number | null {
+export function parseCount(value: unknown): number | null {
   if (typeof value !== 'string' && typeof value !== 'number') return null;
   if (value === '') return null;
   const count = Number(value);

@@ -1,4 +1,4 @@
-import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
+import { parseCount, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /**
  * The sessions that watch each path on one member. Four-letter words and AdminServer report only data watches (getData,
@@ -75,8 +75,8 @@ export function parseWchs(text: string): WatchCount | null {
 /** AdminServer's `watch_summary`. */
 export function watchCountFromJson(reply: unknown): WatchCount | null {
   const fields = recordOf(reply);
-  const sessions = countOf(fields['num_connections']);
-  const paths = countOf(fields['num_paths']);
-  const watches = countOf(fields['num_total_watches']);
+  const sessions = parseCount(fields['num_connections']);
+  const paths = parseCount(fields['num_paths']);
+  const watches = parseCount(fields['num_total_watches']);
   return sessions === null || paths === null || watches === null ? null : { sessions, paths, watches };
 }

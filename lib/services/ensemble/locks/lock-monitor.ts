@@ -17,7 +17,7 @@ import { isOrderedQueue, type QueueEntry } from './model/queue';
 import {
   advanceLockUse,
   updateLockUses,
-  keyOf,
+  lockKeyOf,
   waitingIn,
   withOwnerless,
   type Ages,
@@ -219,7 +219,7 @@ class LockMonitor {
     const version = await currentTreeVersion(this.cluster, client);
     const basisOf = ({ queue }: LockUse) => [version, ...queue.entries.map(({ name }) => name)].join('/');
     const inspect = async (use: LockUse): Promise<void> => {
-      const key = keyOf(use);
+      const key = lockKeyOf(use);
       // The wait goes on although nothing has changed.
       if (use.ages !== null && this.inspected.get(key) === basisOf(use))
         return void this.uses.set(key, advanceLockUse(use, use.queue, clock.now()));
@@ -233,7 +233,7 @@ class LockMonitor {
   private async inspectOne(client: ZooKeeperClient, use: LockUse): Promise<void> {
     const found = await readCurrentQueue(client, use);
     const next = advanceLockUse(use, found?.queue ?? null, clock.now());
-    const key = keyOf(use);
+    const key = lockKeyOf(use);
     if (found === null) return void this.uses.set(key, next);
     const waiting = firstWaiting(next);
     const [waitingSince, parentSince] = await Promise.all([
@@ -326,7 +326,7 @@ export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLoc
       .list(now)
       .map(({ key, wait }) => [key, wait.since]),
   );
-  return (lock) => since.get(keyOf(lock)) ?? null;
+  return (lock) => since.get(lockKeyOf(lock)) ?? null;
 }
 
 /** Returns the locks with unusually long waits as last read, and starts any background reads that are due. */

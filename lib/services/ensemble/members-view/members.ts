@@ -17,7 +17,7 @@ import { balanceView } from '../members/balance';
 import { compareDigests } from '../members/digests';
 import { driftRows } from '../members/drift';
 import { clusterMembers, type MembersReading, healthLine } from '../members/members-reading';
-import { findingsOf, uncheckedMembers } from '../members/findings';
+import { memberFindingsOf, uncheckedMembers } from '../members/findings';
 import { paceView } from '../members/pace';
 import { restartAdvice } from '../members/restart-advice';
 
@@ -62,7 +62,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     sources: [...reading.sources],
     members: members.map(({ name, serverId, facts }) => ({ name, serverId, security: facts?.security })),
     drift: driftRows(members.map(({ now, facts }) => ({ version: now?.version ?? null, facts }))),
-    findings: findingsOf(members, config, quorum.unlisted),
+    findings: memberFindingsOf(members, config, quorum.unlisted),
     unjudged: uncheckedMembers(members, config),
     agreement,
     digests: compareDigests(

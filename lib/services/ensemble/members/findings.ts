@@ -11,7 +11,7 @@ export interface MemberWithId {
   readonly myid: string | null;
 }
 
-/** Returns the members that `findingsOf` cannot check, because their id or the ensemble's configuration is unknown. */
+/** Returns the members that `memberFindingsOf` cannot check, because their id or the ensemble's configuration is unknown. */
 export function uncheckedMembers(members: readonly MemberWithId[], config: EnsembleConfig | null): string[] {
   // A standalone server has id 0 and no server line.
   return members
@@ -19,7 +19,7 @@ export function uncheckedMembers(members: readonly MemberWithId[], config: Ensem
     .map(({ name }) => name);
 }
 
-export function findingsOf(
+export function memberFindingsOf(
   members: readonly MemberWithId[],
   config: EnsembleConfig | null,
   unlisted: readonly string[],

@@ -12,7 +12,7 @@ import {
   type GaugeName,
   type OwnCounterName,
 } from '@/lib/api/measures';
-import { findingsOf } from './findings';
+import { summarizeReadings } from './findings';
 import type { ProbeFindings } from './probe-findings';
 import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { minuteMs } from '@/lib/base/duration';
@@ -51,7 +51,7 @@ export function sampleOf(
   since: number,
   timed: ProbeFindings = {},
 ): Sample | null {
-  const found = findingsOf(trail, since);
+  const found = summarizeReadings(trail, since);
   if (!reading.up) return found.probeMs === undefined ? null : { probeMs: found.probeMs };
   if (readNames.every((field) => reading[field] === null))
     return Object.keys(timed).length > 0 ? timed : null;

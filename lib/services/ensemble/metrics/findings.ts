@@ -40,7 +40,7 @@ function averages(
 }
 
 /** Summarizes the readings after `since`. They must be in time order. Older ones only mark where intervals begin. */
-export function findingsOf(
+export function summarizeReadings(
   readings: readonly ProbeReading[],
   since: number,
 ): Partial<Record<FindingName, number>> {

@@ -1,5 +1,5 @@
 import { folderSeries, type FolderSeries } from '@/lib/api/measures';
-import { countOf, pointOf, type Points } from './series';
+import { pointCountOf, pointOf, type Points } from './series';
 import { readingGapMs, type FolderRow } from '../folders/folder-store';
 
 /**
@@ -12,7 +12,7 @@ export function folderSeriesOf(
   isGap: (point: number) => boolean,
 ): Partial<Record<FolderSeries, (number | null)[]>> {
   if (rows.length === 0) return {};
-  const count = countOf(points);
+  const count = pointCountOf(points);
   const seriesOf = (name: FolderSeries) => {
     const values = Array.from({ length: count }, (): number | null => null);
     rows.forEach((row, index) => {

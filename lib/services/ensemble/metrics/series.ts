@@ -21,7 +21,8 @@ export interface UnevenPoints {
 
 export type Points = Grid | UnevenPoints;
 
-export const countOf = (points: Points): number => ('times' in points ? points.times.length : points.count);
+export const pointCountOf = (points: Points): number =>
+  'times' in points ? points.times.length : points.count;
 
 /** Returns the index of the point that a time belongs to. It may be outside the points. */
 export const pointOf = (points: Points, at: number): number =>
@@ -120,7 +121,7 @@ function onGrid<Value>(
   values: Iterable<{ readonly at: number; readonly value: Value }>,
   mergeValues: (values: readonly Value[]) => number | null,
 ): (number | null)[] {
-  const buckets = Array.from({ length: countOf(grid) }, (): Value[] => []);
+  const buckets = Array.from({ length: pointCountOf(grid) }, (): Value[] => []);
   for (const { at, value } of values) buckets[pointOf(grid, at)]?.push(value);
   return buckets.map(mergeValues);
 }

@@ -14,7 +14,7 @@ export const rootsMax = 5_000;
 /** A false match may be a system that is still creating its znodes, so it is read again after a growing pause. */
 const falseMatchMs = { least: 5_000, most: 120_000 };
 
-export const keyOf = ({ lens, path }: LensRoot): string => `${lens.system} ${path}`;
+export const rootKeyOf = ({ lens, path }: LensRoot): string => `${lens.system} ${path}`;
 
 export class KnownRoots {
   all: readonly LensRoot[] = [];
@@ -37,8 +37,10 @@ export class KnownRoots {
   /** Adds the roots that have appeared since the last scan, and returns them. */
   async check(source: LensSource): Promise<LensRoot[]> {
     const found = await this.finder.check(this.longLists.over(source, this.all), lenses);
-    const known = new Set(this.all.map(keyOf));
-    const added = found.filter((root) => !known.has(keyOf(root)) && !this.overLimit.has(root.lens.system));
+    const known = new Set(this.all.map(rootKeyOf));
+    const added = found.filter(
+      (root) => !known.has(rootKeyOf(root)) && !this.overLimit.has(root.lens.system),
+    );
     if (added.length > 0) this.keep([...this.all, ...added]);
     return added;
   }
@@ -53,17 +55,17 @@ export class KnownRoots {
     const { roots, folders, unsearched } = await findRoots(this.longLists.over(source, this.all), lenses);
     this.unsearched = unsearched;
     this.finder.reset(folders);
-    const keys = new Set(roots.map(keyOf));
-    const others = [...seen, ...added].filter((root) => !keys.has(keyOf(root)));
+    const keys = new Set(roots.map(rootKeyOf));
+    const others = [...seen, ...added].filter((root) => !keys.has(rootKeyOf(root)));
     const stats = await source.stats(others.map(({ path }) => path));
     this.overLimit.clear();
     this.keep([...roots, ...others.filter((_, index) => (stats[index] ?? null) !== null), ...remembered]);
-    const kept = new Set(this.all.map(keyOf));
+    const kept = new Set(this.all.map(rootKeyOf));
     for (const key of this.falseMatches.keys()) if (!kept.has(key)) this.falseMatches.delete(key);
   }
 
   private keep(roots: readonly LensRoot[]): void {
-    const distinct = new Map(roots.map(({ lens, path }) => [keyOf({ lens, path }), { lens, path }]));
+    const distinct = new Map(roots.map(({ lens, path }) => [rootKeyOf({ lens, path }), { lens, path }]));
     this.all = [...groupBy([...distinct.values()], ({ lens }) => lens.system)].flatMap(([system, own]) => {
       if (own.length > rootsMax) this.overLimit.set(system, own.length);
       return own.slice(0, rootsMax);
@@ -77,15 +79,15 @@ export class KnownRoots {
   /** Leaves out the recent false matches. */
   worthReading(now: number): LensRoot[] {
     return this.all.filter((root) => {
-      const last = this.falseMatches.get(keyOf(root));
+      const last = this.falseMatches.get(rootKeyOf(root));
       return last === undefined || Math.abs(now - last.at) >= last.pauseMs;
     });
   }
 
   noteFalseMatch(root: LensRoot, at: number): void {
-    const before = this.falseMatches.get(keyOf(root))?.pauseMs ?? 0;
+    const before = this.falseMatches.get(rootKeyOf(root))?.pauseMs ?? 0;
     const pauseMs = Math.min(falseMatchMs.most, Math.max(falseMatchMs.least, before * 2));
-    this.falseMatches.set(keyOf(root), { at, pauseMs });
+    this.falseMatches.set(rootKeyOf(root), { at, pauseMs });
   }
 
   forgetFalseMatches(): void {

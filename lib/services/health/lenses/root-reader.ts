@@ -9,7 +9,7 @@ import { readReport } from '@/lib/lenses/read-report';
 import { Reading, type LensSource } from '@/lib/lenses/reading';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import type { FollowedTrees } from './followed-trees';
-import { keyOf, type KnownRoots } from './known-roots';
+import { rootKeyOf, type KnownRoots } from './known-roots';
 import type { LensSessions } from './lens-sessions';
 import { OpenFindings } from './open-findings';
 import type { SeenRoot } from './seen-root';
@@ -109,8 +109,8 @@ export class RootReader {
   }
 
   private findingsOf(root: LensRoot): OpenFindings {
-    const findings = this.findings.get(keyOf(root)) ?? new OpenFindings(root.path);
-    this.findings.set(keyOf(root), findings);
+    const findings = this.findings.get(rootKeyOf(root)) ?? new OpenFindings(root.path);
+    this.findings.set(rootKeyOf(root), findings);
     return findings;
   }
 }

@@ -22,7 +22,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { recentRows } from '@/lib/services/core/trees/tree-version';
 import { FollowedTrees } from './followed-trees';
-import { keyOf, KnownRoots } from './known-roots';
+import { rootKeyOf, KnownRoots } from './known-roots';
 import { LensSessions } from './lens-sessions';
 import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
@@ -214,7 +214,7 @@ export class ClusterLenses {
   }
 
   private hasUnreadRoots(now: number): boolean {
-    return this.roots.worthReading(now).some((root) => !this.seen.has(keyOf(root)));
+    return this.roots.worthReading(now).some((root) => !this.seen.has(rootKeyOf(root)));
   }
 
   /** Uses the members' last figures, so a cluster at rest needs no request and no session. */
@@ -326,9 +326,12 @@ export class ClusterLenses {
 
   /** Between rounds, only new and watched roots are read. */
   private isDue(root: LensRoot, due: Due): boolean {
-    const seen = this.seen.get(keyOf(root));
+    const seen = this.seen.get(rootKeyOf(root));
     return (
-      due.round || seen === undefined || this.followUps.has(keyOf(root)) || (due.watched && seen.isWatched)
+      due.round ||
+      seen === undefined ||
+      this.followUps.has(rootKeyOf(root)) ||
+      (due.watched && seen.isWatched)
     );
   }
 
@@ -336,14 +339,14 @@ export class ClusterLenses {
     const wanted = this.roots.worthReading(now);
     if (wanted.some((root) => this.isDue(root, due))) await this.sessions.read(now);
     const refresh = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
-      this.isDue(root, due) ? this.readInTurn(root, now) : this.seen.get(keyOf(root))!;
+      this.isDue(root, due) ? this.readInTurn(root, now) : this.seen.get(rootKeyOf(root))!;
     const read = (await pMap(wanted, refresh, { concurrency })).filter((one) => one !== null);
     // Lenses that share their names need only one entry for a root that none of them can read.
     const recognised = new Set(read.flatMap(({ path, isRecognised }) => (isRecognised ? path : [])));
     const isTwin = (one: SeenRoot): boolean =>
       one.lens.sharesNames === true && !one.isRecognised && recognised.has(one.path);
     for (const twin of read.filter(isTwin)) this.roots.noteFalseMatch(twin, now);
-    const next = new Map(read.filter((one) => !isTwin(one)).map((one) => [keyOf(one), one]));
+    const next = new Map(read.filter((one) => !isTwin(one)).map((one) => [rootKeyOf(one), one]));
     this.reader.keepOnly(next);
     this.followUps = new Set(
       [...next].flatMap(([key, { isPending }]) => (isPending && !this.seen.has(key) ? key : [])),
@@ -355,11 +358,11 @@ export class ClusterLenses {
   /** A watched root rarely waits for a member, so reading several at once would only add up their memory. */
   private readInTurn(root: LensRoot, now: number): Promise<SeenRoot | null> {
     const read = () => this.readOne(root, now);
-    return this.seen.get(keyOf(root))?.isWatched === true ? this.enqueue(read) : read();
+    return this.seen.get(rootKeyOf(root))?.isWatched === true ? this.enqueue(read) : read();
   }
 
   private async readOne(root: LensRoot, now: number): Promise<SeenRoot | null> {
-    const before = this.seen.get(keyOf(root));
+    const before = this.seen.get(rootKeyOf(root));
     const seen = await this.reader.read(root, before, now);
     if (seen === null) this.roots.noteFalseMatch(root, now);
     if (seen === null || this.isStopped) return null;

@@ -24,7 +24,7 @@ import { deviceOf } from './folder-usage';
 import { databaseFile, takeInventory, type Inventory } from './inventory';
 import {
   ageOut,
-  bytesOf,
+  folderBytesOf,
   expireWatched,
   noteOwner,
   noteRetention,
@@ -78,7 +78,7 @@ export const lastBudget = (): Budget | null => state().last;
 export async function measureBudget(): Promise<Budget> {
   const inventory = await takeInventory();
   const { metrics, history } = inventory.bytes;
-  const recorders = budgeted(inventory).reduce((sum, one) => sum + bytesOf(one), 0);
+  const recorders = budgeted(inventory).reduce((sum, one) => sum + folderBytesOf(one), 0);
   const volume = volumeOf(consoleFolder());
   const configured = consoleHost().settings.diskBudgetBytes ?? null;
   const bytes = budgetOf(volume?.totalBytes ?? Infinity, inventory.keptBytes, configured);

@@ -42,7 +42,7 @@ export interface RecorderFolder {
   readonly watched: Usage;
 }
 
-export const bytesOf = ({ changes, restore, watched }: RecorderFolder): number =>
+export const folderBytesOf = ({ changes, restore, watched }: RecorderFolder): number =>
   changes.bytes + restore.bytes + watched.bytes;
 
 const retentionName = 'retention.json';

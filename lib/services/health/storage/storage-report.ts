@@ -27,7 +27,7 @@ import { pagesOf } from '@/lib/store/sqlite/pages';
 import { measureBudget } from './budget';
 import { ownedTables, visitRows } from './cluster-rows';
 import { diskReading } from './disk-monitor';
-import { bytesOf, recorderFolders } from './recorder-folders';
+import { folderBytesOf, recorderFolders } from './recorder-folders';
 import { deleteRemovedData, removalTest } from './removed-clusters';
 
 /** Reports what uses the console's disk. */
@@ -127,7 +127,7 @@ export async function clusterStorage(): Promise<ClusterStorageResponse> {
   journalDatabase();
   const { at, metrics, history } = await measureRows();
   const folders = await recorderFolders();
-  const recorded = new Map(folders.map((one) => [one.key, bytesOf(one)]));
+  const recorded = new Map(folders.map((one) => [one.key, folderBytesOf(one)]));
   const folderNames = new Map(folders.map(({ key, folder }) => [key, path.basename(folder)]));
   const active = new Map(consoleHost().settings.clusters.map((cluster) => [cluster.id, cluster]));
   const members = new Map(ensembleRegistry().ensembles.map((one) => [one.key, one.members]));

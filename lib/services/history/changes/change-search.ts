@@ -22,7 +22,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
 import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
-import { bytesOf, valueTexts } from './decoded-values';
+import { imageValueOf, valueTexts } from './decoded-values';
 import { previewOf } from './previews';
 
 /** Finds text in what the rows of changes show. It compares only what the caller may see. */
@@ -132,7 +132,7 @@ export class ChangeSearch {
     ] as const;
     const texts = await valueTexts((this.schemas ??= await schemasByPath(cluster)), path, shown);
     if (this.isIn(texts)) return true;
-    if (bytes !== null && shown.some((image) => bytesOf(image)?.includes(bytes))) return true;
+    if (bytes !== null && shown.some((image) => imageValueOf(image)?.includes(bytes))) return true;
     // The other texts of a row are costly to make, and consist of the words of its values.
     const whole = texts.join('\n').toLowerCase();
     if (kind !== 'acl' && !this.words.every((word) => whole.includes(word))) return false;

@@ -18,7 +18,7 @@ type Value = Buffer | null | undefined;
 const inlineBytesMax = 48_000;
 const unpackedBytesMax = 4 * 2 ** 20;
 
-export const bytesOf = (image: NodeImage | null): Value =>
+export const imageValueOf = (image: NodeImage | null): Value =>
   image === null ? undefined : image.data === null ? null : Buffer.from(image.data, 'base64');
 
 /** A page asks for the same rows again after each change. */
@@ -67,7 +67,7 @@ export async function valueTexts(
 ): Promise<string[]> {
   const message = messageAt(path);
   const texts: string[] = [];
-  for (const data of images.map(bytesOf)) {
+  for (const data of images.map(imageValueOf)) {
     if (!data) continue;
     let text = message === null ? simpleTextOf(data) : undefined;
     if (text === undefined) {

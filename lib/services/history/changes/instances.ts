@@ -16,7 +16,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { keptChangeOf } from '../recorder/recorded-rows';
-import { bytesOf } from './decoded-values';
+import { imageValueOf } from './decoded-values';
 
 /** Adds the address to the rows of instances that have it only in their value, as those of Spring Cloud do. */
 
@@ -70,7 +70,7 @@ export async function withInstances<Row extends ChangeRow>(
     await slice.yieldIfDue();
     const entry = entryOf(cluster, id);
     const image = entry?.after ?? entry?.before ?? null;
-    const instance = instanceOfValue(fromChroot(cluster, path), bytesOf(image)?.toString() ?? '');
+    const instance = instanceOfValue(fromChroot(cluster, path), imageValueOf(image)?.toString() ?? '');
     if (image !== null && instance?.kind === 'discovery' && instance.address !== '')
       found.push({ id, path, image, address: instance.address });
   }

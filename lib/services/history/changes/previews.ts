@@ -19,7 +19,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { keptChangeOf, rowOf } from '../recorder/recorded-rows';
-import { bytesOf, decodedPreview } from './decoded-values';
+import { imageValueOf, decodedPreview } from './decoded-values';
 import { deletionsBefore } from './recreations';
 import { isRecorded } from './undo';
 
@@ -115,7 +115,7 @@ export async function previewOf(
   after: NodeImage | null,
 ): Promise<Preview | null> {
   const values = async (old: NodeImage | null): Promise<Preview> =>
-    (await decodedPreview(cluster, path, bytesOf(old), bytesOf(after))) ?? { omitted: 'tooLarge' };
+    (await decodedPreview(cluster, path, imageValueOf(old), imageValueOf(after))) ?? { omitted: 'tooLarge' };
   const { unknown } = unknownOf(kind, before, after);
   if (unknown !== undefined) {
     if (kind !== 'set' || after === null) return { unknown };
@@ -125,7 +125,7 @@ export async function previewOf(
   if (kind === 'acl') return before && after && aclPreview(before, after);
   const omitted = before?.dataOmitted ?? after?.dataOmitted ?? null;
   if (omitted !== null) return { omitted };
-  const textOf = (image: NodeImage | null) => image && String(bytesOf(image));
+  const textOf = (image: NodeImage | null) => image && String(imageValueOf(image));
   const [limit, ...others] = kind === 'quota' ? changedLimits(textOf(before), textOf(after)) : [];
   if (limit !== undefined) return { ...limit, ...(others.length > 0 && { more: others.length }) };
   if (before === null || after === null)

@@ -9,7 +9,10 @@ import { allMembersSupport } from './create-modes';
 const countedMax = 10;
 
 /** Counts the znodes of subtrees, including the roots. Null if members cannot count, or there are too many roots. */
-export async function countOf(cluster: ClusterSettings, roots: readonly string[]): Promise<number | null> {
+export async function countZnodes(
+  cluster: ClusterSettings,
+  roots: readonly string[],
+): Promise<number | null> {
   if (roots.length > countedMax || !allMembersSupport(cluster, ops.getAllChildrenNumber)) return null;
   await pacesOf(cluster).reads.wait(roots.length);
   const client = clusterSession(cluster).use();

@@ -1,6 +1,6 @@
 import { deadlocksOf, type WaitStep } from './deadlocks';
 import { isSemaphoreLock, isLock } from './long-waits';
-import { keyOf, waitedSince, type LockUses } from './uses';
+import { lockKeyOf, waitedSince, type LockUses } from './uses';
 
 export interface TrackedDeadlock {
   readonly steps: readonly WaitStep[];
@@ -14,6 +14,6 @@ export function deadlocksAmong(uses: LockUses): TrackedDeadlock[] {
   return deadlocksOf(locks).map((steps) => {
     const paths = new Set(steps.map(({ path }) => path));
     const held = locks.filter(({ path }) => paths.has(path));
-    return { steps, since: Math.max(...held.map(waitedSince)), keys: held.map(keyOf) };
+    return { steps, since: Math.max(...held.map(waitedSince)), keys: held.map(lockKeyOf) };
   });
 }

@@ -36,7 +36,7 @@ const turnsMax = 9;
 const keptMs = 8 * 86_400_000;
 const usesMax = 2_000;
 
-export const keyOf = ({ path, queue: { family, kind } }: HeldLock): string => `${path} ${family} ${kind}`;
+export const lockKeyOf = ({ path, queue: { family, kind } }: HeldLock): string => `${path} ${family} ${kind}`;
 
 export const waitingIn = ({ entries }: Queue): QueueEntry[] => entries.filter(({ holds }) => !holds);
 
@@ -75,7 +75,7 @@ export function advanceLockUse(before: LockUse, queue: Queue | null, at: number)
 
 /** A session reading lists only ephemerals, so this adds the persistent entries that were seen earlier. */
 export function withOwnerless(lock: HeldLock, uses: LockUses): HeldLock {
-  const kept = uses.get(keyOf(lock))?.queue.entries.filter(isOwnerless) ?? [];
+  const kept = uses.get(lockKeyOf(lock))?.queue.entries.filter(isOwnerless) ?? [];
   return kept.length === 0 ? lock : { ...lock, queue: queuesOf([...kept, ...lock.queue.entries])[0]! };
 }
 
@@ -84,7 +84,7 @@ export function updateLockUses(
   held: readonly HeldLock[],
   at: number,
 ): Map<string, LockUse> {
-  const found = new Map(held.map((lock) => [keyOf(lock), lock]));
+  const found = new Map(held.map((lock) => [lockKeyOf(lock), lock]));
   const next = new Map<string, LockUse>();
   for (const [key, use] of before) {
     if (found.has(key)) continue;

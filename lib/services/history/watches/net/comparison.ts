@@ -10,7 +10,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { timeOfId } from '@/lib/data/history/change-ids';
 import { readerKey } from '@/lib/services/core/access/caller';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { bytesOf, decodedPreview, valueHas } from '../../changes/decoded-values';
+import { imageValueOf, decodedPreview, valueHas } from '../../changes/decoded-values';
 import { filterKey } from '../matching';
 import type { StoredWatch } from '../watch-store';
 import { ownPathOf, scanWatched, type IdRange, type ScannedWatch } from '../watch-scan';
@@ -145,7 +145,7 @@ export class Comparison {
   /** The name of a nested field, such as `configs[0].weight`, is not in the text of its value. */
   private async hasField({ znode, before, after }: States): Promise<boolean> {
     if (!/[.[]/.test(this.wanted) || !before?.data || !after?.data) return false;
-    const preview = await decodedPreview(this.cluster, znode.path, bytesOf(before), bytesOf(after));
+    const preview = await decodedPreview(this.cluster, znode.path, imageValueOf(before), imageValueOf(after));
     return preview?.field?.toLowerCase().includes(this.wanted) === true;
   }
 

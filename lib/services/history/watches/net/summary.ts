@@ -6,7 +6,7 @@ import { registeredName } from '@/lib/base/registered-name';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isDescendant, parentPath } from '@/lib/protocol/path';
-import { bytesOf } from '../../changes/decoded-values';
+import { imageValueOf } from '../../changes/decoded-values';
 import {
   applicationsOf,
   byApplication,
@@ -48,7 +48,7 @@ export const isBulk = ({ kind }: DifferenceGroup): boolean => kind === 'created'
 const textOf = (image: NodeImage | null): string | null =>
   image === null || image.dataOmitted !== null || image.dataLength > valueBytesMax
     ? null
-    : String(bytesOf(image) ?? '');
+    : String(imageValueOf(image) ?? '');
 
 function fromValues(states: States): Registered | null {
   const { znode, before, after } = states;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
-import { findingsOf, uncheckedMembers } from '@/lib/services/ensemble/members/findings';
+import { memberFindingsOf, uncheckedMembers } from '@/lib/services/ensemble/members/findings';
 
 const config = parseEnsembleConfig(
   'server.1=zk1:2888:3888:participant;zk1:2181\nserver.2=zk2:2888:3888:participant;zk2:2181\nversion=0\n',
@@ -12,14 +12,17 @@ const member = (host: string, myid: string | null) => ({
 });
 
 test('checks each member’s myid against the server lines', () => {
-  expect(findingsOf([member('zk1', '1'), member('zk2', '2')], config, [])).toEqual([]);
-  expect(findingsOf([member('zk1', '2'), member('zk2', '2')], config, ['zk3:2181'])).toEqual([
+  expect(memberFindingsOf([member('zk1', '1'), member('zk2', '2')], config, [])).toEqual([]);
+  expect(memberFindingsOf([member('zk1', '2'), member('zk2', '2')], config, ['zk3:2181'])).toEqual([
     { kind: 'unlisted', member: 'zk3:2181', is: null, expected: null },
     { kind: 'sameId', member: 'zk1:2181', is: '2', expected: null },
     { kind: 'myid', member: 'zk1:2181', is: '2', expected: '1' },
     { kind: 'sameId', member: 'zk2:2181', is: '2', expected: null },
   ]);
-  expect(findingsOf([member('zk1', '7')], config, []).map(({ kind }) => kind)).toEqual(['myid', 'foreign']);
+  expect(memberFindingsOf([member('zk1', '7')], config, []).map(({ kind }) => kind)).toEqual([
+    'myid',
+    'foreign',
+  ]);
 });
 
 test('lists a member as unchecked if its myid or the configuration is unknown', () => {

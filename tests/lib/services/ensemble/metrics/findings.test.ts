@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { minuteMs } from '@/lib/base/duration';
 import { mergeMinutes, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
-import { findingsOf } from '@/lib/services/ensemble/metrics/findings';
+import { summarizeReadings } from '@/lib/services/ensemble/metrics/findings';
 import { seriesOf } from '@/lib/services/ensemble/metrics/series';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
@@ -38,16 +38,19 @@ describe('between two readings', () => {
       writes(5, 2_000_010, 1_000_010),
       writes(10, 2_015_010, 1_000_020),
     ];
-    expect(findingsOf(trail, start)).toMatchObject({ updateWorst: 1_500 });
+    expect(summarizeReadings(trail, start)).toMatchObject({ updateWorst: 1_500 });
     // The sample after the next reading has only what is new.
-    expect(findingsOf([...trail, writes(15, 2_015_030, 1_000_030)], start + 10_000)).toMatchObject({
+    expect(summarizeReadings([...trail, writes(15, 2_015_030, 1_000_030)], start + 10_000)).toMatchObject({
       updateWorst: 2,
     });
   });
 
   test('a restart and a reset give no value', () => {
     const after = (sum: number, count: number, uptimeMs: number) =>
-      findingsOf([writes(0, 500, 100, { uptimeMs: 90_000 }), writes(10, sum, count, { uptimeMs })], start);
+      summarizeReadings(
+        [writes(0, 500, 100, { uptimeMs: 90_000 }), writes(10, sum, count, { uptimeMs })],
+        start,
+      );
     expect(after(9_000, 900, 5_000).updateWorst).toBeUndefined();
     expect(after(4, 2, 100_000).updateWorst).toBeUndefined();
     expect(after(600, 110, 100_000).updateWorst).toBe(10);

@@ -5,7 +5,7 @@ import { queuesOf } from '@/lib/services/ensemble/locks/model/queue';
 import {
   advanceLockUse,
   updateLockUses,
-  keyOf,
+  lockKeyOf,
   type LockUse,
   type LockUses,
 } from '@/lib/services/ensemble/locks/model/uses';
@@ -95,7 +95,7 @@ test('does not report waiters on the internal lock of a Curator semaphore', () =
   const alone = used(gate, now, minute);
   expect(waitOf(alone)).not.toBe(null);
   const seats = line({ path: '/seats/leases', kind: 'lease-', waiting: 0 });
-  const uses = new Map([...alone, [keyOf(seats), {} as LockUse]]);
+  const uses = new Map([...alone, [lockKeyOf(seats), {} as LockUse]]);
   expect(waitOf(uses)).toBe(null);
 });
 
