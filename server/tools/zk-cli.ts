@@ -67,17 +67,17 @@ const defaults: Options = {
 };
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
-const complain = (text: string): void => void process.stderr.write(`${text}\n`);
+const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 async function runOne(client: ZooKeeperClient, { command, output }: Options): Promise<number> {
   try {
     const answer = await runCommand(client, command);
-    if (answer.notice !== undefined) complain(answer.notice);
+    if (answer.notice !== undefined) printError(answer.notice);
     const text = formatCliResult(answer, output);
     if (text !== null) print(text);
     return 0;
   } catch (error) {
-    complain(failureText(error));
+    printError(failureText(error));
     return error instanceof CommandNotFound ? commandNotFoundCode : 1;
   }
 }
@@ -88,7 +88,7 @@ const shellOnly = ['quit', 'exit', 'close', 'connect', 'history', 'printwatches'
 async function main(argv: readonly string[]): Promise<number> {
   const options = readOptions(argv);
   if (typeof options === 'string') {
-    complain(`${options}\n${helpText()}`);
+    printError(`${options}\n${helpText()}`);
     return 1;
   }
   const [name] = options.command;
@@ -124,7 +124,7 @@ async function main(argv: readonly string[]): Promise<number> {
     }
   }
   const { server, output } = options;
-  const shell = new Shell({ server, output, open, print, complain, historyFile: historyFile(process.env) });
+  const shell = new Shell({ server, output, open, print, printError, historyFile: historyFile(process.env) });
   try {
     return await shell.run(process.stdin, process.stdout, process.stdin.isTTY === true);
   } finally {
@@ -150,7 +150,7 @@ async function closeSession(client: ZooKeeperClient): Promise<void> {
 main(process.argv.slice(2)).then(
   (code) => process.exit(code),
   (error: unknown) => {
-    complain(failureText(error));
+    printError(failureText(error));
     process.exit(1);
   },
 );

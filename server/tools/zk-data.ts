@@ -43,7 +43,7 @@ const out = new LineOutput(1);
 const errors = new LineOutput(2);
 
 /** Prints an error immediately, after flushing the earlier output. */
-function complain(sentence: string): void {
+function printError(sentence: string): void {
   out.flush();
   errors.line(sentence);
   errors.flush();
@@ -92,7 +92,7 @@ function program(): Command {
     .action((files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
       const shape = { isJson: options.json === true, from: options.from ?? 0n, to: options.to ?? zxidMax };
       for (const file of files.flatMap(logFiles))
-        if (!printLog(file, shape, out, complain)) process.exitCode = exitFailed;
+        if (!printLog(file, shape, out, printError)) process.exitCode = exitFailed;
     });
   zkData
     .command('history')
@@ -139,11 +139,11 @@ function program(): Command {
         options.n,
         options.dryRun === true,
         out,
-        complain,
+        printError,
       );
     });
   addLogCopies(zkData);
-  const shell = { out, complain, markFailed: () => (process.exitCode = exitFailed) };
+  const shell = { out, printError, markFailed: () => (process.exitCode = exitFailed) };
   addBackupCommands(zkData, authOf, shell);
   addRecoverCommands(zkData, authOf, shell, crcThread(new URL(import.meta.url)));
   return zkData;
@@ -215,7 +215,7 @@ function addCompare(zkData: Command): void {
 
 async function runCompareCommand(a: string, b: string, given: CompareGiven): Promise<void> {
   const { all = false, ignore, substitute, auth, json = false, at = zxidMax } = given;
-  const common = { isJson: json, upTo: at, credentials: auth, complain };
+  const common = { isJson: json, upTo: at, credentials: auth, printError };
   const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
   const { acls: hasAcls, layout: hasLayout = false } = given;
   const hasOptions = all || !hasAcls || hasLayout || ignore.length + substitute.length > 0;
@@ -227,7 +227,7 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
   const plan =
     file === undefined
       ? null
-      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, complain);
+      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, printError);
   const options = {
     ...common,
     hasAll: all,
@@ -264,7 +264,7 @@ function addLogCopies(zkData: Command): void {
     .argument('<file>', 'a log file; the copy is <file>.repaired by default')
     .option(...outOption)
     .option(...inPlaceOption)
-    .action((file: string, given: CopyGiven) => repairLog(file, copyOptions(given), out, complain));
+    .action((file: string, given: CopyGiven) => repairLog(file, copyOptions(given), out, printError));
   zkData
     .command('chop')
     .description("copy a log up to and including a transaction, as Apache's LogChopper does")
@@ -273,7 +273,7 @@ function addLogCopies(zkData: Command): void {
     .option(...outOption)
     .option(...inPlaceOption)
     .action((file: string, last: bigint, given: CopyGiven) => {
-      if (!chopLog(file, last, copyOptions(given), out, complain)) process.exitCode = exitFailed;
+      if (!chopLog(file, last, copyOptions(given), out, printError)) process.exitCode = exitFailed;
     });
 }
 
@@ -299,8 +299,8 @@ async function runHistory(
   const { from = 0n, to = zxidMax, json = false } = options;
   const wanted = { path: znode, from, to, isJson: json };
   const recorded = recordedIn(location);
-  if (recorded !== null) return (await recordedHistory()).printRecorded(recorded, wanted, out, complain);
-  if (!(await printHistory(dataLocationOf(location, options.logDir), wanted, out, complain)))
+  if (recorded !== null) return (await recordedHistory()).printRecorded(recorded, wanted, out, printError);
+  if (!(await printHistory(dataLocationOf(location, options.logDir), wanted, out, printError)))
     process.exitCode = exitFailed;
 }
 
@@ -334,7 +334,7 @@ async function runVerify(
 async function run(): Promise<void> {
   const [command, name = '', ...words] = process.argv.slice(2);
   if (command !== 'toolkit') await program().parseAsync();
-  else process.exitCode = await toolkits(name, words, out, complain);
+  else process.exitCode = await toolkits(name, words, out, printError);
 }
 
 async function main(): Promise<void> {
@@ -347,7 +347,7 @@ async function main(): Promise<void> {
       process.exitCode = error.exitCode === 0 ? 0 : exitError;
       return;
     }
-    complain(error instanceof StorageError || error instanceof Error ? error.message : String(error));
+    printError(error instanceof StorageError || error instanceof Error ? error.message : String(error));
     process.exitCode = exitError;
   }
 }

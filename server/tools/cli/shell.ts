@@ -58,7 +58,7 @@ export interface ShellOptions {
   /** Opens a session to a server. Throws a CommandError for an invalid address. */
   readonly open: (server: string) => ZooKeeperClient;
   readonly print: (text: string) => void;
-  readonly complain: (text: string) => void;
+  readonly printError: (text: string) => void;
   /** Null disables the saved history. */
   readonly historyFile: string | null;
 }
@@ -139,7 +139,7 @@ export class Shell {
 
   /** Prints watch events as they arrive, and redraws the prompt below them. */
   private listenTo(client: ZooKeeperClient): void {
-    const { print, complain, output } = this.options;
+    const { print, printError, output } = this.options;
     client.onWatch(({ type, path }) => {
       if (!this.printsWatches || client !== this.client) return;
       const event = { text: `\nWATCHER::\n\nWatchedEvent state:SyncConnected type:${type} path:${path}` };
@@ -149,7 +149,7 @@ export class Shell {
     client.onStatus((status) => {
       if (this.isOver || client !== this.client) return;
       if (['connected', 'closed'].includes(status.state) || status.fault === null) return;
-      complain(`\nThe session is ${status.state}: ${status.fault}`);
+      printError(`\nThe session is ${status.state}: ${status.fault}`);
     });
   }
 
@@ -161,7 +161,7 @@ export class Shell {
       await this.runWords(words);
     } catch (error) {
       this.failures += 1;
-      this.options.complain(failureText(error));
+      this.options.printError(failureText(error));
     }
   }
 
@@ -193,7 +193,7 @@ export class Shell {
   }
 
   private async runWords(words: readonly string[]): Promise<void> {
-    const { print, complain, output } = this.options;
+    const { print, printError, output } = this.options;
     switch (words[0]) {
       case 'quit':
       case 'exit':
@@ -216,7 +216,7 @@ export class Shell {
       default: {
         if (this.isClosed && commands.has(words[0]!)) throw new CommandError('Not connected');
         const answer = await runCommand(this.client, words);
-        if (answer.notice !== undefined) complain(answer.notice);
+        if (answer.notice !== undefined) printError(answer.notice);
         const text = formatCliResult(answer, output);
         if (text !== null) print(text);
       }

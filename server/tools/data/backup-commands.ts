@@ -12,7 +12,7 @@ import { runRestore, type RestoreOptions } from './restore-cluster';
 
 export interface CommandShell {
   readonly out: LineOutput;
-  readonly complain: (sentence: string) => void;
+  readonly printError: (sentence: string) => void;
   /** Sets the exit code for a failed check or an incomplete result. */
   readonly markFailed: () => void;
 }
@@ -54,7 +54,7 @@ export function withClientOptions(command: Command, authOf: AuthParser): Command
 export function addBackupCommands(
   zkData: Command,
   authOf: AuthParser,
-  { out, complain, markFailed }: CommandShell,
+  { out, printError, markFailed }: CommandShell,
 ): void {
   withClusterOptions(
     zkData
@@ -75,11 +75,11 @@ export function addBackupCommands(
       withReadableErrors(async () => {
         const { unread, masked } = await runBackup(paths, options, out);
         if (unread > 0)
-          complain(
+          printError(
             `Not readable with these credentials: ${counted(unread, 'znode')}, including descendants (--auth).`,
           );
         if (masked > 0)
-          complain(
+          printError(
             `Digests that only ADMIN may read: in the ACL of ${counted(masked, 'znode')} (--auth). A restore leaves these out.`,
           );
         if (unread + masked > 0) markFailed();

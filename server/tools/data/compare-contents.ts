@@ -50,7 +50,7 @@ export interface ContentsOptions {
   readonly credentials: readonly Credential[];
   /** The last transaction to apply from a data folder. */
   readonly upTo: bigint;
-  readonly complain: (sentence: string) => void;
+  readonly printError: (sentence: string) => void;
   /** Called for each znode of the right side, including those that are not compared. */
   readonly onRight?: (path: string, acl: Content['acl']) => void;
   /** Called with each difference and both znodes, to build a plan. */
@@ -113,7 +113,7 @@ async function folderSide(
   { name: folder, path: root }: LocalSource,
   options: ContentsOptions,
 ): Promise<Side> {
-  const tree = treeOf(await directoryDatabase(dataLocationOf(folder), options.upTo, options.complain));
+  const tree = treeOf(await directoryDatabase(dataLocationOf(folder), options.upTo, options.printError));
   if (tree.find(root) === null) throw new StorageError(`${folder} has no znode ${root}.`);
   function* contents(): Iterable<Content> {
     for (const record of tree.records()) {
@@ -126,13 +126,13 @@ async function folderSide(
 
 async function* fileContents(
   { name, path: root }: LocalSource,
-  { complain }: ContentsOptions,
+  { printError }: ContentsOptions,
   refused: (path: string) => void,
 ): AsyncGenerator<readonly Content[]> {
   let count = 0;
   try {
     const { hasAcls, parts } = await openFileSide(name);
-    if (!hasAcls) complain(`${name} has no ACLs, so these are not compared.`);
+    if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
     for await (const { contents, unread } of partsWithin(parts, root)) {
       unread.forEach(refused);
       for (const one of contents) if (one.isUnknown === true) refused(one.path);
@@ -286,7 +286,7 @@ export async function compareContents(
   options: ContentsOptions,
   out: LineOutput,
 ): Promise<ContentsResult> {
-  const { rules, hasAll, isJson, complain, onDifference } = options;
+  const { rules, hasAll, isJson, printError, onDifference } = options;
   const unread = new Set<string>();
   const counts = { left: 0, right: 0, different: 0, equal: 0 };
   const optional = { acls: 0, layout: 0 };
@@ -311,14 +311,14 @@ export async function compareContents(
     onDifference?.(difference, sideContentOf(pair.left), sideContentOf(pair.right));
   };
   const { isRightMissing } = await forEachPair(names, options, (path) => void unread.add(path), visit);
-  if (isRightMissing) complain(missingText(names[1]));
-  for (const path of unread) complain(`${path} and its descendants could not be read on one side.`);
+  if (isRightMissing) printError(missingText(names[1]));
+  for (const path of unread) printError(`${path} and its descendants could not be read on one side.`);
   if (sequential > 0)
-    complain(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
+    printError(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
   if (!options.hasAcls && optional.acls > 0)
-    complain(`ACLs that differ, and are not listed: ${optional.acls}.`);
+    printError(`ACLs that differ, and are not listed: ${optional.acls}.`);
   if (!options.hasLayout && optional.layout > 0)
-    complain(
+    printError(
       `Values that differ only in comments, layout or the order of keys: ${optional.layout}. Add --layout to include them.`,
     );
   if (isJson)

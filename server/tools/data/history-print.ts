@@ -27,12 +27,12 @@ export interface HistoryOptions {
   readonly to: bigint;
 }
 
-type Complain = (sentence: string) => void;
+type PrintError = (sentence: string) => void;
 
-async function oldestTree(location: DataLocation, complain: Complain): Promise<Database> {
+async function oldestTree(location: DataLocation, printError: PrintError): Promise<Database> {
   const snapshots = snapshotsForHistory(listSnapshots(location.snapDir), listLogs(location.logDir));
   const database = await loadFirstReadable(snapshots, snapshotDatabase, ({ message }) =>
-    complain(`${message}; a newer one is used.`),
+    printError(`${message}; a newer one is used.`),
   );
   return database ?? initialDatabase();
 }
@@ -96,22 +96,22 @@ function leavesUncertainValues(ends: readonly LogEnding[], last: bigint, begin: 
   return end !== undefined && (end.firstChange !== end.droppedFrom || begin === last);
 }
 
-function explain(end: LogEnding, complain: Complain): void {
-  for (const note of uncertainNotes(end, lastKept(end))) complain(endText(note));
+function explain(end: LogEnding, printError: PrintError): void {
+  for (const note of uncertainNotes(end, lastKept(end))) printError(endText(note));
   for (const note of droppedNotes(end))
-    complain(`${endText(note)} That part is left out here; zkData log prints it.`);
+    printError(`${endText(note)} That part is left out here; zkData log prints it.`);
 }
 
-/** Returns false if transactions are missing, and reports them to `complain`. */
+/** Returns false if transactions are missing, and reports them to `printError`. */
 export async function printHistory(
   location: DataLocation,
   options: HistoryOptions,
   out: LineOutput,
-  complain: Complain,
+  printError: PrintError,
 ): Promise<boolean> {
   const skipped = skippedLogsIn(location);
-  if (skipped !== null) complain(skipped);
-  const database = await oldestTree(location, complain);
+  if (skipped !== null) printError(skipped);
+  const database = await oldestTree(location, printError);
   const begin = database.lastApplied;
   const history = new ZnodeHistory(database, options.path);
   const logs = listLogs(location.logDir);
@@ -129,7 +129,7 @@ export async function printHistory(
     onTxn(_log, payload, zxid, jump) {
       if (jump !== null && jump.last > 0n && isHoleByZxids(jump)) {
         isComplete = false;
-        complain(`Transactions between ${formatZxid(jump.last)} and ${formatZxid(zxid)} are missing.`);
+        printError(`Transactions between ${formatZxid(jump.last)} and ${formatZxid(zxid)} are missing.`);
         if (zxid > begin) history.missed(zxid);
       }
       if (jump !== null && zxid > begin && leavesUncertainValues(ends, jump.last, begin))
@@ -142,7 +142,7 @@ export async function printHistory(
       // The mark on each line is enough for the ordinary end of a log.
       if (end?.isInterrupted === true && !explained.has(end)) {
         explained.add(end);
-        explain(end, complain);
+        explain(end, printError);
       }
       const printed = {
         timeMs: txn.timeMs,

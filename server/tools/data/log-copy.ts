@@ -33,8 +33,8 @@ interface Entry {
   readonly isValid: boolean;
 }
 
-/** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `complain`. */
-function* entriesOf(file: string, complain: (sentence: string) => void): Generator<Entry> {
+/** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `printError`. */
+function* entriesOf(file: string, printError: (sentence: string) => void): Generator<Entry> {
   const open = new BlockingFile(file);
   try {
     const window = open.window(windowBytes);
@@ -50,7 +50,7 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
       if (length === 0) return;
       const whole = length < txnHeaderBytes ? -1 : open.ensure(window, at, entryHeadBytes + length + 1);
       if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
-        return complain(`${file}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
+        return printError(`${file}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
       at = whole;
       const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
       const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
@@ -146,12 +146,12 @@ export function repairLog(
   file: string,
   options: CopyOptions,
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): void {
   let entries = 0;
   let repairedCount = 0;
   const written = copy(file, 'repaired', options, (into) => {
-    for (const { zxid, offset, bytes, isValid } of entriesOf(file, complain)) {
+    for (const { zxid, offset, bytes, isValid } of entriesOf(file, printError)) {
       entries += 1;
       if (!isValid) {
         repairedCount += 1;
@@ -171,11 +171,11 @@ export function chopLog(
   last: bigint,
   options: CopyOptions,
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): boolean {
   let entries = 0;
   const written = copy(file, 'chopped', options, (into) => {
-    for (const { zxid, offset, bytes, isValid } of entriesOf(file, complain)) {
+    for (const { zxid, offset, bytes, isValid } of entriesOf(file, printError)) {
       if (!isValid)
         throw new StorageError(
           `${file} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Choose an earlier zxid, or repair the log first.`,
@@ -187,6 +187,6 @@ export function chopLog(
     return false;
   });
   if (written !== null) out.line(`${written}: ${entries} transactions up to ${formatZxid(last)}.`);
-  else complain(`${file} holds no transaction ${formatZxid(last)}: nothing is written.`);
+  else printError(`${file} holds no transaction ${formatZxid(last)}: nothing is written.`);
   return written !== null;
 }

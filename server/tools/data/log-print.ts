@@ -25,12 +25,12 @@ function txnOf(payload: Buffer): Txn | string {
   }
 }
 
-/** Returns whether every entry could be read. Reports errors to `complain`. */
+/** Returns whether every entry could be read. Reports errors to `printError`. */
 export function printLog(
   file: string,
   options: LogPrintOptions,
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): boolean {
   if (!options.isJson) out.line('ZooKeeper Transactional Log File with dbid 0 txnlog format version 2');
   let isComplete = true;
@@ -42,21 +42,23 @@ export function printLog(
         const txn = txnOf(payload);
         if (typeof txn !== 'string') return out.line(options.isJson ? txnJson(txn) : txnText(txn));
         isComplete = false;
-        complain(`${file}: transaction ${formatZxid(zxid)} is complete, but no server can apply it: ${txn}.`);
+        printError(
+          `${file}: transaction ${formatZxid(zxid)} is complete, but no server can apply it: ${txn}.`,
+        );
       },
       true,
     );
     if (!options.isJson) out.line(`EOF reached after ${end.entries} txns.`);
     if (end.isTorn)
-      complain(
+      printError(
         `${file} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged.`,
       );
     if (end.repeats > 0)
-      complain(`${file} holds ${end.repeats} transactions twice; the duplicates are skipped.`);
+      printError(`${file} holds ${end.repeats} transactions twice; the duplicates are skipped.`);
     return isComplete;
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
-    complain(error.message);
+    printError(error.message);
     return false;
   }
 }

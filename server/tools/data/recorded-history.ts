@@ -15,7 +15,7 @@ export function printRecorded(
   folder: string,
   { isJson, path, from, to }: HistoryOptions,
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): void {
   const reader = new HistoryReader(folder);
   try {
@@ -28,10 +28,10 @@ export function printRecorded(
       const { kind, atMs, sinceMs, zxid, session, thinned } = change;
       if (kind === 'gap') {
         const times = [sinceMs ?? atMs, atMs].map((ms) => new Date(ms).toISOString());
-        complain(`Nothing was recorded from ${times.join(' to ')}.`);
+        printError(`Nothing was recorded from ${times.join(' to ')}.`);
         continue;
       }
-      if (thinned > 0) complain(`${thinned} values of ${change.path} are left out here.`);
+      if (thinned > 0) printError(`${thinned} values of ${change.path} are left out here.`);
       const { before, after } = change.images();
       const printed = { path: change.path, kind, before: contentOf(before), after: contentOf(after) ?? null };
       const txn = { timeMs: atMs, zxid, clientId: session };

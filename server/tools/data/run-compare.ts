@@ -14,7 +14,7 @@ export interface CompareOptions {
   /** The last transaction to apply from a data directory. */
   readonly upTo: bigint;
   readonly credentials: readonly { readonly scheme: string; readonly auth: Buffer }[];
-  readonly complain: (sentence: string) => void;
+  readonly printError: (sentence: string) => void;
 }
 
 interface Directory {
@@ -39,7 +39,7 @@ const requestTimeoutMs = 30_000;
 /** An argument that starts with `host:port` is a server. Any other is a folder. */
 async function sideOf(given: string, options: CompareOptions): Promise<Side> {
   if (!/^[^/]*:\d/.test(given)) {
-    const database = await directoryDatabase(dataLocationOf(given), options.upTo, options.complain);
+    const database = await directoryDatabase(dataLocationOf(given), options.upTo, options.printError);
     const { tree } = database;
     return {
       kind: 'directory',
@@ -116,7 +116,7 @@ async function compareSides(
   options: CompareOptions,
   out: LineOutput,
 ): Promise<number> {
-  const { isJson, complain } = options;
+  const { isJson, printError } = options;
   if (!isJson) out.line(`${sideText('A', a)}\n${sideText('B', b)}`);
   const refused = new Set<string>();
   const recordsOf = (side: Side) =>
@@ -136,7 +136,7 @@ async function compareSides(
     out.line(isJson ? JSON.stringify(shown) : differenceText(shown));
   });
   for (const path of refused)
-    complain(`${path} and its descendants could not be read: no permission (--auth scheme:auth).`);
+    printError(`${path} and its descendants could not be read: no permission (--auth scheme:auth).`);
   if (isJson) out.line(JSON.stringify({ kind: 'end', differences: found, compared }));
   else out.line(found === 0 ? `Nothing differs in ${compared} znodes.` : `${found} znodes differ.`);
   return found + refused.size;

@@ -18,7 +18,7 @@ export async function runPurge(
   retainCount: number,
   isDryRun: boolean,
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): Promise<void> {
   const kept: SnapshotFile[] = [];
   for (const snapshot of listSnapshots(location.snapDir).reverse()) {
@@ -28,7 +28,7 @@ export async function runPurge(
       kept.push(snapshot);
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;
-      complain(`${error.message}; it does not count as one that is kept.`);
+      printError(`${error.message}; it does not count as one that is kept.`);
     }
   }
   if (kept.length < retainCount) {

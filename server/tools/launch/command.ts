@@ -13,7 +13,7 @@ import { nodeCommand } from './node-command';
 
 const bundles = path.dirname(fileURLToPath(import.meta.url));
 const script = path.resolve(bundles, '../../server/bin/zkServer');
-const complain = (text: string): void => void process.stderr.write(`${text}\n`);
+const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 /** npm installs the command as a symbolic link, and `conf` is searched beside the link's folder. */
 function binDir(): string {
@@ -33,7 +33,7 @@ function runOnWindows(args: readonly string[]): void {
     hasApacheName: false,
     pid: String(process.pid),
     hasTerminal: isatty(0) || isatty(2),
-    complain,
+    printError,
   };
   // Apache's zkServer.cmd takes no command, and runs the server in its window.
   const words = args.length === 0 && !isGitBash ? ['start-foreground'] : args;
@@ -46,10 +46,10 @@ function runOnWindows(args: readonly string[]): void {
   } else if (isGitBash) {
     runScript('sh', words);
   } else {
-    complain(
+    printError(
       `${path.resolve(step.envFile)} is a bash script, which cmd.exe and PowerShell cannot load. Nothing is started, because a setting in it may be missing.`,
     );
-    complain('Set its variables, such as JVMFLAGS, in your terminal and rename the file, or use Git Bash.');
+    printError('Set its variables, such as JVMFLAGS, in your terminal and rename the file, or use Git Bash.');
     process.exitCode = 1;
   }
 }

@@ -15,7 +15,7 @@ export interface Caller {
   readonly hasApacheName: boolean;
   readonly pid: string;
   readonly hasTerminal: boolean;
-  readonly complain: (text: string) => void;
+  readonly printError: (text: string) => void;
 }
 
 /** The state of a search. It passes through the shell as JSON. */
@@ -122,14 +122,14 @@ function fallbackFor(progress: ConfigSearchState, env: Environment, caller: Call
     const config = defaultConfig(invocation);
     found = config.file;
     if (config.isNew) {
-      caller.complain(`No zoo.cfg was found. Wrote ${found} for a standalone server at 127.0.0.1:2181.`);
+      caller.printError(`No zoo.cfg was found. Wrote ${found} for a standalone server at 127.0.0.1:2181.`);
       return found;
     }
   } else if (file !== null && command !== '' && !fs.existsSync(file)) {
     found = findNamedConfig(isFolderNamed ? file : named, invocation);
   }
   // The other commands always print this line.
-  if (found !== null && command === 'start-foreground') caller.complain(`Using config: ${found}`);
+  if (found !== null && command === 'start-foreground') caller.printError(`Using config: ${found}`);
   return found;
 }
 
@@ -147,7 +147,7 @@ export function resumeSearch(progress: ConfigSearchState, env: Environment, call
   try {
     found = fallbackFor(progress, env, caller);
   } catch (error) {
-    caller.complain((error as Error).message);
+    caller.printError((error as Error).message);
     // Without a command, the usage follows.
     if (command === '') return finish(progress, '');
     return { kind: 'fail', exitCode: command === 'start-foreground' ? 2 : 1 };

@@ -39,7 +39,7 @@ const caller: Caller = {
   hasApacheName: Boolean(process.env.ZOODECK_APACHE_NAME),
   pid,
   hasTerminal: isatty(0) || isatty(2),
-  complain: (text) => void process.stderr.write(`${text}\n`),
+  printError: (text) => void process.stderr.write(`${text}\n`),
 };
 const step =
   progress === ''

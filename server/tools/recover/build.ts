@@ -25,7 +25,7 @@ interface BuildGiven {
 async function runBuild(
   source: string,
   given: BuildGiven,
-  { out, complain }: CommandShell,
+  { out, printError }: CommandShell,
   crcHelper: CrcHelper,
 ): Promise<void> {
   const progress = new Progress();
@@ -64,7 +64,7 @@ async function runBuild(
     process.exitCode = code === 'unreachable' || code === 'verification' ? 1 : 2;
     const lastReachableZxid = last === null ? null : formatZxid(last);
     if (given.json) print([JSON.stringify({ error: { code, message, lastReachableZxid, isUncertain } })]);
-    complain(message);
+    printError(message);
   }
 }
 

@@ -13,21 +13,21 @@ const usage = [
 const retainCountMin = 3;
 
 /** `ZOOCFG` is the zoo.cfg that zkEnv.sh found. */
-export const cleanup: Toolkit = async (words, out, complain) => {
+export const cleanup: Toolkit = async (words, out, printError) => {
   const flag = words.indexOf('-n');
   const folders = words.slice(0, Math.max(flag, 0));
   const given = words[flag + 1] ?? '';
   if (flag < 0 || words.length !== flag + 2 || folders.length > 2) {
-    complain(usage);
+    printError(usage);
     return exitFailed;
   }
   const count = /^\d{1,9}$/.test(given) ? Number(given) : 0;
   if (count < retainCountMin) {
-    complain(`-n ${given}: must be a number of snapshots, ${retainCountMin} or more.\n${usage}`);
+    printError(`-n ${given}: must be a number of snapshots, ${retainCountMin} or more.\n${usage}`);
     return exitFailed;
   }
   const [logDir = process.env.ZOOCFG ?? 'conf/zoo.cfg', snapDir] = folders;
   const location = snapDir === undefined ? dataLocationOf(logDir) : dataLocationOf(snapDir, logDir);
-  await runPurge(location, count, false, out, complain);
+  await runPurge(location, count, false, out, printError);
   return exitDone;
 };

@@ -26,9 +26,9 @@ const flags = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-export const initialize: Toolkit = (words, out, complain) => {
+export const initialize: Toolkit = (words, out, printError) => {
   const refuse = (sentence: string): number => {
-    complain(sentence);
+    printError(sentence);
     return exitFailed;
   };
   let values;
@@ -57,7 +57,7 @@ export const initialize: Toolkit = (words, out, complain) => {
   if (force) out.line('Force enabled, data/txnlog directories will be re-initialized');
   for (const folder of folders) {
     // Fails if a server is running there, which protects its data.
-    if (fs.existsSync(versionOf(folder))) lockFolder(versionOf(folder), complain);
+    if (fs.existsSync(versionOf(folder))) lockFolder(versionOf(folder), printError);
   }
   for (const folder of folders) {
     fs.rmSync(versionOf(folder), { recursive: true, force: true });

@@ -12,14 +12,14 @@ const usage = `USAGE: zkSnapShotToolkit.sh [-d|-json] snapshot_file
        -d dump the data for each znode
        -json dump the sizes of znodes in the format of ncdu`;
 
-export const snapshot: Toolkit = async (words, out, complain) => {
+export const snapshot: Toolkit = async (words, out, printError) => {
   const options = words.slice(0, -1);
   const file = words.at(-1);
   const isJson = options.includes('-json');
   const hasData = options.includes('-d');
   const isKnown = options.every((word) => word === '-d' || word === '-json');
   if (file === undefined || file.startsWith('-') || !isKnown || (isJson && hasData)) {
-    complain(usage);
+    printError(usage);
     return exitInvocation;
   }
   if (isJson) await printSizes(file, out);
@@ -76,10 +76,10 @@ const summaryUsage = `USAGE:
 zkSnapshotRecursiveSummaryToolkit.sh  <snapshot_file>  <starting_node>  <max_depth>
 max_depth: how many levels below the starting node to print; 0 for all. The sums count everything.`;
 
-export const summary: Toolkit = async (words, out, complain) => {
+export const summary: Toolkit = async (words, out, printError) => {
   const [file, start, depth] = words;
   if (words.length !== 3 || !/^\d{1,9}$/.test(depth!)) {
-    complain(summaryUsage);
+    printError(summaryUsage);
     return exitInvocation;
   }
   const root = start === '/' ? '' : start!;
@@ -98,7 +98,7 @@ export const summary: Toolkit = async (words, out, complain) => {
     }
   });
   if (sums.size === 0) {
-    complain(`${file} holds no znode ${start}.`);
+    printError(`${file} holds no znode ${start}.`);
     return exitInvocation;
   }
   for (const [path, { children, dataBytes, isParent }] of sums) {

@@ -5,7 +5,11 @@ import type { LineOutput } from '../data/output';
  * its exit code. A StorageError becomes exit code 1, as in Apache.
  */
 export interface Toolkit {
-  (words: readonly string[], out: LineOutput, complain: (sentence: string) => void): Promise<number> | number;
+  (
+    words: readonly string[],
+    out: LineOutput,
+    printError: (sentence: string) => void,
+  ): Promise<number> | number;
 }
 
 /** Apache's ExitCode. */

@@ -19,13 +19,13 @@ export async function toolkits(
   name: string,
   words: readonly string[],
   out: LineOutput,
-  complain: (sentence: string) => void,
+  printError: (sentence: string) => void,
 ): Promise<number> {
   try {
-    return await byName[name]!(words, out, complain);
+    return await byName[name]!(words, out, printError);
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
-    complain(error.message);
+    printError(error.message);
     return exitFailed;
   }
 }

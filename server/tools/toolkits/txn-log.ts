@@ -29,12 +29,12 @@ const flags = {
 
 const everything = { isJson: false, from: 0n, to: (1n << 63n) - 1n };
 
-export const txnLog: Toolkit = (words, out, complain) => {
+export const txnLog: Toolkit = (words, out, printError) => {
   let given;
   try {
     given = parseArgs({ args: [...words], options: flags, allowPositionals: true });
   } catch (error) {
-    complain(`${(error as Error).message}\n\n${usage}`);
+    printError(`${(error as Error).message}\n\n${usage}`);
     return exitFailed;
   }
   const { values, positionals } = given;
@@ -44,26 +44,26 @@ export const txnLog: Toolkit = (words, out, complain) => {
     return values.help ? exitDone : exitFailed;
   }
   if (!fs.existsSync(file)) {
-    complain(`File doesn't exist or not readable: ${file}`);
+    printError(`File doesn't exist or not readable: ${file}`);
     return exitFailed;
   }
   if (values.chop && values.zxid !== undefined) {
     if (!/^(\d{1,19}|0x[0-9a-f]{1,16})$/i.test(values.zxid)) {
-      complain(`-z ${values.zxid}: must be a zxid such as 0x5000001a3.`);
+      printError(`-z ${values.zxid}: must be a zxid such as 0x5000001a3.`);
       return exitFailed;
     }
     const last = BigInt(values.zxid);
     const copy = { out: `${file}.chopped${last}`, isInPlace: false };
-    return chopLog(file, last, copy, out, complain) ? exitDone : exitFailed;
+    return chopLog(file, last, copy, out, printError) ? exitDone : exitFailed;
   }
-  if (!values.recover) return printLog(file, everything, out, complain) ? exitDone : exitFailed;
+  if (!values.recover) return printLog(file, everything, out, printError) ? exitDone : exitFailed;
   const fault = firstErrorOf(file);
   if (fault !== null && !values.yes && !confirmRepair(fault)) {
-    complain('Recovery aborted.');
+    printError('Recovery aborted.');
     return exitDone;
   }
-  repairLog(file, { out: `${file}.fixed`, isInPlace: false }, out, complain);
-  if (values.verbose) printLog(`${file}.fixed`, everything, out, complain);
+  repairLog(file, { out: `${file}.fixed`, isInPlace: false }, out, printError);
+  if (values.verbose) printLog(`${file}.fixed`, everything, out, printError);
   return exitDone;
 };
 

@@ -53,7 +53,7 @@ const options = {
 
 async function compared(left: string, right: string): Promise<string[]> {
   const out = new Lines(1);
-  const reported = await compareContents([left, right], { ...options, complain: () => undefined }, out);
+  const reported = await compareContents([left, right], { ...options, printError: () => undefined }, out);
   expect(reported).toEqual({ differences: 3, isPartial: false });
   return out.all;
 }
@@ -88,9 +88,9 @@ test('subtrees of a cluster, of a data folder and of a backup have the same diff
 test('a missing left znode is an error, a missing right one a difference, and a closed one neither', async () => {
   const at = (znode: string) => `127.0.0.1:${server.port}${znode}`;
   const complaints: string[] = [];
-  const complain = (text: string) => void complaints.push(text);
+  const printError = (text: string) => void complaints.push(text);
   const compare = (left: string, right: string) =>
-    compareContents([at(left), at(right)], { ...options, complain }, new Lines(1));
+    compareContents([at(left), at(right)], { ...options, printError }, new Lines(1));
   await expect(compare('/typo', '/prod')).rejects.toThrow(`The znode ${at('/typo')} does not exist.`);
   expect(await compare('/dev/db', '/new')).toEqual({ differences: 1, isPartial: false });
   expect(complaints).toEqual([`The znode ${at('/new')} does not exist.`]);
@@ -103,16 +103,16 @@ async function firstSync(root: string) {
   const left = `127.0.0.1:${server.port}/dev`;
   const right = `127.0.0.1:${server.port}${root}`;
   const file = path.join(folder, `${path.basename(root)}.jsonl`);
-  const complain = () => undefined;
+  const printError = () => undefined;
   const plan = new ComparePlan(
     file,
     right,
     rules,
     { isNewOnly: false, keepsAcls: false, inheritsAcls: false },
-    complain,
+    printError,
   );
   const onDifference = plan.add.bind(plan);
-  await compareContents([left, right], { ...options, complain, onDifference }, new Lines(1));
+  await compareContents([left, right], { ...options, printError, onDifference }, new Lines(1));
   await plan.write(new Lines(1));
   const apply = (dryRun: boolean) =>
     zkDataWrites({ port: server.port, dir: folder }, 'apply', fs.readFileSync(file), { dryRun });

@@ -24,7 +24,7 @@ const caller = (): Caller => ({
   hasApacheName: false,
   pid: '7',
   hasTerminal: true,
-  complain: (text) => void complaints.push(text),
+  printError: (text) => void complaints.push(text),
 });
 const search = (args: string[], env: Record<string, string> = {}) =>
   beginSearch(args, { XDG_DATA_HOME: home, ...env }, caller());

@@ -108,9 +108,9 @@ function damage(file: string, change: (bytes: Buffer) => Buffer): void {
 test('prints a log in Apache’s format, or as JSON with hexadecimal ids', async () => {
   const [first] = logFiles(source);
   const complaints: string[] = [];
-  const complain = (sentence: string) => complaints.push(sentence);
+  const printError = (sentence: string) => complaints.push(sentence);
   const all = { isJson: false, from: 0n, to: zxidMax };
-  const lines = (await printed((out) => printLog(first!, all, out, complain))).join('\n');
+  const lines = (await printed((out) => printLog(first!, all, out, printError))).join('\n');
   expect(lines).toMatch(/^ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n/);
   expect(lines).toMatch(/session 0x\w+ cxid 0x0 zxid 0x1 createSession 30000\n/);
   expect(lines).toContain("zxid 0x2 create2 /a,one, two},[31,s{'world,'anyone}\n],false,1\n");
@@ -121,7 +121,7 @@ test('prints a log in Apache’s format, or as JSON with hexadecimal ids', async
   expect(lines).toMatch(/zxid 0x7 error -101\n/);
   expect(lines).toMatch(/EOF reached after \d+ txns\.$/);
   const some = { isJson: true, from: 2n, to: 6n };
-  const json = await printed((out) => printLog(first!, some, out, complain));
+  const json = await printed((out) => printLog(first!, some, out, printError));
   const objects = json.map((line) => JSON.parse(line) as Record<string, unknown>);
   expect(objects.map(({ zxid, type }) => [zxid, type])).toEqual([
     ['0x2', 'create2'],
@@ -333,7 +333,7 @@ test('compares two directories znode by znode, at their last or at a given trans
   await client.setACL('/a/n0-1', [{ perms: 1, scheme: 'world', id: 'anyone' }], -1);
   await server.close();
   client.close();
-  const options = { isJson: false, upTo: zxidMax, credentials: [], complain: () => {} };
+  const options = { isJson: false, upTo: zxidMax, credentials: [], printError: () => {} };
   let count = 0;
   const lines = await printed(async (out) => {
     count = await runCompare([source, other], options, out);
@@ -362,7 +362,7 @@ test('a directory equals the server that runs on a copy of it, until something i
   const folder = copy();
   const server = await startInProcess(folder, { forceSync: 'no' });
   const live = `127.0.0.1:${server.port}`;
-  const options = { isJson: true, upTo: zxidMax, credentials: [], complain: () => {} };
+  const options = { isJson: true, upTo: zxidMax, credentials: [], printError: () => {} };
   const compared = async (names: [string, string]) =>
     (await printed((out) => runCompare(names, options, out))).map((line) => JSON.parse(line) as unknown);
   expect(await compared([source, live])).toEqual([
@@ -382,7 +382,7 @@ test('a directory equals the server that runs on a copy of it, until something i
   await client.setACL('/a', [{ perms: 31, scheme: 'digest', id: 'ann:secret' }], -1);
   const complaints: string[] = [];
   const lines = await printed((out) =>
-    runCompare([source, live], { ...options, complain: (text) => complaints.push(text) }, out),
+    runCompare([source, live], { ...options, printError: (text) => complaints.push(text) }, out),
   );
   expect(lines.filter((line) => line.includes('/a'))).toEqual([]);
   expect(complaints).toEqual([
@@ -397,11 +397,11 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   const snapshots = filesOf(folder, 'snapshot');
   damage(snapshots.at(-1)!, (bytes) => bytes.fill(bytes[300]! ^ 1, 300, 301));
   const complaints: string[] = [];
-  const complain = (text: string) => complaints.push(text);
-  const dry = await printed((out) => runPurge(dataLocationOf(folder), 3, true, out, complain));
+  const printError = (text: string) => complaints.push(text);
+  const dry = await printed((out) => runPurge(dataLocationOf(folder), 3, true, out, printError));
   expect(dry.length).toBeGreaterThan(1);
   expect(filesOf(folder, 'snapshot')).toEqual(snapshots);
-  const removed = await printed((out) => runPurge(dataLocationOf(folder), 3, false, out, complain));
+  const removed = await printed((out) => runPurge(dataLocationOf(folder), 3, false, out, printError));
   expect(removed).toEqual(dry.map((line) => line.replace('Would remove', 'Removing')));
   expect(filesOf(folder, 'snapshot')).toEqual(snapshots.slice(-4));
   expect(complaints[0]).toMatch(/snapshot\.\w+ is damaged: .*; it does not count as one that is kept\.$/);
@@ -411,7 +411,7 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   const server = await startInProcess(folder);
   expect(server.database.tree.digest.value).toBe(before.digest);
   await server.close();
-  expect(await printed((out) => runPurge(dataLocationOf(folder), 9, false, out, complain))).toEqual([
+  expect(await printed((out) => runPurge(dataLocationOf(folder), 9, false, out, printError))).toEqual([
     expect.stringMatching(/^Nothing is removed: .* holds \d readable snapshots, 9 are kept\.$/),
   ]);
 });

@@ -196,7 +196,7 @@ test('the console and zkData find the model’s differences between two differen
     credentials: [],
     upTo: 0n,
   };
-  await compareContents(names, { ...options, complain: () => undefined }, out);
+  await compareContents(names, { ...options, printError: () => undefined }, out);
   expect(out.all.slice(0, -1).map((line) => JSON.parse(line) as unknown)).toEqual(modelOf(trees));
 });
 
