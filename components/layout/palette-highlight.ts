@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 
 /** This long after the last key, the palette no longer waits for rows that are loading. */
-const patienceMs = 1_000;
+const waitMaxMs = 1_000;
 
 interface HighlightOptions {
   readonly text: string;
@@ -28,7 +28,7 @@ export function useHighlight({ text, keys, isAwaiting, onEnter }: HighlightOptio
   const [enteredAt, setEnteredAt] = useState<string | null>(null);
   const [overdue, setOverdue] = useState<string | null>(null);
   useEffect(() => {
-    const timer = setTimeout(() => setOverdue(text), patienceMs);
+    const timer = setTimeout(() => setOverdue(text), waitMaxMs);
     return () => clearTimeout(timer);
   }, [text]);
   if (enteredAt !== null && enteredAt !== text) setEnteredAt(null);

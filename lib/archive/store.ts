@@ -36,10 +36,10 @@ export function archiveStoreOf(
 ): ArchiveStore {
   if (typeof target === 'string') return new FolderStore(path.join(target, name));
   const folder = `${target.prefix}archives/${name}/`;
-  const access = { destination: () => current(target), isPatient: true };
+  const access = { destination: () => current(target), retriesLonger: true };
   return {
     location: `s3://${target.bucket}/${folder}`,
-    list: () => listObjects({ ...access, isPatient: false }, folder),
+    list: () => listObjects({ ...access, retriesLonger: false }, folder),
     read: (file) => rangesOf(access, folder + file),
     put: (file, chunks, { signal, earlier }) =>
       uploadStream(chunks, folder + file, {
@@ -48,7 +48,7 @@ export function archiveStoreOf(
         onSent: () => undefined,
         earlierKeys: earlier.map((one) => folder + one),
       }),
-    create: (file, text) => createObject({ ...access, isPatient: false }, folder + file, text),
+    create: (file, text) => createObject({ ...access, retriesLonger: false }, folder + file, text),
     remove: (file) => deleteObject(access, folder + file),
   };
 }

@@ -37,7 +37,7 @@ export interface Electorate {
   /** The text for notifications. */
   readonly configText: string;
   /** How long a vote may stay without a result before that is reported. A new round begins after twice this time. */
-  readonly patienceMs: number;
+  readonly undecidedMaxMs: number;
   /** Takes the text of a notification. Returns true if it added voters. */
   heard(from: ServerId, configText: string): boolean;
   /** `empty` are the servers that look for a leader, but have no data and so no vote. */
@@ -80,7 +80,7 @@ export class FastLeaderElection {
   private readonly answeredMs = new Map<ServerId, number>();
   private resend: { cancel(): void } | null = null;
   private finalize: { cancel(): void } | null = null;
-  private patience: { cancel(): void } | null = null;
+  private undecidedTimer: { cancel(): void } | null = null;
   private intervalMs: number;
 
   constructor(
@@ -123,8 +123,8 @@ export class FastLeaderElection {
   stop(): void {
     this.resend?.cancel();
     this.finalize?.cancel();
-    this.patience?.cancel();
-    this.resend = this.finalize = this.patience = null;
+    this.undecidedTimer?.cancel();
+    this.resend = this.finalize = this.undecidedTimer = null;
     this.candidacy = null;
   }
 
@@ -166,13 +166,13 @@ export class FastLeaderElection {
   private scheduleNewRound(): void {
     const { electorate } = this.host;
     if (!electorate) return;
-    this.patience?.cancel();
-    this.patience = this.ports.after(electorate.patienceMs, () => {
+    this.undecidedTimer?.cancel();
+    this.undecidedTimer = this.ports.after(electorate.undecidedMaxMs, () => {
       const { candidacy } = this;
       if (candidacy === null || this.finalize !== null) return;
       if (candidacy.lastLogged !== zxidNone && this.settled.size === 0)
         electorate.stalled(this.vote.leader, this.agreeing(), this.empty);
-      this.patience = this.ports.after(electorate.patienceMs, () => {
+      this.undecidedTimer = this.ports.after(electorate.undecidedMaxMs, () => {
         if (this.finalize === null) this.lookForLeader(candidacy);
       });
     });

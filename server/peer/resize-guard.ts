@@ -33,7 +33,7 @@ interface Candidate {
 export class ResizeGuard implements Electorate, Succession {
   /** Why no leader can be elected, or null. */
   refusal: string | null = null;
-  readonly patienceMs: number;
+  readonly undecidedMaxMs: number;
   voters: ReadonlySet<ServerId>;
   private readonly others = new Map<ServerId, Candidate & { readonly text: string }>();
 
@@ -43,7 +43,7 @@ export class ResizeGuard implements Electorate, Succession {
     private readonly store: VoterStore,
   ) {
     this.voters = membership.config.voters;
-    this.patienceMs = Math.max(options.settings.zab.tickTimeMs, 500);
+    this.undecidedMaxMs = Math.max(options.settings.zab.tickTimeMs, 500);
   }
 
   /** Data from before the setting counts as written under the present list. */

@@ -12,9 +12,9 @@ export const waitingCharsMax = 2 << 20;
 const fullRetryMs = 20;
 const failedRetryMs = 1_000;
 /** At exit: how long a full pipe may take no byte before its reader counts as gone. */
-const readerPatienceMs = 5_000;
+const readerWaitMaxMs = 5_000;
 /** At exit: how long the write in the pool may take before later lines overtake it. */
-const poolPatienceMs = { file: 1_000, other: 50 };
+const poolWaitMaxMs = { file: 1_000, other: 50 };
 
 const isFull = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'EAGAIN';
 const block = (ms: number): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
@@ -33,7 +33,7 @@ export function writeAtExit(fd: number, bytes: Buffer): boolean {
   if (writeToWindowsConsole(fd, bytes)) return true;
   let written = 0;
   let progressMs = performance.now();
-  while (written < bytes.length && performance.now() - progressMs < readerPatienceMs) {
+  while (written < bytes.length && performance.now() - progressMs < readerWaitMaxMs) {
     try {
       written += fs.writeSync(fd, bytes, written);
       progressMs = performance.now();
@@ -151,11 +151,11 @@ export class LogOutput {
    */
   private awaitPool(): void {
     const { fd, fileBytes, batch } = this;
-    if (fileBytes === null) block(poolPatienceMs.other);
+    if (fileBytes === null) block(poolWaitMaxMs.other);
     else
       for (
         let ms = 0;
-        ms < poolPatienceMs.file && (statsOf(fd)?.size ?? Infinity) < fileBytes + batch.length;
+        ms < poolWaitMaxMs.file && (statsOf(fd)?.size ?? Infinity) < fileBytes + batch.length;
         ms += 1
       )
         block(1);

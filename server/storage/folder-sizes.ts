@@ -16,7 +16,7 @@ export async function folderBytes(disk: Disk, folder: string): Promise<number> {
 }
 
 /** How long a reply waits for the count. */
-const patienceMs = 250;
+const waitMaxMs = 250;
 
 /** The sizes that `conf` and `dirs` report. All requests share one count, which occupies one thread of the pool. */
 export class FolderSizes {
@@ -32,7 +32,7 @@ export class FolderSizes {
   /** Counts again. If the disk is too slow, this resolves before `last` has changed. */
   async refresh(): Promise<void> {
     this.counting ??= this.count().finally(() => (this.counting = null));
-    await Promise.race([this.counting, new Promise<void>((resolve) => this.disk.after(patienceMs, resolve))]);
+    await Promise.race([this.counting, new Promise<void>((resolve) => this.disk.after(waitMaxMs, resolve))]);
   }
 
   private async count(): Promise<void> {

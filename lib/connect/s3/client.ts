@@ -9,7 +9,7 @@ import { exchange, type ByteRange, type HttpRequest, type Reply } from './http';
 
 const briefDelaysMs = [200, 1_000];
 /** Long enough for a server's restart, and for a reload that brings a new session token. */
-const patientDelaysMs = [...briefDelaysMs, 3_000, 7_000];
+const longDelaysMs = [...briefDelaysMs, 3_000, 7_000];
 const timeoutsMax = 3;
 
 export interface BucketAccess {
@@ -17,7 +17,7 @@ export interface BucketAccess {
   readonly destination: () => BackupDestination;
   readonly signal?: AbortSignal;
   /** Retries for longer, because a failure would lose a transfer and no page waits. */
-  readonly isPatient?: boolean;
+  readonly retriesLonger?: boolean;
   /** Lowers the destination's timeout. */
   readonly timeoutMaxMs?: number;
 }
@@ -100,7 +100,7 @@ async function attempt(
 
 /** Each attempt gets current keys and a new signature, and includes reading the reply. */
 export async function send(access: BucketAccess, request: S3Request): Promise<Reply> {
-  const delaysMs = access.isPatient === true ? patientDelaysMs : briefDelaysMs;
+  const delaysMs = access.retriesLonger === true ? longDelaysMs : briefDelaysMs;
   let timeouts = 0;
   let rejections = 0;
   for (let retries = 0; ; retries += 1) {

@@ -66,7 +66,7 @@ export async function* rangesOf(
   for (let from = 0; from < bytes; from += partBytes) {
     const range = { from, bytes: Math.min(partBytes, bytes - from) };
     const isComplete = (reply: Reply): boolean => continuesAfter(reply, range) !== null;
-    const reply = await send(from === 0 ? access : { ...access, isPatient: true }, {
+    const reply = await send(from === 0 ? access : { ...access, retriesLonger: true }, {
       method: 'GET',
       key,
       range,

@@ -193,7 +193,7 @@ async function rejectStored({ destination, key }: Upload, stored: string | null)
 export async function uploadObject(path: string, key: string, work: UploadWork): Promise<void> {
   const file = await open(path);
   try {
-    const upload: FileUpload = { ...work, file, key, size: (await file.stat()).size, isPatient: true };
+    const upload: FileUpload = { ...work, file, key, size: (await file.stat()).size, retriesLonger: true };
     const original = await hashOf(partsOf(upload));
     let stored: string | null = null;
     for (let uploads = 0; uploads < uploadsMax; uploads += 1) {
@@ -230,7 +230,7 @@ export async function uploadStream(
   key: string,
   work: UploadWork,
 ): Promise<void> {
-  const upload: Upload = { ...work, key, isPatient: true };
+  const upload: Upload = { ...work, key, retriesLonger: true };
   const parts = equalPartsOf(chunks);
   const hash = createHash('sha256');
   let size = 0;

@@ -10,7 +10,7 @@ import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 export type Emit = (part: string | Uint8Array) => Promise<void>;
 
 /** How long a download may delay its export in total. */
-const patienceMs = 5_000;
+const waitMaxMs = 5_000;
 /** The disk space left free for the console's databases. */
 const reservedBytes = 256 * 1_048_576;
 
@@ -53,14 +53,14 @@ class Spool {
     const began = clock.now();
     this.track(this.emit(part));
     const isLate = await new Promise<boolean>((resolve) => {
-      const cancel = clock.after(Math.max(0, patienceMs - this.waitedMs), () => resolve(true));
+      const cancel = clock.after(Math.max(0, waitMaxMs - this.waitedMs), () => resolve(true));
       void this.sending.then(() => {
         cancel();
         resolve(false);
       });
     });
     this.waitedMs += clock.now() - began;
-    if (isLate || this.waitedMs >= patienceMs)
+    if (isLate || this.waitedMs >= waitMaxMs)
       this.file = new ScratchFile(path.join(uploads().folder, randomUUID()), {
         reservedBytes,
         isUnlinked: true,

@@ -20,7 +20,7 @@ import { settleJob, settleUnanswered } from './settle-job';
 /** The background work of a running job, and the state in which it ends. */
 
 /** How long a stop waits for a lost connection, to find out what became of the last transaction. */
-const stopPatienceMs = 10_000;
+const stopWaitMaxMs = 10_000;
 
 export function jobErrorOf(
   cluster: ClusterSettings,
@@ -53,7 +53,7 @@ async function run(context: RunContext): Promise<JobRecord['state']> {
 
 /** Returns whether the job now knows the outcome of all that it sent. */
 async function settleAfterStop(context: RunContext, active: ActiveJob): Promise<boolean> {
-  const deadline = performance.now() + stopPatienceMs;
+  const deadline = performance.now() + stopWaitMaxMs;
   const cancelled = (): boolean => active.isInterrupted === true || performance.now() > deadline;
   try {
     if (cancelled() || context.store.unansweredOf(context.job) === 0) return false;

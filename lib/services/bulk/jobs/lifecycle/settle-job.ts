@@ -14,7 +14,7 @@ import { settleSent } from '../running/settle-sent';
 /** Settles the unanswered changes of a job that is not running, before it is counted, discarded, resumed or undone. */
 
 /** How long a request waits for that. The job's view then says how many changes are still unanswered. */
-const patienceMs = 3_000;
+const waitMaxMs = 3_000;
 
 const settling = singleton('settlingJobs', () => new Map<string, Promise<void>>());
 const unreachable = singleton('unsettledJobs', () => new Set<string>());
@@ -60,7 +60,7 @@ export async function trySettlingJob(id: string): Promise<void> {
   );
   if (unreachable().has(id) && clusterSession(findCluster(job.cluster)).view().state !== 'connected') return;
   const timeout = new AbortController();
-  const late = sleep(patienceMs, null, { signal: timeout.signal, ref: false }).then(() =>
+  const late = sleep(waitMaxMs, null, { signal: timeout.signal, ref: false }).then(() =>
     unreachable().add(id),
   );
   await Promise.race([attempt, late]);
