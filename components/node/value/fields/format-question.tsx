@@ -17,7 +17,10 @@ interface FormatQuestionProps {
 /** The first value that the two formats read differently. A space that may be followed by a word counts only on saving. */
 function exampleOf({ form: { document, inputs }, rows, isAsked }: FieldsState) {
   for (const [{ meaning: source, text }, { key, value, needsFormat }] of inputs)
-    if (needsFormat && (isAsked || isWrittenDifferently(document.habits, { source, text }, value.trimEnd())))
+    if (
+      needsFormat &&
+      (isAsked || isWrittenDifferently(document.escaping, { source, text }, value.trimEnd()))
+    )
       return { name: key, source: value };
   const stored = rows.find((row) => lockOf(document, row) === 'twoReadings');
   return stored && { name: stored.name, source: stored.field.meaning };
@@ -48,7 +51,7 @@ export function FormatQuestion({ state, onChoose }: FormatQuestionProps) {
           <Readings
             field={{
               typed: example.source,
-              reads: readByJava(example.source, document.habits.escapesLetters),
+              reads: readByJava(example.source, document.escaping.escapesLetters),
               dotenv: readByDotenv(example.source),
               type: 'text',
             }}

@@ -1,7 +1,7 @@
 import { AmbiguousText, DuplicateKey, type Documents, type Field } from '@/lib/data/formats/field';
 import { jsonCharsMax, rootOf, slowCharsMax } from '@/lib/data/formats/root';
 import { formatOf, type KeyValueFormat } from '@/lib/data/formats/detect';
-import { habitsOf, type Habits } from '@/lib/data/formats/write/habits';
+import { escapingOf, type Escaping } from '@/lib/data/formats/write/escaping';
 import { readEnv } from '@/lib/data/formats/read/env';
 import { readKeyValues, readProperties } from '@/lib/data/formats/read/properties';
 
@@ -22,7 +22,7 @@ export interface FieldDocument {
   readonly dialect: string;
   /** The list of documents. Only YAML can have several. */
   readonly root: Field;
-  readonly habits: Habits;
+  readonly escaping: Escaping;
 }
 
 export type Unreadable =
@@ -73,8 +73,8 @@ export function readDocument(format: Format, text: string): FieldDocument | Unre
     if (found === null) return { reason: 'noFields' };
     const root = rootOf(found);
     if (root === null) return { reason: 'tooDeep' };
-    const habits = habitsOf(format.name === 'keyValue' ? 'properties' : format.name, text);
-    return { format, text, dialect: found.dialect, root, habits };
+    const escaping = escapingOf(format.name === 'keyValue' ? 'properties' : format.name, text);
+    return { format, text, dialect: found.dialect, root, escaping };
   } catch (error) {
     if (error instanceof DuplicateKey) return { reason: 'duplicateKey', key: error.key };
     if (error instanceof RangeError) return { reason: 'tooDeep' };

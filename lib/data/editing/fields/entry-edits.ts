@@ -76,7 +76,7 @@ export function valueEdit(
   const spellings =
     type === 'text'
       ? spellingsOf(
-          document.habits,
+          document.escaping,
           {
             source: style ?? source,
             text: field.text,
@@ -104,7 +104,7 @@ export function keySource(
   const source = model === undefined ? '' : document.text.slice(model.entry![0], model.keyEnd);
   if (key === model?.name) return source;
   const spellings = spellingsOf(
-    document.habits,
+    document.escaping,
     { source, text: model?.name ?? '', isInBrackets: isBracketed(parent) },
     key,
     'key',

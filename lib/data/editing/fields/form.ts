@@ -71,10 +71,10 @@ export function setValue(form: FieldForm, node: FieldNode, value: string, select
   const input = inputOf(form, node.field);
   const wanted = selected ?? input.wanted;
   const type = typeFor(form.document, node.field, value, wanted);
-  const { format, habits } = form.document;
+  const { format, escaping } = form.document;
   const { meaning: source, text } = node.field;
   const needsFormat =
-    format.name === 'keyValue' && value !== text && isWrittenDifferently(habits, { source, text }, value);
+    format.name === 'keyValue' && value !== text && isWrittenDifferently(escaping, { source, text }, value);
   const edit = needsFormat
     ? typedEdit(form.document, node, value)
     : valueEdit(form.document, node, value, type, input.style);

@@ -4,7 +4,7 @@ import { readXml } from '../read/xml';
 import { readYaml } from '../read/yaml';
 import type { Scalar } from '../scalars';
 import { breaksOldParsers, isPlainText, plainTypeOf, unprintable, type ScalarType } from '../yaml-plain';
-import type { Habits } from './habits';
+import type { Escaping } from './escaping';
 import { readByDotenv, readByJava } from './read-entry';
 
 /** Reads one key or value as an application would, without the fields around it. Pure. */
@@ -48,7 +48,11 @@ function inXml(source: string, { style }: Scalar): Reading | null {
 }
 
 /** `source` includes the quotes. Null if it is not one valid key or value. */
-export function readBack({ format, escapesLetters }: Habits, scalar: Scalar, source: string): Reading | null {
+export function readBack(
+  { format, escapesLetters }: Escaping,
+  scalar: Scalar,
+  source: string,
+): Reading | null {
   try {
     if (format === 'json') return asText(JSON.parse(source) as string);
     if (format === 'yaml') return inYaml(source, scalar);

@@ -4,7 +4,7 @@ import { lineEndOf } from '../field';
 import type { Scalar } from '../scalars';
 import type { StoredText } from '../stored-text';
 import { isPlainText, keepsType, plainTypeOf } from '../yaml-plain';
-import { escapeIn, withHabits, type Habits } from './habits';
+import { escapeIn, withHarmlessEscapes, type Escaping } from './escaping';
 import type { Escapes, Misread } from './misread';
 import type { Part } from './parts';
 import { readBack, shownReading, type Reading } from './read-back';
@@ -14,9 +14,9 @@ import { spellingsOf } from './spellings';
 
 export interface WriteContext {
   readonly stored: StoredText;
-  readonly habits: Habits;
+  readonly escaping: Escaping;
   /** With the optional escapes, for a match that was found by decoding some. */
-  readonly imitating: () => Habits;
+  readonly withOptionalEscapes: () => Escaping;
   readonly escapes: Escapes;
   /** False for a text that only looks like its format. It gets no quotes. */
   readonly isValid: () => boolean;
@@ -36,17 +36,20 @@ const printsAgain = /^(?:0|-?[1-9]\d*|-?(?:0|[1-9]\d*)\.\d*[1-9]|true|false|null
 /** Writes a part that is no text, with at most the escapes that change nothing. */
 export function asTyped(context: WriteContext, part: Part): string {
   if (context.escapes === 'never') return part.text;
-  const habits = habitsFor(context, part);
-  const { optional } = /["\\\r\n]/.test(part.text) ? context.habits : habits;
-  return withHabits({ ...habits, optional }, part.scalar?.style, part.text);
+  const escaping = escapingFor(context, part);
+  const { optional } = /["\\\r\n]/.test(part.text) ? context.escaping : escaping;
+  return withHarmlessEscapes({ ...escaping, optional }, part.scalar?.style, part.text);
 }
 
-function habitsFor({ stored, habits, imitating }: WriteContext, { match, isDecoded, scalar }: Part): Habits {
+function escapingFor(
+  { stored, escaping, withOptionalEscapes }: WriteContext,
+  { match, isDecoded, scalar }: Part,
+): Escaping {
   const hasLetters = match.view
     .escapesIn(match)
     .some(({ start, text }) => text > '\u00a0' && stored.source[start] === '\\');
-  const escapesLetters = hasLetters || (habits.escapesLetters && scalar?.style !== 'comment');
-  return { ...(isDecoded ? imitating() : habits), escapesLetters };
+  const escapesLetters = hasLetters || (escaping.escapesLetters && scalar?.style !== 'comment');
+  return { ...(isDecoded ? withOptionalEscapes() : escaping), escapesLetters };
 }
 
 export const editOf = (source: string, { match, start, end }: Part, text: string): Edit => ({
@@ -68,7 +71,7 @@ export class ScalarWriter {
   /** `isAlone` is false if another match reaches into the scalar, so that it cannot be read back. */
   write(isAlone: boolean): Written {
     const { context, scalar, parts } = this;
-    const { format } = context.habits;
+    const { format } = context.escaping;
     const isPath = format === 'properties' && scalar.style === 'plain' && isWindowsPath(this.old);
     const spell: Spell = (part) => {
       if (isPath && !part.isDecoded) return part.text;
@@ -77,7 +80,7 @@ export class ScalarWriter {
     const needsNoCheck = parts.every(isWord) && !isPath && !(format === 'yaml' && scalar.style === 'plain');
     if (!isAlone || needsNoCheck || scalar.style === 'comment' || parts.some(({ is }) => is === 'syntax'))
       return { edits: this.patch(spell), misread: null };
-    const wanted = this.wantedText(context.habits);
+    const wanted = this.wantedText(context.escaping);
     if (wanted === null || isPath || parts.some(({ is }) => is !== 'text')) return this.patched(spell);
     const source = this.spellings(spell, wanted).find((one) => this.isExact(one, wanted));
     const verbatim: Spell = (part) => (part.isDecoded ? spell(part) : part.text);
@@ -89,7 +92,7 @@ export class ScalarWriter {
   }
 
   /** For a text that could be properties or `.env`: reports the result unless both read it as it was typed. */
-  inBothFormats({ edits }: Written, java: Habits, env: Habits): Written {
+  inBothFormats({ edits }: Written, java: Escaping, env: Escaping): Written {
     const [start] = this.scalar.outer;
     const isInside = edits.every(({ span }) => span[0] >= start && span[1] <= this.scalar.outer[1]);
     const source = isInside
@@ -98,7 +101,9 @@ export class ScalarWriter {
           edits.map(({ span, text }) => ({ span: [span[0] - start, span[1] - start], text })),
         )
       : this.sourceWith((part) => asTyped(this.context, part));
-    const [reads, dotenv] = [java, env].map((habits) => readBack(habits, this.scalar, source)?.text ?? null);
+    const [reads, dotenv] = [java, env].map(
+      (escaping) => readBack(escaping, this.scalar, source)?.text ?? null,
+    );
     const forJava = this.wantedText(java);
     const forEnv = this.wantedText(env);
     const isRight = (forJava === null || reads === forJava) && (forEnv === null || dotenv === forEnv);
@@ -116,8 +121,8 @@ export class ScalarWriter {
 
   private asText(part: Part): string {
     const { style, start, end } = this.scalar;
-    const text = escapeIn(habitsFor(this.context, part), style, part.text);
-    if (this.context.habits.format !== 'yaml' || !text.includes('\n') || !/literal|folded/.test(style))
+    const text = escapeIn(escapingFor(this.context, part), style, part.text);
+    if (this.context.escaping.format !== 'yaml' || !text.includes('\n') || !/literal|folded/.test(style))
       return text;
     const indent = /^ *(?=\S)/m.exec(this.context.stored.source.slice(start, end))?.[0] ?? '';
     return text.replaceAll('\n', lineEndOf(this.old) + indent);
@@ -132,11 +137,11 @@ export class ScalarWriter {
   }
 
   /** Reads the scalar with a word in the place of each part. Null if the words are not in what an application reads. */
-  private wantedText(habits: Habits): string | null {
+  private wantedText(escaping: Escaping): string | null {
     let word = 'Qz0';
     while (this.old.includes(word)) word += this.old.length;
     const pieces = readBack(
-      habits,
+      escaping,
       this.scalar,
       this.sourceWith(() => `${word}w`),
     )?.text.split(`${word}w`);
@@ -147,17 +152,17 @@ export class ScalarWriter {
   /** A block keeps its header, which can depend on the lines around it. */
   private spellings(spell: Spell, wanted: string): string[] {
     const { old: source, scalar, context } = this;
-    const own = context.habits.format === 'env' ? [] : [this.sourceWith(spell)];
+    const own = context.escaping.format === 'env' ? [] : [this.sourceWith(spell)];
     if (scalar.style === 'literal' || scalar.style === 'folded') return own;
-    const text = readBack(context.habits, scalar, source)?.text ?? source;
+    const text = readBack(context.escaping, scalar, source)?.text ?? source;
     const part = scalar.style === 'key' ? 'key' : 'value';
-    return [...own, ...spellingsOf(context.habits, { ...scalar, source, text }, wanted, part)];
+    return [...own, ...spellingsOf(context.escaping, { ...scalar, source, text }, wanted, part)];
   }
 
   private isExact(source: string, wanted: string): boolean {
-    const { habits, escapes } = this.context;
-    if (readBack(habits, this.scalar, source)?.text !== wanted) return false;
-    if (habits.format !== 'yaml' || /^["'|>]/.test(source)) return true;
+    const { escaping, escapes } = this.context;
+    if (readBack(escaping, this.scalar, source)?.text !== wanted) return false;
+    if (escaping.format !== 'yaml' || /^["'|>]/.test(source)) return true;
     const type = plainTypeOf(wanted);
     const oldType = plainTypeOf(this.old);
     if (type === 'text') return isPlainText(wanted, this.old, this.scalar.isInBrackets === true);
@@ -168,9 +173,9 @@ export class ScalarWriter {
   }
 
   private misreadOf(source: string): Misread | null {
-    const { habits } = this.context;
-    const wanted = this.wantedText(habits);
-    const read = readBack(habits, this.scalar, source);
+    const { escaping } = this.context;
+    const wanted = this.wantedText(escaping);
+    const read = readBack(escaping, this.scalar, source);
     if (wanted === null && this.parts.every(isWord)) return null;
     const typed = wanted ?? this.parts[0]!.text;
     if (read === null || wanted === null) return { typed, reads: null, type: 'text' };

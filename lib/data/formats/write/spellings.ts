@@ -1,7 +1,7 @@
 import { changeOf } from '../change';
 import { lineEndOf } from '../field';
 import { isPlainText, unprintable } from '../yaml-plain';
-import { escapeIn, optionalEscapesIn, type Habits } from './habits';
+import { escapeIn, optionalEscapesIn, type Escaping } from './escaping';
 import { needsEnvQuotes } from './read-entry';
 
 /** Proposes how to write a key or a value, beginning with the spelling that is closest to the old one. The caller reads them back. Pure. */
@@ -25,8 +25,8 @@ function patched(old: Spelled, text: string, unit: RegExp, write: (text: string)
   return units.slice(0, from).join('') + write(inserted) + units.slice(to).join('');
 }
 
-function doubleQuoted(habits: Habits, old: Spelled, text: string): string[] {
-  const write = (part: string): string => escapeIn(habits, 'double', part);
+function doubleQuoted(escaping: Escaping, old: Spelled, text: string): string[] {
+  const write = (part: string): string => escapeIn(escaping, 'double', part);
   const whole = `"${write(text)}"`;
   if (!old.source.startsWith('"')) return [whole];
   return [
@@ -35,8 +35,8 @@ function doubleQuoted(habits: Habits, old: Spelled, text: string): string[] {
   ];
 }
 
-function property(habits: Habits, old: Spelled, text: string, isKey: boolean): string[] {
-  const write = (part: string): string => escapeIn(habits, isKey ? 'key' : 'plain', part);
+function property(escaping: Escaping, old: Spelled, text: string, isKey: boolean): string[] {
+  const write = (part: string): string => escapeIn(escaping, isKey ? 'key' : 'plain', part);
   return [patched(old, text, propertyUnit, write), write(text)].flatMap((one) => [
     one,
     one.replace(/^[ =:]/, '\\$&'),
@@ -52,15 +52,15 @@ const breaksShell = (text: string): boolean =>
  * Node ends a value without quotes at any `#`, and knows no `\"`. Python reads `\\` and `\'` as escapes between single quotes, and
  * misses a closing quote after a backslash.
  */
-function variable(habits: Habits, { source, isBeforeComment = false }: Spelled, text: string): string[] {
+function variable(escaping: Escaping, { source, isBeforeComment = false }: Spelled, text: string): string[] {
   const quote = /^["']/.exec(source)?.[0];
   const isCut = text.includes('#') && (quote !== undefined || !source.includes('#') || /\s#/.test(text));
-  const isCode = habits.isShell && breaksShell(text) && (quote !== undefined || !breaksShell(source));
+  const isCode = escaping.isShell && breaksShell(text) && (quote !== undefined || !breaksShell(source));
   const plain = isCut || isCode || (text === '' && isBeforeComment) || needsEnvQuotes(text) ? [] : [text];
   if (text.endsWith('\\')) return plain;
   const expands = quote !== "'" && (reference.test(text) || (quote === '"' && source.includes('$')));
   const single = expands || /['\r\n]|\\\\/.test(text) ? [] : [`'${text}'`];
-  const double = `"${escapeIn(habits, 'double', text)}"`;
+  const double = `"${escapeIn(escaping, 'double', text)}"`;
   if (quote === undefined) return [...plain, ...single, double];
   return quote === '"' && !/["\\$`]/.test(text) ? [double] : [...single, double];
 }
@@ -99,12 +99,12 @@ function blockScalar(old: Spelled, text: string): string[] {
   ];
 }
 
-function unescapedYaml(habits: Habits, old: Spelled, text: string): string[] {
+function unescapedYaml(escaping: Escaping, old: Spelled, text: string): string[] {
   if (old.source.startsWith('"') || text.search(unprintable) >= 0) return [];
   if (blockHeader.test(old.source)) return blockScalar(old, text);
   if (text.includes('\n')) return [];
   if (old.source.startsWith("'")) {
-    const write = (part: string): string => escapeIn(habits, 'single', part);
+    const write = (part: string): string => escapeIn(escaping, 'single', part);
     const inner = { source: old.source.slice(1, -1), text: old.text };
     return [`'${patched(inner, text, /''|\r?\n[ \t]*|[^]/g, write)}'`, `'${write(text)}'`];
   }
@@ -113,13 +113,13 @@ function unescapedYaml(habits: Habits, old: Spelled, text: string): string[] {
 }
 
 /** XML has no other spellings than its escapes. */
-export function spellingsOf(general: Habits, old: Spelled, text: string, part: 'key' | 'value'): string[] {
+export function spellingsOf(general: Escaping, old: Spelled, text: string, part: 'key' | 'value'): string[] {
   const { format } = general;
-  const habits = { ...general, optional: optionalEscapesIn(format, old.source) };
+  const escaping = { ...general, optional: optionalEscapesIn(format, old.source) };
   if (format === 'xml') return [];
-  if (format === 'env') return part === 'key' ? [text] : variable(habits, old, text);
-  if (format === 'properties') return property(habits, old, text, part === 'key');
-  const quoted = doubleQuoted(habits, old, text);
+  if (format === 'env') return part === 'key' ? [text] : variable(escaping, old, text);
+  if (format === 'properties') return property(escaping, old, text, part === 'key');
+  const quoted = doubleQuoted(escaping, old, text);
   if (format === 'json') return quoted;
-  return [...unescapedYaml(habits, old, text), ...quoted.map((one) => one + blockCommentOf(old.source))];
+  return [...unescapedYaml(escaping, old, text), ...quoted.map((one) => one + blockCommentOf(old.source))];
 }

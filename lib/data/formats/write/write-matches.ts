@@ -3,7 +3,7 @@ import { DuplicateKey } from '../field';
 import { slowCharsMax } from '../root';
 import type { StoredText } from '../stored-text';
 import { readAs } from '../structure';
-import { habitsOf, optionalEscapesIn } from './habits';
+import { escapingOf, optionalEscapesIn } from './escaping';
 import { shortened, type Escapes, type Misread } from './misread';
 import { partOf, type Insertion, type Part } from './parts';
 import { asTyped, editOf, ScalarWriter, type WriteContext, type Written } from './scalar-writer';
@@ -32,12 +32,12 @@ function isValid({ format, source }: StoredText): boolean {
 
 function contextOf(stored: StoredText, escapes: Escapes): WriteContext {
   const format = stored.format === 'keyValue' ? 'properties' : stored.format!;
-  const habits = habitsOf(format, stored.source);
+  const escaping = escapingOf(format, stored.source);
   return {
     stored,
-    habits,
+    escaping,
     escapes,
-    imitating: once(() => ({ ...habits, optional: optionalEscapesIn(format, stored.source) })),
+    withOptionalEscapes: once(() => ({ ...escaping, optional: optionalEscapesIn(format, stored.source) })),
     isValid: once(() => isValid(stored)),
   };
 }
@@ -48,7 +48,7 @@ function writeScalar(
   isAlone: boolean,
   assumesJava: boolean,
 ): Written {
-  const { stored, habits } = context;
+  const { stored, escaping } = context;
   const isUnknown = stored.format === 'keyValue';
   const staysAsTyped = isUnknown && !assumesJava && !parts.some(({ isDecoded }) => isDecoded);
   const own: WriteContext = staysAsTyped ? { ...context, escapes: 'never' } : context;
@@ -61,7 +61,7 @@ function writeScalar(
     : writer.write(isAlone);
   if (!isUnknown || !isAlone || scalar.style !== 'plain' || parts.some(({ is }) => is === 'syntax'))
     return written;
-  return writer.inBothFormats(written, habits, { ...habits, format: 'env' });
+  return writer.inBothFormats(written, escaping, { ...escaping, format: 'env' });
 }
 
 /** A question about the format comes first, and a reading that is probably intended comes last. */
