@@ -22,8 +22,8 @@ export interface FullDisk {
 }
 
 /** With this much free space, a request does not probe the disk first. */
-const plentyBytes = 32 * 2 ** 20;
-const plentyInodes = 32;
+const ampleBytes = 32 * 2 ** 20;
+const ampleInodes = 32;
 /** A failed attempt to hold the reserve writes megabytes. */
 const attemptShare = 1 / 20;
 
@@ -90,7 +90,7 @@ function probe(own: DiskState, folder: string): DiskCause | null {
     if (code === null) return null;
     const volume = volumeOf(folder);
     // A failed attempt has given back the inodes that it took.
-    const lacksInodes = (volume?.inodes?.free ?? Infinity) < plentyInodes && code === 'ENOSPC';
+    const lacksInodes = (volume?.inodes?.free ?? Infinity) < ampleInodes && code === 'ENOSPC';
     return lacksInodes ? 'inodes' : causeOf(code, volume);
   }
 }
@@ -151,15 +151,15 @@ export function checkDisk(): FullDisk | null {
   }
 }
 
-function hasPlenty(): boolean {
+function hasAmpleSpace(): boolean {
   const volume = volumeOf(consoleFolder());
   return (
-    volume === null || (volume.freeBytes >= plentyBytes && (volume.inodes?.free ?? Infinity) >= plentyInodes)
+    volume === null || (volume.freeBytes >= ampleBytes && (volume.inodes?.free ?? Infinity) >= ampleInodes)
   );
 }
 
 /** Like `checkDisk`, but cheap while all is well. Call it before a write that matters. */
 export function checkDiskIfInDoubt(): FullDisk | null {
   const { full, catchUps, databases } = state();
-  return full === null && catchUps.size + databases.size === 0 && hasPlenty() ? null : checkDisk();
+  return full === null && catchUps.size + databases.size === 0 && hasAmpleSpace() ? null : checkDisk();
 }

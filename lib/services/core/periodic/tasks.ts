@@ -20,7 +20,7 @@ export interface TaskOptions {
   readonly runsOnce?: boolean;
 }
 
-export interface TaskTrouble {
+export interface TaskFailure {
   readonly name: string;
   readonly state: 'failing' | 'hanging';
   readonly since: number;
@@ -127,7 +127,7 @@ export class Task {
     troubled().delete(this);
   }
 
-  get trouble(): TaskTrouble | null {
+  get trouble(): TaskFailure | null {
     if (this.hangsSince === null && !this.failing?.isLasting) return null;
     const { name, failing, hangsSince } = this;
     const { cluster = null, hasOwnProblem = false } = this.options;
@@ -160,4 +160,4 @@ export function taskStates(): TaskState[] {
 }
 
 /** Returns the tasks that keep failing or hang, in the order in which they began to. */
-export const taskTroubles = (): TaskTrouble[] => [...troubled()].flatMap(({ trouble }) => trouble ?? []);
+export const taskTroubles = (): TaskFailure[] => [...troubled()].flatMap(({ trouble }) => trouble ?? []);

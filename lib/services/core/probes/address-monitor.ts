@@ -20,7 +20,7 @@ const rateSlack = 20;
 const peakDecay = 0.95;
 
 /** What one probe has found at the address. */
-export interface Sighting {
+export interface AddressReply {
   readonly reading: ProbeReading;
   /** The reply to `srvr`. The reading may come from another connection. */
   readonly srvr: SrvrAnswer;
@@ -30,11 +30,12 @@ export interface Sighting {
 
 export type Attribution = Required<Pick<ProbeReading, 'sharedAt' | 'switchedAt'>>;
 
-const keepsConnection = (before: Sighting, after: Sighting): boolean =>
+const keepsConnection = (before: AddressReply, after: AddressReply): boolean =>
   before.open.some((one) => after.open.includes(one));
 
 /** The word's own connection counts too. */
-const lacksOwnConnections = ({ srvr, open }: Sighting): boolean => isLower(open.length + 1, srvr.connections);
+const lacksOwnConnections = ({ srvr, open }: AddressReply): boolean =>
+  isLower(open.length + 1, srvr.connections);
 
 /** A restart or an election resets the uptime, but never to a time before the previous reading. */
 function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
@@ -48,7 +49,7 @@ function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
 }
 
 /** A new leader reports a new epoch. A former one reports the old epoch until a write, but has closed all connections. */
-function hasOtherRoleWithoutElection(before: Sighting, after: Sighting): boolean {
+function hasOtherRoleWithoutElection(before: AddressReply, after: AddressReply): boolean {
   const was = before.srvr;
   const is = after.srvr;
   if (was.zxid === null || is.zxid === null || isZxidLower(was.zxid, is.zxid)) return false;
@@ -60,7 +61,7 @@ function hasOtherRoleWithoutElection(before: Sighting, after: Sighting): boolean
 }
 
 /** An observer must become a voter and win an election before it leads. */
-const leadsAfterObserving = ({ srvr: was }: Sighting, { srvr: is }: Sighting): boolean =>
+const leadsAfterObserving = ({ srvr: was }: AddressReply, { srvr: is }: AddressReply): boolean =>
   was.mode === 'observer' &&
   is.mode === 'leader' &&
   was.zxid !== null &&
@@ -69,10 +70,13 @@ const leadsAfterObserving = ({ srvr: was }: Sighting, { srvr: is }: Sighting): b
   epochOf(BigInt(is.zxid)) === epochOf(BigInt(was.zxid));
 
 /** Whether the two connections of one probe may have reached different members. */
-const isMixed = ({ reading, srvr }: Sighting): boolean =>
+const isMixed = ({ reading, srvr }: AddressReply): boolean =>
   reading.role !== roleOf(srvr.mode) || isLower(srvr.received, reading.packetsReceived);
 
-function goesBack({ reading: before, srvr: was }: Sighting, { reading: after, srvr: is }: Sighting): boolean {
+function goesBack(
+  { reading: before, srvr: was }: AddressReply,
+  { reading: after, srvr: is }: AddressReply,
+): boolean {
   return (
     was.mode !== is.mode ||
     was.version !== is.version ||
@@ -82,24 +86,24 @@ function goesBack({ reading: before, srvr: was }: Sighting, { reading: after, sr
   );
 }
 
-function rateOf({ reading: before }: Sighting, { reading: after }: Sighting): number {
+function rateOf({ reading: before }: AddressReply, { reading: after }: AddressReply): number {
   const requests = (after.packetsReceived ?? 0) - (before.packetsReceived ?? Infinity);
   return Math.max(0, (requests * 1_000) / Math.max(1_000, after.at - before.at));
 }
 
 /** Whether a jump of the counters may come from a move of the address, rather than from load. */
-const mayHaveMoved = (before: Sighting, after: Sighting): boolean =>
+const mayHaveMoved = (before: AddressReply, after: AddressReply): boolean =>
   isLower(before.reading.latencyMax, after.reading.latencyMax) ||
   (lacksOwnConnections(after) && !lacksOwnConnections(before)) ||
   (before.open.length > 0 && !keepsConnection(before, after));
 
 /** After `srst` or a move, but not after an election, which leaves most counters as they are. */
-const dropsWhileRunning = ({ reading: before }: Sighting, { reading: after }: Sighting): boolean =>
+const dropsWhileRunning = ({ reading: before }: AddressReply, { reading: after }: AddressReply): boolean =>
   isLower(before.packetsReceived, after.packetsReceived) && isLower(after.uptimeMs, before.uptimeMs);
 
 export class AddressMonitor {
   /** The last probe that a serving member answered. */
-  private last: Sighting | null = null;
+  private last: AddressReply | null = null;
   /** Whether the probe after `last` found no serving member. */
   private wasInterrupted = false;
   private peakRate = 0;
@@ -120,13 +124,13 @@ export class AddressMonitor {
     return this.isShared && this.hasAlternated;
   }
 
-  /** Call it for each probe, in order. `sighting` is null if no serving member answered `srvr`. */
-  async attribute(at: number, sighting: Sighting | null, ask: AskSrvr): Promise<Attribution> {
-    if (sighting !== null) await this.judge(sighting, ask);
-    this.last = sighting ?? this.last;
-    this.wasInterrupted = sighting === null;
+  /** Call it for each probe, in order. `addressReply` is null if no serving member answered `srvr`. */
+  async attribute(at: number, addressReply: AddressReply | null, ask: AskSrvr): Promise<Attribution> {
+    if (addressReply !== null) await this.judge(addressReply, ask);
+    this.last = addressReply ?? this.last;
+    this.wasInterrupted = addressReply === null;
     // While no member serves, nothing can renew the proof.
-    if (sighting !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) {
+    if (addressReply !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) {
       this.sharedAt = null;
       this.hasAlternated = false;
     } else if (this.sharedAt !== null) this.switchedAt = at;
@@ -134,7 +138,7 @@ export class AddressMonitor {
     return { sharedAt: this.sharedAt, switchedAt: this.switchedAt };
   }
 
-  private async judge(next: Sighting, ask: AskSrvr): Promise<void> {
+  private async judge(next: AddressReply, ask: AskSrvr): Promise<void> {
     const { last } = this;
     const { at } = next.reading;
     if (last !== null && this.isOtherMember(last, next)) {
@@ -152,7 +156,7 @@ export class AddressMonitor {
     if (length > 0) await this.check(next, ask, length);
   }
 
-  private async check({ reading: { at }, srvr }: Sighting, ask: AskSrvr, length: number): Promise<void> {
+  private async check({ reading: { at }, srvr }: AddressReply, ask: AskSrvr, length: number): Promise<void> {
     this.checkedAt = at;
     const answerers = await answerersAt(srvr, ask, length);
     if (answerers === 'several') {
@@ -161,7 +165,7 @@ export class AddressMonitor {
     } else if (answerers === 'unsure') this.switchedAt = at;
   }
 
-  private isOtherMember(last: Sighting, next: Sighting): boolean {
+  private isOtherMember(last: AddressReply, next: AddressReply): boolean {
     return (
       hasOtherStart(last.reading, next.reading) ||
       leadsAfterObserving(last, next) ||
@@ -170,7 +174,7 @@ export class AddressMonitor {
   }
 
   /** Returns how many `srvr` to send now. */
-  private seriesFor(next: Sighting, isJump: boolean): number {
+  private seriesFor(next: AddressReply, isJump: boolean): number {
     const { last } = this;
     if (this.isShared) {
       const provenAt = Math.max(this.checkedAt, this.hasAlternated ? this.sharedAt! : -Infinity);

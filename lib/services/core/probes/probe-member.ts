@@ -127,9 +127,9 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   // Assign in place, so that all readings keep the same V8 object shape.
   Object.assign(reading, { wordMs, countedAt: Math.round(startedAt + ms / 2) });
   if (target.address !== undefined && reading.inconclusive === undefined) {
-    const sighting = lines && { reading, srvr: lines, open };
+    const addressReply = lines && { reading, srvr: lines, open };
     const askAgain = seriesReader(target.member, target.dialer);
-    Object.assign(reading, await target.address.attribute(at, sighting, askAgain));
+    Object.assign(reading, await target.address.attribute(at, addressReply, askAgain));
   }
   // The member that does not serve may be the only one.
   if (isShared(reading) && !wasShared && (reading.role === 'looking' || reading.role === 'readOnly'))

@@ -3,7 +3,7 @@ import type { Observation } from './observations';
 
 /** The results of quorum.ts and quorum-serving.ts. */
 
-export interface Standing {
+export interface MemberConclusion {
   readonly presence: Presence;
   /** The observations that it follows from, besides the member's own answer. */
   readonly because: readonly Observation[];
@@ -24,7 +24,7 @@ export interface Conclusion {
   /** Whether `least` includes voters that only the leader's count vouches for. They may still be loading the data. */
   readonly restsOnCount: boolean;
   /** In the order of the members. */
-  readonly standings: readonly Standing[];
+  readonly memberConclusions: readonly MemberConclusion[];
   /** Set if only a zxid that advances proves that writes work. */
   readonly proof: Observation | null;
 }

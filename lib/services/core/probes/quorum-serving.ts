@@ -16,7 +16,7 @@ import {
   votingFollowers,
   zxidAdvance,
 } from './observations';
-import type { Conclusion, Standing } from './quorum-conclusion';
+import type { Conclusion, MemberConclusion } from './quorum-conclusion';
 import { restartLoop } from './restart-loop';
 import {
   directMembers,
@@ -196,7 +196,7 @@ function areLearnersSeen({ members, leaders }: Voters): boolean {
   return learners <= distinctProcesses(seen).length;
 }
 
-function observerStanding(one: ObservedMember, { leaders, config, observers }: Voters): Standing {
+function concludeObserver(one: ObservedMember, { leaders, config, observers }: Voters): MemberConclusion {
   const reading = leaders[0]?.row.reading;
   if (!reading || reading.syncedObservers === null) return { presence: 'unknown', because: [] };
   const { syncedObservers: count, at } = reading;
@@ -252,10 +252,10 @@ export function whileServing(voters: Voters): Conclusion {
     ...(synced === null ? members.filter(servesWrites).map((one) => one.session ?? one.contact) : [synced]),
     ...(reported === null ? [] : [reported]),
   ];
-  const standingOf = (one: ObservedMember): Standing => {
+  const concludeMember = (one: ObservedMember): MemberConclusion => {
     if (servesWrites(one)) return { presence: 'serving', because: one.session === null ? [] : [one.session] };
     if (hasAnswered(one)) return { presence: 'notServing', because: witnesses };
-    if (observers.includes(one)) return observerStanding(one, voters);
+    if (observers.includes(one)) return concludeObserver(one, voters);
     if (isBetweenRuns(one, voters))
       return {
         presence: 'down',
@@ -278,8 +278,8 @@ export function whileServing(voters: Voters): Conclusion {
       isCounted: tally.open > 0 && tally.least >= tally.open,
     };
   };
-  const standings = members.map(standingOf);
-  const inSync = listed.filter((one) => standings[members.indexOf(one)]!.presence === 'serving');
+  const memberConclusions = members.map(concludeMember);
+  const inSync = listed.filter((one) => memberConclusions[members.indexOf(one)]!.presence === 'serving');
   const absent = listed.filter((one) => hasAnswered(one) && !inSync.includes(one));
   const possibleIds = () => idsWithout(config!, voters, absent);
   const certainIds = () => (areAllIn ? possibleIds() : [...new Set(inSync.flatMap(({ id }) => id ?? []))]);
@@ -303,7 +303,7 @@ export function whileServing(voters: Voters): Conclusion {
     // A member that the console does not see may have restarted with another id.
     verifiedIds: votesOf(tally.seen.filter((one) => one.reportedId !== null && !isRefused(one))),
     restsOnCount: synced !== null && least > tally.seenVotes,
-    standings,
+    memberConclusions,
     proof,
   };
 }

@@ -20,7 +20,7 @@ export function behindSharedAddress(voters: Voters): Conclusion {
     canLoseAtLeast: canLose ?? 0,
     verifiedIds: 0,
     restsOnCount: counted !== null,
-    standings: members.map((one) => ({
+    memberConclusions: members.map((one) => ({
       presence: servesWrites(one)
         ? 'serving'
         : one.row.reading?.role === 'looking'

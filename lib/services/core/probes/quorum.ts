@@ -14,7 +14,7 @@ import {
   sameRoundMs,
   servingRole,
 } from './observations';
-import type { Conclusion, Standing } from './quorum-conclusion';
+import type { Conclusion, MemberConclusion } from './quorum-conclusion';
 import { servesWrites, whileServing } from './quorum-serving';
 import { behindSharedAddress } from './quorum-shared';
 import { noLists, type ServerLists, serverListsOf, withinLists } from './server-lists';
@@ -22,7 +22,7 @@ import {
   formQuorum,
   groupsOf,
   mayFormQuorumWithout,
-  mayFormQuorumWithTwin,
+  mayFormQuorumWithDuplicateId,
   type Voters,
   votersOf,
   votesOf,
@@ -36,7 +36,7 @@ import {
 
 export type QuorumView = OverviewResponse['quorum'];
 export type JudgedMember = ObservedMember &
-  Standing & {
+  MemberConclusion & {
     /** The ensemble's configuration does not have it, so its absence is not an outage. */
     readonly isRemoved: boolean;
   };
@@ -100,12 +100,12 @@ function withoutLeader(voters: Voters): Conclusion {
   const isStopped =
     config === null
       ? reported !== null && votesWithout(voters, absent) === 0
-      : !mayFormQuorumWithout(voters, absent) && !mayFormQuorumWithTwin(voters, absent);
+      : !mayFormQuorumWithout(voters, absent) && !mayFormQuorumWithDuplicateId(voters, absent);
   const isLost = isStopped && !mayFormQuorumWithout(voters, gone);
   const isHeld =
     formQuorum(voters, running) &&
     (config !== null || (looking.length === members.length && !voters.isPartial));
-  const standingOf = (one: ObservedMember): Standing => {
+  const concludeMember = (one: ObservedMember): MemberConclusion => {
     // If no quorum can exist, a member behind a proxy is in none.
     if (isDown(one) || (isStopped && one.contact.kind === 'closes' && !wasJustLooking(one)))
       return { presence: 'down', because: looking.map(({ contact }) => contact) };
@@ -121,7 +121,7 @@ function withoutLeader(voters: Voters): Conclusion {
     canLoseAtLeast: 0,
     verifiedIds: 0,
     restsOnCount: false,
-    standings: members.map(standingOf),
+    memberConclusions: members.map(concludeMember),
     proof: null,
   };
 }
@@ -212,7 +212,7 @@ export function availabilityOf(
   const former = formerMembersOf(voters);
   const members = voters.members.map((one, index) => ({
     ...one,
-    ...found.standings[index]!,
+    ...found.memberConclusions[index]!,
     isRemoved: former.names.includes(one.name),
   }));
   const isKnown = isEnsemble || isServing || members.some(hasNoLeader);

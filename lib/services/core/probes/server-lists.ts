@@ -57,7 +57,7 @@ function riskOf(serving: readonly ObservedMember[], voters: Voters, found: Concl
   const knownIds = new Set([
     ...peers.map(({ id }) => id),
     ...voters.members
-      .filter((_, index) => ['down', 'notServing'].includes(found.standings[index]!.presence))
+      .filter((_, index) => ['down', 'notServing'].includes(found.memberConclusions[index]!.presence))
       .map(({ id }) => id),
   ]);
   const nonVoting = voters.leaders[0]?.row.reading?.nonVotingFollowers ?? 0;
@@ -77,7 +77,7 @@ export function serverListsOf(voters: Voters, found: Conclusion): ServerLists {
   const { members, config } = voters;
   const serving = directMembers(members).filter(
     (one) =>
-      found.standings[members.indexOf(one)]!.presence === 'serving' &&
+      found.memberConclusions[members.indexOf(one)]!.presence === 'serving' &&
       (servingRole(one) ?? one.served?.role) !== 'observer',
   );
   if (serving.some(({ list }) => list?.isPending))

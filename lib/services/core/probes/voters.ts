@@ -85,7 +85,7 @@ export function mayFormQuorumWithout(voters: Voters, members: readonly ObservedM
 }
 
 /** Whether the other voters would have a quorum if one of them had taken the id, and so the weight, of one of these. */
-export function mayFormQuorumWithTwin(voters: Voters, members: readonly ObservedMember[]): boolean {
+export function mayFormQuorumWithDuplicateId(voters: Voters, members: readonly ObservedMember[]): boolean {
   const groups = groupsOf(voters);
   if (groups === null) return false;
   const others = idsWithout(groups, voters, members);

@@ -18,7 +18,7 @@ export interface WatchedMember {
   readonly reading: WatchedReading;
 }
 
-interface Sighting {
+interface LastServing {
   /** The last reading in which it served. */
   readonly served: WatchedReading;
   readonly zxid: bigint;
@@ -35,12 +35,12 @@ interface Sighting {
 
 export interface Continuity {
   readonly round: number;
-  readonly sightings: ReadonlyMap<string, Sighting>;
+  readonly lastServings: ReadonlyMap<string, LastServing>;
   /** The members that were part of the history that served last. Null until the console has seen one serve. */
   readonly inHistory: ReadonlySet<string> | null;
 }
 
-export const noContinuity: Continuity = { round: 0, sightings: new Map(), inHistory: null };
+export const noContinuity: Continuity = { round: 0, lastServings: new Map(), inHistory: null };
 
 /** Members can be replaced unnoticed between readings that are further apart. */
 const gapMaxMs = 60_000;
@@ -49,15 +49,15 @@ const uptimeSlackMs = 2_000;
 const servesEnsemble = (reading: WatchedReading): boolean =>
   isServing(reading) && reading.role !== 'standalone' && reading.zxid !== null;
 
-function withReading(sighting: Sighting, reading: WatchedReading): Sighting {
-  const gapMs = reading.at - sighting.latest.at;
+function withReading(lastServing: LastServing, reading: WatchedReading): LastServing {
+  const gapMs = reading.at - lastServing.latest.at;
   const isAway =
-    sighting.meanwhile === 'away' || reading.silence !== undefined || reading.role === 'standalone';
-  if (isAway || gapMs < 0 || gapMs > gapMaxMs) return { ...sighting, latest: reading, meanwhile: 'away' };
-  return { ...sighting, latest: reading, ...(!servesEnsemble(reading) && { meanwhile: 'electing' }) };
+    lastServing.meanwhile === 'away' || reading.silence !== undefined || reading.role === 'standalone';
+  if (isAway || gapMs < 0 || gapMs > gapMaxMs) return { ...lastServing, latest: reading, meanwhile: 'away' };
+  return { ...lastServing, latest: reading, ...(!servesEnsemble(reading) && { meanwhile: 'electing' }) };
 }
 
-function isSameTerm({ served, zxid, meanwhile }: Sighting, reading: WatchedReading): boolean {
+function isSameTerm({ served, zxid, meanwhile }: LastServing, reading: WatchedReading): boolean {
   if (reading.role !== served.role || reading.elections !== served.elections) return false;
   const isSameEpoch = epochOf(BigInt(reading.zxid!)) === epochOf(zxid);
   if (reading.uptimeMs === null || served.uptimeMs === null) return isSameEpoch && meanwhile === 'serving';
@@ -67,28 +67,28 @@ function isSameTerm({ served, zxid, meanwhile }: Sighting, reading: WatchedReadi
 }
 
 /** A new process counts its elections from the start. */
-const wasElectedAgain = ({ served, meanwhile }: Sighting, { elections }: WatchedReading): boolean =>
+const wasElectedAgain = ({ served, meanwhile }: LastServing, { elections }: WatchedReading): boolean =>
   meanwhile !== 'away' && served.elections !== null && (elections ?? 0) > served.elections;
 
-function sighted(
-  earlier: Sighting | undefined,
+function lastServingAfter(
+  earlier: LastServing | undefined,
   reading: WatchedReading,
   round: number,
-): Sighting | undefined {
+): LastServing | undefined {
   if (earlier?.latest === reading) return earlier;
   const before = earlier && withReading(earlier, reading);
   if (!servesEnsemble(reading)) return before;
   const zxid = BigInt(reading.zxid!);
   const fresh = { served: reading, latest: reading, zxid, round, termSince: round, processSince: round };
-  const sighting = { ...fresh, meanwhile: 'serving' } as const;
-  if (before === undefined || zxid < before.zxid) return sighting;
+  const lastServing = { ...fresh, meanwhile: 'serving' } as const;
+  if (before === undefined || zxid < before.zxid) return lastServing;
   const { termSince, processSince } = before;
-  if (isSameTerm(before, reading)) return { ...sighting, termSince, processSince };
-  return wasElectedAgain(before, reading) ? { ...sighting, processSince } : sighting;
+  if (isSameTerm(before, reading)) return { ...lastServing, termSince, processSince };
+  return wasElectedAgain(before, reading) ? { ...lastServing, processSince } : lastServing;
 }
 
 /** Whether the `serving` members continue the history in which `one` last served. */
-function isContinuedBy(one: Sighting, serving: readonly Sighting[]): boolean {
+function isContinuedBy(one: LastServing, serving: readonly LastServing[]): boolean {
   if (serving.every(({ zxid }) => zxid < one.zxid)) return false;
   const leader = serving.find(({ served }) => served.role === 'leader');
   if ((leader === undefined ? serving : [leader]).some(({ termSince }) => termSince <= one.round))
@@ -106,13 +106,13 @@ export function advanceContinuity(earlier: Continuity, rows: readonly WatchedMem
   if (up.filter(({ reading }) => reading.role === 'leader').length > 1)
     return { ...earlier, inHistory: new Set() };
   const round = earlier.round + 1;
-  const sightings = new Map<string, Sighting>();
+  const lastServings = new Map<string, LastServing>();
   for (const { name, reading } of rows) {
-    const sighting = sighted(earlier.sightings.get(name), reading, round);
-    if (sighting !== undefined) sightings.set(name, sighting);
+    const lastServing = lastServingAfter(earlier.lastServings.get(name), reading, round);
+    if (lastServing !== undefined) lastServings.set(name, lastServing);
   }
-  if (up.length === 0) return { ...earlier, round, sightings };
-  const serving = up.map(({ name }) => sightings.get(name)!);
-  const kept = [...sightings].filter(([, one]) => serving.includes(one) || isContinuedBy(one, serving));
-  return { round, sightings, inHistory: new Set(kept.map(([name]) => name)) };
+  if (up.length === 0) return { ...earlier, round, lastServings };
+  const serving = up.map(({ name }) => lastServings.get(name)!);
+  const kept = [...lastServings].filter(([, one]) => serving.includes(one) || isContinuedBy(one, serving));
+  return { round, lastServings, inHistory: new Set(kept.map(([name]) => name)) };
 }

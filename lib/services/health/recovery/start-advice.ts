@@ -33,11 +33,11 @@ export function startAdviceOf(
   const { layout, record, continuity } = observed;
   const hasLeader = members.some(({ isServing }) => isServing);
   // A session can show that a member serves, but not which history.
-  const isWatched = [...continuity.sightings.values()].some(({ meanwhile }) => meanwhile === 'serving');
+  const isWatched = [...continuity.lastServings.values()].some(({ meanwhile }) => meanwhile === 'serving');
   const isComplete = !(hasLostData(record) && now - record.last!.end.at < dayMs);
   // Observers count too: they have no vote, but can have the only copy. No order is taken from this plan.
   const voters = members.map(({ name, isServing }): Voter & AdvisedMember => {
-    const zxid = continuity.sightings.get(name)?.zxid ?? 0n;
+    const zxid = continuity.lastServings.get(name)?.zxid ?? 0n;
     // Without a leader, the disks decide the election, and the console cannot see them.
     const isSeen = isServing || (hasLeader && isWatched && continuity.inHistory?.has(name) === true);
     const data = { vote: { epoch: epochOf(zxid), zxid }, isComplete, needsResync: false };

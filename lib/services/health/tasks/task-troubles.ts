@@ -1,13 +1,13 @@
 import 'server-only';
 import { failureCauseOf, type FailureCause } from '@/lib/services/core/periodic/failure-cause';
-import { isOfFullDisk, taskTroubles, type TaskTrouble } from '@/lib/services/core/periodic/tasks';
+import { isOfFullDisk, taskTroubles, type TaskFailure } from '@/lib/services/core/periodic/tasks';
 import { isDamageCode } from '@/lib/store/sqlite/integrity';
 import { damagedDatabases } from './database-checks';
 
-export type FailingTask = Pick<TaskTrouble, 'name' | 'state' | 'since'> & FailureCause;
+export type FailingTask = Pick<TaskFailure, 'name' | 'state' | 'since'> & FailureCause;
 
 /** One cause is one problem, however many tasks it stops. */
-function isExplained({ name, error, hasOwnProblem }: TaskTrouble): boolean {
+function isExplained({ name, error, hasOwnProblem }: TaskFailure): boolean {
   if (hasOwnProblem || isOfFullDisk(error)) return true;
   // A damaged database alone does not say that a cluster sends no more alerts.
   if (name === 'diagnosis') return false;

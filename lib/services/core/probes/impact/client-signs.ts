@@ -26,7 +26,7 @@ const share = { gone: 0.2, back: 0.4 };
 /** Clients that stayed for this long are no batch job. */
 const residentMs = 10 * minuteMs;
 /** After this time, the lower number of clients is the new normal. */
-const acceptedMs = { usual: 15 * minuteMs, deserted: dayMs };
+const acceptedMs = { usual: 15 * minuteMs, allLost: dayMs };
 /** A reply that is on its way may be missing from a member's count. */
 const unansweredMin = 3;
 
@@ -167,8 +167,8 @@ export class ClientSigns {
     const { to, clients } = sample;
     fall.expired += sample.expiredSessions;
     const sign = fall.episode.sign === 'expired' || fall.expired * 2 >= value! ? 'expired' : undefined;
-    const isDeserted = wereResident === true && (clients === 0 || sign === 'expired');
-    const isAccepted = to - from > acceptedMs[isDeserted ? 'deserted' : 'usual'];
+    const hasLostAllClients = wereResident === true && (clients === 0 || sign === 'expired');
+    const isAccepted = to - from > acceptedMs[hasLostAllClients ? 'allLost' : 'usual'];
     if (clients > value! * share.back || isAccepted) {
       this.log.close('vanished', null);
       // These stay between two batch jobs.

@@ -28,7 +28,7 @@ export interface Impact {
   readonly episodes: readonly Episode[];
   readonly observed: readonly Span[];
   /** The members that the console reads have lost all their clients. */
-  readonly isDeserted?: boolean;
+  readonly hasLostAllClients?: boolean;
 }
 
 /** Stalls that are further apart are separate events. After each sign, the console polls faster for this long. */
@@ -72,7 +72,7 @@ export class ImpactRecord implements Impact {
     return this.uptime.observed;
   }
 
-  get isDeserted(): boolean {
+  get hasLostAllClients(): boolean {
     return this.clients.areInDoubt && !this.clients.haveRemained;
   }
 

@@ -100,7 +100,7 @@ export class StallSigns {
   /** The first reading with the current zxid, after the last sync that completed. */
   private stillSince = 0;
   private probeWatchedMs = 0;
-  private queue: (Streak & { readonly wasPiled: boolean }) | null = null;
+  private queue: (Streak & { readonly wasBacklogged: boolean }) | null = null;
   private disk: Streak | null = null;
 
   /** Returns the time in which requests piled up, if this reading shows that they have been served since. */
@@ -120,22 +120,22 @@ export class StallSigns {
       queue.watchedMs += stepMs;
       if (queue.proofs > 0 || pilesUp(queue.first, after)) queue.proofs += 1;
     } else {
-      const wasPiled = isComparable && pilesUp(before, after);
-      this.queue = after.outstanding ? { ...streakFrom(after), wasPiled } : null;
+      const wasBacklogged = isComparable && pilesUp(before, after);
+      this.queue = after.outstanding ? { ...streakFrom(after), wasBacklogged } : null;
     }
     // The others form a quorum without this member's disk, so it applies writes that it has not logged. Needs 3.6.
     if (!isComparable || !logsNothing(before, after)) this.disk = null;
     else if (hasMoved) (this.disk ??= streakFrom(before)).proofs += 1;
     if (this.disk !== null) this.disk.watchedMs += stepMs;
     const hasDrained = hasMoved && queue !== null && (after.outstanding ?? 0) < before.outstanding!;
-    if (!hasDrained || queue.first === before || !(queue.wasPiled || queue.proofs > 0)) return null;
+    if (!hasDrained || queue.first === before || !(queue.wasBacklogged || queue.proofs > 0)) return null;
     return { from: before.at - queue.watchedMs, to: before.at + Math.min(stepMs, probeLagMs) / 2 };
   }
 
   /** Whether requests may have begun to pile up, so that the next reading should come soon. */
   get isQueueing(): boolean {
     const { queue } = this;
-    return queue !== null && (queue.wasPiled || queue.proofs > 0) && queue.watchedMs <= stallMs;
+    return queue !== null && (queue.wasBacklogged || queue.proofs > 0) && queue.watchedMs <= stallMs;
   }
 
   current(results: ProbeResults): Stall | null {
@@ -153,15 +153,15 @@ export class StallSigns {
   private waitingRequests(results: ProbeResults): Stall | null {
     const { stillSince } = this;
     const queue = this.queue !== null && this.queue.proofs > 0 ? this.queue : null;
-    const isPiled = queue !== null && queue.proofs > 1 && queue.watchedMs >= stallMs;
+    const isBacklogged = queue !== null && queue.proofs > 1 && queue.watchedMs >= stallMs;
     const waiting = unanswered(results);
     if (!waiting.some(({ to }) => to > stillSince))
-      return queue && { of: 'requests', since: queue.first.at, isConfirmed: isPiled, waitedMs: null };
+      return queue && { of: 'requests', since: queue.first.at, isConfirmed: isBacklogged, waitedMs: null };
     const stillMs = Math.max(...waiting.map(({ from, to }) => to - Math.max(from, stillSince)));
     return {
       of: 'requests',
       since: queue?.first.at ?? Math.max(stillSince, Math.min(...waiting.map(({ from }) => from))),
-      isConfirmed: isPiled || (stillMs >= stallMs - probeLagMs && this.probeWatchedMs >= stallMs),
+      isConfirmed: isBacklogged || (stillMs >= stallMs - probeLagMs && this.probeWatchedMs >= stallMs),
       waitedMs: Math.max(...waiting.map(({ ms }) => ms)),
     };
   }

@@ -3,7 +3,7 @@ import { hostOf, type ConnectionFacts } from '@/lib/services/core/command-output
 
 /** Follows sessions through successive readings, and records how each one ended. Members do not report that. */
 
-export interface SessionSighting {
+export interface SessionListing {
   readonly at: number;
   /** Only the sessions that have a connection, by unsigned id. */
   readonly connections: ReadonlyMap<bigint, Pick<ConnectionFacts, 'address' | 'received' | 'timeoutMs'>>;
@@ -52,9 +52,9 @@ export class SessionEndings {
     return this.endings;
   }
 
-  add(sighting: SessionSighting): void {
-    const { at, connections, living, isWhole } = sighting;
-    this.noteConnected(sighting);
+  add(listing: SessionListing): void {
+    const { at, connections, living, isWhole } = listing;
+    this.noteConnected(listing);
     const ended: SessionEnding[] = [];
     for (const [id, session] of this.followed) {
       session.parent = living?.get(id) ?? session.parent;
@@ -78,7 +78,7 @@ export class SessionEndings {
     this.followed.clear();
   }
 
-  private noteConnected({ at, connections }: SessionSighting): void {
+  private noteConnected({ at, connections }: SessionListing): void {
     for (const [id, connection] of connections) {
       const { address, received } = connection;
       const known = this.followed.get(id);

@@ -12,8 +12,8 @@ import { clusterConnections } from '@/lib/services/ensemble/sessions/session-rea
 
 export function impactOf(cluster: ClusterSettings): Impact {
   impactMonitor(cluster);
-  const { episodes, observed, isDeserted } = impactRecordOf(cluster);
-  return { episodes, observed, isDeserted };
+  const { episodes, observed, hasLostAllClients } = impactRecordOf(cluster);
+  return { episodes, observed, hasLostAllClients };
 }
 
 /** The host with the most connections to a member, from a recent list of them. */

@@ -26,7 +26,7 @@ import {
   type EphemeralsRead,
   type LargestSession,
 } from '../analysis/large-sessions';
-import { SessionEndings, type SessionEnding, type SessionSighting } from '../analysis/session-endings';
+import { SessionEndings, type SessionEnding, type SessionListing } from '../analysis/session-endings';
 
 /** Reads the sessions while the regular readings suggest that some expire, or that one has too many ephemerals. */
 
@@ -50,7 +50,7 @@ const countsOf = (trails: readonly MemberTrail[]) => trails.flatMap(({ readings 
 const connectionsCost = (trails: readonly MemberTrail[]): number =>
   connectionsBytes(countsOf(trails).map(({ connections }) => connections));
 
-function sightingOf(cluster: ClusterSettings, reading: SessionReading): SessionSighting {
+function listingOf(cluster: ClusterSettings, reading: SessionReading): SessionListing {
   const { at, sessions, ephemerals, sources } = reading;
   const parentOf = (id: bigint) => {
     const path = ephemerals?.get(id)?.[0];
@@ -122,7 +122,7 @@ class SessionMonitor {
       // A shared reading may be older than the last list of connections.
       if (reading !== null && reading.at > previousAt) {
         this.dumpedAt = reading.at;
-        this.endings.add(sightingOf(cluster, reading));
+        this.endings.add(listingOf(cluster, reading));
       } else this.endings.add({ ...(await clusterConnections(cluster).fresh(now)), living: null });
     });
   }

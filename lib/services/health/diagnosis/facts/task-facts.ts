@@ -20,13 +20,17 @@ export interface TaskFacts {
 }
 
 /** The list of clusters diagnoses all of them, so sound backups are not read from the database each time. */
-const soundForMs = 15_000;
-const lastSound = perCluster('soundBackups', (_: ClusterSettings) => ({ at: -Infinity, ended: 0 }), 'forget');
+const healthyForMs = 15_000;
+const lastHealthy = perCluster(
+  'soundBackups',
+  (_: ClusterSettings) => ({ at: -Infinity, ended: 0 }),
+  'forget',
+);
 
 function backupsOf(cluster: ClusterSettings, now: number): FailingBackup[] {
-  const sound = lastSound(cluster);
+  const sound = lastHealthy(cluster);
   const ended = endedBackups();
-  if (ended === null || (Math.abs(now - sound.at) < soundForMs && sound.ended === ended)) return [];
+  if (ended === null || (Math.abs(now - sound.at) < healthyForMs && sound.ended === ended)) return [];
   try {
     const failing = failingBackups(cluster);
     if (failing.length === 0) Object.assign(sound, { at: now, ended });

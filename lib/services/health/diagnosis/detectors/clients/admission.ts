@@ -224,7 +224,7 @@ export function admissionOf(facts: Facts): CriterionReason {
   if (availability.members.some(({ presence, quietSince }) => presence === 'serving' && quietSince !== null))
     return 'memberUnreached';
   // They may have moved to other members, so this is no problem.
-  if (facts.impact.isDeserted === true && !listsAllMembers(availability)) return 'connectionsFell';
+  if (facts.impact.hasLostAllClients === true && !listsAllMembers(availability)) return 'connectionsFell';
   if (main.state === 'connected' || probes.some(({ isOpen }) => isOpen)) return 'sessionOpened';
   return serving.some(({ row }) => (row.reading?.connections ?? 0) > 0)
     ? 'clientsConnected'

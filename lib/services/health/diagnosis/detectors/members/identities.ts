@@ -101,7 +101,7 @@ function strangersBehindAddress({ availability: { members }, now, logs }: Facts)
   return [withReasoning(problem, [], [{ cause: 'noServerLines' }, { cause: 'wrongAddress' }], logs)];
 }
 
-function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): ProblemOf<Kind> {
+function duplicateIdProblem(twins: readonly JudgedMember[], { now, logs }: Facts): ProblemOf<Kind> {
   const first = twins[0]!;
   const other = twins.find((one) => one !== first && !mayBeSameProcess(first, one));
   const differs =
@@ -131,7 +131,7 @@ function duplicateIds(facts: Facts): ProblemOf<Kind>[] {
   );
   return [...new Set(known.map(({ id }) => id))].flatMap((id) => {
     const twins = known.filter((one) => one.id === id);
-    return twins.length > 1 ? [twinProblem(twins, facts)] : [];
+    return twins.length > 1 ? [duplicateIdProblem(twins, facts)] : [];
   });
 }
 
