@@ -40,7 +40,9 @@ export function ChangeEffect({
           {values === undefined ? unknown : `${unknown} →`}
         </span>
       )}
-      {words.fate !== undefined && <span className="shrink-0 text-ink">{words.fate}</span>}
+      {words.addedOrRemoved !== undefined && (
+        <span className="shrink-0 text-ink">{words.addedOrRemoved}</span>
+      )}
       {values !== undefined && <OldNew {...values} />}
       {instance !== undefined && (
         <span className="flex min-w-0 items-center text-ink">

@@ -30,7 +30,7 @@ export function useChangeText(
     const more = (values.more ?? 0) + (values.moreInText ?? 0);
     const parts = [
       words.isActionImplied !== true && words.action.label,
-      [words.fate, changeText({ ...values, before: words.unknown ?? values.before })]
+      [words.addedOrRemoved, changeText({ ...values, before: words.unknown ?? values.before })]
         .filter(Boolean)
         .join(' '),
       more > 0 && t('more', { count: more }),

@@ -14,7 +14,7 @@ export interface EffectWords {
   readonly unknown?: string;
   readonly values?: OldNewProps;
   /** Precedes a field that was added or removed. */
-  readonly fate?: string;
+  readonly addedOrRemoved?: string;
   /** An instance of a service, which joined or left. */
   readonly instance?: { readonly name: string; readonly hasJoined: boolean };
   readonly sentence?: string;
@@ -43,12 +43,12 @@ export function usePreviewWords(): (kind: string, preview: ChangePreview | null)
     if (acl !== undefined) return { sentence: aclSentence(acl), isActionImplied: true };
     const limit = kind === 'quota' ? limitNames.find((name) => name === field) : undefined;
     if (limit === undefined) {
-      const fate =
+      const addedOrRemoved =
         field === undefined ? null : before === undefined ? 'added' : after === undefined ? 'removed' : null;
       return {
         values: { field, before, after, unchanged, more, moreInText },
         isActionImplied: kind === 'set',
-        ...(fate && { fate: t(fate) }),
+        ...(addedOrRemoved && { addedOrRemoved: t(addedOrRemoved) }),
       };
     }
     const none = quota('none');

@@ -53,7 +53,7 @@ export function JobDialog(props: JobDialogProps) {
     isConfirmed: props.isConfirmed === true,
     scope,
     // A mistyped destination must not create parents unnoticed.
-    isForeseen: (plan) =>
+    wasPreviewed: (plan) =>
       jobKindOf(plan.kind).isPredictable === true &&
       (plan.newParents === undefined || form?.isTyped !== true),
   });

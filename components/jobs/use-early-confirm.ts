@@ -17,14 +17,14 @@ interface EarlyConfirmOptions {
   readonly isConfirmed: boolean;
   readonly scope: ReviewScope;
   /** Whether the dialog showed all that the plan does before it arrived. */
-  readonly isForeseen: (plan: JobView) => boolean;
+  readonly wasPreviewed: (plan: JobView) => boolean;
 }
 
 export type EarlyConfirm = ReturnType<typeof useEarlyConfirm>;
 
 /** Holds a confirmation that came before the plan. The plan then runs, unless it has something to warn about. */
 export function useEarlyConfirm(options: EarlyConfirmOptions) {
-  const { view, step, hasFailed, revision, isConfirmed, scope, isForeseen } = options;
+  const { view, step, hasFailed, revision, isConfirmed, scope, wasPreviewed } = options;
   const client = useQueryClient();
   const [held, setHeld] = useState<{ revision: string; review?: Review } | null>(null);
   const [wasConfirmed, setWasConfirmed] = useState(false);
@@ -37,7 +37,7 @@ export function useEarlyConfirm(options: EarlyConfirmOptions) {
   const planned = isWaiting && view?.state === 'planned' ? view : null;
   const check = useEffectEvent((plan: JobView) => reviewOf(client, plan, scope));
   const settle = useEffectEvent((plan: JobView, found: Review) => {
-    const reason = found.reason ?? (isForeseen(plan) ? null : 'plan');
+    const reason = found.reason ?? (wasPreviewed(plan) ? null : 'plan');
     setHeld({ revision, review: { ...found, reason } });
     if (reason === null) step.mutate({ id: plan.id, step: 'run', confirm: confirmOf(plan) });
   });

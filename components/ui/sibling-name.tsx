@@ -81,7 +81,7 @@ export function SiblingName(props: SiblingNameProps) {
       ? distinct
       : fitWithMatch(distinct, others, fits, matched, !isAlone);
   const digits = quiet > 0 && short.endsWith(name.slice(-quiet)) ? quiet : 0;
-  const loudTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
+  const emphasisTo = short.length - (checksumAtEnd.exec(short)?.[0].length ?? digits);
   return (
     <FittedLine
       ref={ref}
@@ -90,7 +90,7 @@ export function SiblingName(props: SiblingNameProps) {
       isCut={fits !== null || short !== distinct}
       isDecoded={distinct !== name}
     >
-      <NameParts text={withMatch(short)} loudTo={loudTo} matched={matched} />
+      <NameParts text={withMatch(short)} emphasisTo={emphasisTo} matched={matched} />
     </FittedLine>
   );
 }
@@ -98,15 +98,15 @@ export function SiblingName(props: SiblingNameProps) {
 interface NamePartsProps {
   readonly text: string;
   /** The characters from here on are dimmed, and so is the package of a class. */
-  readonly loudTo: number;
+  readonly emphasisTo: number;
   readonly matched: readonly string[];
 }
 
-function NameParts({ text, loudTo, matched }: NamePartsProps) {
-  const loudFrom = classNameAt(text);
+function NameParts({ text, emphasisTo, matched }: NamePartsProps) {
+  const emphasisFrom = classNameAt(text);
   const marks = rangesOf(text, matched);
   const isInMatch = (index: number): boolean => marks.some(([from, to]) => index > from && index < to);
-  const edges = [0, loudFrom, loudTo, ...marks.flat()];
+  const edges = [0, emphasisFrom, emphasisTo, ...marks.flat()];
   const starts = [...new Set(edges)]
     .filter((edge) => edge < text.length && !isInMatch(edge))
     .sort((a, b) => a - b);
@@ -118,7 +118,7 @@ function NameParts({ text, loudTo, matched }: NamePartsProps) {
           {part}
         </mark>
       );
-    if (from >= loudFrom && from < loudTo) return part;
+    if (from >= emphasisFrom && from < emphasisTo) return part;
     return (
       <span key={from} className="text-ink-3">
         {part}

@@ -40,7 +40,7 @@ const writeEveryMs = 200;
 /** Users' watches wait for each change, so it is written soon, though not sooner than this after the last one. */
 const promptGapMs = 80;
 const promptMs = 5;
-const tidyEveryMs = 10_000;
+const maintainEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
 /** The retries (15 s in all) after the recorder disconnects because the leader has not applied what it sent. */
@@ -137,7 +137,7 @@ export class Recorder {
     this.timers.push(
       setInterval(() => this.handle((nowMs) => this.tick(nowMs)), tickMs / 2),
       setInterval(() => this.attempt(() => this.flush()), writeEveryMs),
-      setInterval(() => this.attempt(() => this.tidy()), tidyEveryMs),
+      setInterval(() => this.attempt(() => this.maintain()), maintainEveryMs),
     );
   }
 
@@ -165,11 +165,11 @@ export class Recorder {
     this.writtenId = writer.newestId;
   }
 
-  private tidy(): void {
+  private maintain(): void {
     const jumpedMs = this.parts.writer.returnToPresent();
     if (jumpedMs !== null) this.spans.returnTo(jumpedMs);
-    this.parts.writer.tidy();
-    const isSnapshotDue = this.spans.tidy();
+    this.parts.writer.maintain();
+    const isSnapshotDue = this.spans.maintain();
     if (this.phase !== 'level') return;
     if (this.spans.isBroken) this.applier.resyncWhenAllowed();
     else if (isSnapshotDue) void this.parts.storage.beginSnapshot();
@@ -179,7 +179,7 @@ export class Recorder {
   retain({ bounds, retention }: Pick<RecorderSettings, 'bounds' | 'retention'>): void {
     this.parts.writer.bounds = bounds;
     this.spans.retention = retention;
-    this.attempt(() => this.tidy());
+    this.attempt(() => this.maintain());
   }
 
   private tick(nowMs: number): void {

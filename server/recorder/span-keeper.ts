@@ -223,7 +223,7 @@ export class SpanKeeper {
   }
 
   /** Applies the retention. Returns whether a new snapshot is due. */
-  tidy(): boolean {
+  maintain(): boolean {
     if (this.bases.length > 0 && !this.hasMismatch) this.addBase();
     const current = this.span;
     const spans = [...this.earlierSpans(), ...(current === null ? [] : [current])];

@@ -29,12 +29,12 @@ function topLevel(nodes: NodeStore): number[] {
   return slots;
 }
 
-const birthOf = (nodes: NodeStore, slot: number): string =>
+const creationKeyOf = (nodes: NodeStore, slot: number): string =>
   `${nodes.getLong(slot, column.czxid)} ${nodes.getLong(slot, column.ctime)}`;
 
 /** Trees that have one of these in common have the same history. */
 export const birthsOf = ({ tree: { nodes } }: Database): string[] =>
-  topLevel(nodes).map((slot) => birthOf(nodes, slot));
+  topLevel(nodes).map((slot) => creationKeyOf(nodes, slot));
 
 /** The tree has existed at least since this transaction. Returns null for an empty one. */
 export function oldestZxidOf({ tree: { nodes } }: Database): bigint | null {
@@ -61,7 +61,7 @@ export function compareTrees(before: Database, after: Database): Comparison {
   for (const slot of lasting(old)) {
     total += 1;
     const same = now.find(old.path(slot));
-    if (same === noSlot || birthOf(now, same) !== birthOf(old, slot)) continue;
+    if (same === noSlot || creationKeyOf(now, same) !== creationKeyOf(old, slot)) continue;
     kept += 1;
     wentBack ||= [column.mzxid, column.pzxid].some((at) => now.getLong(same, at) < old.getLong(slot, at));
   }
@@ -70,7 +70,7 @@ export function compareTrees(before: Database, after: Database): Comparison {
   const lastCounted = now.getLong(rootSlot, column.pzxid);
   // A fuzzy snapshot may have children that its root does not count yet.
   const added = topLevel(now).filter(
-    (slot) => !births.has(birthOf(now, slot)) && now.getLong(slot, column.czxid) <= lastCounted,
+    (slot) => !births.has(creationKeyOf(now, slot)) && now.getLong(slot, column.czxid) <= lastCounted,
   );
   const creates = now.get(rootSlot, column.cversion) - old.get(rootSlot, column.cversion);
   const isImpossible =

@@ -155,7 +155,7 @@ class HistoryBuilder {
     this.count += 1;
     if (!writer.isLarge) return;
     writer.flush(this.zxid, this.timeMs);
-    writer.tidy();
+    writer.maintain();
     this.onProgress(this.count);
   }
 

@@ -85,11 +85,11 @@ export class LogWalk<Log extends DataFile> {
 
   async runOn(disk: Disk): Promise<void> {
     for (const log of this.needed) {
-      const goesOn = await readFile(disk, log.path, this.reading(log)).then(
+      const continues = await readFile(disk, log.path, this.reading(log)).then(
         (end) => this.ended(log, end),
         (error: unknown) => this.failed(log, error),
       );
-      if (!goesOn) return;
+      if (!continues) return;
     }
   }
 
@@ -117,7 +117,7 @@ export class LogWalk<Log extends DataFile> {
 
   /** Returns whether the walk goes on, as does `failed`. */
   protected ended(log: Log, end: LogEnd): boolean {
-    return goesOnAfter(() => this.visitor.onEnd?.(log, end, this.isNewest(log)));
+    return continuesAfter(() => this.visitor.onEnd?.(log, end, this.isNewest(log)));
   }
 
   protected failed(log: Log, error: unknown): boolean {
@@ -125,11 +125,11 @@ export class LogWalk<Log extends DataFile> {
     const { visitor } = this;
     const isDamage = error instanceof StorageError || error instanceof JuteError;
     if (!isDamage || visitor.onDamage === undefined) throw error;
-    return goesOnAfter(() => visitor.onDamage!(log, error));
+    return continuesAfter(() => visitor.onDamage!(log, error));
   }
 }
 
-function goesOnAfter(visit: () => void): boolean {
+function continuesAfter(visit: () => void): boolean {
   try {
     visit();
     return true;

@@ -63,7 +63,7 @@ export function fillHistory(folder: string, age: Age): void {
     // It packs the changes into a block, as a busy minute would.
     writer.beginTentative();
     writer.flush(zxid);
-    if (minute % 60 === 0) writer.tidy();
+    if (minute % 60 === 0) writer.maintain();
   }
   writer.close();
 }

@@ -271,7 +271,7 @@ async function benchQuestion({ history }: RecorderBenchOptions): Promise<Row[]> 
       };
       writer.add(change);
       if (writer.isLarge) writer.flush(zxid);
-      if (index % 1_000_000 === 0) writer.tidy();
+      if (index % 1_000_000 === 0) writer.maintain();
     }
     writer.flush(BigInt(history + 1));
     writer.close();

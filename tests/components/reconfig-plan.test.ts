@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
   commandOf,
-  emptyNewcomer,
-  newcomerError,
+  emptyNewMember,
+  newMemberError,
   noEdits,
   reconfigPlanOf,
   reconfigRequestOf,
@@ -26,10 +26,10 @@ const config = (...members: ConfigMember[]): ReconfigResponse => ({
   permitWith: '',
 });
 const three = config(member(1), member(2), member(3));
-const newcomer = { ...emptyNewcomer, id: '4', host: 'zk4' };
+const newMember = { ...emptyNewMember, id: '4', host: 'zk4' };
 
 test('a new member needs an unused id and valid, unused addresses', () => {
-  const fault = (change: object) => newcomerError({ ...newcomer, ...change }, three.members);
+  const fault = (change: object) => newMemberError({ ...newMember, ...change }, three.members);
   expect(fault({})).toBeNull();
   expect(fault({ id: '256' })).toBe('id');
   expect(fault({ id: '03' })).toBe('idTaken');
@@ -43,11 +43,11 @@ test('a new member needs an unused id and valid, unused addresses', () => {
 
 test('edits become one request against the loaded config version, and a zkCli command', () => {
   expect(reconfigRequestOf(three, noEdits)).toBeNull();
-  expect(reconfigRequestOf(three, { ...noEdits, newcomer: emptyNewcomer })).toBeNull();
+  expect(reconfigRequestOf(three, { ...noEdits, newMember: emptyNewMember })).toBeNull();
   const request = reconfigRequestOf(three, {
     roles: { 2: 'observer', 1: 'participant' },
     leaving: ['3'],
-    newcomer,
+    newMember,
   })!;
   expect(request.joining.map(({ id, role }) => `${id} ${role}`)).toEqual(['2 observer', '4 participant']);
   expect(commandOf(request)).toBe(
@@ -57,7 +57,7 @@ test('edits become one request against the loaded config version, and a zkCli co
 });
 
 test('a plan reports the quorum before and after, and whether it would hold', () => {
-  const joins = reconfigRequestOf(three, { ...noEdits, newcomer })!;
+  const joins = reconfigRequestOf(three, { ...noEdits, newMember })!;
   expect(reconfigPlanOf(three, joins)).toMatchObject({
     before: { voters: 3, quorum: 2 },
     after: { voters: 4, quorum: 3 },
@@ -68,7 +68,7 @@ test('a plan reports the quorum before and after, and whether it would hold', ()
     tooFew: false,
   });
   const oneDown = config(member(1, false), member(2), member(3));
-  expect(reconfigPlanOf(oneDown, reconfigRequestOf(oneDown, { ...noEdits, newcomer })!)).toMatchObject({
+  expect(reconfigPlanOf(oneDown, reconfigRequestOf(oneDown, { ...noEdits, newMember })!)).toMatchObject({
     down: ['1'],
     holds: null,
   });

@@ -17,9 +17,9 @@ import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { reconfigCommands } from '@/lib/shell/changes';
 import { ReconfigBlockedNote } from './blocked-note';
 import { MemberLines } from './member-lines';
-import { NewcomerFields } from './newcomer-fields';
+import { NewMemberFields } from './new-member-fields';
 import { PlanView } from './plan-view';
-import { emptyNewcomer, noEdits, reconfigRequestOf, type MembershipEdits } from './plan';
+import { emptyNewMember, noEdits, reconfigRequestOf, type MembershipEdits } from './plan';
 
 export interface MembersDialogProps {
   readonly cluster: string;
@@ -82,7 +82,7 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
         onOpenChange={(open) => !open && !change.isPending && onClose()}
         title={t('title')}
         cluster={view}
-        losesInput={request !== null || edits.newcomer !== null || reason !== ''}
+        losesInput={request !== null || edits.newMember !== null || reason !== ''}
         onSubmit={() => setConfirming(isReady)}
         description={t('description', { version: config.version ?? '' })}
         footer={
@@ -98,14 +98,14 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
         <div className="flex flex-col gap-4">
           <ReconfigBlockedNote config={config} refusal={view?.refusesChanges ?? null} />
           <MemberLines config={config} edits={edits} locked={locked} onChange={setEdits} />
-          {edits.newcomer !== null ? (
-            <NewcomerFields members={config.members} edits={edits} onChange={setEdits} />
+          {edits.newMember !== null ? (
+            <NewMemberFields members={config.members} edits={edits} onChange={setEdits} />
           ) : (
             <Button
               icon={UserPlus}
               className="self-start"
               disabled={locked}
-              onClick={() => setEdits({ ...edits, newcomer: emptyNewcomer })}
+              onClick={() => setEdits({ ...edits, newMember: emptyNewMember })}
             >
               {t('add')}
             </Button>

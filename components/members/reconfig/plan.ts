@@ -1,7 +1,7 @@
 import type { ConfigMember, ConfigRole, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 
 /** A new member, as typed into the form. */
-export interface Newcomer {
+export interface NewMember {
   readonly id: string;
   readonly role: ConfigRole;
   readonly host: string;
@@ -10,7 +10,7 @@ export interface Newcomer {
   readonly clientPort: string;
 }
 
-export const emptyNewcomer: Newcomer = {
+export const emptyNewMember: NewMember = {
   id: '',
   role: 'participant',
   host: '',
@@ -23,12 +23,12 @@ export interface MembershipEdits {
   /** The roles that differ from the configuration, by server ID. */
   readonly roles: Readonly<Record<string, ConfigRole>>;
   readonly leaving: readonly string[];
-  readonly newcomer: Newcomer | null;
+  readonly newMember: NewMember | null;
 }
 
-export const noEdits: MembershipEdits = { roles: {}, leaving: [], newcomer: null };
+export const noEdits: MembershipEdits = { roles: {}, leaving: [], newMember: null };
 
-export type NewcomerError = 'id' | 'idTaken' | 'host' | 'port' | 'samePorts' | 'addressTaken';
+export type NewMemberError = 'id' | 'idTaken' | 'host' | 'port' | 'samePorts' | 'addressTaken';
 
 const hostPattern = /^([A-Za-z0-9._-]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
 
@@ -41,8 +41,11 @@ function shownHost(host: string): string {
 }
 
 /** Returns the first validation error of a new member. It checks the same fields as the leader does. */
-export function newcomerError(newcomer: Newcomer, members: readonly ConfigMember[]): NewcomerError | null {
-  const { id, host, quorumPort, electionPort, clientPort } = newcomer;
+export function newMemberError(
+  newMember: NewMember,
+  members: readonly ConfigMember[],
+): NewMemberError | null {
+  const { id, host, quorumPort, electionPort, clientPort } = newMember;
   if (!/^\d{1,3}$/.test(id) || Number(id) > 255) return 'id';
   if (members.some((member) => Number(member.id) === Number(id))) return 'idTaken';
   if (!hostPattern.test(host)) return 'host';
@@ -59,7 +62,7 @@ export function newcomerError(newcomer: Newcomer, members: readonly ConfigMember
   return isTaken ? 'addressTaken' : null;
 }
 
-function memberOf({ id, role, host, quorumPort, electionPort, clientPort }: Newcomer) {
+function memberOf({ id, role, host, quorumPort, electionPort, clientPort }: NewMember) {
   const at = shownHost(host);
   const peers = `${at}:${Number(quorumPort)}:${Number(electionPort)}`;
   return { id: String(Number(id)), role, peers, client: `${at}:${Number(clientPort)}` };
@@ -70,15 +73,15 @@ export function reconfigRequestOf(
   { version, members }: ReconfigResponse,
   edits: MembershipEdits,
 ): ReconfigRequest | null {
-  const { newcomer } = edits;
-  if (newcomer !== null && newcomerError(newcomer, members) !== null) return null;
+  const { newMember } = edits;
+  if (newMember !== null && newMemberError(newMember, members) !== null) return null;
   const leaving = members.filter(({ id }) => edits.leaving.includes(id)).map(({ id }) => id);
   const changed = members.flatMap((member) => {
     const role = edits.roles[member.id] ?? member.role;
     if (role === member.role || leaving.includes(member.id) || member.client === null) return [];
     return [{ id: member.id, role, peers: member.peers, client: member.client }];
   });
-  const joining = newcomer === null ? changed : [...changed, memberOf(newcomer)];
+  const joining = newMember === null ? changed : [...changed, memberOf(newMember)];
   return version === null || joining.length + leaving.length === 0 ? null : { joining, leaving, version };
 }
 

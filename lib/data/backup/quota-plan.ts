@@ -16,7 +16,7 @@ export interface QuotaWrite extends PlannedWrite {
 }
 
 /** `quotaUnsupported`: the members have no quotas, the path cannot have one, or the existing ones cannot be read. */
-export type QuotaObstacle = 'quotaDiffers' | 'quotaNested' | 'quotaUnsupported';
+export type QuotaBlocker = 'quotaDiffers' | 'quotaNested' | 'quotaUnsupported';
 
 export interface QuotaChange {
   /** Empty if the quota is already as in the backup. */
@@ -73,7 +73,7 @@ export class QuotaPlanner {
   }
 
   /** The caller must send the writes in order, because later quotas rely on the parents that they create. */
-  plan(owner: string, limits: string, overwrite: boolean): QuotaChange | QuotaObstacle {
+  plan(owner: string, limits: string, overwrite: boolean): QuotaChange | QuotaBlocker {
     if (owner === '/' || isSystem(owner) || !this.isReadable || !this.znodes.has(quotaRoot))
       return 'quotaUnsupported';
     const current = this.live.get(owner);

@@ -82,7 +82,7 @@ export class HistoryWriter {
 
   constructor(
     private readonly folder: string,
-    /** A change applies at the next `tidy`. */
+    /** A change applies at the next `maintain`. */
     public bounds: HistoryBounds,
     private readonly nowMs: () => number = Date.now,
     /** See `ClockHistory`. Without it, the clock is trusted. */
@@ -261,7 +261,7 @@ export class HistoryWriter {
 
   /**
    * After the clock was ahead, moves the changes of that time to the point at which it jumped, with a margin. Returns that point, or
-   * null if the history is not ahead. Call it before `tidy`.
+   * null if the history is not ahead. Call it before `maintain`.
    */
   returnToPresent(): number | null {
     const { written } = this;
@@ -313,7 +313,7 @@ export class HistoryWriter {
   }
 
   /** Periodic maintenance: packs completed minutes, rotates the file, and deletes files beyond the age or size limit. */
-  tidy(): void {
+  maintain(): void {
     if (this.isTentative) return;
     const nowMs = this.nowMs();
     const oldest = this.open[0]?.atMs ?? nowMs;

@@ -8,7 +8,7 @@ import { compact } from './compact-entry';
 import { decoded, entryOf, parameterOf, type Entry } from './entries';
 import { listIn, referenceOf, type Reference } from './matching';
 import { readSupply } from './supply';
-import { hasRevision, judge, offersOf, type Market, type ReferenceVerdict } from './verdict';
+import { hasRevision, judge, offersOf, type ServiceProviders, type ReferenceVerdict } from './verdict';
 
 /** Reads the providers, consumers and rules of one interface. */
 
@@ -21,7 +21,7 @@ export interface Demand {
   readonly verdict: ReferenceVerdict;
 }
 
-export interface Interface extends Market {
+export interface Interface extends ServiceProviders {
   /** Its znode, or else its mapping. */
   readonly path: string;
   readonly isMappedOnly: boolean;
@@ -75,11 +75,11 @@ async function readCategory(reader: LensReader, parent: string): Promise<Categor
 }
 
 /** Hundreds of consumers have only a few references, so each reference is judged once. */
-function demandsOf(consumers: readonly Entry[], market: Market): Demand[] {
+function demandsOf(consumers: readonly Entry[], available: ServiceProviders): Demand[] {
   const same = groupBy(consumers, (one) => Object.values(referenceOf(one)).join('\n'));
   return [...same.values()].flatMap((own) => {
     const reference = referenceOf(own[0]!);
-    const verdict = judge(reference, market);
+    const verdict = judge(reference, available);
     return verdict.reason === 'byInterface' ? [] : [{ reference, consumers: own, verdict }];
   });
 }
@@ -116,7 +116,7 @@ export async function readInterface(
     named: [...new Set(consumers.entries.map((one) => parameterOf(one, 'provided-by')))].flatMap(listIn),
     isWanted: isAsked || consumers.count > 0,
   });
-  const market: Market = {
+  const available: ServiceProviders = {
     name,
     providers: providers.entries,
     candidates,
@@ -130,13 +130,13 @@ export async function readInterface(
     )
     .map(({ instance }) => instance);
   return {
-    ...market,
+    ...available,
     path: isMappedOnly ? mapping : path,
     isMappedOnly,
     sources: [path, mapping, ...sources],
     applicationPaths: sources,
     consumers: consumers.entries,
-    demands: demandsOf(consumers.entries, market),
+    demands: demandsOf(consumers.entries, available),
     addresses: [...new Set([...providers.entries, ...instances].map(({ address }) => address))],
     instances,
     isPartial: !providers.isWhole || isPartial || !consumers.isWhole || !overrides.isWhole,

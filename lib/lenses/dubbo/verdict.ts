@@ -22,7 +22,7 @@ import type { Candidate } from './supply';
  * if nothing that ZooKeeper lacks could change that.
  */
 
-export interface Market {
+export interface ServiceProviders {
   readonly name: string;
   readonly providers: readonly Entry[];
   readonly candidates: readonly Candidate[];
@@ -80,7 +80,7 @@ const isInReach = (reference: Reference, { instance }: Candidate): boolean =>
 
 function optionsOf(
   reference: Reference,
-  { name, providers }: Market,
+  { name, providers }: ServiceProviders,
   candidates: readonly Candidate[],
 ): Option[] {
   const option = (address: string, offer: Offer, candidate: Candidate | null, actual = offer): Option => ({
@@ -151,9 +151,13 @@ const verdictOn = (reason: VerdictReason, candidates: readonly Candidate[]): Ref
   );
 
 /** For a reference with at least one provider that matches, or may match. */
-function served(reference: Reference, market: Market, matches: readonly Option[]): ReferenceVerdict {
+function served(
+  reference: Reference,
+  available: ServiceProviders,
+  matches: readonly Option[],
+): ReferenceVerdict {
   const all = verdict('route', matches);
-  const route = market.isRead ? blockingRoute(reference, market.routers, all.addresses) : null;
+  const route = available.isRead ? blockingRoute(reference, available.routers, all.addresses) : null;
   if (route !== null) return { ...all, route };
   const loose = matches.map((one) => ({
     ...one,
@@ -170,21 +174,21 @@ function served(reference: Reference, market: Market, matches: readonly Option[]
   return known.length > 0 ? verdict('byApplication', known) : verdict('notStored', near);
 }
 
-export function judge(reference: Reference, market: Market): ReferenceVerdict {
+export function judge(reference: Reference, available: ServiceProviders): ReferenceVerdict {
   const named = listIn(reference.providedBy);
-  const own = market.candidates.filter(({ isForeign }) => !isForeign || ignoresGroup(reference));
+  const own = available.candidates.filter(({ isForeign }) => !isForeign || ignoresGroup(reference));
   const reached = own.filter(({ instance, isMapped }) =>
     named.length > 0 ? named.includes(instance.application) : isMapped,
   );
   const usable = reached.filter(hasRevision);
-  const all = optionsOf(reference, market, usable);
+  const all = optionsOf(reference, available, usable);
   const visible = all.filter(({ candidate }) => candidate === null || !isDubbo2(reference));
   const fits = ({ differing, offer }: Option): boolean => differing.length === 0 && offer.isEnabled;
   const matches = visible.filter(fits);
-  if (matches.length > 0) return served(reference, market, matches);
-  if (!market.isRead) return verdict('unread', []);
+  if (matches.length > 0) return served(reference, available, matches);
+  if (!available.isRead) return verdict('unread', []);
   const disabled = visible.filter(({ differing }) => differing.length === 0);
-  const mayBeEnabled = market.overrides.some(({ parameters }) => parameters.get('disabled') === 'false');
+  const mayBeEnabled = available.overrides.some(({ parameters }) => parameters.get('disabled') === 'false');
   if (disabled.length > 0) return verdict(mayBeEnabled ? 'overridden' : 'disabled', disabled);
   const hidden = all.filter((one) => fits(one) && one.candidate!.twins.length === 0);
   if (hidden.length > 0) return verdict('level', hidden);

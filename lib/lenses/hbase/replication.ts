@@ -6,7 +6,7 @@ import { readListing, type Listing } from '../listing';
 import { readEach } from '../lists';
 import { changedAt, fieldsIn, textOf } from '../values';
 import { counted, figure, listSome, shorten } from '../phrases';
-import { fateOf, serverNamed, type Servers } from './servers';
+import { downClauseOf, serverNamed, type Servers } from './servers';
 
 /** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 
@@ -132,14 +132,14 @@ export function replicationFindings(
   const unclaimed = queues.filter(({ isServerDown, logs }) => isServerDown && logs > 0);
   const [first] = unclaimed;
   if (first !== undefined) {
-    const fate = fateOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
+    const downClause = downClauseOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
     const pending = pendingIn(unclaimed, hasAllQueues);
     findings.push({
       kind: 'unclaimed',
       tone: 'warn',
       is: say(
-        `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${fate.en}. ${pending.en}`,
-        `${shorten(hostOf(first.server))} ${fate.zh}，复制队列无人接管，${pending.zh}`,
+        `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${downClause.en}. ${pending.en}`,
+        `${shorten(hostOf(first.server))} ${downClause.zh}，复制队列无人接管，${pending.zh}`,
       ),
       next: say(
         'A running region server normally takes it over within minutes. If none does, read their logs. To list all queues:',

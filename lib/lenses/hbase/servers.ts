@@ -48,7 +48,7 @@ export async function readServers(reader: LensReader, root: string): Promise<Ser
 }
 
 /** Says what became of a server, as a clause. Returns null if it is running, or if some servers were not read. */
-export function fateOf({ text, startCode }: Server, live: Servers): LocalizedText | null {
+export function downClauseOf({ text, startCode }: Server, live: Servers): LocalizedText | null {
   if (!live.isAll) return null;
   const newest = live.startCodes.get(text.toLowerCase());
   if (newest === undefined) return say('which is down', '已离线');
@@ -99,19 +99,19 @@ async function ownerFindings(
   const regions = await tasksBelow(reader, joinPath(root, 'region-in-transition'));
   return [...splits, ...regions].flatMap(({ znode: { path }, fields }, index): Finding[] => {
     const owner = serverIn(fields['server_name']);
-    const fate = owner === null || owner.text === master?.text ? null : fateOf(owner, live);
-    if (owner === null || fate === null) return [];
+    const downClause = owner === null || owner.text === master?.text ? null : downClauseOf(owner, live);
+    if (owner === null || downClause === null) return [];
     const name = shorten(nodeName(path));
     const host = shorten(owner.text);
     const is =
       index < splits.length
         ? say(
-            `The WAL split task ${name} is owned by ${host}, ${fate.en}`,
-            `负责 WAL 切分任务 ${name} 的 ${host} ${fate.zh}`,
+            `The WAL split task ${name} is owned by ${host}, ${downClause.en}`,
+            `负责 WAL 切分任务 ${name} 的 ${host} ${downClause.zh}`,
           )
         : say(
-            `The region ${name} is in transition on ${host}, ${fate.en}`,
-            `Region ${name} 在 ${host} 上处于 RIT 状态，但这个 RegionServer ${fate.zh}`,
+            `The region ${name} is in transition on ${host}, ${downClause.en}`,
+            `Region ${name} 在 ${host} 上处于 RIT 状态，但这个 RegionServer ${downClause.zh}`,
           );
     const from = [path, live.path, joinPath(root, 'master')];
     return [{ ...common, kind: `owner ${path}`, is, next: readMasterLog, path, from }];

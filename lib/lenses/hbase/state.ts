@@ -6,7 +6,7 @@ import { countFacts, derivedFrom, exactly, hasChildren, readListing, type Listin
 import { listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
 import { changedAt, createdAt, objectIn, textOf } from '../values';
-import { fateOf, hostOf, readServers, serverIn, type Server, type Servers } from './servers';
+import { downClauseOf, hostOf, readServers, serverIn, type Server, type Servers } from './servers';
 
 /** Whether HBase can serve clients: its masters, its region servers and the region hbase:meta. */
 
@@ -73,8 +73,8 @@ export async function readState(reader: LensReader, root: string): Promise<State
 const isOpen = ({ state }: Meta): boolean => state === 'OPEN' || state === '';
 
 /** Only a master moves the region, so it stays OPEN on a dead server. */
-const fateOfMeta = (meta: Meta, servers: Servers): LocalizedText | null =>
-  meta.server !== null && isOpen(meta) ? fateOf(meta.server, servers) : null;
+const metaDownClause = (meta: Meta, servers: Servers): LocalizedText | null =>
+  meta.server !== null && isOpen(meta) ? downClauseOf(meta.server, servers) : null;
 
 const common = { since: null, isBrief: true } as const;
 
@@ -138,8 +138,8 @@ export function stateFindings(state: State): Finding[] {
 function unservedMeta({ root, hasMaster, servers, meta }: State): Finding[] {
   if (meta === null) return [];
   const metaHost = meta.server?.text ?? '';
-  const fate = fateOfMeta(meta, servers);
-  const isGone = fate !== null;
+  const downClause = metaDownClause(meta, servers);
+  const isGone = downClause !== null;
   if (!isGone && isOpen(meta)) return [];
   return [
     {
@@ -147,8 +147,8 @@ function unservedMeta({ root, hasMaster, servers, meta }: State): Finding[] {
       tone: 'danger',
       is: isGone
         ? say(
-            `The region hbase:meta is on ${shorten(metaHost)}, ${fate.en}, so clients cannot find any table`,
-            `hbase:meta 所在的 ${shorten(metaHost)} ${fate.zh}，客户端找不到任何表`,
+            `The region hbase:meta is on ${shorten(metaHost)}, ${downClause.en}, so clients cannot find any table`,
+            `hbase:meta 所在的 ${shorten(metaHost)} ${downClause.zh}，客户端找不到任何表`,
           )
         : say(
             `The region hbase:meta is in the state ${shorten(meta.state)}, so clients cannot find any table`,
@@ -214,7 +214,7 @@ function masterFacts({ root, master, masterStat, hasMaster, backups }: State): F
 
 function metaFacts({ root, servers, metaNode, meta }: State): Fact[] {
   if (metaNode === undefined) return [];
-  const isServed = meta?.server && isOpen(meta) && fateOfMeta(meta, servers) === null;
+  const isServed = meta?.server && isOpen(meta) && metaDownClause(meta, servers) === null;
   return [
     {
       name: 'meta',

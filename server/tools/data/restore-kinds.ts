@@ -43,13 +43,13 @@ export class RestoredKinds {
       const isSupported = await cluster?.run((client) => probeCreateMode(client, mode));
       if (isSupported === false) this.unsupported.add(mode);
       const [noun, need] = texts[mode];
-      const fate =
+      const outcome =
         isSupported === undefined
           ? `to create, as persistent unless the members have ${need}`
           : isSupported
             ? 'to create'
             : `to create as persistent, because the members lack ${need}`;
-      out.line(`  ${counted(this.created.of(mode), noun)} ${fate}: ${this.created.names(mode)}`);
+      out.line(`  ${counted(this.created.of(mode), noun)} ${outcome}: ${this.created.names(mode)}`);
     }
     for (const line of missingLines(missingPartsOf(head, this.parts))) out.line(`  ${line}`);
   }

@@ -1,4 +1,4 @@
-import { QuotaPlanner, type QuotaChange, type QuotaObstacle } from '@/lib/data/backup/quota-plan';
+import { QuotaPlanner, type QuotaChange, type QuotaBlocker } from '@/lib/data/backup/quota-plan';
 import { sendPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { membersSource } from '@/lib/data/subtree/source';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -13,7 +13,7 @@ import { Tally } from './restore-plan';
 
 /** The quotas of `zkData restore`. */
 
-const planTexts: Readonly<Record<QuotaObstacle | 'set', string>> = {
+const planTexts: Readonly<Record<QuotaBlocker | 'set', string>> = {
   set: 'to set',
   quotaDiffers: 'with different limits',
   quotaNested: 'left out, because a quota exists above or below',

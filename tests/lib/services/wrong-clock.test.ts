@@ -209,7 +209,7 @@ test('rate limits and login delays do not last until a wrong time', () => {
   limit.reserve('main', ahead);
   expect([limit.reserve('main', now), limit.reserve('main', now)]).toEqual([0, 10_000]);
   const throttle = new LoginThrottle();
-  const attempter = { name: 'ann', address: '127.0.0.1', browser: null };
-  while (throttle.take(attempter, ahead) === 0);
-  expect(throttle.take(attempter, now)).toBe(0);
+  const loginSource = { name: 'ann', address: '127.0.0.1', browser: null };
+  while (throttle.take(loginSource, ahead) === 0);
+  expect(throttle.take(loginSource, now)).toBe(0);
 });

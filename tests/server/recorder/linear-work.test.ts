@@ -34,7 +34,7 @@ test.each([
         lifetimes.add(end, startMs, true);
       }
       writer.flush(zxid);
-      writer.tidy();
+      writer.maintain();
       writer.close();
     };
   });

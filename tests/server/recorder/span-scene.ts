@@ -150,7 +150,7 @@ export class SpanScene {
   }
 
   /** Applies the retention, and takes a snapshot if one is due. */
-  async tidy(): Promise<void> {
+  async maintain(): Promise<void> {
     const begun = vi.spyOn(this.storage, 'beginSnapshot');
     this.recorder!.retain({ bounds, retention: this.retention });
     await begun.mock.results[0]?.value;

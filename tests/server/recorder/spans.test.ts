@@ -54,7 +54,7 @@ test('restores every point of a span by the console’s clock, and rejects a poi
     const snapshot = step % 4 === 1 ? scene.storage.beginSnapshot() : null;
     states.push(await scene.write((client) => client.setACL(`/a/${step}`, openAcl, -1)));
     await snapshot;
-    await scene.tidy();
+    await scene.maintain();
   }
   await scene.stopRecorder();
   const missed = await scene.create('/missed');
@@ -102,7 +102,7 @@ test('an empty member does not destroy the only copy, and recording continues af
   // The last state is kept despite both limits.
   scene.nowMs += 72 * hourMs;
   scene.retention = { hours: 1, bytes: 1 };
-  await scene.tidy();
+  await scene.maintain();
   const { folders } = await build({ ...request, at: { timeMs: states[2]!.atMs } });
   await scene.stopMember();
   rmSync(scene.dataDir, { recursive: true });
@@ -193,7 +193,7 @@ test('the span covers the retention time, and shrinks to the size limit', async 
   for (let step = 0; step < 16; step += 1) {
     scene.nowMs += hourMs / 2;
     states.push(await scene.create(`/${step}`));
-    await scene.tidy();
+    await scene.maintain();
   }
   const within = (): State[] => states.filter(({ atMs }) => atMs >= scene.spans[0]!.bases[0]!.atMs);
   const files = (kind: 'log' | 'snapshot') => spanFiles(scene.spans[0]!.folder, kind);
@@ -204,7 +204,7 @@ test('the span covers the retention time, and shrinks to the size limit', async 
   await expectRestorable(scene, within());
 
   scene.retention = { hours: 4, bytes: 2_500_000 };
-  await scene.tidy();
+  await scene.maintain();
   expect(bytesOfFiles([...files('log'), ...files('snapshot')])).toBeLessThanOrEqual(2_500_000);
   await expectRestorable(scene, within());
 });
@@ -251,11 +251,11 @@ test('a clock that was a year ahead deletes no restore point, and later points a
   const jump = async (ms: number): Promise<void> => {
     scene.settledMs = Math.min(scene.nowMs, scene.nowMs + ms);
     scene.nowMs += ms;
-    await scene.tidy();
+    await scene.maintain();
   };
   await jump(365 * dayMs);
   await scene.create('/ahead');
-  await scene.tidy();
+  await scene.maintain();
   await jump(-365 * dayMs);
   await until(
     'a new span has begun',

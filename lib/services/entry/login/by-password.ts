@@ -8,7 +8,7 @@ import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { beginLogin, refuseLogin, type AuthenticatedUser } from './begin';
 import type { OnFound } from './ldap';
 import { qualifiedName } from './ldap-names';
-import { LoginThrottle, type LoginAttempter } from './login-throttle';
+import { LoginThrottle, type LoginSource } from './login-throttle';
 import { passwordChecks, type PasswordCheck } from './password-checks';
 import { ConcurrencyLimiter } from '@/lib/base/concurrency-limiter';
 
@@ -23,7 +23,7 @@ function limiterOf({ way, atOnceMax }: PasswordCheck): ConcurrencyLimiter {
   return limiters().get(way)!;
 }
 
-function attempterOf(request: Request, name: string): LoginAttempter {
+function loginSourceOf(request: Request, name: string): LoginSource {
   const id = cookieOf(request, loginCookie());
   return {
     name,
@@ -37,8 +37,8 @@ function tooMany(waitMs: number, message: string): ApiError {
 }
 
 /** Throws if the caller must wait. */
-function count(attempter: LoginAttempter, counted?: LoginAttempter): void {
-  const waitMs = throttle().take(attempter, clock.now(), counted);
+function count(loginSource: LoginSource, counted?: LoginSource): void {
+  const waitMs = throttle().take(loginSource, clock.now(), counted);
   if (waitMs > 0)
     throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
 }
@@ -68,23 +68,23 @@ export async function verifyPassword(
   password: string,
   checks: readonly PasswordCheck[],
 ): Promise<AuthenticatedUser | null> {
-  const typed = attempterOf(request, name);
+  const typed = loginSourceOf(request, name);
   // `CORP\ann` and `ann@corp.example` share the counters of `ann`, whether or not she exists.
   const isInDirectory = checks.some(({ way }) => way === 'ldap') && accounts().users.find(name) === null;
   const account = isInDirectory && typed.browser === null ? qualifiedName(name)?.account : undefined;
-  const attempter = account === undefined ? typed : attempterOf(request, account);
+  const loginSource = account === undefined ? typed : loginSourceOf(request, account);
   /** The same attempt under the name of the directory's entry, which may be unlike the typed one. */
-  let alias: LoginAttempter | null = null;
+  let alias: LoginSource | null = null;
   const refund = (): void => {
-    throttle().refund(attempter, clock.now());
-    if (alias !== null) throttle().refund(alias, clock.now(), attempter);
+    throttle().refund(loginSource, clock.now());
+    if (alias !== null) throttle().refund(alias, clock.now(), loginSource);
   };
   const onFound: OnFound = (found) => {
-    const named = attempterOf(request, found);
-    count(named, attempter);
+    const named = loginSourceOf(request, found);
+    count(named, loginSource);
     alias = named;
   };
-  count(attempter);
+  count(loginSource);
   const result = await authenticate(checks, name, password, onFound).catch((error: unknown) => {
     // A directory outage is not a wrong guess, unless another method has already rejected the password.
     if (checks.length === 1) refund();
@@ -96,7 +96,7 @@ export async function verifyPassword(
   }
   if (result.known === null) return null;
   refund();
-  throttle().forgive(alias ?? attempter);
+  throttle().forgive(alias ?? loginSource);
   return result.known;
 }
 

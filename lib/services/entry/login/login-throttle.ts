@@ -30,7 +30,7 @@ interface Counter {
   readonly at: number;
 }
 
-export interface LoginAttempter {
+export interface LoginSource {
   readonly name: string;
   readonly address: string;
   /** Identifies a browser that was logged in under this name before. */
@@ -41,7 +41,7 @@ const throttledName = (name: string): string =>
   name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim().slice(0, 300);
 
 /** Normalizes the name as a directory does. An IPv6 address counts by its /64 network, which has a single owner. */
-function keysOf({ name, address, browser }: LoginAttempter): readonly (readonly [Kind, string])[] {
+function keysOf({ name, address, browser }: LoginSource): readonly (readonly [Kind, string])[] {
   if (browser !== null) return [['browser', browser]];
   const folded = throttledName(name);
   const network = networkOf(address);
@@ -53,9 +53,9 @@ function keysOf({ name, address, browser }: LoginAttempter): readonly (readonly 
 }
 
 /** `counted` is the same attempt under another name, whose counters must not count it twice. */
-function ownKeys(attempter: LoginAttempter, counted?: LoginAttempter): ReturnType<typeof keysOf> {
+function ownKeys(loginSource: LoginSource, counted?: LoginSource): ReturnType<typeof keysOf> {
   const shared = counted === undefined ? [] : keysOf(counted).map(String);
-  return keysOf(attempter).filter((key) => !shared.includes(String(key)));
+  return keysOf(loginSource).filter((key) => !shared.includes(String(key)));
 }
 
 function networkOf(address: string): string {
@@ -84,8 +84,8 @@ export class LoginThrottle {
   }
 
   /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */
-  take(attempter: LoginAttempter, now: number, counted?: LoginAttempter): number {
-    const keys = ownKeys(attempter, counted);
+  take(loginSource: LoginSource, now: number, counted?: LoginSource): number {
+    const keys = ownKeys(loginSource, counted);
     const waitMs = Math.max(0, ...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
     if (waitMs > 0) return waitMs;
     for (const [kind, key] of keys)
@@ -94,16 +94,16 @@ export class LoginThrottle {
   }
 
   /** Stops counting an attempt that was not a wrong guess. Other attempts still count. */
-  refund(attempter: LoginAttempter, now: number, counted?: LoginAttempter): void {
-    for (const [kind, key] of ownKeys(attempter, counted)) {
+  refund(loginSource: LoginSource, now: number, counted?: LoginSource): void {
+    for (const [kind, key] of ownKeys(loginSource, counted)) {
       const { tries, at } = this.counter(kind, key, now);
       this.counters.set(`${kind} ${key}`, { tries: Math.max(0, tries - 1), at });
     }
   }
 
   /** Forgets a user's own mistakes after a login. Attempts on other names from the same address still count. */
-  forgive(attempter: LoginAttempter): void {
-    for (const [kind, key] of keysOf(attempter))
+  forgive(loginSource: LoginSource): void {
+    for (const [kind, key] of keysOf(loginSource))
       if (kind === 'browser' || kind === 'here') this.counters.delete(`${kind} ${key}`);
   }
 }

@@ -1,7 +1,7 @@
 import 'server-only';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { underWay } from '@/lib/services/bulk/jobs/store/job-store';
+import { inProgressStates } from '@/lib/services/bulk/jobs/store/job-store';
 import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
@@ -81,7 +81,7 @@ function* dropEntriesOf(db: Db, job: string, deleted: DeletedHistory): Generator
 /** A job can be resumed between two steps. */
 function isUnfinished(db: Db, job: string): boolean {
   const row = db.prepare<Job>('SELECT state FROM jobs WHERE id = ?').get(job);
-  return jobs().busy.has(job) || (row !== undefined && underWay.some((state) => state === row.state));
+  return jobs().busy.has(job) || (row !== undefined && inProgressStates.some((state) => state === row.state));
 }
 
 /** Clients that reconnect all the time can fill the database, and must not displace every undo. Those of the last day stay. */

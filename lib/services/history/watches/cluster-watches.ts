@@ -134,7 +134,7 @@ export class ClusterWatches {
     return isRenewal ? lists : lists.filter((path) => watch.listed[path] === undefined);
   }
 
-  /** Finds the names that a `*` in a role matches. After a failure, the next `tidy` tries again. */
+  /** Finds the names that a `*` in a role matches. After a failure, the next `maintain` tries again. */
   private listSoon(isRenewal: boolean): void {
     const paths = new Set(this.all.flatMap((watch) => this.listsOf(watch, isRenewal)));
     if (paths.size === 0 || this.isListing) return;
@@ -295,7 +295,7 @@ export class ClusterWatches {
     this.cover();
   }
 
-  tidy(): void {
+  maintain(): void {
     this.reload();
     const now = clock.now();
     const scripts = this.all.filter(isOfScript);
@@ -347,7 +347,7 @@ export function reviewWatches(): void {
 
 export function startWatches(): void {
   const loop = every('watches', minuteMs, () => {
-    for (const cluster of consoleHost().settings.clusters) clusterWatches(cluster).tidy();
+    for (const cluster of consoleHost().settings.clusters) clusterWatches(cluster).maintain();
   });
   onStop('work', loop.stop);
   forEachCluster(clusterWatches);

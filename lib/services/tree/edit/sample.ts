@@ -92,7 +92,7 @@ async function requireMark(client: ZooKeeperClient): Promise<void> {
 /** Removal is retried this often, because sessions may expire and clients may write while it runs. */
 const passesMax = 10;
 const passEveryMs = 500;
-const changedMeanwhile = ['NONODE', 'NOTEMPTY', 'BADVERSION'] as const;
+const concurrentChangeCodes = ['NONODE', 'NOTEMPTY', 'BADVERSION'] as const;
 
 async function removeAll(cluster: ClusterSettings, client: ZooKeeperClient): Promise<number> {
   let removed = 0;
@@ -103,7 +103,7 @@ async function removeAll(cluster: ClusterSettings, client: ZooKeeperClient): Pro
     } catch (error) {
       if (!isKeeperError(error)) throw error;
       if (removed > 0 && (await client.exists(samplePath)).value === null) return removed;
-      if (pass === passesMax || !changedMeanwhile.some((code) => code === error.code)) {
+      if (pass === passesMax || !concurrentChangeCodes.some((code) => code === error.code)) {
         const { path = samplePath } = error.context;
         throw new ApiError('NOT_EMPTY', `${path} could not be removed: ${error.code}.`, { path });
       }

@@ -57,12 +57,12 @@ test('finds every change by path, subtree, session, kind and time, newest first'
           writer.add(change);
           clock.ms = Math.max(clock.ms, change.atMs);
           if (below(random, 9) === 0) writer.flush(change.zxid);
-          if (below(random, 60) === 0) writer.tidy();
+          if (below(random, 60) === 0) writer.maintain();
         }
         writer.flush(changes.at(-1)!.zxid);
         if (below(random, 2) === 0) {
           clock.ms += 2 * 60 * minuteMs;
-          writer.tidy();
+          writer.maintain();
         }
         const expected = (is: (change: ChangeDraft) => boolean): number[] =>
           changes
@@ -110,7 +110,7 @@ test('after a kill at any point, the history resumes from the last completed flu
           next += count;
           writer.flush(BigInt(next - 1));
           clock.ms += below(random, 3) === 0 ? 2 * 60 * minuteMs : 100;
-          if (below(random, 4) === 0) writer.tidy();
+          if (below(random, 4) === 0) writer.maintain();
           if (below(random, 5) > 0) continue;
           // Changes that are unflushed or tentative are lost.
           if (below(random, 2) === 0) writer.beginTentative();
@@ -166,7 +166,7 @@ describe('retention', () => {
         writer.add(draft({ path: '/daily', atMs: clock.ms, zxid: BigInt(day + 1) }));
         writer.flush(BigInt(day + 1));
         clock.ms += dayMs + 1;
-        writer.tidy();
+        writer.maintain();
       }
       const found = zxids(folder);
       expect(found[0]).toBe(10);
@@ -191,7 +191,7 @@ describe('retention', () => {
         writer.add({ ...one, after: { ...one.after!, data } });
         writer.flush(BigInt(zxid));
         clock.ms += 1_000;
-        if (zxid % 5 === 0) writer.tidy();
+        if (zxid % 5 === 0) writer.maintain();
       }
       const size = readdirSync(folder).reduce((sum, name) => sum + statSync(path.join(folder, name)).size, 0);
       expect(size).toBeLessThan(bytes * 1.25);
@@ -215,7 +215,7 @@ test('a reader sees every change when the writer splits the block that it reads 
     for (const changes of reader.find({})) {
       count += changes.length;
       clock.ms += 2 * minuteMs;
-      writer.tidy();
+      writer.maintain();
     }
     expect(count).toBe(1_501);
     reader.close();
@@ -242,7 +242,7 @@ test('a reader sees every change once while the writer compacts and appends', ()
       if (steps % 50 !== 0) continue;
       write(1_500, 3_001 + steps * 100);
       clock.ms += 2 * minuteMs;
-      writer.tidy();
+      writer.maintain();
     }
     expect(steps).toBeGreaterThan(50);
     expect(found).toEqual(Array.from({ length: 3_000 }, (_, index) => 3_000 - index));
@@ -288,7 +288,7 @@ describe('corruption', () => {
         for (const change of rare(1, zxid)) writer.add(change);
         writer.flush(BigInt(zxid));
         clock.ms += 2 * dayMs;
-        if (zxid === 1) writer.tidy();
+        if (zxid === 1) writer.maintain();
       }
       writer.close();
       const names = readdirSync(folder).filter((name) => name.endsWith('.db'));

@@ -42,9 +42,9 @@ class Recording {
     this.writer.flush(BigInt(this.times.length));
   }
 
-  tidy(): void {
+  maintain(): void {
     this.writer.returnToPresent();
-    this.writer.tidy();
+    this.writer.maintain();
   }
 }
 
@@ -58,7 +58,7 @@ test.each(Array.from({ length: seeds }, (_, index) => index + 1))(
       const run = (steps: number): void => {
         for (let step = 0; step < steps; step += 1) {
           if (random.chance(0.7)) recording.change(random.int(1, 120) * 1_000, random.int(1, 3));
-          if (random.chance(0.6)) recording.tidy();
+          if (random.chance(0.6)) recording.maintain();
           if (!random.chance(0.1)) continue;
           recording.writer.close();
           recording.writer = recording.open();
@@ -71,7 +71,7 @@ test.each(Array.from({ length: seeds }, (_, index) => index + 1))(
         run(random.int(1, 5));
         recording.aheadMs = 0;
         run(random.int(0, 2));
-        recording.tidy();
+        recording.maintain();
         recording.change(minuteMs);
       }
       const changes = [...reader.find({})].flat().reverse();
@@ -88,7 +88,7 @@ test.each(Array.from({ length: seeds }, (_, index) => index + 1))(
 
       for (let day = 0; day < 5; day += 1) {
         recording.change(dayMs + 1);
-        recording.tidy();
+        recording.maintain();
       }
       expect(reader.sinceMs).toBeGreaterThan(recording.trueMs - 5 * dayMs);
       reader.close();

@@ -15,7 +15,7 @@ import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isStep } from '../items/item';
 import type { ItemsQuery } from '../store/job-items';
-import { underWay, type JobRecord } from '../store/job-store';
+import { inProgressStates, type JobRecord } from '../store/job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { isSingle, seesJob } from '../store/touched';
 import { trySettlingJob } from './settle-job';
@@ -43,7 +43,7 @@ export function activeJobs(cluster: ClusterSettings): {
   waiting: number;
 } {
   const { store } = jobs();
-  if (currentPermissions(cluster.id).hasAll('read')) return store.underWay(cluster.id);
+  if (currentPermissions(cluster.id).hasAll('read')) return store.countInProgress(cluster.id);
   const seen = store.listActive(cluster.id).filter(seesJob);
   const count = (wanted: JobState) => seen.filter(({ state }) => state === wanted).length;
   return { running: count('running'), interrupted: count('interrupted'), waiting: count('waiting') };
@@ -68,7 +68,7 @@ export async function listJobs(cluster: ClusterSettings, { path }: JobsQuery): P
     .filter((job) => path === undefined || job.facts.approval !== null)
     .filter(seesJob)
     .filter((job) => path === undefined || changesZnode(job, path))
-    .filter((job, index) => index < shownMax || underWay.includes(job.state))
+    .filter((job, index) => index < shownMax || inProgressStates.includes(job.state))
     .map((job) => viewOf(unsavedJobs().get(job.id) ?? job));
   return {
     jobs: await Promise.all(

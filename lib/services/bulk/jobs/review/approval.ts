@@ -67,7 +67,7 @@ export function noteApproval(
 
 function submitForApproval(job: JobRecord, actor: Actor): JobRecord {
   const { store } = jobs();
-  if (store.underWay(job.cluster).waiting >= waitingMax) {
+  if (store.countInProgress(job.cluster).waiting >= waitingMax) {
     throw new ApiError('TOO_MANY', `${waitingMax} plans are already waiting for approval.`, {
       limit: waitingMax,
     });

@@ -38,7 +38,7 @@ export interface ChunkContext extends TransactionLog {
   /** Whether the plan warned that the console cannot read this znode. */
   readonly wasUnreadable?: (path: string) => boolean;
   /** Whether the job creates this znode only because its child needs a parent. */
-  readonly isMereParent?: (path: string) => boolean;
+  readonly isImplicitParent?: (path: string) => boolean;
   /** The job may have made changes that it has no record of, so it takes a matching copy for its own. */
   readonly mayHaveRunFurther?: boolean;
   /** Needed for items with a temporary ACL. */
@@ -56,14 +56,14 @@ function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): Prepar
 }
 
 function decisionOf(one: PreparedItem, context: ChunkContext): ItemDecision {
-  const { wasUnreadable, isMereParent, mayHaveRunFurther } = context;
+  const { wasUnreadable, isImplicitParent, mayHaveRunFurther } = context;
   const { op, path, args } = one.item;
   // A znode whose Stat became hidden after planning has another ACL, or is another znode.
   if (op === 'delete' && args.czxid !== undefined && one.now?.stat === null && wasUnreadable?.(path) !== true)
     return changedFailure;
   if (op !== 'create' || one.now === null) return checkItem(one);
   // As in a direct create, a parent that exists by now is used as it is.
-  if (isMereParent?.(path) === true) return 'done';
+  if (isImplicitParent?.(path) === true) return 'done';
   if (args.temporaryAcl !== undefined && isTemporaryAcl(one.now.acl ?? [], aclOf(args.acl ?? [])))
     return 'done';
   // A copy never continues in another client's znode, even if that looks the same.

@@ -206,7 +206,7 @@ export class JobRun {
       skipsSource: liveSourcesOf(job) && ((item, from) => isSkipped(job, item, from)),
       begin: (sending) => {
         writer.begin(sending);
-        this.upcoming.loadMeanwhile();
+        this.upcoming.prefetch();
       },
       settle: (results) =>
         writer.settle(
@@ -216,7 +216,7 @@ export class JobRun {
         ),
       keepsImages: writer.journal.keepsImages,
       wasUnreadable: (path) => mayBeUnreadable(job, path),
-      isMereParent: (path) => job.kind === 'change' && path !== job.path,
+      isImplicitParent: (path) => job.kind === 'change' && path !== job.path,
       mayHaveRunFurther,
       restorer: hasTemporaryAcl ? await restorerIn(cluster, client) : undefined,
       guard,

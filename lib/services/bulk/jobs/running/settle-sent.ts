@@ -18,9 +18,13 @@ const unknownOutcome: ItemFailure = {
 };
 
 /** Returns the znode as the change left it, so that an undo notices what other clients have done since. */
-function imageAfter(item: JobItem, { data, now }: SentItem, birth: bigint | undefined): NodeImage | null {
+function imageAfter(
+  item: JobItem,
+  { data, now }: SentItem,
+  createdZxid: bigint | undefined,
+): NodeImage | null {
   const { op, args } = item;
-  const czxid = op === 'create' ? birth : (parseZxid(args.czxid ?? '') ?? now?.stat?.czxid);
+  const czxid = op === 'create' ? createdZxid : (parseZxid(args.czxid ?? '') ?? now?.stat?.czxid);
   if (op === 'delete' || czxid === undefined) return null;
   const current = now?.stat?.czxid === czxid ? now : null;
   const next = ((args.version ?? 0) + 1) | 0;
@@ -34,9 +38,9 @@ function imageAfter(item: JobItem, { data, now }: SentItem, birth: bigint | unde
 }
 
 /** The znodes of one transaction have the same czxid. Other clients may have replaced some of them. */
-function commonBirth(sent: readonly SentItem[]): bigint | undefined {
-  const births = sent.flatMap(({ item, now }) => (item.op === 'create' ? (now?.stat?.czxid ?? []) : []));
-  return births.length === 0 ? undefined : births.reduce((first, one) => (one < first ? one : first));
+function commonCzxid(sent: readonly SentItem[]): bigint | undefined {
+  const czxids = sent.flatMap(({ item, now }) => (item.op === 'create' ? (now?.stat?.czxid ?? []) : []));
+  return czxids.length === 0 ? undefined : czxids.reduce((first, one) => (one < first ? one : first));
 }
 
 export async function settleSent(writer: JobWriter): Promise<void> {
@@ -59,14 +63,14 @@ export async function settleSent(writer: JobWriter): Promise<void> {
     const prepared = prepareItem(item, null, sources[at] ?? null);
     return { item, now: states[at]!, data: 'code' in prepared ? undefined : prepared.data };
   });
-  const birth = isOneTransaction ? commonBirth(sent) : undefined;
+  const createdZxid = isOneTransaction ? commonCzxid(sent) : undefined;
   const results = outcomesOf(sent, isOneTransaction).map((outcome, at): AppliedItem => {
     const item = items[at]!;
     const one = sent[at]!;
     if (outcome === 'notApplied') return unsent(item);
     if (outcome === 'unknown')
       return { item, how: 'unknown', fault: unknownOutcome, before: null, after: null };
-    const after = imageAfter(item, one, birth ?? one.now?.stat?.czxid);
+    const after = imageAfter(item, one, createdZxid ?? one.now?.stat?.czxid);
     return { item, how: 'stood', fault: null, before: null, after };
   });
   await writer.settle(results);

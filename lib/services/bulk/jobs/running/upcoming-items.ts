@@ -46,7 +46,7 @@ export class UpcomingItems {
   }
 
   /** Uses the time in which the members apply a transaction. */
-  loadMeanwhile(): void {
+  prefetch(): void {
     setImmediate(() => {
       try {
         this.load();

@@ -27,12 +27,12 @@ export const jobsKeptMax = 30;
 const plansKeptMax = 30;
 /** How many approval requests are searched for alerts. */
 const approvalsMax = 100;
-export const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
+export const inProgressStates: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
 /** The limit on the items of finished jobs, across all clusters. The newest job is kept regardless. */
 export const itemsKeptMax = 3_000_000;
 /** Small jobs do not count towards that limit, so that a huge one cannot displace those of other clusters. It is the condition of an index. */
 const isLarge = 'items > 100';
-const isInProgress = `state IN (${underWay.map((state) => `'${state}'`).join(', ')})`;
+const isInProgress = `state IN (${inProgressStates.map((state) => `'${state}'`).join(', ')})`;
 /** Only the job knows that a restore made its undo partial, so it stays as long as its entry in the history. */
 const warnsOfUndo = `(instr(facts, '"archivedAt":') > 0 AND EXISTS (SELECT 1 FROM changes WHERE changes.id = jobs.head))`;
 
@@ -157,7 +157,7 @@ export class JobStore {
         text(job.actor),
         job.head,
         text(job.error),
-        underWay.includes(job.state) ? null : clock.now(),
+        inProgressStates.includes(job.state) ? null : clock.now(),
       );
     tryWrite(() => this.prune(job.cluster));
   }
@@ -209,7 +209,7 @@ export class JobStore {
     return select.all(cluster).map((row) => this.recordOf(row));
   }
 
-  underWay(cluster: string): { running: number; interrupted: number; waiting: number } {
+  countInProgress(cluster: string): { running: number; interrupted: number; waiting: number } {
     return this.db
       .prepare<{ running: number; interrupted: number; waiting: number }>(
         `SELECT coalesce(sum(state = 'running'), 0) AS running, coalesce(sum(state = 'interrupted'), 0) AS interrupted,

@@ -257,10 +257,10 @@ export class WatchHistory {
   }
 
   /** Returns the time to which the history was set back, if the clock had been ahead. */
-  tidy(): number | null {
+  maintain(): number | null {
     const jumpedMs = this.writer.returnToPresent();
     this.writer.bounds = this.bounds;
-    this.writer.tidy();
+    this.writer.maintain();
     return jumpedMs;
   }
 

@@ -188,7 +188,7 @@ export class WatchReads {
       });
   }
 
-  tidy(): void {
+  maintain(): void {
     this.lostAccess.searchSoon();
     for (const queue of [this.waiting, this.stale]) queue.forgetCharges(performance.now());
   }

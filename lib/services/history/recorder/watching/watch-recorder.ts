@@ -55,7 +55,7 @@ import { plainStatus, statusOfRoot, type WatchStatus } from './watch-status';
 /** Changes are batched for this long before they are attributed and written, unless a user watches them. */
 const writeEveryMs = 2_000;
 const promptGapMs = 40;
-const tidyEveryMs = 10_000;
+const maintainEveryMs = 10_000;
 /** How often the queue is checked while only busy znodes wait. */
 const busyEveryMs = 50;
 /** A root above a limit is read again at every tenth check, if it has room to double by then. */
@@ -111,7 +111,7 @@ export class WatchRecorder {
     ownAclListeners(cluster.id).add(this.onOwnAcl);
     this.timers = [
       setInterval(() => void this.writeAll(), writeEveryMs),
-      setInterval(() => this.tidy(), tidyEveryMs),
+      setInterval(() => this.maintain(), maintainEveryMs),
     ];
     this.cancelCheck = clock.after(minuteMs, () => this.checkRoots());
   }
@@ -134,10 +134,10 @@ export class WatchRecorder {
     );
   }
 
-  private tidy(): void {
+  private maintain(): void {
     try {
-      this.reads.tidy();
-      const jumpedMs = this.history.tidy();
+      this.reads.maintain();
+      const jumpedMs = this.history.maintain();
       if (jumpedMs === null) return;
       this.completeMs = Math.min(this.completeMs, jumpedMs);
       this.reads.waiting.forgetTime();

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { LoginThrottle, type LoginAttempter } from '@/lib/services/entry/login/login-throttle';
+import { LoginThrottle, type LoginSource } from '@/lib/services/entry/login/login-throttle';
 
-const attacker: LoginAttempter = { name: 'ann', address: '192.0.2.1', browser: null };
+const attacker: LoginSource = { name: 'ann', address: '192.0.2.1', browser: null };
 
 /** Tries once a second for `seconds` seconds and returns the number of allowed attempts. */
-function tries(guesses: LoginThrottle, from: (second: number) => LoginAttempter, seconds: number): number {
+function tries(guesses: LoginThrottle, from: (second: number) => LoginSource, seconds: number): number {
   return Array.from({ length: seconds }, (_, second) => guesses.take(from(second), second * 1_000)).filter(
     (waitMs) => waitMs === 0,
   ).length;
@@ -29,7 +29,7 @@ test('a throttled attacker does not block the user on another address or a known
 
 test('while many addresses attack one name, its owner waits at most a second', () => {
   const guesses = new LoginThrottle();
-  const botnet = (second: number): LoginAttempter => ({ ...attacker, address: `10.0.${second % 250}.1` });
+  const botnet = (second: number): LoginSource => ({ ...attacker, address: `10.0.${second % 250}.1` });
   tries(guesses, botnet, 3_000);
   expect(guesses.take({ ...attacker, address: '192.0.2.9' }, 3_000_000)).toBeLessThanOrEqual(1_000);
 });
@@ -46,7 +46,7 @@ test('case variants of a name and addresses in one IPv6 network share a limit', 
 
 test('throttles an address that tries many names, even after a successful login', () => {
   const guesses = new LoginThrottle();
-  const spray = (second: number): LoginAttempter => ({ ...attacker, name: `user${second}` });
+  const spray = (second: number): LoginSource => ({ ...attacker, name: `user${second}` });
   expect(tries(guesses, spray, 600)).toBeLessThan(50);
   guesses.refund({ ...attacker, name: 'own' }, 600_000);
   expect(guesses.take({ ...attacker, name: 'next' }, 600_000)).toBeGreaterThan(0);

@@ -69,7 +69,7 @@ test('its paths are recorded for an hour after it ends, and a later resume repor
   const [last] = await first.untilCount('change', 1);
   const tidyAfter = async (ms: number): Promise<boolean> => {
     await clock.advance(ms);
-    clusterWatches.made('main')!.tidy();
+    clusterWatches.made('main')!.maintain();
     return clusterRecorder.made('main')!.hasWatcher;
   };
   expect(await tidyAfter(2 * hourMs)).toBe(true);

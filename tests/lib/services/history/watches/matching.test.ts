@@ -33,7 +33,7 @@ test('a reader that follows the history from its last id gets each watched chang
         for (const draft of drafts) writer.add(draft);
         written.push(...drafts.filter((draft) => watchCovers(watch, draft)).map((draft) => draft.zxid));
         writer.flush(zxid);
-        writer.tidy();
+        writer.maintain();
         if (step < 11 && below(random, 2) === 0) continue;
         const changes = [...reader.find({ roots: [rootOf(watch)], after })].flat().reverse();
         found.push(...changes.filter((change) => watchCovers(watch, change)).map((change) => change.zxid));

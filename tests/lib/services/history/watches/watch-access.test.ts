@@ -162,7 +162,7 @@ test('a * in a role covers the children that exist, and later ones after the nex
   await ann.add({ path: '/' });
   await untilZnodes(1);
   await plant(scene.client, { '/config/new/open': '1' });
-  watches().tidy();
+  watches().maintain();
   await untilZnodes(2);
   await set('/config/new/open', 'of-ann');
   await ann.untilLine('set /config/new/open 1 → of-ann');

@@ -80,14 +80,14 @@ export async function runModel(
       await work(world, clients, truth, random, has('hot'));
       if (isOff) await world.startRecorder();
       if (has('hot') && (part === 3 || random.chance(0.5))) await world.pass(3_700_000);
-      await world.tidy();
+      await world.maintain();
     }
     findings.hold('the model', [...truth.tree].sort(), [...(await readTree(eye, root))].sort());
     const follow = async () => {
       const before = truth.follow(await readTree(eye, root));
       await world.pass(3_000);
       // Otherwise the recorder's own timer could drop a moment between a request and its plan.
-      await (has('full') ? world.tidy() : world.recorded());
+      await (has('full') ? world.maintain() : world.recorded());
       return before;
     };
     const ask = new ApiCaller(world.cluster.id);

@@ -193,9 +193,9 @@ export class World {
   }
 
   /** Runs the recorder's ten-second maintenance: it thins, packs and drops history. */
-  async tidy(): Promise<void> {
+  async maintain(): Promise<void> {
     await this.recorded();
-    this.recording?.writer.tidy();
+    this.recording?.writer.maintain();
   }
 
   async stop(): Promise<void> {

@@ -5,9 +5,9 @@ import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import type { ConfigMember, ConfigRole } from '@/lib/api/reconfig';
-import { emptyNewcomer, newcomerError, type MembershipEdits, type Newcomer } from './plan';
+import { emptyNewMember, newMemberError, type MembershipEdits, type NewMember } from './plan';
 
-export interface NewcomerFieldsProps {
+export interface NewMemberFieldsProps {
   readonly members: readonly ConfigMember[];
   readonly edits: MembershipEdits;
   readonly onChange: (edits: MembershipEdits) => void;
@@ -15,13 +15,13 @@ export interface NewcomerFieldsProps {
 
 const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
 
-export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps) {
+export function NewMemberFields({ members, edits, onChange }: NewMemberFieldsProps) {
   const t = useTranslations('reconfig');
-  const newcomer = edits.newcomer ?? emptyNewcomer;
-  const error = newcomerError(newcomer, members);
-  const set = (change: Partial<Newcomer>) => onChange({ ...edits, newcomer: { ...newcomer, ...change } });
+  const newMember = edits.newMember ?? emptyNewMember;
+  const error = newMemberError(newMember, members);
+  const set = (change: Partial<NewMember>) => onChange({ ...edits, newMember: { ...newMember, ...change } });
   // Show no validation error until the ID and the host have been entered.
-  const isFilled = newcomer.id !== '' && newcomer.host !== '';
+  const isFilled = newMember.id !== '' && newMember.host !== '';
   return (
     <fieldset className="rounded-base border border-line p-3">
       <legend className="px-1 text-xs font-medium text-ink-2">{t('newcomer')}</legend>
@@ -29,13 +29,13 @@ export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps
         <Field label={t('id')}>
           <Input
             inputMode="numeric"
-            value={newcomer.id}
+            value={newMember.id}
             onChange={(event) => set({ id: event.target.value })}
           />
         </Field>
         <Field label={t('role')}>
           <Select<ConfigRole>
-            value={newcomer.role}
+            value={newMember.role}
             onChange={(role) => set({ role })}
             options={(['participant', 'observer'] as const).map((role) => ({
               value: role,
@@ -44,13 +44,13 @@ export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps
           />
         </Field>
         <Field label={t('host')}>
-          <Input mono value={newcomer.host} onChange={(event) => set({ host: event.target.value.trim() })} />
+          <Input mono value={newMember.host} onChange={(event) => set({ host: event.target.value.trim() })} />
         </Field>
         {ports.map((port) => (
           <Field key={port} label={t(port)}>
             <Input
               inputMode="numeric"
-              value={newcomer[port]}
+              value={newMember[port]}
               onChange={(event) => set({ [port]: event.target.value })}
             />
           </Field>
@@ -60,7 +60,7 @@ export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps
         <p role="status" className="grow text-xs text-danger-text">
           {isFilled && error !== null && t(`faults.${error}`)}
         </p>
-        <Button onClick={() => onChange({ ...edits, newcomer: null })}>{t('addNot')}</Button>
+        <Button onClick={() => onChange({ ...edits, newMember: null })}>{t('addNot')}</Button>
       </div>
       <p className="mt-2 text-xs text-ink-2">{t('newcomerNote')}</p>
     </fieldset>
