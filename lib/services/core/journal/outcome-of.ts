@@ -24,8 +24,7 @@ export interface CreateContext {
 
 /** The intended result of a change, as hashes of the value and the ACL. */
 export interface IntendedResult extends Pick<NodeImage, 'dataHash' | 'aclHash'> {
-  /** Only for a create. Entries from earlier versions lack it. */
-  /** The journal stores it under this name. */
+  /** Only for a create. The journal stores it under this name, and entries from earlier versions lack it. */
   readonly birthplace?: CreateContext;
 }
 
