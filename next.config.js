@@ -12,7 +12,16 @@ const config = {
   output: 'standalone',
   // The trace matches computed paths, such as `${folder}/watches`, against the project's files, though the console reads none
   // of them. These patterns apply at any depth, so `lib` or `server` would also exclude parts of packages and of the build.
-  outputFileTracingExcludes: { '/**': ['tests/**', 'docs/**', 'data/*/**', '*.{ts,tsx,md}'] },
+  outputFileTracingExcludes: {
+    '/**': [
+      'tests/**',
+      'docs/**',
+      'data/*/**',
+      'dist/{console,recorder}/**',
+      'server/deploy/**',
+      '*.{ts,tsx,md}',
+    ],
+  },
   basePath,
   env: { ZOODECK_BUILT_BASE_PATH: basePath },
   redirects: async () => [
