@@ -14,6 +14,7 @@ import { benchCharts, type ChartRow } from './console-charts';
 import { benchChildren, blankFrames } from './console-children';
 import { benchFeed } from './console-feed';
 import { benchFeel } from './console-feel';
+import { benchStart } from './console-start';
 import { benchFleet } from './console-fleet';
 import { benchHarm } from './console-harm';
 import { benchInteraction } from './console-interaction';
@@ -51,7 +52,7 @@ export interface ConsoleBenchOptions {
   readonly kinds: readonly MemberKind[];
   /** The installations of `charts`. */
   readonly installations: readonly ChartRow[];
-  /** The folder of a built release that `fleet` and `feel` also measure. */
+  /** The folder of a built release that `fleet`, `feel` and `start` also measure. */
   readonly baseline?: string;
   /** A folder from `npm run aged`, which `aged` copies instead of writing one. */
   readonly aged?: string;
@@ -254,6 +255,7 @@ export const consoleFigures = [
   'access',
   'charts',
   'feel',
+  'start',
   'aged',
 ] as const;
 export type ConsoleFigure = (typeof consoleFigures)[number];
@@ -274,6 +276,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
     'access',
     'charts',
     'feel',
+    'start',
     'aged',
   ];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
@@ -293,6 +296,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   const tables = lines.length === 0 ? [] : [markdown(lines)];
   if (wants('charts')) tables.push(await benchCharts(options.installations));
   if (wants('feel')) tables.push(await benchFeel(options.baseline));
+  if (wants('start')) tables.push(await benchStart(options.baseline));
   return tables.join('\n\n');
 }
 

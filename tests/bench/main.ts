@@ -145,7 +145,7 @@ const command = new Command('bench')
   )
   .option(
     '--baseline <folder>',
-    'a built checkout of an earlier release, which the part production and the figures fleet and feel also measure',
+    'a built checkout of an earlier release, which the part production and the figures fleet, feel and start also measure',
   )
   .option(
     '--aged <folder>',
