@@ -90,7 +90,7 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
         props.onExit === null && (
           <div className="flex gap-x-2 max-sm:contents">
             {columns.figures.map(([figure, classes]) => {
-              const content = figureOf(figure, row?.stat ?? null, size);
+              const content = cells[figure](row?.stat ?? null, size);
               return (
                 <span
                   key={figure}
@@ -207,24 +207,15 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
   );
 }
 
-function figureOf(figure: ChildColumn, stat: StatView | null, size: SubtreeSize | undefined): ReactNode {
-  switch (figure) {
-    case 'znodes':
-      return size ? <Num value={size.znodes} /> : null;
-    case 'bytes':
-      return size ? <Bytes value={size.bytes} /> : null;
-    case 'added':
-      return size ? <Num value={size.newZnodes} /> : null;
-    case 'size':
-      return stat && <Bytes value={stat.dataLength} />;
-    case 'children':
-      return stat && <Num value={stat.numChildren} />;
-    case 'version':
-      return stat && <Num value={stat.version} />;
-    case 'modified':
-      return stat !== null && stat.mtime > 0 ? <Modified at={stat.mtime} /> : null;
-  }
-}
+const cells: Record<ChildColumn, (stat: StatView | null, size: SubtreeSize | undefined) => ReactNode> = {
+  znodes: (_, size) => (size ? <Num value={size.znodes} /> : null),
+  bytes: (_, size) => (size ? <Bytes value={size.bytes} /> : null),
+  added: (_, size) => (size ? <Num value={size.newZnodes} /> : null),
+  size: (stat) => stat && <Bytes value={stat.dataLength} />,
+  children: (stat) => stat && <Num value={stat.numChildren} />,
+  version: (stat) => stat && <Num value={stat.version} />,
+  modified: (stat) => (stat !== null && stat.mtime > 0 ? <Modified at={stat.mtime} /> : null),
+};
 
 /** A narrow pane has room only for the age. */
 function Modified({ at }: { readonly at: number }) {

@@ -6,12 +6,12 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { nextSort, type Sort } from '@/components/ui/sort';
 import { nameClass, rowClass, type Columns } from './columns';
-import { sortedMax } from './use-child-order';
+import { sizeColumns, sortedMax } from './use-child-order';
 
 export const headPx = 32;
 
 /** These are known for all children, so they can sort any number. */
-const loadedColumns: readonly string[] = ['name', 'znodes', 'bytes', 'added'];
+const loadedColumns: readonly string[] = ['name', ...sizeColumns];
 
 export function ChildrenHead(props: {
   readonly sort: Sort | null;

@@ -4,6 +4,7 @@ import type { InstanceLayout } from './instance-columns';
 
 /** The table's columns. A column appears when the first row has something for it, and then stays. */
 
+/** Add a new column here. The type check then asks for its layout, cell, order and heading. */
 export type ChildColumn = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
 
 export interface Columns {
@@ -36,23 +37,21 @@ export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   const hasValues = contents.hasValues && !isMeasured;
   // The value needs the room on a phone and in a narrow pane.
   const besideValue = (hidden: string): string => (hasValues ? hidden : '');
-  const figures: readonly (readonly [ChildColumn, boolean, string])[] = [
-    ['znodes', isMeasured, 'sm:w-19'],
-    ['bytes', isMeasured, 'sm:w-19'],
-    ['added', isMeasured, 'w-21 max-sm:hidden'],
-    ['size', contents.hasValues, `w-13 max-sm:hidden ${besideValue('@max-[560px]:hidden')}`],
-    ['children', contents.hasChildren, 'sm:w-16'],
-    ['version', !isMeasured, `w-14 max-sm:hidden ${besideValue('@max-[820px]:hidden')}`],
-    [
-      'modified',
-      !isMeasured,
-      `sm:w-18 @min-[980px]:w-52 ${besideValue('max-sm:hidden @max-[440px]:hidden')}`,
-    ],
-  ];
-  return {
-    hasValues,
-    figures: figures.flatMap(([figure, isShown, classes]) => (isShown ? [[figure, classes] as const] : [])),
+  // From left to right.
+  const layouts: Record<ChildColumn, readonly [isShown: boolean, classes: string]> = {
+    znodes: [isMeasured, 'sm:w-19'],
+    bytes: [isMeasured, 'sm:w-19'],
+    added: [isMeasured, 'w-21 max-sm:hidden'],
+    size: [contents.hasValues, `w-13 max-sm:hidden ${besideValue('@max-[560px]:hidden')}`],
+    children: [contents.hasChildren, 'sm:w-16'],
+    version: [!isMeasured, `w-14 max-sm:hidden ${besideValue('@max-[820px]:hidden')}`],
+    modified: [!isMeasured, `sm:w-18 @min-[980px]:w-52 ${besideValue('max-sm:hidden @max-[440px]:hidden')}`],
   };
+  const figures = (Object.keys(layouts) as ChildColumn[]).flatMap((column) => {
+    const [isShown, classes] = layouts[column];
+    return isShown ? [[column, classes] as const] : [];
+  });
+  return { hasValues, figures };
 }
 
 export const rowClass = 'flex items-center gap-x-2 px-3';

@@ -8,23 +8,29 @@ import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { joinPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
+import type { ChildColumn } from './columns';
 import type { InstanceLayout } from './instance-columns';
 
 /** Sorting by a Stat field reads the Stats of all children, so it is limited to this many. */
 export const sortedMax = 2_000;
 
-const keys: Readonly<Record<string, (stat: StatView) => SortKey>> = {
-  size: ({ dataLength }) => dataLength,
-  children: ({ numChildren }) => numChildren,
-  version: ({ version }) => version,
-  modified: ({ mtime }) => mtime,
-};
+/** A column is sorted by the children's Stats, or by their measured subtrees. */
+type Order =
+  | { readonly byStat: (stat: StatView) => SortKey; readonly bySize?: never }
+  | { readonly bySize: keyof SubtreeSize; readonly byStat?: never };
 
-const sizeKeys: Readonly<Record<string, keyof SubtreeSize>> = {
-  znodes: 'znodes',
-  bytes: 'bytes',
-  added: 'newZnodes',
-};
+const orders: Readonly<Record<string, Order>> = {
+  znodes: { bySize: 'znodes' },
+  bytes: { bySize: 'bytes' },
+  added: { bySize: 'newZnodes' },
+  size: { byStat: ({ dataLength }) => dataLength },
+  children: { byStat: ({ numChildren }) => numChildren },
+  version: { byStat: ({ version }) => version },
+  modified: { byStat: ({ mtime }) => mtime },
+} satisfies Record<ChildColumn, Order>;
+
+const statColumns = Object.keys(orders).filter((column) => orders[column]!.byStat !== undefined);
+export const sizeColumns = Object.keys(orders).filter((column) => orders[column]!.bySize !== undefined);
 
 /** Keeps the order in the URL. It is ignored while it cannot be applied to this znode's children. */
 export function useChildSort(
@@ -36,7 +42,7 @@ export function useChildSort(
   const sort = useMemo(() => sortFromText(text), [text]);
   const columns =
     instances === undefined
-      ? ['name', ...(count > sortedMax ? [] : Object.keys(keys)), ...(hasSizes ? Object.keys(sizeKeys) : [])]
+      ? ['name', ...(count > sortedMax ? [] : statColumns), ...(hasSizes ? sizeColumns : [])]
       : count > sortedMax && !instances.isInNames
         ? []
         : ['address', ...instances.columns.map(({ field }) => field)];
@@ -57,13 +63,13 @@ export function useChildOrder(
   // The store's identity never changes. This wrapper changes with each revision.
   const stats = useMemo(() => ({ rows, revision }), [rows, revision]);
   const { locale } = useDisplay();
-  const keyOf = sort === null || names.length > sortedMax ? undefined : keys[sort.column];
+  const keyOf = sort === null || names.length > sortedMax ? undefined : orders[sort.column]?.byStat;
   useEffect(() => {
     if (keyOf !== undefined) void stats.rows.load(names.map((name) => joinPath(path, name)));
   }, [stats, keyOf, names, path]);
   return useMemo(() => {
     if (sort?.column === 'name' && sort.descending) return [...names].reverse();
-    const sizeKey = sort === null ? undefined : sizeKeys[sort.column];
+    const sizeKey = sort === null ? undefined : orders[sort.column]?.bySize;
     if (sort !== null && sizeKey !== undefined)
       return sortRows(names, (name) => sizes?.[name]?.[sizeKey] ?? null, sort.descending, locale);
     const statOf = (name: string) => stats.rows.get(joinPath(path, name));
