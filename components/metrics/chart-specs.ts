@@ -1,5 +1,5 @@
 import { latencyPoints, type LatencySlot } from '@/components/ui/current-latency';
-import { findings, folderSeries, gauges, type SeriesName, type SpanName } from '@/lib/api/measures';
+import type { FolderSeries, SeriesName, SpanName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { metrics as texts } from '@/lib/i18n/en/metrics';
 import { figureOf, hasValue, type Figure, type PlotLine, type Unit, type Values } from './chart-data';
@@ -10,11 +10,12 @@ import { firstLatency } from './summary-data';
 /** Defines the charts, their order, and where their values come from. */
 
 type Members = MetricsResponse['members'];
+type ChartId = keyof typeof texts.charts;
 type Note = keyof typeof texts.notes;
 type Source = keyof typeof texts.sources;
 
 export interface ChartSpec {
-  readonly id: keyof typeof texts.charts;
+  readonly id: ChartId;
   readonly unit: Unit;
   /** The first is the main series. A second one is drawn dotted. */
   readonly lines: readonly SeriesName[];
@@ -32,42 +33,39 @@ export interface ChartSpec {
   readonly source: Source;
 }
 
-const span = <Id extends ChartSpec['id']>(id: Id, name: SpanName): ChartSpec & { id: Id } => ({
-  id,
-  unit: 'ms',
-  lines: [`${name}Mean`],
-  band: [`${name}Median`, `${name}Worst`],
-  note: 'spread',
-  source: 'counters',
-});
+const span = <Name extends SpanName>(name: Name) =>
+  ({
+    unit: 'ms',
+    lines: [`${name}Mean`],
+    band: [`${name}Median`, `${name}Worst`],
+    note: 'spread',
+    source: 'counters',
+  }) as const;
+
+const folder = <Name extends FolderSeries>(name: Name) =>
+  ({ unit: 'bytes', lines: [name], note: name, source: 'folders' }) as const;
 
 type LatencySpec = ChartSpec & { readonly id: keyof typeof texts.tabs };
 
-const writes: LatencySpec = {
-  ...span('updates', 'update'),
+const writes = {
+  ...span('update'),
+  id: 'updates',
   inStall: 'peak',
   probe: { kind: 'write', series: 'writeProbeMs', note: 'writeProbe' },
-};
-const reads: LatencySpec = {
-  ...span('reads', 'read'),
+} as const satisfies LatencySpec;
+const reads = {
+  ...span('read'),
+  id: 'reads',
   probe: { kind: 'read', series: 'readProbeMs', note: 'readProbe' },
-};
-const syncs: LatencySpec = {
+} as const satisfies LatencySpec;
+const syncs = {
   id: 'syncs',
   unit: 'ms',
   lines: ['syncProbeMs'],
   inStall: 'peak',
   note: 'syncs',
   source: 'probe',
-};
-const network: LatencySpec = {
-  id: 'probes',
-  unit: 'ms',
-  lines: ['networkMs', 'probeMs'],
-  second: 'words',
-  note: 'probes',
-  source: 'console',
-};
+} as const satisfies LatencySpec;
 /** The members' own figures, as other dashboards show them. */
 export const reported: LatencySpec = {
   id: 'reported',
@@ -77,21 +75,21 @@ export const reported: LatencySpec = {
   note: 'reported',
   source: 'lifetime',
 };
-const stages = [span('fsync', 'fsync'), span('quorum', 'quorum'), span('commits', 'commit')];
+const timedSpecs = [writes, reads, syncs];
 
-/** Replaces the members' requests behind an address that leads to several of them. */
-export const ensembleWrites: ChartSpec = {
-  id: 'writes',
-  unit: 'perSecond',
-  lines: ['writesPerSecond'],
-  note: 'writes',
-  source: 'zxid',
-};
+const groupIds = ['load', 'details', 'jvm', 'data', 'disk'] as const;
 
-const loadSpecs: readonly ChartSpec[] = [
-  ensembleWrites,
-  {
-    id: 'received',
+interface ChartRow extends Omit<ChartSpec, 'id'> {
+  readonly group: (typeof groupIds)[number] | 'sinceReset';
+}
+
+const lifetime = { group: 'sinceReset', unit: 'ms', source: 'lifetime' } as const;
+
+/** Has a row for each title in the catalogue, except for the latency chart's own choices. A group keeps this order. */
+const charts = {
+  writes: { group: 'load', unit: 'perSecond', lines: ['writesPerSecond'], note: 'writes', source: 'zxid' },
+  received: {
+    group: 'load',
     unit: 'perSecond',
     lines: ['receivedPerSecond'],
     own: 'ownPerSecond',
@@ -99,8 +97,8 @@ const loadSpecs: readonly ChartSpec[] = [
     note: 'received',
     source: 'counters',
   },
-  {
-    id: 'connections',
+  connections: {
+    group: 'load',
     unit: 'count',
     lines: ['connections'],
     own: 'ownConnections',
@@ -108,57 +106,76 @@ const loadSpecs: readonly ChartSpec[] = [
     note: 'connections',
     source: 'mean',
   },
-  {
-    id: 'outstanding',
+  outstanding: {
+    group: 'load',
     unit: 'count',
     lines: ['outstanding'],
     isSummed: true,
     note: 'outstanding',
     source: 'most',
   },
-  {
-    id: 'sent',
+  sent: {
+    group: 'load',
     unit: 'perSecond',
     lines: ['sentPerSecond'],
     isSummed: true,
     note: 'sent',
     source: 'counters',
   },
-  { id: 'watches', unit: 'count', lines: ['watches'], isSummed: true, note: 'watches', source: 'mean' },
-  { id: 'files', unit: 'count', lines: ['openFiles'], note: 'files', source: 'mean' },
-];
+  watches: {
+    group: 'load',
+    unit: 'count',
+    lines: ['watches'],
+    isSummed: true,
+    note: 'watches',
+    source: 'mean',
+  },
+  files: { group: 'load', unit: 'count', lines: ['openFiles'], note: 'files', source: 'mean' },
 
-const dataSpecs: readonly ChartSpec[] = [
-  { id: 'znodes', unit: 'count', lines: ['znodes'], note: 'znodes', source: 'mean' },
-  { id: 'ephemerals', unit: 'count', lines: ['ephemerals'], note: 'ephemerals', source: 'mean' },
-  { id: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data', source: 'mean' },
-];
+  fsync: { group: 'details', ...span('fsync') },
+  quorum: { group: 'details', ...span('quorum') },
+  commits: { group: 'details', ...span('commit') },
+  probes: {
+    group: 'details',
+    unit: 'ms',
+    lines: ['networkMs', 'probeMs'],
+    second: 'words',
+    note: 'probes',
+    source: 'console',
+  },
 
-export const jvmSpecs: readonly ChartSpec[] = [
-  {
-    id: 'heap',
+  heap: {
+    group: 'jvm',
     unit: 'bytes',
     lines: ['heapBytes', 'heapMaxBytes'],
     second: 'limit',
     note: 'heap',
     source: 'most',
   },
-  { id: 'gcTime', unit: 'msPerSecond', lines: ['gcMsPerSecond'], note: 'gcTime', source: 'counters' },
-  { id: 'gcRuns', unit: 'perSecond', lines: ['gcPerSecond'], note: 'gcRuns', source: 'counters' },
-];
+  gcTime: { group: 'jvm', unit: 'msPerSecond', lines: ['gcMsPerSecond'], note: 'gcTime', source: 'counters' },
+  gcRuns: { group: 'jvm', unit: 'perSecond', lines: ['gcPerSecond'], note: 'gcRuns', source: 'counters' },
 
-const diskSpecs = folderSeries.map((id): ChartSpec => ({
-  id,
-  unit: 'bytes',
-  lines: [id],
-  note: id,
-  source: 'folders',
-}));
+  znodes: { group: 'data', unit: 'count', lines: ['znodes'], note: 'znodes', source: 'mean' },
+  ephemerals: { group: 'data', unit: 'count', lines: ['ephemerals'], note: 'ephemerals', source: 'mean' },
+  data: { group: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data', source: 'mean' },
 
-interface ChartGroup {
-  readonly id: keyof typeof texts.groups;
-  readonly specs: readonly ChartSpec[];
-}
+  dataDirSize: { group: 'disk', ...folder('dataDirSize') },
+  dataLogSize: { group: 'disk', ...folder('dataLogSize') },
+
+  updatesAll: { ...lifetime, lines: ['updateP95'], band: ['updateP50', 'updateP99'], note: 'percentiles' },
+  readsAll: { ...lifetime, lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
+  fsyncAll: { ...lifetime, lines: ['fsyncAvg'], note: 'fsyncAll' },
+  latencyAll: { ...lifetime, lines: ['latencyAvg'], note: 'latencyAll' },
+  latencyRange: { ...lifetime, lines: ['latencyMax', 'latencyMin'], second: 'least', note: 'latencyRange' },
+} as const satisfies Record<Exclude<ChartId, (typeof timedSpecs)[number]['id'] | 'reported'>, ChartRow>;
+
+const specs = (Object.keys(charts) as (keyof typeof charts)[]).map((id) => ({ id, ...charts[id] }));
+const specsIn = (group: ChartRow['group']): readonly ChartSpec[] =>
+  specs.filter((spec) => spec.group === group);
+
+/** Replaces the members' requests behind an address that leads to several of them. */
+export const ensembleWrites: ChartSpec = specs.find(({ id }) => id === 'writes')!;
+export const jvmSpecs = specsIn('jvm');
 
 /**
  * Returns the choices of the latency chart that have values or are `enlarged`. Without any timed request, only the
@@ -166,8 +183,14 @@ interface ChartGroup {
  */
 export function latencySpecs(members: Members, enlarged: string | null = null): LatencySpec[] {
   const isOffered = (spec: LatencySpec) => spec.id === enlarged || hasData(members, spec);
-  const timed = [writes, reads, syncs].filter(isOffered);
-  const words: LatencySpec = { ...network, lines: ['probeMs'], note: 'words', inStall: 'gap' };
+  const timed = timedSpecs.filter(isOffered);
+  const words: LatencySpec = {
+    ...charts.probes,
+    id: 'probes',
+    lines: ['probeMs'],
+    note: 'words',
+    inStall: 'gap',
+  };
   return [...(timed.length > 0 ? timed : [words]), ...[reported].filter(isOffered)];
 }
 
@@ -178,48 +201,33 @@ export function firstLatencySpec(members: Members): LatencySpec {
 }
 
 /** The charts below the latency chart. */
-export const chartGroups: readonly ChartGroup[] = [
-  { id: 'load', specs: loadSpecs },
-  { id: 'details', specs: [...stages, network] },
-  { id: 'jvm', specs: jvmSpecs },
-  { id: 'data', specs: dataSpecs },
-  { id: 'disk', specs: diskSpecs },
-];
-
-const lifetime = { unit: 'ms', source: 'lifetime' } as const;
+export const chartGroups = groupIds.map((id) => ({ id, specs: specsIn(id) }));
 
 /** Metrics that cover the whole time since a member's statistics were reset. An incident hardly changes them. */
-export const sinceResetSpecs: readonly ChartSpec[] = [
-  {
-    ...lifetime,
-    id: 'updatesAll',
-    lines: ['updateP95'],
-    band: ['updateP50', 'updateP99'],
-    note: 'percentiles',
-  },
-  { ...lifetime, id: 'readsAll', lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
-  { ...lifetime, id: 'fsyncAll', lines: ['fsyncAvg'], note: 'fsyncAll' },
-  { ...lifetime, id: 'latencyAll', lines: ['latencyAvg'], note: 'latencyAll' },
-  {
-    ...lifetime,
-    id: 'latencyRange',
-    lines: ['latencyMax', 'latencyMin'],
-    second: 'least',
-    note: 'latencyRange',
-  },
-];
+export const sinceResetSpecs = specsIn('sinceReset');
 
 export function seriesIn({ lines, band, probe, own }: ChartSpec): SeriesName[] {
   return [...lines, ...(band ?? []), probe?.series, own].filter((name) => name !== undefined);
 }
 
-const gaugeUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges, ...findings };
+/** The type of what `seriesIn` returns for these charts. */
+type SeriesIn<Chart> =
+  | (Chart extends { lines: readonly (infer Name)[] } ? Name : never)
+  | (Chart extends { band: readonly (infer Name)[] } ? Name : never)
+  | (Chart extends { probe: { series: infer Name } } ? Name : never)
+  | (Chart extends { own: infer Name } ? Name : never);
 
-export function unitOf(series: SeriesName): Unit {
-  if (folderSeries.some((name) => name === series)) return 'bytes';
-  if (series === 'gcMsPerSecond') return 'msPerSecond';
-  return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
-}
+type ChartedSeries = SeriesIn<(typeof specs)[number] | (typeof timedSpecs)[number]>;
+
+/** A new series is missing here until a row of `charts` draws it. */
+const unitsWithoutChart: Record<Exclude<SeriesName, ChartedSeries>, Unit> = { stallMs: 'ms' };
+
+const units = new Map<string, Unit>([
+  ...Object.entries(unitsWithoutChart),
+  ...[...timedSpecs, ...specs].flatMap((spec) => seriesIn(spec).map((name) => [name, spec.unit] as const)),
+]);
+
+export const unitOf = (series: SeriesName): Unit => units.get(series)!;
 
 /** Returns the values of a member's first line. */
 export function mainValues({ series }: Members[number], { lines, probe, inStall }: ChartSpec): Values {

@@ -1,12 +1,11 @@
 /**
- * Defines how each member metric is read, stored and drawn. A new metric needs a row here, a chart
- * (components/metrics/chart-specs.ts) and a name in each language.
+ * Defines how each member metric is read and stored. Add a row here for a new metric. The type check then asks for
+ * its chart (components/metrics/chart-specs.ts) and its name in each language.
  */
 
 export interface Gauge {
   /** Its key in mntr, without `zk_`; AdminServer's monitor has the same. Those of the JVM are sums (jvm-keys.ts). */
   readonly mntr: string;
-  readonly unit: 'ms' | 'count' | 'bytes';
   /** How readings are aggregated. Peaks must survive downsampling. */
   readonly merge: 'average' | 'least' | 'most';
   /** The Prometheus query. `[step]` is a point's window, and `$` the label matchers. p95 exists since ZooKeeper 3.10. */
@@ -16,116 +15,100 @@ export interface Gauge {
 }
 
 export const gauges = {
-  latencyMin: { mntr: 'min_latency', unit: 'ms', merge: 'least', prometheus: 'min_latency{$}', place: 0 },
-  latencyAvg: { mntr: 'avg_latency', unit: 'ms', merge: 'average', prometheus: 'avg_latency{$}', place: 1 },
+  latencyMin: { mntr: 'min_latency', merge: 'least', prometheus: 'min_latency{$}', place: 0 },
+  latencyAvg: { mntr: 'avg_latency', merge: 'average', prometheus: 'avg_latency{$}', place: 1 },
   latencyMax: {
     mntr: 'max_latency',
-    unit: 'ms',
     merge: 'most',
     place: 2,
     prometheus: 'max_over_time(max_latency{$}[step])',
   },
   readP50: {
     mntr: 'p50_readlatency',
-    unit: 'ms',
     merge: 'average',
     place: 3,
     prometheus: 'readlatency{$,quantile="0.5"}',
   },
   readP95: {
     mntr: 'p95_readlatency',
-    unit: 'ms',
     merge: 'most',
     place: 4,
     prometheus: 'max_over_time(readlatency{$,quantile="0.95"}[step])',
   },
   readP99: {
     mntr: 'p99_readlatency',
-    unit: 'ms',
     merge: 'most',
     place: 5,
     prometheus: 'max_over_time(readlatency{$,quantile="0.99"}[step])',
   },
   updateP50: {
     mntr: 'p50_updatelatency',
-    unit: 'ms',
     merge: 'average',
     place: 6,
     prometheus: 'updatelatency{$,quantile="0.5"}',
   },
   updateP95: {
     mntr: 'p95_updatelatency',
-    unit: 'ms',
     merge: 'most',
     place: 7,
     prometheus: 'max_over_time(updatelatency{$,quantile="0.95"}[step])',
   },
   updateP99: {
     mntr: 'p99_updatelatency',
-    unit: 'ms',
     merge: 'most',
     place: 8,
     prometheus: 'max_over_time(updatelatency{$,quantile="0.99"}[step])',
   },
   outstanding: {
     mntr: 'outstanding_requests',
-    unit: 'count',
     merge: 'most',
     place: 9,
     prometheus: 'max_over_time(outstanding_requests{$}[step])',
   },
   connections: {
     mntr: 'num_alive_connections',
-    unit: 'count',
     merge: 'average',
     place: 10,
     prometheus: 'num_alive_connections{$}',
   },
   watches: {
     mntr: 'watch_count',
-    unit: 'count',
     merge: 'average',
     place: 11,
     prometheus: 'watch_count{$}',
   },
   znodes: {
     mntr: 'znode_count',
-    unit: 'count',
     merge: 'average',
     place: 12,
     prometheus: 'znode_count{$}',
   },
   ephemerals: {
     mntr: 'ephemerals_count',
-    unit: 'count',
     merge: 'average',
     place: 13,
     prometheus: 'ephemerals_count{$}',
   },
   dataBytes: {
     mntr: 'approximate_data_size',
-    unit: 'bytes',
     merge: 'average',
     place: 14,
     prometheus: 'approximate_data_size{$}',
   },
   openFiles: {
     mntr: 'open_file_descriptor_count',
-    unit: 'count',
     merge: 'average',
     place: 15,
     prometheus: 'open_file_descriptor_count{$}',
   },
   fsyncAvg: {
     mntr: 'avg_fsynctime',
-    unit: 'ms',
     merge: 'average',
     place: 16,
     prometheus: 'fsynctime_sum{$} / fsynctime_count{$}',
   },
   heapBytes: {
     mntr: 'heap_used_bytes',
-    unit: 'bytes',
     merge: 'most',
     place: 47,
     prometheus:
@@ -133,7 +116,6 @@ export const gauges = {
   },
   heapMaxBytes: {
     mntr: 'heap_max_bytes',
-    unit: 'bytes',
     merge: 'most',
     place: 48,
     prometheus:
@@ -215,26 +197,26 @@ export const spanNames = Object.keys(spans) as SpanName[];
 /** Metrics that are computed at sampling time, because they cannot be derived from aggregated rows later. */
 export const findings = {
   /** The member's slowest response to a probe. */
-  probeMs: { unit: 'ms', merge: 'most', place: 33 },
+  probeMs: { merge: 'most', place: 33 },
   /** The worst average between two readings. */
-  readWorst: { unit: 'ms', merge: 'most', place: 34 },
-  updateWorst: { unit: 'ms', merge: 'most', place: 35 },
-  fsyncWorst: { unit: 'ms', merge: 'most', place: 36 },
-  quorumWorst: { unit: 'ms', merge: 'most', place: 37 },
-  commitWorst: { unit: 'ms', merge: 'most', place: 38 },
+  readWorst: { merge: 'most', place: 34 },
+  updateWorst: { merge: 'most', place: 35 },
+  fsyncWorst: { merge: 'most', place: 36 },
+  quorumWorst: { merge: 'most', place: 37 },
+  commitWorst: { merge: 'most', place: 38 },
   /** The latency probe's requests, without the network's round trip and the console's own delay. */
-  readProbeMs: { unit: 'ms', merge: 'most', place: 39 },
-  syncProbeMs: { unit: 'ms', merge: 'most', place: 40 },
-  writeProbeMs: { unit: 'ms', merge: 'most', place: 41 },
+  readProbeMs: { merge: 'most', place: 39 },
+  syncProbeMs: { merge: 'most', place: 40 },
+  writeProbeMs: { merge: 'most', place: 41 },
   /** The round trip between the console and the member. */
-  networkMs: { unit: 'ms', merge: 'average', place: 42 },
+  networkMs: { merge: 'average', place: 42 },
   /** The console's connections, which `connections` leaves out. */
-  ownConnections: { unit: 'count', merge: 'average', place: 43 },
+  ownConnections: { merge: 'average', place: 43 },
   /** How long the member had been stalled, at least. Absent without a stall. */
-  stallMs: { unit: 'ms', merge: 'most', place: 46 },
+  stallMs: { merge: 'most', place: 46 },
   /** The ensemble's transactions, from the zxid. Only for an address that leads to several members. */
-  writesPerSecond: { unit: 'perSecond', merge: 'average', place: 51 },
-} as const satisfies Record<string, Pick<Gauge, 'merge' | 'place'> & { unit: Gauge['unit'] | 'perSecond' }>;
+  writesPerSecond: { merge: 'average', place: 51 },
+} as const satisfies Record<string, Pick<Gauge, 'merge' | 'place'>>;
 export type FindingName = keyof typeof findings;
 export const findingNames = Object.keys(findings) as FindingName[];
 
@@ -243,7 +225,7 @@ export const ownCounters = { ownRequests: { place: 44 } } as const;
 export type OwnCounterName = keyof typeof ownCounters;
 
 /** `receivedPerSecond` leaves out the console's requests, which are `ownPerSecond`. */
-const rateNames = [
+export const rateNames = [
   'receivedPerSecond',
   'sentPerSecond',
   'ownPerSecond',
@@ -260,17 +242,20 @@ export const folderSeries = ['dataDirSize', 'dataLogSize'] as const;
 export type FolderSeries = (typeof folderSeries)[number];
 
 export type SeriesName = GaugeName | RateName | FindingName | SpanSeries | FolderSeries;
+/** In the order of the table of values. */
 export const seriesNames: readonly SeriesName[] = [
-  'probeMs',
-  'readProbeMs',
-  'syncProbeMs',
-  'writeProbeMs',
-  'networkMs',
-  'stallMs',
-  'ownConnections',
-  ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
-  ...gaugeNames,
-  ...rateNames,
-  'writesPerSecond',
-  ...folderSeries,
+  ...new Set<SeriesName>([
+    'probeMs',
+    'readProbeMs',
+    'syncProbeMs',
+    'writeProbeMs',
+    'networkMs',
+    'stallMs',
+    'ownConnections',
+    ...spanNames.flatMap((name) => [`${name}Mean`, `${name}Median`, `${name}Worst`] as const),
+    ...gaugeNames,
+    ...rateNames,
+    ...findingNames,
+    ...folderSeries,
+  ]),
 ];

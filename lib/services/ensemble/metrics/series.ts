@@ -1,5 +1,13 @@
 import { median } from '@/lib/base/median';
-import { spanNames, spans, type CounterName, type OwnCounterName, type SeriesName } from '@/lib/api/measures';
+import {
+  rateNames,
+  spanNames,
+  spans,
+  type CounterName,
+  type OwnCounterName,
+  type RateName,
+  type SeriesName,
+} from '@/lib/api/measures';
 import { pointsMax } from '@/lib/api/metrics';
 import { levelNames, merge, type LevelName, type Sample, type SampleRow } from './fields';
 import { isRestart } from './restarts';
@@ -148,6 +156,14 @@ function weightedRate(rates: readonly Delta[]): number | null {
   return totalMs === 0 ? null : rates.reduce((sum, one) => sum + one.value * (one.elapsedMs / totalMs), 0);
 }
 
+const rateCounters: Record<RateName, CounterName | OwnCounterName> = {
+  receivedPerSecond: 'packetsReceived',
+  sentPerSecond: 'packetsSent',
+  ownPerSecond: 'ownRequests',
+  gcMsPerSecond: 'gcMs',
+  gcPerSecond: 'gcCount',
+};
+
 type Series = Partial<Record<SeriesName, (number | null)[]>>;
 
 /** Returns the durations at each grid point: the overall mean, and the median of its intervals' means. */
@@ -194,14 +210,8 @@ export function seriesOf(rows: readonly SampleRow[], grid: Points, gapMs: number
   // A sample lacks the reported connections while the console does not know its own share.
   if (!isSparse && rows.some(({ sample }) => sample.ownRequests !== undefined))
     series.connections ??= onGrid(grid, [], average);
-  const counters = [
-    ['receivedPerSecond', 'packetsReceived'],
-    ['sentPerSecond', 'packetsSent'],
-    ['ownPerSecond', 'ownRequests'],
-    ['gcMsPerSecond', 'gcMs'],
-    ['gcPerSecond', 'gcCount'],
-  ] as const;
-  for (const [name, field] of counters) {
+  for (const name of rateNames) {
+    const field = rateCounters[name];
     if (!rows.some((row) => row.sample[field] !== undefined)) continue;
     const rates = field === 'packetsReceived' ? clientRatesOf(rows, gapMs) : ratesOf(rows, field, gapMs);
     series[name] =
