@@ -50,6 +50,7 @@ export const binaryForms = [
   'archive',
   'javaObject',
 ] as const;
+export type BinaryForm = (typeof binaryForms)[number];
 
 export const forms = [...encodings, ...binaryForms] as const;
 export type ValueForm = (typeof forms)[number];

@@ -25,6 +25,7 @@ import {
   binaryForms,
   ValueFormatError,
   unpackedBytesMax,
+  type BinaryForm,
   type ValueForm,
   type DecodedValue,
   type Schema,
@@ -61,43 +62,119 @@ export async function readValue(stored: Uint8Array, options: ReadValueOptions = 
   return { layers, inner, stuck, form, text: form === null ? null : textAs(inner, form, path) };
 }
 
-/** Each of these is recognized by its own markers or by its path. */
-const products = ['nifi', 'storm', 'bookkeeper', 'pulsar', 'hadoop', 'solr'] as const;
+/** The user assigns a schema, and `escaped` is the last resort. */
+type DetectedForm = Exclude<BinaryForm, 'schema' | 'escaped'>;
+
+interface Format {
+  /** Throws, or returns null, if the bytes do not fit. */
+  readonly read: (bytes: Uint8Array, path: string) => string | null;
+  /** Whether to show the bytes in this format by default. `isDecodable` tries `read`. */
+  readonly detect: (bytes: Uint8Array, isDecodable: () => boolean) => boolean;
+  /** Its part of `mayHaveForm`. Null if the callers recognize the format before they ask. */
+  readonly quickCheck: ((bytes: Uint8Array) => boolean) | null;
+}
+
+/** For a reader that recognizes its format by its own markers or by the path. */
+const ifDecodable: Format['detect'] = (_, isDecodable) => isDecodable();
+
+/** A struct begins with the type of its first field. */
+function hasThriftFraming(bytes: Uint8Array): boolean {
+  const first = bytes[0] ?? 0;
+  return first > 0 && first <= 16 && bytes.at(-1) === 0;
+}
+
+/** Longer values are not decoded just to rule a format out. */
+const triedBytesMax = 1_024;
+
+/** In order of precedence. */
+const formats: Record<DetectedForm, Format> = {
+  hbase: {
+    read: (bytes, path) => plainText(readHbase(bytes, path)),
+    detect: (bytes, isDecodable) => isHbase(bytes) && isDecodable(),
+    quickCheck: isHbase,
+  },
+  javaObject: {
+    read: (bytes, path) => plainText(readJavaObject(bytes, path)),
+    detect: (bytes, isDecodable) => isJavaObject(bytes) && isDecodable(),
+    quickCheck: isJavaObject,
+  },
+  avro: {
+    read: (bytes) => textWithUnpackedFields(readAvro(bytes)),
+    detect: (bytes, isDecodable) => isAvro(bytes) && isDecodable(),
+    quickCheck: isAvro,
+  },
+  archive: { read: (bytes) => plainText(readZipList(bytes)), detect: ifDecodable, quickCheck: null },
+  // The values of NiFi and Solr begin with their version.
+  nifi: {
+    read: (bytes, path) => plainText(readNifi(bytes, path)),
+    detect: ifDecodable,
+    quickCheck: (bytes) => bytes[0] === 1,
+  },
+  storm: {
+    read: (bytes, path) => plainText(readStorm(bytes, path)),
+    detect: ifDecodable,
+    quickCheck: hasThriftFraming,
+  },
+  bookkeeper: {
+    read: (bytes, path) => plainText(readBookkeeper(bytes, path)),
+    detect: ifDecodable,
+    // `protobuf` covers its other values.
+    quickCheck: isLedger,
+  },
+  pulsar: {
+    read: (bytes, path) => plainText(readProductMessage(bytes, path, pulsar)),
+    detect: ifDecodable,
+    quickCheck: hasWireFraming,
+  },
+  hadoop: {
+    read: (bytes, path) => plainText(readProductMessage(bytes, path, hadoop)),
+    detect: ifDecodable,
+    quickCheck: hasWireFraming,
+  },
+  solr: {
+    read: (bytes) => plainText(readSolr(bytes)),
+    detect: ifDecodable,
+    quickCheck: (bytes) => bytes[0] === 2,
+  },
+  // Products come first, because a message of four or eight bytes could also look like a number.
+  number: { read: (bytes) => readNumber(bytes), detect: (bytes) => looksLikeNumber(bytes), quickCheck: null },
+  messagepack: {
+    read: (bytes) => textWithUnpackedFields(readMessagePack(bytes)),
+    detect: (bytes, isDecodable) => looksLikeMessagePack(bytes) && isDecodable(),
+    quickCheck: (bytes) =>
+      looksLikeMessagePack(bytes) && (bytes.length > triedBytesMax || textAs(bytes, 'messagepack') !== null),
+  },
+  thrift: {
+    read: (bytes) => textWithUnpackedFields(readThrift(bytes)),
+    detect: (bytes) => looksLikeThrift(bytes),
+    quickCheck: hasThriftFraming,
+  },
+  protobuf: {
+    read: (bytes) => textWithUnpackedFields(readWire(bytes)),
+    detect: (bytes) => looksLikeMessage(bytes),
+    quickCheck: hasWireFraming,
+  },
+};
+
+const detectedForms = Object.keys(formats) as DetectedForm[];
+const quickChecks = [...new Set(detectedForms.flatMap((form) => formats[form].quickCheck ?? []))];
 
 /** Tries the formats in order of precedence. Returns null if none fits. */
 export function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
   const plain = decodeText(bytes);
   if (plain !== null && isReadable(plain)) return isMisreadGbk(plain) ? 'gb18030' : 'utf-8';
-  const fits = (form: ValueForm): boolean => textAs(bytes, form, path) !== null;
-  if (isHbase(bytes) && fits('hbase')) return 'hbase';
-  if (isJavaObject(bytes) && fits('javaObject')) return 'javaObject';
-  if (isAvro(bytes) && fits('avro')) return 'avro';
-  if (fits('archive')) return 'archive';
-  const product = products.find(fits);
-  // Products come first, because a message of four or eight bytes could also look like a number.
-  if (product === undefined && looksLikeNumber(bytes)) return 'number';
-  if (product !== undefined) return product;
-  if (looksLikeMessagePack(bytes) && fits('messagepack')) return 'messagepack';
-  if (looksLikeThrift(bytes)) return 'thrift';
-  if (looksLikeMessage(bytes)) return 'protobuf';
-  return guessEncoding(bytes) ?? (isMostlyText(bytes) ? 'escaped' : null);
+  const detected = detectedForms.find((form) =>
+    formats[form].detect(bytes, () => textAs(bytes, form, path) !== null),
+  );
+  return detected ?? guessEncoding(bytes) ?? (isMostlyText(bytes) ? 'escaped' : null);
 }
-
-/** Longer values are not decoded just to rule a format out. */
-const triedBytesMax = 1_024;
 
 /**
  * A quick check of bytes that are not packed, plain text or a number: false only if `guessForm` finds no format at any
  * path. A search of millions of binary values cannot try every decoder on each.
  */
 export function mayHaveForm(bytes: Uint8Array): boolean {
-  const [first = 0] = bytes;
-  // The versions of NiFi and Solr, and the type of a Thrift struct's first field.
-  if (first === 1 || first === 2 || (first > 0 && first <= 16 && bytes.at(-1) === 0)) return true;
-  if (isHbase(bytes) || isJavaObject(bytes) || isAvro(bytes) || isLedger(bytes) || hasWireFraming(bytes))
-    return true;
-  if (looksLikeMessagePack(bytes) && (bytes.length > triedBytesMax || textAs(bytes, 'messagepack') !== null))
-    return true;
+  if (quickChecks.some((check) => check(bytes))) return true;
   return bytes.length === 1 || mayHaveEncoding(bytes) || isMostlyText(bytes);
 }
 
@@ -110,40 +187,8 @@ export function textAs(
 ): string | null {
   if (isEncoding(form)) return decodeAs(bytes, form) ?? decodeAs(bytes, form, true);
   return attempt(() => {
-    switch (form) {
-      case 'schema':
-        return schema?.read(bytes) ?? null;
-      case 'escaped':
-        return escapeBytes(bytes);
-      case 'number':
-        return readNumber(bytes);
-      case 'hbase':
-        return plainText(readHbase(bytes, path));
-      case 'hadoop':
-        return plainText(readProductMessage(bytes, path, hadoop));
-      case 'nifi':
-        return plainText(readNifi(bytes, path));
-      case 'storm':
-        return plainText(readStorm(bytes, path));
-      case 'pulsar':
-        return plainText(readProductMessage(bytes, path, pulsar));
-      case 'bookkeeper':
-        return plainText(readBookkeeper(bytes, path));
-      case 'solr':
-        return plainText(readSolr(bytes));
-      case 'thrift':
-        return textWithUnpackedFields(readThrift(bytes));
-      case 'protobuf':
-        return textWithUnpackedFields(readWire(bytes));
-      case 'messagepack':
-        return textWithUnpackedFields(readMessagePack(bytes));
-      case 'archive':
-        return plainText(readZipList(bytes));
-      case 'avro':
-        return textWithUnpackedFields(readAvro(bytes));
-      case 'javaObject':
-        return plainText(readJavaObject(bytes, path));
-    }
+    if (form === 'schema') return schema?.read(bytes) ?? null;
+    return form === 'escaped' ? escapeBytes(bytes) : formats[form].read(bytes, path);
   });
 }
 
@@ -174,14 +219,15 @@ function writerOf(form: ValueForm, before: Uint8Array, path: string): Encode | n
   if (isEncoding(form)) return (text) => encodeAs(text, form);
   if (form === 'escaped') return unescapeBytes;
   if (form === 'number') return (text) => writeNumber(text, before.length);
-  const write = writers[form];
+  const write = writers[form] ?? null;
   if (form === 'javaObject' && !canReplaceIn(before)) return null;
-  return write === undefined ? null : (text) => attempt(() => write(parsePlain(text), before, path));
+  return write === null ? null : (text) => attempt(() => write(parsePlain(text), before, path));
 }
 
 type Write = (value: Plain, before: Uint8Array, path: string) => Uint8Array;
 
-const writers: Partial<Record<ValueForm, Write>> = {
+/** Null for a format that is read-only. */
+const writers: Partial<Record<ValueForm, Write | null>> = {
   hbase: writeHbase,
   hadoop: (value, before, path) => writeProductMessage(value, before, path, hadoop),
   nifi: writeNifi,
@@ -189,7 +235,13 @@ const writers: Partial<Record<ValueForm, Write>> = {
   bookkeeper: writeBookkeeper,
   pulsar: (value, before, path) => writeProductMessage(value, before, path, pulsar),
   javaObject: writeJavaObject,
-};
+  solr: null,
+  protobuf: null,
+  thrift: null,
+  messagepack: null,
+  avro: null,
+  archive: null,
+} satisfies Record<Exclude<DetectedForm, 'number'>, Write | null>;
 
 /** Returns why the text cannot be encoded in the value's format. Returns null if it can, or if there is no message. */
 export function encodingErrorOf(text: string, { inner, form }: DecodedValue, path: string): string | null {
