@@ -44,7 +44,7 @@ export const slowFiles = {
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
     watches/beside-recorder watches/differences watches/ignored watches/net-model watches/turns
     watches/watch-model watches/deployment-model`,
-  rules: 'lint metrics-reference ports query-plans report surface',
+  rules: 'extending lint metrics-reference ports query-plans report surface',
   server: `
     net/client-tls net/fuzz net/limits recorder/protects-leader recorder/spans recover/build
     recover/out-folder recover/uncertain source/load storage/power-loss storage/recovery storage/snapshot

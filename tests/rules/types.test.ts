@@ -4,6 +4,11 @@ import { expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
 import type * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import type * as searches from '@/app/api/clusters/[cluster]/searches/route';
+import type { ChildColumn } from '@/components/node/children/columns';
+import type { SeriesName, SpanName } from '@/lib/api/measures';
+import type { ValueForm } from '@/lib/data/values/decoded-value';
+import type { metrics } from '@/lib/i18n/en/metrics';
+import type { node } from '@/lib/i18n/en/node';
 import { nodeFault } from '@/lib/launch/node-version.mjs';
 import type * as http from '@/lib/services/http';
 import type * as host from '../support/console-host';
@@ -40,6 +45,15 @@ test('callRoute has the types of the route that it calls', () => {
     (await callRoute(POST, 'POST', 'main', { body })).body.id,
     // @ts-expect-error The reply has no such field.
     (await callRoute(POST, 'POST', 'main', { body })).body.idd,
+  ]).toBeFunction();
+});
+
+// At a call of `t`, a missing text is only reported as "Expected 2-3 arguments". These lines name it.
+test('each column of Children, series and value format has an English text', () => {
+  expectTypeOf((nodeTexts: typeof node, metricsTexts: typeof metrics) => [
+    nodeTexts.children satisfies Record<ChildColumn, string>,
+    nodeTexts.value.forms satisfies Record<ValueForm, string>,
+    metricsTexts.series satisfies Record<Exclude<SeriesName, `${SpanName}Median`>, string>,
   ]).toBeFunction();
 });
 
