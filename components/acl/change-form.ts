@@ -9,13 +9,13 @@ import {
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 import type { JobRequestOf } from '@/lib/api/jobs';
 
-/** What the user enters to change the ACLs of subtrees, and the jobs that follow from it. */
+/** The form that changes the ACLs of subtrees, and its conversion to job requests. */
 
 export const changeModes = ['grant', 'revoke', 'rotate', 'replace'] as const;
 
 export interface AclChangeForm {
   readonly mode: (typeof changeModes)[number];
-  /** For a rotation, the old one. */
+  /** In `rotate` mode, this is the identity that `newIdentity` replaces. */
   readonly identity: AclIdentity;
   /** Null until the user chooses. */
   readonly permissions: readonly PermissionName[] | null;
@@ -32,11 +32,11 @@ export const emptyForm: AclChangeForm = {
   replacement: 'source',
 };
 
-/** The defaults leave the least access. */
+/** The defaults follow least privilege: a grant adds only READ, and a revocation removes all permissions. */
 export const permissionsOf = ({ mode, permissions }: AclChangeForm): readonly PermissionName[] =>
   permissions ?? (mode === 'grant' ? ['READ'] : allPermissions);
 
-/** An entry that exists can have any hash. */
+/** Validates an identity. The hash of an existing digest may have any format, but must not be empty or masked as `x`. */
 export function identityError({ scheme, id }: AclIdentity, isNew: boolean): AclEntryError | null {
   const error = aclIdError(scheme, id);
   return error === 'digestHash' && !isNew && !/:x?$/.test(id) ? null : error;

@@ -74,7 +74,10 @@ function withPassword(cluster: ManagedCluster, user: string, password: string): 
   return { ...entry, auth, id: undefined, label: `${entry.label} (${user})`.slice(0, labelMax) };
 }
 
-/** A cluster of the command line cannot be edited, so the draft moves to a second connection. */
+/**
+ * Stores the password as a credential of the cluster. A cluster that was configured on the command line cannot be edited, so
+ * it is added a second time with the password, and the draft moves there.
+ */
 function StorePassword(
   props: KeepAccessProps & { readonly edit: Edit<Acl>; readonly id: string | undefined },
 ) {

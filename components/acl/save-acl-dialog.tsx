@@ -45,7 +45,7 @@ export interface SaveAclDialogProps {
   readonly onClose: () => void;
 }
 
-/** Writes an ACL. It allows a lockout only for an ACL about which the dialog has warned. */
+/** Writes an ACL. It sends `allowLockout` only if the dialog has warned that this very ACL locks the console out. */
 function useAclWrite(
   save: Save,
   { czxid, version: aversion }: Omit<Edit<Acl>['base'], 'content'>,
@@ -114,12 +114,13 @@ export function SaveAclDialog(props: SaveAclDialogProps) {
   };
   return (
     <DraftReview
-      // The job's dialog asks for approval.
+      // For a subtree, confirming only opens the job's dialog, which asks for approval itself.
       save={isSingle ? save : { ...save, submission: { ...save.submission, mode: 'direct' } }}
       edit={edit}
       current={current}
       merge={merge}
-      // The dialog shows the change and the warning without waiting for the advice.
+      // `access` is left out, because this dialog computes the ACL diff and its warning itself,
+      // without waiting for the server.
       advice={{ ...advice, access: undefined }}
       texts={{
         title: t('save.title', { name }),

@@ -25,7 +25,7 @@ const groupEntry = z.object({
 });
 export type AclGroupEntry = z.infer<typeof groupEntry>;
 
-/** Znodes with the same ACL before, and so also after. `paths` and `entries` are only the first ones. */
+/** Znodes that have the same ACL before the change, and therefore after it. `paths` and `entries` are truncated. */
 const aclGroup = z.object({
   count: z.int(),
   paths: z.array(z.string()),
@@ -48,7 +48,10 @@ export const aclChangeFacts = z.object({
     holders: z.array(z.string()).optional(),
     admins: z.array(z.string()).optional(),
   }),
-  /** Znodes where the change takes ADMIN or WRITE from the last identity that has it: in all, and for each. */
+  /**
+   * Znodes on which the change leaves nobody with ADMIN, or nobody with WRITE. `count` is their total, and `admin` and
+   * `write` count them per permission.
+   */
   unheld: z
     .object({
       count: z.int(),

@@ -5,7 +5,7 @@ import { apiQuery } from './api';
 import { useRun } from './run';
 import { jobCountKey } from './tree-keys';
 
-/** Members are read without asking up to this many znodes. */
+/** A scan that starts by itself reads at most this many znodes from the members. A larger one needs the user's request. */
 export const automaticZnodesMax = 10_000;
 
 interface LastScan {

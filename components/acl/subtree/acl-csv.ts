@@ -11,7 +11,10 @@ const head = ['kind', 'path', 'znodes', 'starts', 'acl', 'everyone'];
 const linesOf = (kind: string, { paths, znodes, starts }: AclPlaces, ...more: string[]): Cells[] =>
   paths.map((path, index) => [kind, path, ...(index === 0 ? [znodes, starts] : ['', '']), ...more]);
 
-/** One line for each path of a finding, and for each path where an ACL starts. It has no hashes of digests. */
+/**
+ * Returns CSV with a line for each path of a finding, and for each path whose ACL differs from its parent's.
+ * Digest hashes are left out.
+ */
 export function aclScanCsv(view: AclScanView, filter: string): string {
   const markOf = hashMarks(view.acls);
   const note = (kind: string, znodes: number | '' = '', acl = ''): Cells => [

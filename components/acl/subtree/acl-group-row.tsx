@@ -23,7 +23,7 @@ interface AclGroupRowProps {
   readonly onChange: OpenChange;
 }
 
-/** One distinct ACL in plain words, with its number of znodes and the paths where it starts. */
+/** One distinct ACL in plain words, with its number of znodes and the topmost paths that have it. */
 export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowProps) {
   const t = useTranslations('aclScan.groups');
   const summary = useTranslations('acl.summary');
@@ -46,7 +46,7 @@ export function AclGroupRow({ cluster, group, markOf, onChange }: AclGroupRowPro
           const { scheme, id, permissions } = entry;
           const mark = markOf(entry);
           const name = mark === null ? nameOf(entry) : t('withHash', { name: nameOf(entry), mark });
-          // The mask of a hash is not an identity.
+          // The `x` of a masked digest is not a real hash, so the form is prefilled with only `user:`.
           const identity = { scheme, id: hasMaskedHash(entry) ? id.slice(0, -1) : id };
           return (
             <p

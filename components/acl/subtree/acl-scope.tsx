@@ -41,7 +41,7 @@ export function AclScope({ children, ...subtree }: SubtreeAclsProps & { readonly
         {isSubtree && subtree.subtreeRefusal === null && (
           <Button onClick={() => subtree.onChangeSubtree({})}>{t('acl.change.open')}</Button>
         )}
-        {/* A sentence about the draft would change its height, and move the grid under the pointer. */}
+        {/* Describes the stored ACL. A summary of the draft would change height, and move the grid under the pointer. */}
         {!isSubtree && acl && (
           <AclSummary entries={acl} isDraft={false} className="grow basis-64 py-1 text-md" />
         )}

@@ -16,7 +16,10 @@ export function accessOfGroup({ acl, everyone }: AclGroup): AclEntry[] {
     }));
 }
 
-/** Whether the plain words leave out an entry or add to one, so that another ACL could have the same words. */
+/**
+ * Whether the summary sentences omit an entry or add to its permissions.
+ * They are then ambiguous, so the row also lists the entries.
+ */
 export const isSimplified = ({ acl, everyone }: AclGroup): boolean =>
   acl.some(
     ({ scheme, permissions }) =>
@@ -36,7 +39,10 @@ export const entriesText = ({ acl }: AclGroup, markOf: (identity: AclIdentity) =
 
 export const isOpenGroup = ({ everyone }: AclGroup): boolean => everyone.some((name) => name !== 'READ');
 
-/** Returns the ACLs that name an identity. A whole identity does not match longer ones, as `app` would match `app2`. */
+/**
+ * Filters ACLs by identity.
+ * Substring matches count only if nothing matches exactly, so `digest:app` does not also list `digest:app2`.
+ */
 export function groupsOfIdentity(groups: readonly AclGroup[], text: string): readonly AclGroup[] {
   if (text === '') return groups;
   const exact = groups.filter(({ acl }) =>

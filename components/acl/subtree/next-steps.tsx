@@ -19,7 +19,7 @@ interface NextStepsProps {
   readonly onChange: OpenChange;
 }
 
-/** Clients that only read keep working. */
+/** Revokes every permission except READ from `world:anyone`, so that clients that only read keep working. */
 const closing: Partial<AclChangeForm> = {
   mode: 'revoke',
   identity: { scheme: 'world', id: 'anyone' },

@@ -16,7 +16,7 @@ const groupsMax = 2_000;
 const groupCharsMax = 1_000_000;
 const startsPerGroupMax = 100;
 const pathsPerFindingMax = 1_000;
-/** The paths of one finding, and those of all ACLs together. */
+/** The limit on the characters of listed paths. Each finding has this budget, and all ACL groups share another one. */
 const pathCharsMax = 250_000;
 /** Members refuse to delete these, whatever the ACL of their parent. */
 const undeletable = new Set(['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota']);
@@ -64,7 +64,7 @@ interface KnownAcl {
   readonly key: string;
   readonly entries: readonly Acl[];
   readonly everyone: number;
-  /** Null if it is not listed. */
+  /** Null if the ACL is not listed, because of the identity filter or a limit. */
   readonly places: Places | null;
   readonly isFilteredOut: boolean;
 }
@@ -111,7 +111,7 @@ export class AclFold {
   private readonly found = Object.fromEntries(
     aclFindingKinds.map((kind) => [kind, new Places(pathsPerFindingMax, new Budget(pathCharsMax))]),
   ) as Record<AclFindingKind, Places>;
-  /** An entry ends when the walk has left the znode's subtree. */
+  /** The ACLs of the current znode's ancestors. The map is weak, so an entry is freed once the walk has left that subtree. */
   private readonly parents = new WeakMap<WalkPosition, KnownAcl>();
   private readonly aboveRoot: number | null;
 
@@ -119,10 +119,13 @@ export class AclFold {
     this.aboveRoot = options.above && everyonesPermissions(options.above);
   }
 
-  /** Returns the paths that anyone can read and that may be credentials. Pass those that are to `addCredential`. */
+  /**
+   * Returns the world-readable paths that may hold credentials.
+   * The caller checks them, and passes those that do to `addCredential`.
+   */
   add(nodes: readonly WalkedZnode[]): string[] {
     const candidates: string[] = [];
-    // In a batch from the copy, znodes with the same ACL share its array.
+    // In a batch from the recorder's copy of the tree, znodes with the same ACL share one array, so each is looked up once.
     const known = new Map<readonly Acl[], KnownAcl>();
     let parentPlace: WalkPosition | null = null;
     let parent: KnownAcl | undefined;
@@ -164,7 +167,7 @@ export class AclFold {
       if (above !== null && !isParentOpen) found.openBelowProtected.add(path);
     } else if (above !== null && (above & DELETE) !== 0) {
       if (!this.mayBeDeleted(path)) return;
-      // Only a znode without children can be deleted, and its own ACL protects those.
+      // The parent lets everyone delete this znode, but only once it is empty, and its own ACL protects its children.
       found[isLeaf ? 'deletable' : 'deletableOnceEmpty'].add(path);
     }
   }
@@ -185,7 +188,7 @@ export class AclFold {
     const { groups, chars } = this.room[Number(isOpen(unlisted))]!;
     if (isFilteredOut || !groups.take(1)) return unlisted;
     if (!chars.take(key.length + path.length)) {
-      // A later znode with a shorter path must not list this ACL, because its count would be too low.
+      // Stops listing new ACLs. Otherwise a later znode with a shorter path could still add this one, with too low a count.
       groups.close();
       return unlisted;
     }

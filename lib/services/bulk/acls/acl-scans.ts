@@ -99,7 +99,7 @@ class AclScan extends Run {
         throw new ApiError('TOO_MANY', `${path} has more children than the limit of ${limit} znodes.`);
     };
     try {
-      // The members' counts include hidden znodes, and cost more than a scan with a limit.
+      // The total for the progress bar is skipped if it would count hidden znodes, or cost more than a scan with a limit.
       if (limit === Infinity && seen.visibility.seesBelow(this.path))
         this.expected = await expectedZnodes(cluster, this.path, tree);
       const options = { acl: true, visibility: seen.visibility, ...(limit < Infinity && { expect }) };

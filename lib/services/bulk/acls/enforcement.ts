@@ -14,8 +14,9 @@ import { foreignIdentities } from '@/lib/services/core/trees/copy-access';
 import { skipsAcls } from '@/lib/services/ensemble/members/line-in-force';
 
 /**
- * Finds out whether members enforce ACLs. With `skipACL` they store and return them, but let anyone do anything. A
- * refusal proves that they do. A read that its ACL forbids proves that they do not, unless the console is a superuser.
+ * Finds out whether members enforce ACLs. With `skipACL`, they store and return ACLs but let anyone do anything. A NOAUTH
+ * error proves enforcement. A read that succeeds although the ACL forbids it proves `skipACL`, unless the console is a
+ * superuser.
  */
 
 type Enforcement = AclScanView['enforcement'];
@@ -43,7 +44,7 @@ export class EnforcementTest {
         continue;
       this.lastAcl = acl;
       if (this.sample?.acl!.every(({ scheme }) => scheme !== 'ip') === true) continue;
-      // Only members know the address that they see, so entries for addresses are decided later.
+      // Only a member knows the console's address as it sees it, so `ip` entries are checked later, in `tryToRead`.
       const mayAdmit = (entry: Acl): boolean =>
         (entry.perms & READ) !== 0 && entry.scheme !== 'ip' && !this.isForeign(entry);
       if ((everyonesPermissions(acl) & READ) === 0 && !acl.some(mayAdmit)) this.sample = node;

@@ -45,7 +45,7 @@ export function restorerIn(cluster: ClusterSettings, client: ZooKeeperClient): P
   ]);
 }
 
-/** Returns the identities for which `auth` is short. Before 3.7, those of Kerberos and certificates have an empty id. */
+/** Returns the identities that an `auth` entry expands to. Before 3.7, those of Kerberos and certificates have an empty id. */
 export async function loginsIn(cluster: ClusterSettings, client: ZooKeeperClient): Promise<AclIdentity[]> {
   const { identities } = await restorerIn(cluster, client);
   return identities.filter(({ scheme }) => authenticating.includes(scheme));

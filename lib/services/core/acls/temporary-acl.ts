@@ -41,7 +41,7 @@ export async function restorerOf(client: ZooKeeperClient, own: readonly AclIdent
 export const isOpenToRestores = (acl: readonly Acl[]): boolean =>
   !needsTemporaryAcl(acl, { identities: [] }, true);
 
-/** `advances` says whether the counter must advance too, which reads the Stat and deletes. */
+/** `advances` is set if the sequence counter must advance too, which needs to read the Stat and to delete children. */
 export function needsTemporaryAcl(
   acl: readonly Acl[],
   { identities }: Pick<Restorer, 'identities'>,
@@ -51,7 +51,7 @@ export function needsTemporaryAcl(
   return !grants('CREATE') || (advances && !(grants('DELETE') && (grants('READ') || grants('ADMIN'))));
 }
 
-/** ADMIN is needed to set the final ACL, and also shows the Stat. The value gets no new readers or writers. */
+/** ADMIN lets the client set the final ACL and read the Stat. READ and WRITE are never added, so the value stays protected. */
 const addedPermissions = (advances: boolean): number =>
   permissions.CREATE | permissions.ADMIN | (advances ? permissions.DELETE : 0);
 

@@ -12,7 +12,7 @@ import { treeReader } from '@/lib/services/core/clusters/walk';
 
 /** Suggests identities for an ACL entry, from a small sample of znodes. */
 
-/** For each of the three samples. */
+/** The limit for each of the three samples: the subtree, the siblings and the top of the tree. */
 const sampleZnodes = 100;
 const listedChildrenMax = 5_000;
 const identitiesMax = 100;
@@ -40,7 +40,8 @@ export function readIdentities(cluster: ClusterSettings, path: string): Promise<
       if (taken >= sampleZnodes) return;
     }
   };
-  // The subtree, the siblings and the top of the tree. A deeper sample of the same root replaces the other.
+  // The depth of each sample: the siblings, the top of the tree and the subtree.
+  // If two have the same root, the deeper one wins.
   const depths = new Map([[parentPath(path), 1] as const, ['/', 2] as const, [path, 8] as const]);
   return withApiErrors(clusterSession(cluster), path, async () => {
     for (const [root, depth] of depths)

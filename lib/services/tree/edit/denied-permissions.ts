@@ -35,9 +35,10 @@ export function readDenied(cluster: ClusterSettings, path: string): Promise<('WR
     };
     const lacks = (name: PermissionName): boolean => !acl.some((entry) => mayAdmit(entry, name));
     const denied = (['WRITE', 'ADMIN'] as const).filter(lacks);
-    // If the ACL forbids the read that has just succeeded, the member does not enforce it.
+    // Reading the ACL needs READ or ADMIN. If that succeeded without either, the member does not enforce ACLs.
     if (denied.length === 0 || (lacks('READ') && lacks('ADMIN'))) return [];
-    // Only members that enforce ACLs hide hashes. The bundled ones always enforce them.
+    // If `skipACL` is unknown, enforcement is still certain for the bundled ensemble,
+    // and for a member that hides digest hashes.
     const hidesHashes = hiddenDigest(acl) !== null && lacks('ADMIN');
     return ((await skipsAcls(cluster)) ?? !(hidesHashes || cluster.bundled)) ? [] : denied;
   });
