@@ -8,7 +8,7 @@ import { cx } from '@/components/ui/cx';
 import type { Choice, Conflict } from '@/lib/data/editing/edit';
 import type { Merge } from './use-merge';
 
-/** Further conflicts appear as these are resolved. */
+/** The most unresolved conflicts that are shown at once. More appear as the user resolves them. */
 const openShownMax = 20;
 const charactersMax = 4_000;
 const contextCharacters = 40;

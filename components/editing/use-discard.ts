@@ -21,7 +21,7 @@ export function useDiscard(): (...keys: DraftKey[]) => void {
     if (replaced.length === 0) return;
     const restore = (): void =>
       replaced.forEach(({ key, value, isSecret }) => drafts.keep(key, value, isSecret));
-    // The user may have begun another draft by then, which gets the same offer.
+    // Undo may overwrite a draft that the user has begun in the meantime, so it offers its own Undo for that draft.
     const onClick = (): void =>
       replace(
         replaced.map(({ key }) => key),

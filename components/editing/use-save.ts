@@ -35,7 +35,10 @@ export interface Save {
   readonly cluster: ClusterInfo;
   readonly key: DraftKey;
   readonly submission: Submission;
-  /** The state that the user reviews. Only a refused write replaces it, so it never changes just before a click. */
+  /**
+   * The znode that the review compares with.
+   * It is read again only if a write was outdated, so it never changes just before a click.
+   */
   readonly node: NodeResponse | null;
   readonly isBusy: boolean;
   /** The last write was refused, because the znode had changed. */

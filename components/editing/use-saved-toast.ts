@@ -13,7 +13,7 @@ export interface SavedChange {
   readonly path: string;
   /** The id of the journal entry, or a function that undoes a job. Null if the change cannot be undone. */
   readonly change: number | (() => Promise<unknown>) | null;
-  /** The undo refers to it, because a cluster may require a reason. */
+  /** The reason that the user gave for the change. The undo sends it too, because a cluster may require a reason. */
   readonly reason: string;
 }
 
@@ -25,7 +25,7 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const blocks = useTranslations('journal.undo.blocks');
   const toast = useToast();
   const { mutateAsync } = useUndo(cluster);
-  // This undo has no review, so a stray key must not run it on production.
+  // Undo runs without a review, so its keyboard shortcut is disabled on production clusters.
   const isUndo = useNamedCluster(cluster)?.production === false;
   const undo = async (
     id: NonNullable<SavedChange['change']>,

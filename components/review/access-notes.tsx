@@ -47,7 +47,7 @@ export function AccessNotes({ access, isShown, path }: AccessNotesProps) {
   );
 }
 
-/** Names who can use the parent but not the new znodes, and who is new there. */
+/** Lists the identities that have less or more access to the new znodes than to their parent. */
 export function ParentAccessNote({
   access,
   isAclShown,
@@ -58,11 +58,11 @@ export function ParentAccessNote({
   const t = useTranslations('review');
   const { count, unlisted, unknown } = access;
   const gains = access.rows.filter(({ verb }) => verb === 'gains');
-  // One line is enough for each identity.
+  // A `keeps` row is dropped if the ACL is shown anyway, or if the identity already has a `gains` row.
   const rows = access.rows.filter(
     ({ verb, id }) => verb !== 'keeps' || !(isAclShown || gains.some((row) => row.id === id)),
   );
-  // A protected tree below an open parent is usual.
+  // It is normal to protect a subtree below an open parent, so a loss for `world` alone is not a warning.
   const isUsual = rows.every(
     ({ scheme, verb }) => verb === 'keeps' || (scheme === 'world' && verb === 'loses'),
   );

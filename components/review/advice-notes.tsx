@@ -14,14 +14,14 @@ import { ParentChoice } from './parent-notes';
 import { useSyntaxMessage } from './use-syntax-error';
 
 export interface AdviceNotesProps {
-  /** A plan counts more losses than it lists. */
+  /** `lostCount` is the total, because a plan may list only the first entries of `lost`. */
   readonly advice: Advice & { readonly lostCount?: number };
   readonly plan?: JobView | undefined;
   /** The path that the review already names. */
   readonly path?: string;
   /** Chooses whether new znodes get the ACL of their protected parent. */
   readonly onParentAcl?: (isUsed: boolean) => void;
-  /** The options for the text of a replacement or a sync. They follow the notes that ask for them. */
+  /** The controls for how a replacement or a sync writes its text. They appear below the notes that call for a choice. */
   readonly textChoices?: ReactNode;
 }
 

@@ -11,7 +11,7 @@ import { ChangedFields } from './changed-fields';
 import { PathList } from './path-list';
 
 const groupsMax = 5;
-/** The paths that the groups share between them, so that a review fits a small screen without scrolling. */
+/** The most paths that all groups list together, so that a review fits a small screen without scrolling. */
 const pathsMax = 12;
 
 export interface ChangeGroupsProps {
@@ -95,7 +95,7 @@ function Paths({ paths, max }: { readonly paths: readonly string[]; readonly max
   const t = useTranslations('review');
   const jobs = useTranslations('jobs');
   const [isExpanded, setExpanded] = useState(false);
-  // The button takes the line of a path.
+  // The button for more paths needs a line too, so one path fewer is listed.
   const shown = paths.length > max ? paths.slice(0, max - 1) : paths;
   const rest = paths.slice(shown.length);
   return (

@@ -4,7 +4,10 @@ const holdMs = 10_000;
 let holding: AbortController | undefined;
 let isPressed = false;
 
-/** Returns whether a requested review takes this key. Any other key ends the wait. */
+/**
+ * Returns whether this key is an Enter to hold back for the review that is opening (see `holdEnter`).
+ * Any other key ends the hold.
+ */
 export function takesKey(event: KeyboardEvent): boolean {
   if (event.key !== 'Enter' || isComposing(event)) holding?.abort();
   if (holding?.signal.aborted !== false) return false;
@@ -13,8 +16,8 @@ export function takesKey(event: KeyboardEvent): boolean {
 }
 
 /**
- * Call this when a draft's review is requested. Until it has the focus, an Enter that is meant for it would add a line to
- * the value.
+ * Call this when a draft's review is requested. It holds back Enter until the dialog has the focus, because the editor would
+ * otherwise insert a line break into the value.
  */
 export function holdEnter(): void {
   holding?.abort();

@@ -32,9 +32,15 @@ export interface ReviewDialogProps
   readonly details?: ReactNode;
   readonly startsDetailed?: boolean;
   readonly error?: unknown;
-  /** Changes when a write was refused, and the review shows something new. */
+  /**
+   * Changes whenever a write fails.
+   * The focus then leaves the confirm button, so that a second Enter does not confirm unseen content.
+   */
   readonly refusal?: unknown;
-  /** It writes only what the user has just typed, so an Enter from before it appeared may confirm it. */
+  /**
+   * The review shows only what the user has just typed,
+   * so an Enter pressed while it was opening may confirm it (see `holdEnter`).
+   */
   readonly isExpected?: boolean;
   readonly isBusy?: boolean;
   readonly confirm: (ReviewAction & { readonly danger?: boolean; readonly disabled?: boolean }) | null;
@@ -49,7 +55,7 @@ export interface ReviewDialogProps
   readonly onClose: () => void;
 }
 
-/** A confirmation that comes before the advice waits for it, and counts only if there is nothing to warn of. */
+/** If the user confirms while the advice is loading, the action runs once it has loaded, and only if it has no warnings. */
 function useHeldConfirm({ advice, confirm, submission, onAttempt }: ReviewDialogProps): () => void {
   const held = useRef<string>(null);
   const settle = useEffectEvent(() => {

@@ -9,11 +9,11 @@ import { adviceQuery, type AdviceSubject } from '@/lib/queries/advice';
 
 export interface LoadedAdvice extends Advice {
   readonly isPending: boolean;
-  /** Identifies what it is about. A confirmation does not carry over to something else. */
+  /** Identifies the change that the advice is for, so that a pending confirmation never applies to a different change. */
   readonly key: string;
 }
 
-/** Values of direct writes stay in the browser until they are confirmed, so it checks them itself. */
+/** A value whose syntax the browser checks itself, because a direct write sends it to the server only after confirmation. */
 interface WrittenText {
   readonly path: string;
   readonly shape: string;
@@ -27,7 +27,10 @@ async function syntaxOf(texts: readonly WrittenText[]): Promise<Advice['syntax']
   return problems.flatMap((problem, at) => (problem === null ? [] : { path: texts[at]!.path, problem }));
 }
 
-/** With `isTyped`, it waits for a pause, and keeps the earlier advice on the screen until then. */
+/**
+ * Loads the server's warnings about a change, and checks the syntax of `texts`. With `isTyped`, it waits for a pause in the
+ * typing, and keeps the previous advice until then.
+ */
 export function useAdvice(
   cluster: string,
   subject: AdviceSubject,

@@ -7,7 +7,7 @@ const cancelButton = 'footer [data-cancel]';
 /** The fields that may keep a change from being confirmed. */
 const requiredFields = ['[data-typed]', '[data-reason]:invalid'];
 
-/** Where the focus begins: in the request's own field, at what the confirmation needs, or on Cancel. */
+/** For each `ReviewFocus`, the selectors of the candidates for the initial focus. The first one that matches gets it. */
 const orders = {
   request: ['[data-request]', '[data-instead]', ...requiredFields, confirmButton, '[data-review]'],
   confirm: [...requiredFields, '[data-request]', confirmButton, '[data-review]'],

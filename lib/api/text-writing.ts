@@ -28,7 +28,7 @@ export const misreadField = z.object({
 });
 export type MisreadField = z.infer<typeof misreadField>;
 
-/** The first values have their `field`, unless the caller may not see them. */
+/** Only the first entries of `listed` have a `field`, and only if the caller may see the value. */
 export const misreadValues = z.object({
   count: z.int(),
   listed: z.array(z.object({ path: z.string(), field: misreadField.optional() })),

@@ -16,7 +16,10 @@ export interface DraftKey<Part = DraftPart> {
   readonly part: Part;
 }
 
-/** `requests` holds copies of drafts that were submitted for approval. They are not listed, and give way to drafts. */
+/**
+ * `requests` holds copies of drafts that were submitted for approval.
+ * They are not listed, and are evicted if a draft needs the space.
+ */
 export type StoredPart = DraftPart | 'requests';
 const isCopy = (name: string): boolean => name.endsWith(',"requests"]');
 
@@ -92,7 +95,7 @@ export class DraftStore {
     for (const [name, entry] of this.entries) {
       if (entry.state !== 'pending' && entry.state !== 'full') continue;
       entry.state = this.store(name, JSON.stringify(entry.value)) ? 'stored' : 'full';
-      // After a reload, an older copy would pass for the whole draft.
+      // Removes the older stored copy, because after a reload it would look like the latest draft.
       if (entry.state === 'full') this.remove(name);
     }
     this.listeners.notify();

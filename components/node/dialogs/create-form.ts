@@ -112,7 +112,7 @@ const shapesByExtension = [
   [/\.properties$/i, 'properties'],
 ] as const;
 
-/** A setting's name can end like a file's, as `mapper.xml` does. Its value then has none of the marks of that syntax. */
+/** A plain setting can be named like a file, such as `mapper.xml`. Its value is then one word without brackets or quotes. */
 const looksLikeSetting = (text: string): boolean => /^[^\s<[{"]+$/.test(text.trim());
 
 /** Returns the syntax of the value: that of the name's extension, or else what the text looks like. */

@@ -9,7 +9,7 @@ import { ancestorOf, emptyForm, isCreateForm, lookupPath, unknownAcl, type Creat
 
 export type CreateFormState = ReturnType<typeof useCreateForm>;
 
-/** Holds the form as a draft of the parent, and looks up the place of the new znode. */
+/** Stores the form as a draft of the parent, and looks up the new path's missing ancestors, create modes and parent ACL. */
 export function useCreateForm(cluster: ClusterInfo, parent: string, name: string) {
   const draft = useDraft(cluster.id, parent, 'child', isCreateForm);
   const [isRestored, setRestored] = useState(draft.value !== null);
@@ -24,13 +24,14 @@ export function useCreateForm(cluster: ClusterInfo, parent: string, name: string
   const [ancestor, setAncestor] = useState(parent);
   const found = path === null ? parent : isCurrent && lookup.isSuccess ? ancestorOf(path, missing) : ancestor;
   if (found !== ancestor) setAncestor(found);
-  // With an initial name, the parent itself may be missing.
+  // With an initial name, the parent itself may be missing, so this waits until the nearest existing ancestor is known.
   const modes = useQuery({
     ...createModesQuery(cluster.id, ancestor),
     enabled: name === '' || !lookup.isLoading,
   });
 
-  // A value is stored only for a finished name that is known to be unmasked. Without a login there are no masks.
+  // A value goes to browser storage only once the name is complete and its path is known to be unmasked. Until then it stays
+  // in memory as a secret. A console without a login has no masks.
   const masked = isCurrent ? lookup.data?.masked : undefined;
   const mayBeMasked = cluster.grants !== null && (masked !== false || isNaming);
   const isSecret = ({ data, wasMasked }: CreateForm): boolean => data !== '' && (mayBeMasked || wasMasked);

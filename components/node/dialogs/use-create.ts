@@ -39,7 +39,7 @@ export function useCreate(
   const client = useQueryClient();
   const { form } = state;
   const { reason } = form;
-  // Until the name is complete, `*` represents it: only rules for any child match that.
+  // The final name of an empty or sequential znode is unknown. With `*` in its place, only rules that cover any child match.
   const named = form.name === '' || isSequential(form.mode) ? { ...form, name: `${form.name}*` } : form;
   const submission = useSubmission(cluster, [...state.missing, targetPath(parent, named)]);
   if (submission.reason !== reason) submission.setReason(reason);

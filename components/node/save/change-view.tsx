@@ -54,7 +54,7 @@ export function ChangeView({
   // A value that is only added or only removed has nothing to be compared with.
   const only = (before === null) === (after === null) ? null : before === null ? 'after' : 'before';
   const { shape, texts, fields } = review;
-  // Beside a diff, only names of fields add something.
+  // The list of changes is shown if it names fields. A list of changed lines is shown only if it can replace the diff.
   const hasLines =
     fields !== null &&
     only === null &&

@@ -19,7 +19,7 @@ export async function valueMerger(values: Sides<Value>, how: OpenValueOptions): 
   const base = await openValue(values.base ?? noBytes, how);
   const open = async (value: Value): Promise<OpenValue> => {
     const detected = await openValue(value ?? noBytes, how);
-    // Detection depends on the content. If the base's form reads the same text, the form has not changed.
+    // An edit can change which encoding is detected. If the base's encoding decodes the same text, that encoding is kept.
     const isLikeBase =
       detected.form !== base.form && detected.text !== null && base.decode(detected.inner) === detected.text;
     return isLikeBase ? { ...detected, form: base.form, encode: base.encode } : detected;
@@ -42,7 +42,7 @@ export async function valueMerger(values: Sides<Value>, how: OpenValueOptions): 
 /** Returns null if the content cannot be merged in parts. */
 function mergeContent(opened: Sides<OpenValue>, resolve: Resolve): Uint8Array | null {
   const all = [opened.base, opened.mine, opened.theirs];
-  // Compressed bytes depend on each other.
+  // Archives and values that could not be unpacked are not merged, because combining their compressed bytes corrupts them.
   if (all.some(({ stuck, form }) => stuck !== null || form === 'archive')) return null;
   const { form, encode } = opened.theirs;
   if (encode !== null && all.every((side) => side.form === form && side.encode !== null))

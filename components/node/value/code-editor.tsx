@@ -17,7 +17,10 @@ import type { CaretPosition } from './reader/caret-position';
 
 export interface CodeEditorProps {
   readonly text: string;
-  /** Names the znode and the state that the text is based on. Undo does not cross a change of it, which would revert another client's change. */
+  /**
+   * Identifies the znode and version that the text is based on. A new revision resets the undo history, because undoing past
+   * it would revert another client's change.
+   */
   readonly revision: string;
   readonly shape: Shape;
   readonly syntax?: string;

@@ -161,7 +161,10 @@ function firstUnencodableAt(open: OpenValue, text: string): number {
   return 0;
 }
 
-/** A longer text is not encoded on each keystroke. Any change of it counts, and the review shows if the bytes are the same. */
+/**
+ * A longer text is too slow to encode on each keystroke, so any edit counts as a change.
+ * The review shows if the bytes are equal.
+ */
 const encodedCharactersMax = 32_768;
 
 export function isDirty(draft: Draft): boolean {

@@ -12,7 +12,10 @@ interface EarlyFieldProps {
   readonly onText: (text: string) => void;
 }
 
-/** Has the focus while the editor loads, because an input method writes only into a text field. It shows while one composes. */
+/**
+ * A hidden text field that has the focus while the editor loads, because an IME can write only into a text field.
+ * It becomes visible during a composition.
+ */
 export function EarlyField({ ref, composing, onComposing, onText }: EarlyFieldProps) {
   const t = useTranslations('node.value');
   const pass = (field: HTMLTextAreaElement): void => {

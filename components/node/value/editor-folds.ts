@@ -13,13 +13,13 @@ const shortBlockChars = 2_048;
 type Fold = ReturnType<typeof foldOf>;
 
 function changesNesting({ changes, startState, newDoc }: Transaction, shape: Shape): boolean {
-  // A quote can hide the brackets in the rest of its line.
+  // Compares the whole lines around the edit, because a typed quote turns the brackets after it into part of a string.
   const nestingAround = (doc: Text, from: number, to: number): string | null => {
     const start = doc.lineAt(from).from;
     const end = doc.lineAt(to).to;
     if (end - start > longLineCharacters || /[[\]{}<>]/.test(doc.sliceString(from, to))) return null;
     const lines = doc.sliceString(start, end);
-    // The end of a comment or of CDATA can hide the tags of other lines.
+    // Editing the delimiter of a comment or CDATA section can affect tags on other lines, so it counts as a change of nesting.
     if (shape === 'xml' && /<[!?]|[-\]?]>/.test(lines)) return null;
     return [...edgesOf(lines, shape)].map(({ opens }) => opens).join();
   };

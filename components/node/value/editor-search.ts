@@ -8,7 +8,7 @@ import {
 import { Prec, StateEffect } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
 
-/** Its keys replace those that load this module. */
+/** The high precedence overrides the placeholder key bindings in editor-setup.ts, which only load this module. */
 const searching = [search({ top: true }), Prec.high(keymap.of(searchKeymap)), highlightSelectionMatches()];
 
 /** Adds search to an editor and opens a panel. This module is loaded on first use. */

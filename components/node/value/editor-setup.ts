@@ -83,7 +83,7 @@ function search(view: EditorView, panel: 'find' | 'line'): boolean {
 export function editorExtensions(options: {
   readonly text: string;
   readonly shape: Shape;
-  /** What is checked, if that is not the shape's own syntax. */
+  /** The syntax to check, if it differs from `shape`, such as `jsonc`. */
   readonly syntax?: string | undefined;
   readonly readOnly: boolean;
   readonly wrapLines: boolean;

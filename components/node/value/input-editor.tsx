@@ -48,7 +48,7 @@ function keepHandledEscape(event: KeyboardEvent): void {
   if (event.key === 'Escape' && event.defaultPrevented) event.stopPropagation();
 }
 
-/** An editor for a new value. It leaves Tab, Escape and the keys that submit to its form. */
+/** An editor for a new value inside a form. It does not handle Tab, Escape or the submit keys, so that the form gets them. */
 export function InputEditor(props: InputEditorProps) {
   const { text, shape, label, 'aria-describedby': describedBy, 'aria-invalid': isInvalid } = props;
   const host = useRef<HTMLDivElement>(null);

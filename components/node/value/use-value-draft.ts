@@ -36,7 +36,7 @@ export interface ValueDraft {
 
 export type ShownValue = ValueDraft & { readonly draft: Draft };
 
-/** Holds the value of the current znode. A draft that began with a value which is now masked stays hidden with it. */
+/** Holds the value of the current znode. If the value is masked, a draft that is based on it is hidden too. */
 export function useValueDraft(
   node: NodeResponse,
   kept: KeptDraft<ValueRecord>,
@@ -60,7 +60,7 @@ export function useValueDraft(
     [session, node, choice, record, isHidden],
   );
   useEffect(() => {
-    // The mask is newer than the draft.
+    // The path was masked after the draft began, so the draft moves from browser storage to memory.
     if (node.masked && record !== null && memoryOnly !== 'secret') drafts.keep(key, record, true);
   }, [node.masked, key, record, memoryOnly]);
   const dirty = record !== null;

@@ -55,7 +55,10 @@ interface DraftEditorProps extends Pick<ValueTabProps, 'readOnly' | 'editing' | 
 const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout, replaces }: Draft): string =>
   [cluster, path, czxid, version, raw, open.form, layout === null, replaces].join();
 
-/** Editing ends with the znode. The toolbar stays for the next one, because it costs more to build than the text. */
+/**
+ * Resets the editing state when the path changes.
+ * A `key` would do that too, but would remount the toolbar, which is expensive.
+ */
 function useEditingAt(path: string) {
   const [begun, setBegun] = useState(false);
   const [focusing, setFocusing] = useState(false);
@@ -68,7 +71,7 @@ function useEditingAt(path: string) {
   return { begun, setBegun, focusing, setFocusing };
 }
 
-/** It does not render for a reply that only confirms the value. */
+/** Memoized, so that a refetch that returns the same value does not render the editor again. */
 const DraftEditor = memo(function DraftEditor(props: DraftEditorProps) {
   const { message, value, readOnly, editing, onEditing, onSave } = props;
   const t = useTranslations('node.value');

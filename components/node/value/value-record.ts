@@ -15,7 +15,10 @@ interface TypedValue extends Pick<
 > {
   /** The form that `text` is written in. */
   readonly form: ValueForm | null;
-  /** The text whose style a pretty-printed `text` is saved in. True means the base, and false that `text` is saved as it is. */
+  /**
+   * How a pretty-printed `text` is saved: in the white space and escapes of this string, or of the base if true. False means
+   * that `text` is not pretty-printed, and is saved as it is.
+   */
   readonly style: string | boolean;
 }
 

@@ -143,7 +143,8 @@ export class ValueSession {
     const { raw, chosenForm, shape } = typed;
     const clean = await this.open(base, { raw, form: chosenForm ?? undefined, shape, asStored: true });
     const styled = { ...clean, shape, text: typeof style === 'string' ? style : clean.text };
-    // If the path has lost its protobuf message, the text can still be copied, but not encoded.
+    // The draft's form may be unavailable now, as when its protobuf message was unassigned.
+    // The text can then be copied, but not saved.
     const open = clean.open.form === form ? clean.open : { ...clean.open, encode: null };
     return { ...withLayout(styled, style !== false), ...typed, open };
   }

@@ -119,7 +119,7 @@ interface ViewsProps {
   readonly onChange: (view: ValueView) => void;
 }
 
-/** It is the costliest part of the toolbar, and the same for most keystrokes and most znodes. */
+/** Memoized, because it is the most expensive part of the toolbar, and rarely changes between keystrokes or znodes. */
 const Views = memo(function Views({ view, onChange, ...offered }: ViewsProps) {
   const t = useTranslations('node.value');
   const options = [

@@ -45,7 +45,10 @@ export const mapSides = <From, To>(sides: Sides<From>, convert: (side: From) => 
 
 /** A part that both sides changed, with its text on each side. Null means that the side lacks the part. */
 export interface Overlap extends Sides<string | null> {
-  /** `invalid` is the whole value too: the changes are apart, but break its format together. */
+  /**
+   * `invalid` covers the whole value, like `whole`: the changes do not overlap,
+   * but their merge would break the value's format.
+   */
   readonly kind: 'field' | 'line' | 'byte' | 'whole' | 'invalid';
   /** The name of the field, or the number of the line or byte in the base. */
   readonly place: string;
@@ -71,7 +74,7 @@ export interface Conflict extends Overlap {
 export interface SavePlan<Content> {
   readonly drift: Drift;
   readonly conflicts: readonly Conflict[];
-  /** The content to write. It has their side of each open conflict. */
+  /** The content to write. For each unresolved conflict, it contains `theirs`. */
   readonly content: Content;
   /** Only a `ready` plan may be written. `same` means that the znode already has the content. */
   readonly state: 'ready' | 'conflicts' | 'unreadable' | 'same';

@@ -132,7 +132,7 @@ function mergeArray(parts: Sides<Part>, parent: string, resolve: Resolve): strin
   return enclose(parts, merged, originsOf(items[styleSide(parts)].map(valueOf), merged));
 }
 
-/** Returns the text of an item. A side may have reformatted an item of the base without changing its meaning. */
+/** Returns a function that gives an item's text. If one side only reformatted an item of the base, that side's text is used. */
 function respelled(items: Sides<readonly Part[]>, keyOf: (item: Part) => string): (item: Part) => string {
   const keys = mapSides(items, (side) => side.map(keyOf));
   const texts = new Map<Part, string>();
@@ -159,7 +159,10 @@ function styleSide(parts: Sides<Part>): 'mine' | 'theirs' {
   return changedSide(mapSides(parts, (part) => gapsOf(part)[0])) ?? 'theirs';
 }
 
-/** `origins` has the index of each entry on the side that gives the style. */
+/**
+ * Joins the merged entries with brackets, commas and white space.
+ * `origins` has each entry's index on the `styleSide`, or -1.
+ */
 function enclose(parts: Sides<Part>, entries: readonly string[], origins: Int32Array): string {
   if (entries.length === 0) return parts.base.field.kind === 'map' ? '{}' : '[]';
   const gaps = gapsOf(parts[styleSide(parts)]);

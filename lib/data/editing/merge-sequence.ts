@@ -6,8 +6,9 @@ import { hunksOf, type Hunk } from './hunks';
 /**
  * Merges lists with diff3. Pure.
  *
- * diff3 reports changes of neighbouring items as a conflict. So each item gets four slots: one for insertions before it, a fence, the item,
- * and another fence. A change takes the fences only if an insertion beside it may depend on it.
+ * diff3 reports changes of adjacent items as a conflict. To avoid that, each item is expanded to four slots: one for
+ * insertions before it, a fence, the item, and another fence. An unchanged fence keeps two changes apart. A change replaces
+ * its fences too if an insertion beside it may depend on it, so that the two conflict.
  */
 
 export interface SequenceRules<Item> {
@@ -15,7 +16,10 @@ export interface SequenceRules<Item> {
   readonly keyOf: (item: Item) => string;
   /** Whether `changed` is an edited version of `base`, and not another item in its place. */
   readonly isEditOf: (base: Item, changed: Item) => boolean;
-  /** An inserted item may belong to a deleted neighbour, as an indented line does. */
+  /**
+   * Whether an item can belong to its neighbour, as an indented line does.
+   * An insertion beside a deletion is then a conflict.
+   */
   readonly isNested: boolean;
 }
 

@@ -156,7 +156,8 @@ function TypeCell({ document, row, input, name, readOnly, actions }: CellProps) 
   const t = useTranslations('editor.fields');
   if (readOnly || lockOf(document, row) !== null)
     return <span className="w-20 px-1 text-xs leading-7 text-ink-3">{t(`types.${input.type}`)}</span>;
-  // These types replace the value, so an arrow key must not reach them while there is one.
+  // These types discard the value, and arrow keys change a select at once.
+  // So they are offered only for an empty or null value.
   const replacing = input.value === '' || input.type === 'null' ? (['null', 'map', 'list'] as const) : [];
   const types = [...new Set(['text', 'number', 'boolean', ...replacing, input.type] as const)];
   const selected = input.wanted === 'number' || input.wanted === 'boolean' ? input.wanted : input.type;

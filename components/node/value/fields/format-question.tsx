@@ -14,7 +14,10 @@ interface FormatQuestionProps {
   readonly onChoose: (format: KeyValueFormat) => void;
 }
 
-/** The first value that the two formats read differently. A space that may be followed by a word counts only on saving. */
+/**
+ * Returns the first value that properties and `.env` read differently. A trailing space counts only once `isAsked` is set,
+ * because the user may be about to type the next word.
+ */
 function exampleOf({ form: { document, inputs }, rows, isAsked }: FieldsState) {
   for (const [{ meaning: source, text }, { key, value, needsFormat }] of inputs)
     if (

@@ -39,7 +39,7 @@ export interface FieldsState {
   readonly notice?: 'inexact' | { readonly removed: string; readonly before: FieldsState };
   /** The format that the user has named, for a text that could be properties or `.env`. */
   readonly chosen?: KeyValueFormat;
-  /** The user has tried to go on with input that is not final. */
+  /** The user tried to save, add or remove a field while some input is invalid or still needs a format. */
   readonly isAsked?: boolean;
 }
 
@@ -99,7 +99,7 @@ function restructured(state: FieldsState, form: FieldForm, changed: Field): Fiel
 function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void) {
   const edit = (change: (form: FieldForm) => FieldForm): void =>
     update((state) => ({ ...state, form: change(state.form), notice: undefined, isAsked: false }));
-  // An edit of the tree would fix the spelling of a value that still waits for its format.
+  // Adding or removing a field would commit a value's provisional spelling, so the user must choose its format first.
   const restructure = (change: (state: FieldsState) => FieldsState): void =>
     update((state) =>
       [...state.form.inputs.values()].some((one) => one.needsFormat) ? showingRefused(state) : change(state),
@@ -152,7 +152,10 @@ function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void
 
 export type FieldActions = ReturnType<typeof actionsOf>;
 
-/** The text is read again only if it is not the form's own result. The actions are stable, so typing renders one row. */
+/**
+ * Holds the Fields view's state. It parses `text` again only after a change from outside the form. The actions are stable,
+ * so typing renders only one row.
+ */
 export function useFields(format: Format, source: Source, onChange: (text: string) => void) {
   const { text } = source;
   const [state, setState] = useState(() => opened(format, source));

@@ -83,10 +83,10 @@ const xmlPart =
 const xmlInTag =
   /(?<mark><\/?|\/?>|=)|(?<tag>(?<=^<\/?)[\w:.-]+)|(?<string>"[^"]*"|'[^']*')|(?<name>[^\s=<>"'/]+)/g;
 
-/** Yields whole XML tags, skipping comments and CDATA. */
 /** Yields tags, comments and declarations, and CDATA sections and entities as strings. */
 export const xmlParts = (text: string): Iterable<Token> => matches(text, xmlPart);
 
+/** Yields whole XML tags, skipping comments and CDATA. */
 export function* xmlTags(text: string): Generator<Token> {
   for (const token of matches(text, xmlPart)) if (token.kind === 'tag') yield token;
 }

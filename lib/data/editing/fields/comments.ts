@@ -36,7 +36,10 @@ function disabledKey(line: string, { setting }: Syntax, name: string): string | 
   return key !== name && labels.test(key) ? undefined : key;
 }
 
-/** Drops the settings that are commented out. The lines above one describe it, unless it is an earlier value of this field. */
+/**
+ * Drops commented-out settings, and the lines above them, which describe those settings. The lines above stay if the setting
+ * has this field's key, because it is then only an earlier value of this field.
+ */
 function descriptionIn(lines: readonly string[], syntax: Syntax, name: string): string[] {
   let kept: string[] = [];
   let disabledIndent = Infinity;
@@ -91,7 +94,7 @@ export class CommentReader {
       syntax.mark.test(line) && (isYaml ? indentOf(line) <= indentOf(own) : !documentEnd.test(line));
     const first = Math.max(gap.findLastIndex((line) => !isOwn(line)) + 1, this.position === 0 ? 0 : 1);
     const lines = gap.slice(first).map((line) => line.replace(syntax.mark, ''));
-    // An item that is commented out takes the lines above it along.
+    // The lines above a commented-out list item describe that item, so they are dropped with it.
     const disabled = isItem ? lines.findLastIndex((line) => /^\s*- /.test(line)) : -1;
     const rest = lines.slice(disabled + 1);
     const kept = disabled < 0 ? rest : rest.filter((line) => indentOf(line) <= indentOf(lines[disabled]!));

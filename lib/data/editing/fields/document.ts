@@ -99,7 +99,7 @@ export const topOf = (document: FieldDocument): FieldNode =>
 /** Whether a collection is in brackets, with commas between its children. */
 export const isBracketed = ({ separator }: Field): boolean => separator?.startsWith(',') === true;
 
-/** Unlike in a sync, the order of keys counts. */
+/** Whether two fields have the same content. The order of keys counts here, although a sync ignores it. */
 export const isSameField = (one: Field, other: Field): boolean =>
   one.kind === other.kind &&
   one.meaning === other.meaning &&

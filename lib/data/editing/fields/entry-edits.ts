@@ -45,7 +45,7 @@ function trailerAt(text: string, offset: number): string {
   return trailer.exec(text)![0].replace(/\n +$/, '\n');
 }
 
-/** Replaces a value. An empty one can lack the separator before it, or touch a comment. */
+/** Returns the edit that replaces a value. For an empty value, it adds a missing separator, and a space before a comment. */
 export function replacement({ format, text }: FieldDocument, field: Field, source: string): Edit {
   const span = field.value!;
   if (span[0] < span[1]) return { span, text: source };

@@ -12,7 +12,7 @@ import { isWrittenDifferently } from './two-readings';
 
 export interface FieldInput {
   readonly key: string;
-  /** The key in the text. It differs from `key` while that is refused. */
+  /** The key that is in the text. It differs from the typed `key` while that has a `keyProblem`. */
   readonly writtenKey: string;
   readonly keyProblem?: 'emptyKey' | 'takenKey' | 'inexact';
   readonly keyEdit?: Edit;
@@ -20,7 +20,7 @@ export interface FieldInput {
   readonly type: ScalarType;
   /** The type that was stored or selected. The form shows a warning if `type` differs. */
   readonly wanted: ScalarType | 'auto';
-  /** The quotes of a new field's siblings. */
+  /** For a new YAML field, the quotes that its siblings use. Its value is written with them. */
   readonly style?: string;
   readonly isValueRefused?: boolean;
   /** Properties and `.env` spell the value differently, and the format is unknown. */
@@ -63,7 +63,10 @@ function withInput(form: FieldForm, field: Field, change: Partial<FieldInput>): 
   return { document: form.document, inputs, text: applyEdits(form.document.text, sortEdits(edits)) };
 }
 
-/** Until the format is known, the text has a value as it was typed. */
+/**
+ * Writes the value exactly as typed, until the format is known.
+ * Null if a line break or a final backslash would break the entry.
+ */
 const typedEdit = (document: FieldDocument, { field }: FieldNode, value: string): Edit | null =>
   /[\r\n]|\\$/.test(value) ? null : replacement(document, field, value);
 
@@ -123,7 +126,7 @@ export function withDocument({ inputs }: FieldForm, document: FieldDocument): Fi
 
 type TreeEdit = (document: FieldDocument, node: FieldNode) => FieldDocument | null;
 
-/** Calls `visit` for each field that both trees have. They differ only in `changed`. */
+/** Calls `visit` for each pair of corresponding fields in two trees. The trees must differ only in the field `changed`. */
 export function eachTwin(
   old: Field,
   now: Field,

@@ -20,7 +20,10 @@ function bareTypeOf(shape: FieldShape, text: string): ScalarType {
 export const typeOf = ({ format }: FieldDocument, { meaning, text }: Field): ScalarType =>
   meaning.endsWith('"') ? 'text' : bareTypeOf(format.shape, text);
 
-/** The type that typed text gets: the wanted one if the text fits it, and otherwise text. Null and `auto` accept every type. */
+/**
+ * Returns the type of a typed value: `wanted` if the text fits it, and otherwise `text`.
+ * With `null` or `auto`, the text decides.
+ */
 export function typeFor(
   document: FieldDocument,
   field: Field,

@@ -11,7 +11,7 @@ import {
 import { isShared, keySource, replacement } from './entry-edits';
 import { typeOf } from './scalar-type';
 
-/** Adds and removes fields. The whole result is read again, and is null unless exactly that has changed. Pure. */
+/** Adds and removes fields. Each function parses its result again, and returns null if anything else has changed. Pure. */
 
 const comments = /\/\*[^]*?\*\/|(?:\/\/|#).*/g;
 const isBareGap = (gap: string): boolean => /^[\s,]*$/.test(gap);
@@ -106,7 +106,7 @@ function blockRemoval({ text, format }: FieldDocument, parent: Field, index: num
   const start = blockStart(text, parent, index);
   const end = children[index]!.entry![1];
   if (format.shape === 'yaml' && children.length === 1) {
-    // Without brackets, the parent would become null.
+    // A YAML parent without children would be read as null, so its last child is replaced with `{}` or `[]`.
     const [, lineEnd] = lineAround(text, end);
     if (keyEnd !== undefined && /^:\s*$/.test(text.slice(keyEnd, start)))
       return { span: [keyEnd, lineEnd], text: `: ${emptyOf(kind)}` };
@@ -117,7 +117,7 @@ function blockRemoval({ text, format }: FieldDocument, parent: Field, index: num
   }
   if (index > 0 || format.shape === 'properties' || indentAt(text, start) !== null)
     return lineRemoval(text, start, end);
-  // The line begins with the parent's dash, which the next child takes over.
+  // The first child shares its line with the parent's list dash, so the next child moves up behind that dash.
   const next = blockStart(text, parent, 1);
   const [, lineEnd] = lineAround(text, end);
   return deletion(start, isBareGap(text.slice(lineEnd, next)) ? next : lineEnd);
@@ -189,7 +189,7 @@ function appending(document: FieldDocument, parent: Field, entry: string): Edit[
 function colonOf(text: string, field: Field | undefined): string | undefined {
   if (field?.keyEnd === undefined) return undefined;
   const gap = text.slice(field.keyEnd, field.value![0]);
-  // More spaces align the values, and would not fit another key.
+  // Repeated spaces are collapsed, because they align the values, and would be wrong for a key of another length.
   return /^[ \t]*[:=][ \t]*$/.test(gap) ? gap.replace(/ +/g, ' ') : undefined;
 }
 
@@ -224,7 +224,10 @@ function newEntry(document: FieldDocument, parent: Field): { entry: string; fiel
   };
 }
 
-/** Appends an empty text. A list of anything else gets a copy of its last item, so that its items keep one type. */
+/**
+ * Appends a field with an empty string.
+ * If a list ends with another type, it gets a copy of its last item, so that its items keep one type.
+ */
 export function addField(document: FieldDocument, parent: FieldNode): FieldDocument | null {
   if (!canAddTo(parent)) return null;
   if (parent.field.value?.[1] === document.text.length && endsWithinBlockScalar(document)) return null;

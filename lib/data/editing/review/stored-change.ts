@@ -37,7 +37,10 @@ function recodingOf(...values: ReadValue[]): { before: string; after: string } |
   return before && after && before !== after ? { before, after } : null;
 }
 
-/** New JSON must be strict, but a new `.env` file need not follow Java's rules. */
+/**
+ * The old value decides the dialect.
+ * Without one, JSON must be strict, and the new text decides between properties and `.env`.
+ */
 function syntaxOf(path: string, from: string | null, to: string): string {
   const shape = intendedShape(to, from);
   return syntaxFor(shape, from ?? (shape === 'json' ? '' : to), path);

@@ -11,7 +11,7 @@ const listedMax = 8;
 const nameLengthMax = 120;
 
 export interface SignedSummary extends ValueSummary {
-  /** All changed words, also those that are cut or not listed. It is equal for values that change in the same way. */
+  /** Encodes all changed words, even truncated and unlisted ones. Values that change in the same way have the same one. */
   readonly signature?: string;
 }
 
@@ -42,7 +42,10 @@ function wordChanges({ before, after }: ChangedText, diff: SequenceDiff): [words
   });
 }
 
-/** Lists a repeated change once, with its count. Lines stay apart if all can be listed. The keys are uncut. */
+/**
+ * Lists a repeated change once, with its count. Equal changes of lines are kept separate if all lines fit in the list. The
+ * map's keys contain the changed words in full.
+ */
 function distinctChanges(texts: readonly ChangedText[]): Map<string, ValueSummary['changes'][number]> {
   const diff = boundedDiff();
   const distinct = new Map<string, ValueSummary['changes'][number]>();
