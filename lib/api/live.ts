@@ -37,7 +37,10 @@ export const watchesResponse = z.object({
 });
 export type WatchesResponse = z.infer<typeof watchesResponse>;
 
-/** Every later change has an event, so these Stats show whether an earlier read is still current. */
+/**
+ * `stats` are read after the watches are set.
+ * They show whether an earlier read is stale, and every later change has an event.
+ */
 export const setWatchesResponse = watchesResponse.extend({
   stats: z.array(childSummary.extend({ path: z.string() })).optional(),
 });

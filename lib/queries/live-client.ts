@@ -31,7 +31,7 @@ const retryFirstMs = 500;
 const retryMaxMs = 15_000;
 /** A hidden tab closes its stream after this time, because all tabs share a limit of six connections per host. */
 const hiddenMs = 120_000;
-/** The console sends a heartbeat every 15 s. Each half of this time is longer than that. */
+/** The console sends a heartbeat every 15 s. `SilenceTimer` waits in two halves, each of which must be longer than that. */
 const silenceMs = 40_000;
 
 export type LiveConnection = 'connecting' | 'open' | 'lost' | 'asleep';
@@ -257,7 +257,7 @@ export class LiveClient {
     this.step({ kind: 'hello', hello });
     this.listeners.notify({ kind: 'session', session: hello.session });
     if (this.hadHello && !hello.resumed) this.listeners.notify({ kind: 'resync' });
-    // The console sends `watched` only to open streams.
+    // A `watched` event may have been missed while the tab had no stream, so the saved watches are refetched.
     this.listeners.notify({ kind: 'watched' });
     if (this.wasSilent) this.listeners.notify({ kind: 'recovered' });
     this.wasSilent = false;

@@ -24,7 +24,7 @@ export class LiveUpdates {
   /** Znodes and the overview need no pause: they are small, and the server already merges their events. */
   private readonly nodes = new Coalescer(0);
   private readonly lists = new Coalescer();
-  /** One request for watches is in flight at a time. */
+  /** The state of the rows when watches were last requested. One mark is enough, because only one such request is in flight. */
   private armingAt: RowsMark = { sets: 0, refreshes: 0 };
 
   constructor(

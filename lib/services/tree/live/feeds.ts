@@ -24,7 +24,10 @@ export const ownAclListeners = perCluster(
   (_: string) => new Set<(path: string) => void>(),
 );
 
-/** ZooKeeper fires no watch for an ACL change, so the console publishes its own, unless a recorder reports them. */
+/**
+ * ZooKeeper fires no watch for an ACL change.
+ * So the console publishes the changes that it makes, unless a recorder reports them.
+ */
 export function publishAclChange(cluster: ClusterSettings, path: string, stat: Stat, zxid: bigint): void {
   for (const listener of ownAclListeners(cluster.id)) listener(path);
   const hub = liveHub.made(cluster.id);

@@ -168,14 +168,15 @@ export class LiveHub {
   }
 
   private publishCoalesced(event: CoalescedEvent): void {
-    // A Stat read returns after earlier writes. Without one (a deletion, a recorder), wait for pending writes.
+    // Setting `own` needs the replies to the console's pending writes. A Stat read implies them, because replies arrive in
+    // order. Without that read (a deletion, a recorder), wait for them explicitly.
     const isRead = event.kind !== 'deleted' && !this.upstream.isRecorded;
     const answered = isRead ? null : this.session.writes.whenSettled();
     if (answered === null) this.publishKnown(event);
     else void answered.then(() => this.publishKnown(event));
   }
 
-  /** The replies to the console's own writes must have arrived by now. */
+  /** The replies to the console's own writes must have arrived by now, because `own` is derived from them. */
   private publishKnown({ path, kind, zxids, stat }: CoalescedEvent): void {
     if (kind === 'deleted' || stat !== null) this.upstream.recordStat(path, stat);
     const zxid = zxids.at(-1) ?? zxidOf(kind, stat);
@@ -199,7 +200,7 @@ export class LiveHub {
     for (const stream of this.streams.values()) stream.offerOverview(at);
   }
 
-  /** Notifies the streams of a user that see what happened to the user's saved watches. */
+  /** Notifies a user's streams that one of the user's saved watches has changed. Streams that fail `isVisible` are skipped. */
   publishWatched(user: string, isVisible: (visibility: Visibility) => boolean): void {
     for (const stream of this.streams.values())
       if (stream.reader.user === user && isVisible(stream.reader.visibility))

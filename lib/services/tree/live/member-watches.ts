@@ -115,7 +115,8 @@ export class MemberWatches {
     if (upstream.stat === undefined) upstream.stat = value;
     if (value === null || value.numChildren > fallbackChildrenMax) return;
     try {
-      // No watch reports a change of the children between the two requests.
+      // Children can change between the two requests, before their watch is set.
+      // Keeping the later `pzxid` reveals that change.
       const { pzxid } = (await client.getChildren(upstream.path, true)).value.stat;
       upstream.armed = { ...value, pzxid };
     } catch (error) {
@@ -165,7 +166,7 @@ export class MemberWatches {
     cover.isCover = true;
     this.covers.add(cover);
     const below = own.filter((upstream) => upstream !== cover && this.coverAbove(upstream.path) === cover);
-    // Stop counting them now, so that the next caller does not have to wait.
+    // The replaced watches stop counting towards the limit at once, so that the next caller need not wait for the cover.
     for (const upstream of below) this.disown(upstream);
     void this.arm(cover).then(() => this.replaceWithCover(below, cover));
   }
@@ -200,7 +201,10 @@ export class MemberWatches {
     return idle;
   }
 
-  /** A cover also reports changes that have no subscriber. So do the one-time watches of `WatchedStats`. */
+  /**
+   * Whether a notification for this path has a subscriber. Others arrive too: a cover reports every znode below it, and
+   * `WatchedStats` sets its own one-time watches.
+   */
   isWanted(path: string): boolean {
     if (!this.persistent) return this.upstreams.has(path);
     if (this.covers.size === 0) return true;

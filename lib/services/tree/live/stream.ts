@@ -39,7 +39,7 @@ const lostSession: DroppedEvent = { count: null, reason: 'session' };
 export interface StreamSink {
   /** The response ends once all queued events are sent. */
   readonly isBrief: boolean;
-  /** Otherwise a heartbeat is a comment, which an EventSource does not report. */
+  /** Sends heartbeats as events. Otherwise they are SSE comments, which an EventSource does not report to the page. */
   readonly hasHeartbeatEvents?: boolean;
   /** Whether the reader still has the same permissions. If not, the response ends. */
   readonly mayRead?: () => boolean;
@@ -84,7 +84,7 @@ export class LiveStream implements Listener {
   /** Whether everything watched is visible, so that counts of dropped events reveal nothing hidden. */
   private isAllVisible = true;
   readonly eventIds;
-  /** The targets that are counted upstream for this stream, by key. */
+  /** The targets for which this stream holds a reference-counted subscription in `UpstreamWatches`, by key. */
   readonly counted = new Map<string, WatchTarget>();
   detachedAt: number | null = null;
   private sink: StreamSink | null = null;
@@ -115,7 +115,7 @@ export class LiveStream implements Listener {
     return [...this.wanted.values()];
   }
 
-  /** The watched znodes of which the user sees the children with a prefix. */
+  /** The watched znodes that need `ChildDiffs`, because the user may see only those of their children that have a prefix. */
   get diffedPaths(): string[] {
     return this.targets
       .filter(({ mode, path }) => mode === 'node' && needsChildDiffs(this.reader.visibility, path))

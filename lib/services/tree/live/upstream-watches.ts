@@ -206,7 +206,8 @@ export class UpstreamWatches {
     upstream.watchKind = 'recorded';
     upstream.recorded = new Set(targets.map(({ mode }) => mode));
     if (targets.length > 0) this.noteChanges(upstream, before, now);
-    // `takeOver` compares with this Stat. A subtree gets a gap instead.
+    // If the recorder stops, `takeOver` finds missed changes by comparing with this Stat.
+    // For a subtree, `onGap` is called instead.
     if (upstream.stat === undefined && upstream.recorded.has('node')) upstream.stat = now;
     // The member has caught up with the recorder, so its watch has delivered all its events.
     await this.members.remove(upstream);
@@ -238,7 +239,7 @@ export class UpstreamWatches {
     upstream.recorded = new Set();
     upstream.armed = undefined;
     await this.arm(upstream);
-    // One-time watches leave `stat` as it was.
+    // Setting a one-time watch does not update `stat`, so the current Stat is then in `armed`.
     if (upstream.armed !== undefined) this.noteChanges(upstream, before, upstream.armed);
     else if (upstream.watchKind !== null) this.noteChanges(upstream, before, upstream.stat);
   }
@@ -268,7 +269,7 @@ export class UpstreamWatches {
     this.ports.onEvent({ type: 'NodeChildrenChanged', path: parent, zxid: event.zxid });
   }
 
-  /** The watch of the data can fire while that of the children is still being set. */
+  /** Also true while the watches are still being set, because the data watch can fire before the child watch is in place. */
   private hasOneTimeWatch({ watchKind, settingAgain, hasOwnWatch }: Upstream): boolean {
     if (watchKind === 'oneTime' || settingAgain) return true;
     return watchKind === null && hasOwnWatch && !this.members.persistent;
@@ -286,7 +287,8 @@ export class UpstreamWatches {
       await this.arm(upstream);
     }
     upstream.settingAgain = false;
-    // After `windowMs`, the event has been sent with a Stat. If the watch was set at a newer one, a change was missed.
+    // After `windowMs`, the event has been published and `stat` is its Stat. If the watch was set again at a newer Stat, the
+    // change in between fired no watch, so it is reported here.
     setTimeout(() => {
       const { stat, armed } = upstream;
       if (stat !== undefined && armed !== undefined && isNewer(armed, stat))
