@@ -27,7 +27,7 @@ export function ApprovalNotices({ cluster, path }: ApprovalNoticesProps) {
   // A request for a subtree also changes znodes that need no approval themselves.
   const isEnabled = cluster.approvalPaths.length > 0;
   const { data, dataUpdatedAt, refetch } = useApprovalRequests(cluster.id, path, isEnabled);
-  // The cluster's count is polled anyway, and reveals a request from another browser.
+  // The cluster's count of waiting requests is polled anyway. Refetching when it changes shows requests from other browsers.
   const { waiting } = cluster.jobs;
   const counted = useRef(waiting);
   useEffect(() => {

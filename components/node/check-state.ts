@@ -18,7 +18,7 @@ export function checkAt({ id, check, result }: CheckView, path: string, isStale:
   const finding =
     result.findings.find((one) => (coversSubtree ? isWithin(one.path, path) : one.path === path))?.text ??
     null;
-  // Findings do not say whether their znode failed or could not be read.
+  // A finding can also mean that the znode was unreadable, so it proves a failure only if all znodes were read.
   if (finding !== null) return { ...known, state: result.unread === 0 ? 'failing' : 'unknown', finding };
   const isListComplete = result.findings.length >= result.wrong + result.unread;
   return { ...known, state: isListComplete ? 'passing' : 'unknown', finding };

@@ -4,10 +4,13 @@ import { isPlaceholderValue } from '@/lib/queries/folder-placeholder';
 import type { DraftPart } from '@/lib/queries/draft-store';
 import type { NodeTab } from './tab-names';
 
-/** An interface of Go or Node.js can have any name. */
+/** Matches by position, because a Dubbo interface of Go or Node.js need not be named like a Java class. */
 const providersInDubbo = /\/dubbo\/[^/]+\/providers$/;
 
-/** Returns the tab of a draft, or the children of a znode that is only a folder. Dubbo's providers have an answer even if there are none. */
+/**
+ * Returns the tab to open first: one that has a draft, or Children for a znode that is only a folder. Dubbo's `providers`
+ * opens on Children even if it is empty, because that tab explains why there is no provider.
+ */
 export function firstTab({ path, stat, data }: NodeResponse, drafts: readonly DraftPart[]): NodeTab {
   const drafted = (['value', 'acl'] as const).find((part) => drafts.includes(part));
   if (drafted !== undefined) return drafted;

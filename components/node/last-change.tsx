@@ -17,7 +17,7 @@ import { nodeKey } from '@/lib/queries/tree-keys';
 /** The recorder normally has a change within this time. */
 const retryDelayMs = 500;
 const attemptsMax = 4;
-/** The history has an older change by now, or will never have it. */
+/** Retries happen only for a change that is this recent. An older one is in the history already, or will never be. */
 const recentMs = 5_000;
 /** Failed attempts, and jobs that changed only its descendants, can be newer than a znode's last change. */
 const rowsMax = 10;
@@ -47,7 +47,7 @@ export function useLastChange(
   const client = useQueryClient();
   const [opened, setOpened] = useState({ path, mzxid });
   if (opened.path !== path) setOpened({ path, mzxid });
-  // A change that the page has seen happen is recent, whatever the member's clock says.
+  // If `mzxid` changed while the page was open, the change is recent even if `mtime`, from the member's clock, looks old.
   const mayStillCome = (): boolean =>
     mzxid === null ||
     mzxid !== opened.mzxid ||

@@ -55,7 +55,7 @@ if (typeof location !== 'undefined' && new URLSearchParams(location.search).has(
 
 export interface NodePaneProps extends TabsState {
   readonly path: string;
-  /** The keys have reached the znode, and may be on their way to another. */
+  /** The user reached this znode by moving through the tree with the keyboard, and may only be passing it. */
   readonly isPassing?: boolean;
   readonly watchButton: ReactNode;
   readonly onQuota: () => void;

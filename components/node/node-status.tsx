@@ -83,7 +83,7 @@ function ChecksBadge({ cluster, path }: { readonly cluster: string; readonly pat
   );
 }
 
-/** The badge counts the others. */
+/** Further failing checks get no notice. They are only counted in the badge. */
 const failuresShownMax = 2;
 
 /** What needs attention at this path: requests for approval, and failing checks. */

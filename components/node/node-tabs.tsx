@@ -50,7 +50,10 @@ interface NodeTabsProps extends TabsState {
   readonly node: NodeResponse;
   readonly target: SaveTarget;
   readonly readOnly: string | null;
-  /** Like `readOnly`, but includes the znode's ACL, which does not apply to its children. */
+  /**
+   * Like `readOnly`, but also set if the znode's ACL denies the write.
+   * `readOnly` ignores the ACL, because children have their own.
+   */
   readonly valueRefusal: string | null;
   readonly summary: ReactNode;
   readonly notices: ReactNode;
@@ -175,7 +178,7 @@ function Children(props: NodeTabsProps & { readonly drafts: readonly DraftKey[] 
   const { rows } = useRowStats();
   const open = (child: string, isValue: boolean): void => {
     props.onGo(child);
-    // A leaf opens on its value anyway. Choosing that tab would keep it for the next folder.
+    // A leaf opens on the Value tab by default. Selecting that tab explicitly would also open the next folder on it.
     const isLeaf = rows.get(child)?.stat?.numChildren === 0;
     if (isLeaf || isValue) props.onTab(isLeaf ? null : 'value');
   };

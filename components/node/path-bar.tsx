@@ -75,7 +75,7 @@ export function PathBar({ cluster, path, onGo, bookmark }: PathBarProps) {
   );
 }
 
-/** Keeps the part that differs from the siblings, if the tree has already listed them. */
+/** Shortens a long name so that it still differs from its siblings, if the tree has already loaded them. */
 function Name({ cluster, path }: Pick<PathBarProps, 'cluster' | 'path'>) {
   const name = nodeName(path) || '/';
   const siblings = childrenQuery(useQueryClient(), cluster, path === '/' ? path : parentPath(path));

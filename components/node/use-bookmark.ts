@@ -13,7 +13,10 @@ export interface BookmarkState {
   readonly toggle: () => void;
 }
 
-/** A znode that the keys only pass would push the others out of the recent paths. */
+/**
+ * A znode reached by keyboard counts as visited only after this time,
+ * or stepping through the tree would flood the recent paths.
+ */
 const passingMs = 3_000;
 
 /** Returns the znode's bookmark state and binds the bookmark shortcut. Records an existing znode as visited. */

@@ -98,7 +98,7 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   const shownRows = useRowStore();
   useEffect(() => query.data && shownRows.noteAcl(query.data), [shownRows, query.data]);
   const isRead = query.isSuccess && !query.isPlaceholderData;
-  // A Stat that arrived during the first read found no znode to be compared with.
+  // A Stat that arrived during the first read could not be compared with the znode yet, so it is compared now.
   useEffect(() => (isRead ? rows.recheck(path) : undefined), [rows, path, isRead]);
   // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
   useLiveNode(path);
@@ -112,7 +112,8 @@ export function useShownNode(cluster: string, path: string): ShownNode {
   const isDenied = isApiError(readError, 'NO_AUTH');
   const current = isDenied ? undefined : query.data;
   if (current !== undefined && current !== last) setLast(current);
-  // The refusal proves that the ACL has changed. Only a draft keeps the editors open, and then without that ACL.
+  // NO_AUTH proves that the cached ACL is outdated.
+  // The last read is dropped, unless a draft needs it, and then only its ACL is.
   if (isDenied && last?.path === path && (keys.length === 0 || last.acl !== null))
     setLast(keys.length === 0 ? undefined : { ...last, acl: null });
   const drafted = useMemo(() => {
@@ -120,7 +121,7 @@ export function useShownNode(cluster: string, path: string): ShownNode {
     return isValueRecord(record) ? { ...record.znode, data: record.base.content } : undefined;
   }, [gone, draft]);
   const read = current ?? (last?.path === path ? last : undefined);
-  // The value of a deleted znode can no longer be revealed or loaded.
+  // A deleted znode's omitted value can no longer be revealed or loaded, so the copy in its draft is used instead.
   const latest = read?.dataOmitted === null ? read : (drafted ?? read);
   const info = useCluster(cluster);
   const node = useMemo(

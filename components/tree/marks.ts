@@ -25,8 +25,8 @@ export const selectionOf = (marks: Marks, current: string): string[] =>
   marks.size > 0 ? [...marks] : [current];
 
 /**
- * Returns the selection that a first Ctrl+click extends: the shown znode, if it has a row. A folder that was only clicked
- * to reach the row is left out, or deleting two of its children would delete all of them.
+ * Returns the selection that a first Ctrl+click extends: the shown znode, if it has a row. An ancestor of the clicked row is
+ * left out. The user only opened it to get there, and deleting the selection would delete its whole subtree.
  */
 export function startingMarks(rows: readonly TreeRow[], shown: string, clicked: string): Marks {
   const hasRow = rows.some((row) => row.kind === 'node' && row.path === shown && row.isDeleted !== true);

@@ -1,12 +1,12 @@
 import { truncateForUrl } from '@/lib/base/url-limit';
 import { ancestorPaths } from '@/lib/protocol/path';
 
-/** Each open folder costs a list and a watch whenever the address is opened. */
+/** The most open folders in the URL. Each costs a list request and a watch whenever the URL is opened. */
 export const openFoldersMax = 50;
 
 /**
- * Returns the open folders that an address lists, oldest first. Beyond the limit it keeps those that were opened last,
- * with their open ancestors. The address opens the `implied` ones without listing them.
+ * Returns the open folders to store in the URL, oldest first. Above the limit, it keeps the most recently opened ones and
+ * their open ancestors. The `implied` folders are left out, because the URL opens them anyway.
  */
 export function foldersForUrl(opened: readonly string[], implied: ReadonlySet<string>): readonly string[] {
   const listed = new Set(opened.filter((path) => !implied.has(path)));

@@ -31,7 +31,7 @@ export function RowMarks({ path, name, row, isProtected, hasLabel, hasPlaceholde
   const stat = row?.stat ?? null;
   const ephemeral = stat !== null && stat.ephemeralOwner !== '0x0';
   const sequence = sequenceOf(name);
-  // A label or a long name, such as a Dubbo provider's, needs the room.
+  // Beside a label or a long name, such as a Dubbo provider's, the row omits the size and shortens the ephemeral mark.
   const isLong = hasLabel || name.length > longNameMin;
   return (
     <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-2 text-xs text-ink-3">

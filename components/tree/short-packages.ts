@@ -4,8 +4,8 @@ import { matchIn } from './tree-filter';
 import type { Folder, NodeRow, TreeRow } from './tree-model';
 
 /**
- * Returns a function that gives a row's name with the package that its siblings show too. It depends on the whole folder
- * and not on the rows in view, so scrolling changes no name.
+ * Returns a function that abbreviates the Java package in a row's name, in the same way for all siblings. It considers the
+ * whole folder and not only the visible rows, so that names do not change while scrolling.
  */
 export function shortNamesOf(
   rows: readonly TreeRow[],
@@ -17,7 +17,7 @@ export function shortNamesOf(
   const siblingsOf = (parent: string): readonly string[] => {
     const { names = [], total = null } = folders.get(parent) ?? {};
     if (names.length === total) return names;
-    // A search has found these in a folder that is not loaded.
+    // The folder is not fully loaded, so the only known siblings are those with a row, such as the matches of a search.
     return rows.flatMap((row) =>
       row.kind === 'node' && row.level > 1 && parentPath(row.path) === parent ? [row.name] : [],
     );

@@ -65,7 +65,7 @@ export function SidePane({ className, children }: SidePaneProps) {
       style={{ '--side': width } as CSSProperties}
       className={cx(
         'relative min-h-0 w-full shrink-0 border-r border-line md:block md:w-(--side)',
-        // Search results have whole paths and lines.
+        // The search pane (`data-wide-pane`) shows whole paths and lines, so its default width is larger.
         share === null && 'xl:has-data-wide-pane:w-1/2',
         className,
       )}

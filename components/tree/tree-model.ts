@@ -151,11 +151,17 @@ export function nearestRow(rows: readonly TreeRow[], path: string): number {
   return best;
 }
 
-/** A row can be missing from its folder's list: it was just deleted, or a search found it. */
+/**
+ * This many rows on each side are searched for siblings too, because a row that was just deleted, or that a search found,
+ * can be missing from its folder's list.
+ */
 const aroundRows = 30;
 const searchedMax = 5_000;
 
-/** Returns the siblings that the row's name must differ from, joined by `/`. Empty for a short, plain name. */
+/**
+ * Returns the nearby siblings, joined by `/`, from which the row's shortened name must still differ.
+ * Empty for a short, plain name.
+ */
 export function namesAround(rows: readonly TreeRow[], index: number, folders: TreeInput['folders']): string {
   const row = rows[index];
   if (row?.kind !== 'node' || !dependsOnSiblings(row.name)) return '';

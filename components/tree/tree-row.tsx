@@ -53,7 +53,7 @@ function iconOf({ row: { expanded, isDeleted }, stat, leaf, marked, isCut }: Nod
   if (isCut) return <Scissors aria-hidden size={14} />;
   if (isDeleted === true) return <Trash2 aria-hidden size={14} />;
   if (expanded) return <FolderOpen aria-hidden size={14} />;
-  // Until its Stat is read, a row could be either.
+  // Until its Stat is read, a row could be a folder or a leaf, so it has no icon.
   if (stat?.stat === undefined || stat.stat === null) return null;
   if (!leaf) return <Folder aria-hidden size={14} />;
   return stat.stat.dataLength > 0 ? <FileText aria-hidden size={14} /> : <File aria-hidden size={14} />;
@@ -70,7 +70,7 @@ export interface NodeRowProps {
   readonly label: string | undefined;
   /** The result of `namesAround`. */
   readonly around: string;
-  /** The name with the package that its siblings show. */
+  /** The name with its Java package abbreviated, from `shortNamesOf`. */
   readonly shortName: string | undefined;
   readonly stat: RowStat | undefined;
   readonly draft: DraftMarkKind | undefined;
@@ -130,7 +130,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       >
         {iconOf(props)}
       </span>
-      {/* An id says less than its label, so it gives way first. */}
+      {/* In a narrow row, the name is truncated before its label, because an id says less than the label. */}
       <span className={cx('relative min-w-0', isDeleted && 'line-through')}>
         <SiblingName
           name={row.name}

@@ -5,12 +5,12 @@ import { flushSync } from 'react-dom';
 import { useZnodeCommands } from '@/components/ui/znode-commands';
 import type { TreeRow } from './tree-model';
 
-/** Keys that follow each other this closely are one movement, and only its ends are read. */
+/** Key presses this close together count as one movement, of which only the first and the last znode are opened. */
 const tapMs = 150;
 /** Longer than the slowest usual repeat of a held key. Releasing the key ends the wait. */
 const heldMs = 600;
 
-/** The row that keys act on. It is the shown znode, except during a movement, and where it cannot be shown. */
+/** The row that keys act on. It is the shown znode, except during a fast movement, on a note row, and on a narrow screen. */
 export interface Cursor {
   /** A path, or the key of a note row. */
   readonly key: string;
@@ -42,7 +42,7 @@ export function useCursor(shown: string): Cursor {
     clearTimeout(waiting.current?.timer);
     waiting.current = null;
   };
-  // Another znode was opened meanwhile, or the tree is gone.
+  // Cancels the pending opening if another znode is opened first, or if the tree unmounts.
   useEffect(() => cancel, [shown]);
   const show = (path: string): void => {
     cancel();
@@ -63,7 +63,7 @@ export function useCursor(shown: string): Cursor {
       cancel();
       setAhead({ key: cursorKey(row), shown });
       if (!isShowable) return;
-      // A key that came before the next render would be undone by it.
+      // Renders synchronously, because a deferred render would undo a key press that arrives before it.
       const timer = setTimeout(() => flushSync(settle), isHeld ? heldMs : tapMs);
       waiting.current = { path: row.path, isHeld, timer };
     },

@@ -17,7 +17,7 @@ const openedMax = 20;
 interface Entrances {
   /** The same folders. One that may not be listed has the names of its entrances. */
   readonly folders: ReadonlyMap<string, Folder>;
-  /** Where a search of the tree starts: the root or, if that is closed, the readable entrance that was used last. */
+  /** Where a search starts: the root or, if the ACL denies its list, the readable entrance that was used last. */
   readonly start: string;
 }
 

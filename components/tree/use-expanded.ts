@@ -60,7 +60,7 @@ export function useExpanded(path: string, start: string, moves: readonly OwnMove
     setExpanded(
       (prev) => new Set([...prev].map((at) => (isWithin(at, from) ? to + at.slice(from.length) : at))),
     );
-  // The children of a znode that is being moved would disappear one by one.
+  // A znode is collapsed while it is being moved, or its children would disappear one by one.
   const open = useMemo(
     () =>
       moves.reduce((rest, { from, isRunning }) => (isRunning ? withoutSubtree(rest, from) : rest), expanded),

@@ -30,7 +30,10 @@ export interface FindOptions {
 
 const noPaths: ReadonlySet<string> = new Set();
 
-/** The tree under the text in its field, and the keys that lead from one to the other. `pane` contains both. */
+/**
+ * Returns the tree as filtered by the search field, and handles the keys that move between field and tree.
+ * `pane` contains both.
+ */
 export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null>) {
   const { cluster, selected, expansion, filter, onFilter, onSelect } = options;
   // A name may end in a space.
@@ -40,7 +43,7 @@ export function useFind(options: FindOptions, pane: RefObject<HTMLElement | null
   const closed = collapsed.text === text ? collapsed.paths : noPaths;
   const tree = useTree(cluster, selected, expansion.expanded, { text, found, closed });
   const [jumps, setJumps] = useState(0);
-  /** A new view of the tree scrolls to the selected znode. */
+  /** Used as the tree's `key`. Remounting it after a jump, or when filtering starts or ends, scrolls to the selected znode. */
   const viewKey = `${jumps} ${tree.text === ''}`;
   const wanted = useRef<'tree' | 'match' | null>(null);
   useEffect(() => {

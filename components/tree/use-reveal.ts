@@ -40,7 +40,7 @@ export function useReveal(
   }, [selected, rows]);
 
   const isPast = usePointInTime() !== null;
-  // A filtered or past tree is the one that the user is leaving, even if it shows the same znode.
+  // A focus request is for the live, unfiltered tree. A filtered or past tree is about to be replaced, so it must not take it.
   const isWanted = useStore(pathToFocus) === selected && filter === '' && !isPast;
   // The user may have collapsed an ancestor since the znode was first opened.
   const expandAncestors = useEffectEvent(() => onExpand([parentPath(selected)]));
@@ -51,7 +51,7 @@ export function useReveal(
     if (!isWanted) return;
     const index = nearestRow(rows, selected);
     const { path } = rows[index]!;
-    // While the row may still come, an arrow key would move away from one of its ancestors.
+    // Waits while the row may still load. Otherwise an ancestor would get the focus, and arrow keys would start from there.
     if (path !== selected && folders.get(path)?.loading !== false) return;
     endTreeFocusRequest();
     if (!hasRoomForZnode()) return;

@@ -9,7 +9,7 @@ const none = {};
 /** Returns the labels that came with the rows, by path. */
 export function useRowLabels(cluster: string): Readonly<Record<string, string>> {
   const rows = useRowStore();
-  // An application that was found after its rows were read may have labels for them.
+  // Labels come from detected applications, so rows without a label are read again when another application is detected.
   const applications = useNamedCluster(cluster)?.applications ?? 0;
   const before = useRef(applications);
   useEffect(() => {

@@ -19,7 +19,7 @@ import { useEntrances } from './use-entrances';
 /** Above this many children, the server also filters by one word, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
 
-/** A link or a command can open hundreds of folders. Only the last ones get their rows with their names. */
+/** A link or a command can open hundreds of folders. Only the last few request the Stats of their first rows with the list. */
 const foldersWithRows = 6;
 
 const root = '/';

@@ -49,14 +49,17 @@ function readPage({ cluster, path, filter, at, onRows }: ListRequest, offset: nu
   return api('GET clusters/[cluster]/children', { cluster, query, signal, timeoutMs: 60_000 });
 }
 
-/** The answer has no rows and only one name, so it costs little besides the rules. */
+/** Requests one name and no rows, because only the Dubbo override rules in the response are needed. */
 const overridesQuery = (cluster: string, path: string, at: number | null) =>
   apiQuery('GET clusters/[cluster]/children', {
     cluster,
     query: { path, limit: 1, rows: 0, at: at ?? undefined },
   });
 
-/** Returns the Dubbo rules for a list of providers. They come with the list, but change without it. */
+/**
+ * Returns the Dubbo override rules for a list of providers.
+ * They are polled, because they can change while the list does not.
+ */
 export function useOverrides(cluster: string, path: string, enabled: boolean) {
   const at = usePointInTime()?.at ?? null;
   const everyMs = useRefreshEvery(overridesPollMs);

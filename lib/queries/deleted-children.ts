@@ -47,14 +47,17 @@ export function nextLingering(
   };
 }
 
-/** Returns a list in which a renamed child has one row at all times, and a moved one leaves without a trace. */
+/**
+ * Hides the rows that this tab's moves leave behind,
+ * so that a renamed child never has two rows and a moved one never looks deleted.
+ */
 export function withoutMoved(parent: string, list: LingeringList, moves: readonly OwnMove[]): LingeringList {
   const exists = (path: string): boolean =>
     parentPath(path) === parent && !list.deleted.has(nodeName(path)) && list.names.includes(nodeName(path));
   const isMoved = (path: string): boolean =>
     moves.some(
       ({ from, renamedTo }) =>
-        // The second case is the undo of a rename.
+        // The second condition covers the undo of a rename, after which the new name is deleted and the old one exists again.
         isWithin(path, from) || (path === renamedTo && exists(from)),
     );
   const hidden = new Set([

@@ -11,7 +11,10 @@ export interface Restorable {
   readonly request: JobRequest;
 }
 
-/** Selects the deletions of a client, or those in a gap of the history. Null if neither is known. */
+/**
+ * Returns the filter for related deletions: those of the same session, or those in the same gap of the history.
+ * Null if neither is known.
+ */
 function originOf({ session, recorded }: ChangeRow): { session: string } | { from: number } | null {
   if (!recorded || recorded.own === true) return null;
   if (typeof session === 'string') return { session };

@@ -34,7 +34,7 @@ export function withQuery(path: string, query: Query): string {
 
 const page = (cluster: string, name: string) => `/c/${encode(cluster)}/${name}`;
 
-/** `view: 'every'` lists every change, of `znode` if it is given. With `first`, the changes from it to `change` are opened. */
+/** `view: 'every'` lists every change, of `znode` if it is given. With `first`, the diff from that change to `change` opens. */
 export type WatchView = Partial<{
   selected: string;
   view: 'every';
@@ -82,7 +82,7 @@ export const pagePaths = {
     withQuery(page(cluster, 'systems'), options),
   /** `at` shows the tree at that point in time. */
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),
-  /** A Dubbo interface's `providers`, with the answer for what a consumer asked for. */
+  /** Opens a Dubbo interface's `providers`, with the diagnosis for a consumer's service `key`. */
   providers: (cluster: string, path: string, key: string, consumer: Partial<ConsumerFields>) =>
     withQuery(page(cluster, 'tree'), {
       path,
@@ -127,7 +127,7 @@ export const pagePaths = {
   console: (cluster: string) => page(cluster, 'console'),
   /** `path` opens the form for a new schedule of that subtree. */
   backups: (cluster: string, path?: string) => withQuery(page(cluster, 'backups'), { path }),
-  /** Opens the download of data folders. `near` is a time in the span that has the zxid. */
+  /** Opens the download of data folders. `near` is a time that selects the span of the history that contains the zxid. */
   dataFolders: (cluster: string, zxid: string, near: number) =>
     withQuery(page(cluster, 'backups'), { restore: zxid, near: String(near) }),
   /** `out` is the folder into which downloaded data folders are unpacked, and `since` is the time of their build. */

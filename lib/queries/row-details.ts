@@ -14,7 +14,7 @@ export interface RowDetail {
   readonly stat: StatView | null;
   readonly instance: Instance | null;
   readonly label: string | null;
-  /** Why the value could not show whether it is an instance. */
+  /** Why the value was not read, in which case it is unknown whether the znode is a service instance. */
   readonly unread: 'masked' | 'noAuth' | 'tooLarge' | 'unknown' | null;
   /** The value means nothing if the znode is a folder. */
   readonly isPlaceholder: boolean;
@@ -72,7 +72,7 @@ export class RowDetails {
     this.labelsByPath = null;
   }
 
-  /** Makes the store read the UUIDs again that have no label. */
+  /** Drops the details of znodes that are named by a UUID and have no label, so that they are read again. */
   forgetUnlabelledIds(): void {
     for (const [path, { label }] of this.details)
       if (label === null && uuid.test(path)) this.details.delete(path);

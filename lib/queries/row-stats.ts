@@ -49,7 +49,7 @@ export const withPaths = (parent: string, rows: readonly ChildRow[]) =>
 
 export class RowStats {
   private readonly rows = new Map<string, RowStat>();
-  /** The Stats with which znodes were found to be protected. */
+  /** The znodes that not everyone may change, each with its Stat at the time. A new `aversion` invalidates the entry. */
   private readonly protectedAt = new Map<string, StatView>();
   private readonly stale = new Set<string>();
   private readonly inFlight = new Set<string>();
@@ -142,7 +142,7 @@ export class RowStats {
       const { stat: known = null, setAt = 0 } = this.rows.get(path) ?? {};
       const isOvertaken = known !== null && setAt > mark.sets;
       if (isOvertaken && stat !== null && isBehind(stat, known)) continue;
-      // A missing znode has no zxid that shows which of the two is newer.
+      // A reply of "missing" has no zxid to compare with the Stat that arrived meanwhile, so the row is read again.
       if (isOvertaken && stat === null) this.stale.add(path);
       else this.set(path, stat, row.fault, row);
       this.onStat(path, stat);
@@ -167,7 +167,7 @@ export class RowStats {
     if (this.rows.delete(path)) this.notify();
   }
 
-  /** Reads the ids again that have no label, when they are next visible. */
+  /** Makes rows that are named by a UUID and have no label load their details again when they are next visible. */
   expireLabels(): void {
     this.details.forgetUnlabelledIds();
     this.notify();

@@ -22,5 +22,8 @@ export function childrenKey(
   return [...listsKey(cluster, at), path, ...(filter === undefined ? [] : [filter])];
 }
 
-/** Counts this tab's jobs and other changes of many znodes, for results that are too expensive to read again like a query. */
+/**
+ * Counts this tab's jobs and other bulk changes.
+ * Results that are too expensive to refetch use it to notice that they are outdated.
+ */
 export const jobCountKey = (cluster: string): readonly unknown[] => ['jobCount', cluster];

@@ -71,7 +71,7 @@ export class ZnodePrefetcher {
     return state !== undefined && (state.status !== 'pending' || state.fetchStatus !== 'idle');
   }
 
-  /** Nobody has asked for the znode, so nobody is shown its error later. */
+  /** Removes a failed prefetch from the cache, so that opening the znode later does not show the old error. */
   private forgetFailure({ queryKey }: { readonly queryKey: QueryKey }): void {
     this.client.removeQueries({ queryKey, type: 'inactive', predicate: ({ state }) => state.error !== null });
   }

@@ -87,7 +87,7 @@ export function recordWith(
   const stored = textOf(base.content) ?? '';
   if (text === stored) return null;
   const draft = earlier?.draft ?? {
-    // The editor would try to decode a text that looks like Base64.
+    // Without `raw`, the editor would decode a stored text that looks like Base64 when it opens this draft.
     raw: !isPlainText(stored),
     chosenForm: null,
     shape: shapeOf(stored),

@@ -33,7 +33,7 @@ export interface ChildrenTabProps extends Pick<
 
 const none: never[] = [];
 
-/** Shows the children as a table: as instances if they are, or else with their names and values. */
+/** Shows the children as a table: as service instances if they are registrations, and otherwise with their names and values. */
 export function ChildrenTab(props: ChildrenTabProps) {
   const { cluster, path, stat } = props;
   const { data, error, refetch } = useChildren(useQueryClient(), cluster.id, path, '', useRowStore());

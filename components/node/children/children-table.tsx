@@ -40,14 +40,14 @@ import { useVisibleRows } from './use-visible-rows';
 
 const wideRowPx = 30;
 const phoneRowPx = 52;
-/** Enter goes on to a row below the visible ones, which must already be read. */
+/** Rows to read below the visible ones, because Enter in the last visible cell starts editing the next row. */
 const rowsAhead = 2;
 
 interface ChildrenTableProps extends Pick<TableContext, 'path' | 'names' | 'deleted' | 'onOpen'> {
   readonly cluster: ClusterInfo;
   /** Null until the user has measured the subtrees. */
   readonly sizes: SizesView['children'] | null;
-  /** Null shows the names. */
+  /** Null if the table shows the children by name instead of as service instances. */
   readonly instances: Instances | null;
   readonly overrides: readonly Override[];
 }
@@ -111,7 +111,7 @@ function useEditPlace(
 function useColumns(props: ChildrenTableProps, visible: readonly string[]): Columns {
   const { rows } = useRowStats();
   const [known, setKnown] = useState(noContents);
-  // The first rows come with the names, so the table has its columns before it knows its height.
+  // The Stats of the first rows arrive with the list, so the columns can be chosen before the visible range is known.
   const first = props.names.slice(0, firstRows).map((name) => rowPath(props.path, name));
   const contents = contentsWith(
     known,
@@ -138,7 +138,7 @@ function useOrder({ path, names, sizes, instances }: ChildrenTableProps) {
 function useNameWidth({ names, instances }: ChildrenTableProps): CSSProperties {
   const { addressPx, addressMinPx = 0, restMinPx = 0 } = instances?.layout ?? {};
   return useMemo(() => {
-    // A long address gives way before a column disappears.
+    // In a narrow table, the address column shrinks first, so that the other columns stay in view.
     const address = `clamp(${addressMinPx}px, 100cqw - ${restMinPx}px, ${addressPx}px)`;
     return {
       '--name-width': addressPx === undefined ? `${nameWidthPx(names)}px` : address,

@@ -87,7 +87,7 @@ export function ChildrenView(props: ChildrenViewProps) {
               </button>
             </span>
           )}
-          {/* The sizes are columns beside the names. */}
+          {/* The instance view has no size columns, so measuring switches to the view by name. */}
           {hasChildren && (
             <SizesMenu sizes={sizes} onMeasure={() => found !== null && void setShowsNames(true)} />
           )}

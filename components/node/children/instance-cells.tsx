@@ -19,7 +19,7 @@ interface InstanceCellsProps {
 
 /** On a phone, these values do not explain themselves without their header. */
 const labelled: readonly InstanceField[] = ['zone', 'sslPort', 'id', 'rack', 'weight'];
-/** On a phone, the cells share one line, and these give way first. */
+/** On a phone, the cells share one line, and these fields are truncated first. */
 const minor: readonly InstanceField[] = ['id', 'otherListeners', 'application'];
 const uncutCharacters = 8;
 

@@ -39,7 +39,7 @@ const paddingPx = 24;
 const sincePx = 104;
 /** Cutting a narrower column would leave nothing to read. */
 const uncutPx = 64;
-/** Room for the arrow of the sort order, and for the mark of a rule. */
+/** Extra characters in the weight column, for the sort arrow and for the icon of a Dubbo override rule. */
 const markCharacters = 2;
 /** An id is usually a UUID, whose beginning is enough to recognise it. */
 const shrinkOf: Partial<Record<InstanceField, number>> = {
@@ -64,7 +64,7 @@ export function layoutOf(
     instances.reduce((most, instance) => Math.max(most, widthOf(of(instance))), 0);
   const basisOf = (field: InstanceField): number => {
     if (field === 'since') return sincePx;
-    // Most lists have only Dubbo's own protocol.
+    // The protocol column is omitted (width 0) if every instance uses the default protocol, `dubbo`.
     if (field === 'protocol' && instances.every(({ fields }) => (fields[field] ?? 'dubbo') === 'dubbo'))
       return 0;
     if (field === 'level' && instances.every(({ fields }) => fields[field] === undefined)) return 0;

@@ -2,7 +2,7 @@ import type { Instance, Override } from '@/lib/api/instances';
 import { defaultWeight, dubboInstanceOf } from '@/lib/lenses/dubbo/instance';
 import type { RowDetail } from '@/lib/queries/row-details';
 
-/** Decides which children are instances, and what their cells say. */
+/** Decides which children are registrations of service instances, and computes the texts of their cells. */
 
 export type InstanceKind = Instance['kind'];
 
@@ -29,7 +29,7 @@ export const fieldNames = [
 ] as const;
 export type InstanceField = (typeof fieldNames)[number];
 
-/** Dubbo's names say everything, so its rows need not be read. */
+/** Dubbo encodes all of an instance's fields in the znode's name, so the values need not be read. */
 export const isInNames = (kind: InstanceKind): boolean =>
   kind === 'dubboProvider' || kind === 'dubboConsumer';
 
@@ -54,10 +54,13 @@ export function rowOfDetail(detail: RowDetail | undefined): InstanceRow {
   return { instance: { ...instance, since: instance.since ?? (stat?.ctime || null) } };
 }
 
-/** One copied registration among many settings must not hide their values. */
+/**
+ * A list with more non-instances per instance is shown by name,
+ * so that one stray registration does not hide the values of many settings.
+ */
 const othersPerInstanceMax = 3;
 
-/** Returns the commonest kind of the rows, if they are a list of instances. Rows that were not read say nothing. */
+/** Returns the commonest kind of instance, or null if the rows are not a list of instances. Unread rows are ignored. */
 export function kindOf(rows: readonly InstanceRow[]): InstanceKind | null {
   const counts = new Map<InstanceKind, number>();
   for (const { instance } of rows)

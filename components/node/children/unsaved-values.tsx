@@ -30,7 +30,8 @@ export function UnsavedValues(props: Omit<SaveValuesProps, 'onClose'>) {
         }}
       />
       {isReviewing && dialog !== null && (
-        // The review reads its values once, so a new mask starts it again.
+        // The dialog reads its values only once.
+        // The key remounts it when the masked paths change, so that it hides newly masked values.
         <dialog.SaveValuesDialog
           key={props.cluster.maskedPaths?.join()}
           {...props}

@@ -13,7 +13,10 @@ export interface FilteredNames {
   readonly unread: number;
 }
 
-/** A number alone is a port or a weight, and would match most times too. */
+/**
+ * Only a filter with `:` or `-` is matched against times.
+ * A bare number means a port or a weight, and would match most times.
+ */
 const timePart = /^[\d ]+[:-][\d :-]*$/;
 
 /** Returns the children whose row shows `needle`, which must be in lower case. An instance is always found by its fields. */

@@ -61,7 +61,7 @@ export function useInstances(
   const words = useFieldWords();
   const { rows, revision } = useRowStats();
   const [first] = useState(() => names.slice(0, firstRows).map((name) => rowPath(path, name)));
-  // A list that was loaded for another purpose came without rows.
+  // The kind of list is detected from the first rows' details, which are missing if the list was cached without them.
   useEffect(() => void rows.load(first, 'details'), [rows, first]);
   const byName = useMemo(() => nameDecoder(path, others), [path, others]);
   const named = useMemo(() => kindOf(names.slice(0, sampledNames).map(byName)), [names, byName]);
@@ -101,7 +101,10 @@ export function useAllInstances(
   }, [reads, rows, revision, names, path]);
 }
 
-/** Without a chosen order, instances are sorted by address if all are known at once. Brokers stay in the order of their ids. */
+/**
+ * By default, instances are sorted by address, but only if all addresses are known without further reads.
+ * Brokers stay in the order of their ids.
+ */
 export function useInstanceOrder(
   path: string,
   names: readonly string[],

@@ -59,7 +59,7 @@ function useSelection({ path, names, deleted, index }: TableContext) {
       anchor.current = null;
       if (marks.size > 0) set([]);
     },
-    /** The first Ctrl+click adds to the row that was clicked before. */
+    /** With `addsCursor`, a first Ctrl+click also selects the cursor's row, which the user clicked before. */
     toggle(to: number, addsCursor: boolean): void {
       const one = rowPath(path, (anchor.current = names[to]!));
       const hasCursor = addsCursor && selected.length === 0 && index >= 0 && index !== to;
@@ -156,7 +156,7 @@ export function useTableInput(context: TableContext) {
   const onContextMenu = (event: MouseEvent): void => {
     if (isIn(event, ownInput)) return;
     const at = pointedIndex(event);
-    // The menu key targets the whole table.
+    // The keyboard's Menu key fires on the table and not on a row, so the menu then opens at the cursor's row.
     const box = event.currentTarget.querySelector(`[data-index="${index}"]`)?.getBoundingClientRect();
     if (at >= 0) openMenu(at, { x: event.clientX, y: event.clientY });
     else if (event.button !== 2 && box !== undefined) openMenu(index, { x: box.left + 40, y: box.bottom });

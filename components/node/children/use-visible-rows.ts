@@ -13,9 +13,9 @@ import { RowValues } from '@/lib/queries/row-values';
 /** Rows are read once scrolling has paused for this long. A watch costs more, so it waits longer. */
 const readAfterMs = 80;
 const watchAfterMs = 400;
-/** On a slow machine, a single frame of scrolling takes longer than these pauses. */
+/** The pause must also last this many frames, because on a slow machine one frame of scrolling can outlast the delays above. */
 const settledFrames = 5;
-/** With the tree's watches, this stays within the limit of a stream. */
+/** Low enough that these watches and the tree's together stay within the limit of watches per event stream. */
 const watchedRowsMax = 50;
 
 /** Returns the paths after they have stayed the same for some time. */

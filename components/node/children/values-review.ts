@@ -54,7 +54,7 @@ async function reviewOne(
   }
   const record = store.read(key);
   if (!isValueRecord(record)) return 'notEncodable';
-  // The review would show the value without a reveal, which the audit log records.
+  // Revealing a masked value is audited, and showing it in this review would bypass that.
   if (node.masked || record.znode.masked) return 'masked';
   if (node.dataOmitted !== null) return 'unreadable';
   const session = new ValueSession(store, key);

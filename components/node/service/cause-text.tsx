@@ -55,7 +55,10 @@ export function useNames(): (names: readonly string[]) => string {
       : formatList(names.map(visibleName), locale);
 }
 
-/** Says why the consumers that ask for the same have no provider, or what ZooKeeper does not show about them. */
+/**
+ * Explains why a group of consumers with the same reference has no provider,
+ * or why ZooKeeper's data cannot show whether it has one.
+ */
 export function CauseText({ cluster, cause }: { readonly cluster: string; readonly cause: Cause }) {
   const t = useTranslations('node.service');
   const { locale } = useDisplay();

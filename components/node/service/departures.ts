@@ -15,7 +15,10 @@ export interface Departure {
 /** A recorder that works by watches knows each time only to about a second. */
 const exactMs = 5_000;
 
-/** Returns null for a provider that `wanted` would not have matched. An instance does not show that. */
+/**
+ * Returns a provider's address, or null if it matches none of the `wanted` references. The name of an application's instance
+ * is only an address, so it never matches one.
+ */
 function addressOf(path: string, wanted: readonly Reference[] | null): string | null {
   const name = nodeName(path);
   if (wanted !== null && !wanted.some((reference) => wouldMatch(reference, name))) return null;
@@ -36,7 +39,7 @@ function lastIn(
     const address =
       path !== '/' && parentPath(path) === folder && outcome === 'done' ? addressOf(path, wanted) : null;
     if (address === null) continue;
-    // It is gone now, but the history has not seen that.
+    // The provider's newest entry is its creation, although it is gone now. So the history has missed its deletion.
     if (kind === 'create') return 'unknown';
     const since = recorded?.since ?? at;
     if (kind === 'delete') return { address, at, since: at - since > exactMs ? since : null };

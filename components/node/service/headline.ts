@@ -2,9 +2,9 @@ import type { DubboService, ServiceDemand } from '@/lib/api/dubbo-service';
 import { groupBy } from '@/lib/base/group-by';
 import { anyone } from '@/lib/lenses/dubbo/matching';
 
-/** Chooses what the answer says first, and which causes it lists. Pure. */
+/** Chooses the headline of the diagnosis above a Dubbo interface's providers, and the causes listed below it. Pure. */
 
-/** One cause. The consumer of a pasted error has no number. */
+/** `consumers` is null if the cause is not about registered consumers, as for the service key of a pasted error. */
 export type Cause = Omit<ServiceDemand, 'consumers'> & { readonly consumers: number | null };
 
 export interface Headline {
@@ -19,9 +19,9 @@ export interface Headline {
     | 'unread'
     | 'unusable'
     | null;
-  /** Only a consumer without a provider is trouble. */
+  /** Whether a consumer has no provider. An interface without providers is not a problem while nobody needs it. */
   readonly isTrouble: boolean;
-  /** False if it is about the registered consumers. */
+  /** True if the headline is about the service key in the URL, and false if it is about the registered consumers. */
   readonly isForKey: boolean;
   readonly causes: readonly Cause[];
   readonly hasMoreCauses: boolean;
@@ -29,7 +29,7 @@ export interface Headline {
 
 const causesMax = 3;
 
-/** References that differ only in their release have the same sentence. */
+/** Merges groups of consumers that would get the same explanation, such as those that differ only in their Dubbo release. */
 function merged(demands: readonly ServiceDemand[]): Cause[] {
   const same = groupBy(demands, ({ verdict, reference }) => JSON.stringify([verdict, reference.providedBy]));
   return [...same.values()].map((own) => ({
@@ -54,7 +54,10 @@ function forKey({ reference, verdict }: NonNullable<DubboService['asked']>): Hea
   return { title, isTrouble: state === 'unserved', isForKey: true, causes, hasMoreCauses: false };
 }
 
-/** Registered consumers with the same key show more than the key alone, such as a protocol or `provided-by`. */
+/**
+ * Whether the registered consumers with this version and group contradict the verdict for the service key. They take
+ * precedence, because their URLs have more fields than a key, such as the protocol or `provided-by`.
+ */
 function isOutweighed(
   { reference, verdict }: NonNullable<DubboService['asked']>,
   demands: readonly ServiceDemand[],
@@ -87,7 +90,7 @@ export function headlineOf(service: DubboService): Headline {
   const doubts = inState('unknown').filter(({ verdict }) => verdict.reason !== 'unread');
   if (overall.reason === 'unread' || totals.unknown > doubts.reduce((sum, one) => sum + one.consumers!, 0))
     return shown('unread', doubts);
-  // The table shows which providers are disabled.
+  // Disabled providers need no listed cause, because the table already marks them.
   if (overall.state === 'unserved' && service.consumers === 0)
     return shown(
       'unusable',

@@ -15,7 +15,10 @@ interface LastDepartureProps {
   readonly wanted: readonly Reference[] | null;
 }
 
-/** Each costs a search of the history. With more, the last provider could be in one that is not searched. */
+/**
+ * Each folder costs one history query.
+ * With more folders nothing is shown, because a partial search could miss the last provider.
+ */
 const foldersMax = 6;
 const rowsMax = 100;
 
@@ -23,7 +26,8 @@ const rowsMax = 100;
 export function LastDeparture({ cluster, folders, wanted }: LastDepartureProps) {
   const t = useTranslations('node.service');
   const lists = useChangesBelow(cluster, folders.length > foldersMax ? [] : folders, rowsMax);
-  // The console's own changes alone say nothing about providers.
+  // `certainty` is set only with a recorder.
+  // Without one, the history has only the console's own changes, and misses providers.
   const histories = lists.flatMap(({ data }, index) =>
     data?.certainty === undefined ? [] : [[folders[index]!, data.changes] as const],
   );

@@ -16,10 +16,10 @@ import { useServiceRequest } from './use-service-request';
 
 interface ServiceAnswerProps {
   readonly cluster: string;
-  /** Of `providers`. */
+  /** The path of the interface's `providers` znode. */
   readonly path: string;
   readonly state: ServiceState;
-  /** The table links to these rules. */
+  /** The Dubbo override rules that the table already links to. */
   readonly overrides: readonly Override[];
 }
 
@@ -119,7 +119,7 @@ function ConsumerCount({ service: { consumers, unread }, counted }: ConsumerCoun
   );
 }
 
-/** What is known about the providers that are missing. */
+/** Explains missing providers: when the last one left, or that the interface is unknown. */
 function Absence({
   cluster,
   path,
@@ -146,7 +146,7 @@ function Absence({
   );
 }
 
-/** The answer for a key leaves out the registered consumers. */
+/** While the diagnosis is about one service key, offers to switch to the registered consumers that have no provider. */
 function AllConsumers({ service: { asked, totals } }: { readonly service: DubboService }) {
   const t = useTranslations('node.service');
   const [, setRequest] = useServiceRequest();

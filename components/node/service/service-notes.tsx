@@ -9,7 +9,7 @@ import { nodeName } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { Chips, code } from './cause-text';
 
-/** The parts of the answer that lead elsewhere: to other registries, to rules, and to what ZooKeeper does not show. */
+/** The notes of a Dubbo diagnosis: links to other registries and to rules, and hints on what ZooKeeper does not show. */
 
 interface NoteProps {
   readonly cluster: string;

@@ -11,5 +11,5 @@ const parameters = {
   providedBy: parseAsString,
 };
 
-/** The page's address has what the consumer of a pasted error asked for. */
+/** The URL parameters with a Dubbo consumer's service key and fields, which come from an error message that the user pasted. */
 export const useServiceRequest = () => useQueryStates(parameters, { history: 'push' });

@@ -10,7 +10,7 @@ import { useServiceRequest } from './use-service-request';
 export interface ServiceState {
   /** Null if the path is not that of a Dubbo interface's providers, and undefined until that is known. */
   readonly service: DubboService | null | undefined;
-  /** Of the last request. */
+  /** The error of the last request. */
   readonly error: Error | null;
   readonly retry: () => void;
 }
@@ -32,7 +32,10 @@ function usePaced(mark: string): string {
   return paced;
 }
 
-/** `mark` changes with the list. The past has no answer, because a history may lack the znodes that it derives from. */
+/**
+ * Loads the diagnosis of a Dubbo interface, and reloads it when `mark` changes with the list of providers. There is none at
+ * a point in time, because the history may lack the znodes that it is computed from.
+ */
 export function useService(cluster: string, path: string, mark: string): ServiceState {
   const [{ key, ...asked }] = useServiceRequest();
   const place = serviceOfProviders(path);

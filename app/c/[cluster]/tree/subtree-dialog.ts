@@ -13,7 +13,7 @@ export type SubtreeDialog =
       readonly successor?: string | null;
       /** The reason that the user has already entered. */
       readonly reason?: string;
-      /** The form that made the request, as the user left it. */
+      /** The form dialog that Back returns to, with the user's input. */
       readonly back?: SubtreeDialog;
       readonly onApplied?: (view: JobView) => void;
     }

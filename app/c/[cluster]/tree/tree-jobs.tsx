@@ -48,11 +48,11 @@ export interface TreeJobsProps {
   readonly dialog: SubtreeDialog | null;
   readonly onDialog: (dialog: SubtreeDialog | null) => void;
   readonly onDone: (request: JobRequest, view: JobView) => void;
-  /** The undo of a copy or a move has removed the shown znode from `to`. */
+  /** Called when the undo of a copy or move has removed the shown znode from `to`, so that the page returns to `from`. */
   readonly onReturn: (from: string, to: string) => void;
 }
 
-/** Returns a function that ties the deletion of one path to the znode that the pane or the tree shows there. */
+/** Returns a function that adds the shown `czxid` to a request to delete one path, so that a recreated znode is not deleted. */
 function useShownZnode(cluster: string): (request: JobRequest) => JobRequest {
   const client = useQueryClient();
   const { rows } = useRowStats();
@@ -67,7 +67,10 @@ function useShownZnode(cluster: string): (request: JobRequest) => JobRequest {
   };
 }
 
-/** Follows a copy or move to another cluster, and leaves a znode that an undo has removed. */
+/**
+ * Navigates to the destination after a copy or move to another cluster,
+ * and back to the source if an undo removes the shown znode.
+ */
 function useCopyResults({ cluster, path, onDialog, onDone, onReturn }: TreeJobsProps) {
   const router = useRouter();
   // The toast outlives the dialog, and perhaps the page.
@@ -107,7 +110,7 @@ export function TreeJobs(props: TreeJobsProps) {
   const copy = copyOf(dialog);
   const asks = dialog?.kind === 'copy' || (dialog?.kind === 'job' && dialog.isConfirmed !== true);
   const isConfirmed = useEarlyEnter(asks ? dialog : null, onDialog) || !asks;
-  // Each opening has its own plan, also if it replaces one that is not finished.
+  // A new key remounts the dialog, so that a request that replaces an unfinished one does not reuse its plan.
   const [opening, setOpening] = useState({ dialog, key: 0 });
   if (opening.dialog !== dialog) setOpening({ dialog, key: opening.key + 1 });
   if (dialog === null) return null;

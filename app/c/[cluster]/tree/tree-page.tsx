@@ -94,7 +94,7 @@ interface PanesProps {
   readonly url: TreeUrlState;
 }
 
-/** A choice renders at once, and reaches the address a moment later. That must not render it again. */
+/** Memoized, because URL state renders at once and the URL follows later, which would render the panes a second time. */
 const Panes = memo(function Panes({ cluster, url }: PanesProps) {
   const t = useTranslations('tree');
   const [time] = useTreePointInTime();

@@ -16,7 +16,7 @@ interface ClusterRequest {
 
 export interface PendingChanges {
   readonly pending: ZnodeCommands['pending'];
-  /** It keeps its identity while it is unchanged. */
+  /** The array keeps its identity while its content is unchanged. */
   readonly moves: readonly OwnMove[];
 }
 
@@ -52,7 +52,10 @@ export function usePendingChanges(shown: string, dialog: SubtreeDialog | null): 
   };
 }
 
-/** A request that was confirmed in its row is under way until a dialog takes over, as after an error. */
+/**
+ * A rename is confirmed in its tree row, without a dialog.
+ * It counts as pending until a dialog opens for it, as after an error.
+ */
 function useConfirmed(dialog: SubtreeDialog | null): ClusterRequest[] {
   const [opened, setOpened] = useState<SubtreeDialog | null>(null);
   const isConfirmed = dialog?.kind === 'job' && dialog.isConfirmed === true && dialog !== opened;

@@ -29,11 +29,11 @@ export type TreeUrlState = ReturnType<typeof useTreeUrlState>;
 export interface TreeNavigation {
   readonly go: (path: string) => void;
   readonly follow: ZnodeCommands['follow'];
-  /** The keys have reached the shown znode, and may be on their way to another. */
+  /** The user reached the shown znode by moving through the tree with the keyboard, and may only be passing it. */
   readonly isPassing: boolean;
 }
 
-/** Each znode that is opened gets an entry in the browser's history. Those that the keys pass share one. */
+/** Opening a znode adds an entry to the browser's history. Consecutive keyboard moves through the tree share one entry. */
 export function useGo(url: TreeUrlState, shown: string): TreeNavigation {
   const [passed, setPassed] = useState<string | null>(null);
   const [request, setRequest] = useServiceRequest();
@@ -42,7 +42,8 @@ export function useGo(url: TreeUrlState, shown: string): TreeNavigation {
     if (path === shown) return;
     if (url.childFilter !== '') void url.setChildFilter(null);
     if (request.key !== null) void setRequest(null, { history });
-    // A chosen tab stays from znode to znode. But here the value is only the address of the host that created the folder.
+    // The chosen tab normally stays across znodes. But the value of Dubbo's `providers` is only the address of the host that
+    // created it, so the default tab opens instead.
     if (url.tab === 'value' && isProvidersOfClass(path)) void url.setTab(null, { history });
   };
   const go = useSteady((path: string): void => {

@@ -107,7 +107,7 @@ function useCommandRefusal(cluster: ClusterInfo, hasClipboard: boolean): ZnodeCo
   const drafts = useClusterDrafts(cluster.id);
   const move = (path: string): string | null => {
     const isEphemeral = (rows.get(path)?.stat?.ephemeralOwner ?? '0x0') !== '0x0';
-    // A draft belongs to its path, and would stay behind.
+    // Drafts are stored by path, so a move would leave them behind at the old path.
     const hasDraft = drafts.some((draft) => isWithin(draft.path, path));
     return (
       removal(path) ??

@@ -39,7 +39,8 @@ interface ListCache {
 const listCache = singleton<ListCache>('children', () => ({
   lists: new LRUCache<string, CachedList>({
     maxSize: cachedNamesMax,
-    // A longer list replaces all others, because each of its pages would otherwise read and sort it again.
+    // The size is capped, so that an oversize list evicts all others and is still cached.
+    // Otherwise each page would fetch and sort it.
     sizeCalculation: (cached) => Math.min(cachedNamesMax, cached.names.length + 1),
   }),
   fetching: new Map<string, Promise<Answered<CachedList>>>(),
@@ -74,7 +75,10 @@ function copiedList(cluster: ClusterSettings, path: string): Promise<ChildList |
   );
 }
 
-/** Members are the second choice for a long list. A list with few but long names can be too large as well. */
+/**
+ * Reads a long list from the recorder's copy if there is one, and any other from a member. If a member's reply is too large,
+ * as with few but long names, it falls back to the copy.
+ */
 async function readList(
   session: ClusterSession,
   path: string,

@@ -99,7 +99,8 @@ export function readNode(
       protobufAt(cluster, path),
       new ValueGate(cluster).isMasked(path),
     ]);
-    // An older ACL beside a newer Stat would let an editor overwrite the change in between.
+    // The ACL is read again if it does not match the Stat.
+    // An old ACL with a new `aversion` would let a save overwrite an unseen change.
     const isOutdated =
       first.stat !== null &&
       (first.stat.aversion !== value.stat.aversion || isRecreated(value.stat.czxid, first.stat));

@@ -10,7 +10,7 @@ import { ifReadable, readUpTo, valueTextOf, type TreeReader } from './rows';
 /** Enough to find the few applications that provide one service. */
 const sampledNames = 200;
 
-/** The Stat comes first, because an oversize list must not be requested for a side note. */
+/** Checks the number of children first, because a note about overrides is not worth requesting an oversize list. */
 async function namesAt(tree: TreeReader, path: string): Promise<readonly string[]> {
   const found = await ifReadable(() => tree.stats(parentPath(path), [nodeName(path)]));
   const count = found?.children[0]?.stat?.numChildren ?? 0;

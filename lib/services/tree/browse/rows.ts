@@ -78,7 +78,8 @@ export async function readRows(
 ): Promise<ChildRow[]> {
   const read = (name: string) => readUpTo(tree, joinPath(parent, name), listedValueBytesMax);
   const nodes = await pMap(names, read, { concurrency });
-  // A live znode comes with its Stat. For the others, this says why there is none, or how certain it is.
+  // A live znode's Stat came with its value.
+  // Unreadable znodes need a summary for their error, and past ones for their certainty.
   const rest = names.filter((_, index) => tree.isPast || nodes[index] === null);
   const summaries = new Map((await tree.stats(parent, rest)).children.map((one) => [one.name, one]));
   const rowOf = async (name: string, index: number): Promise<ChildRow> => {

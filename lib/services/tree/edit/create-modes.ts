@@ -86,7 +86,7 @@ export function readCreateModes(cluster: ClusterSettings, path: string): Promise
       persistentWithTtl: ttl,
       persistentSequentialWithTtl: ttl,
     };
-    // A member without containers is also too old for that setting.
+    // `enableTtl` is suggested only if containers work, because a member without containers is too old for TTL znodes too.
     const enableWith = (mode: CreateMode) =>
       container && !isSupported[mode] && mode !== 'container' ? enableTtl : null;
     return {

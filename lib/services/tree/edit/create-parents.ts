@@ -112,7 +112,10 @@ interface Made {
   readonly births: readonly (Stat | null)[];
 }
 
-/** Looks up the znode. It is the one that was sent only if one transaction created it and its parents. */
+/**
+ * Reads the znode after a lost reply.
+ * It is the result of this request only if it has the same `czxid` as all the new parents.
+ */
 async function observeWithParents(
   client: ZooKeeperClient,
   sent: SentChange,
