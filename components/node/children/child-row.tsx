@@ -79,7 +79,7 @@ export const ChildRow = memo(function ChildRow(props: ChildRowProps) {
     >
       <NameCell {...props} />
       {columns.hasValues && <ValueCell {...props} />}
-      {/* The field of a value takes the room of the figures. */}
+      {/* While the value is edited (`onExit` is set), its input takes the space of the numeric columns. */}
       {props.pending !== undefined && !isDeleted ? (
         <span role="gridcell" className="flex">
           <PendingMark change={props.pending} />
@@ -175,7 +175,7 @@ function ValueCell({ cluster, path, row, listed, isDeleted, onExit }: ChildRowPr
   const node = listed?.node ?? null;
   const stat = row?.stat ?? null;
   const value = cellValueOf(row, listed, record);
-  // The row of a znode that has just moved is about to be replaced.
+  // A znode that has just moved cannot be read at its old path. Its row is about to go, so it does not show "unknown".
   const hasMoved = useContext(OwnMovesContext).some(({ from }) => isWithin(path, from));
   return (
     <span

@@ -10,7 +10,7 @@ import { sizeColumns, sortedMax } from './use-child-order';
 
 export const headPx = 32;
 
-/** These are known for all children, so they can sort any number. */
+/** These columns are known for all children without reading their Stats, so `sortedMax` does not limit sorting by them. */
 const loadedColumns: readonly string[] = ['name', ...sizeColumns];
 
 export function ChildrenHead(props: {

@@ -2,7 +2,7 @@ import { shortPath } from '@/lib/base/readable-names';
 import type { RowStat } from '@/lib/queries/row-stats';
 import type { InstanceLayout } from './instance-columns';
 
-/** The table's columns. A column appears when the first row has something for it, and then stays. */
+/** The table's columns. A column appears as soon as any row has content for it, and then stays. */
 
 /** Add a new column here. The type check then asks for its layout, cell, order and heading. */
 export type ChildColumn = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
@@ -35,7 +35,7 @@ export function contentsWith(known: Contents, rows: readonly (RowStat | undefine
 /** Once subtree sizes are measured, their columns replace value, version and time. */
 export function columnsOf(contents: Contents, isMeasured: boolean): Columns {
   const hasValues = contents.hasValues && !isMeasured;
-  // The value needs the room on a phone and in a narrow pane.
+  // On a phone and in a narrow pane, some columns are hidden to leave room for the value column.
   const besideValue = (hidden: string): string => (hasValues ? hidden : '');
   // From left to right.
   const layouts: Record<ChildColumn, readonly [isShown: boolean, classes: string]> = {
