@@ -32,9 +32,9 @@ const probedRoles: ReadonlySet<MemberRole> = new Set([
 /** A member that needs longer for one step no longer holds up the others. */
 const stepWaitMs = 1_000;
 const syncGapMs = 300;
-/** The part of the interval over which the syncs between two samples are spread. */
+/** The syncs that are sent between two samples are spread over this part of the interval. */
 const between = { from: 0.3, length: 0.5 };
-/** Lets the event loop's delay pass, which does not count as the member's time. */
+/** The console's own delay is subtracted from a request's time, so wait a little longer before reporting it as overdue. */
 const overdueSlackMs = 100;
 
 /** A member's session, and the cluster whose credentials it has. */
@@ -48,7 +48,7 @@ interface Holding {
 
 const holdings = singleton('probeHoldings', () => new WeakMap<MemberProbe, Holding>());
 
-/** What the four-letter words of this sample have shown. */
+/** A member's state, as the four-letter words of this sample report it. */
 interface MemberState {
   readonly up: boolean;
   readonly role: MemberRole;
@@ -78,7 +78,7 @@ class ClusterProbe {
   private isEnded = false;
   private zxids = '';
   private sampleAt = 0;
-  /** From the first sample's readings until it has opened the sessions. */
+  /** The period in which the probe first opened its sessions, from one interval before. See `precedesSetUp`. */
   private setUp: Span | null = null;
   private sampling: Promise<void> = Promise.resolve();
   private extraRound: Promise<void> | null = null;
@@ -89,14 +89,14 @@ class ClusterProbe {
   async run(readings: ReadonlyMap<string, MemberState>, turn: Turn): Promise<void> {
     if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
     const targets = this.cluster.members.flatMap((member) => this.targetOf(member, readings, turn) ?? []);
-    // A session on a member that does not serve can be closed through one that does.
+    // Sessions on members that are not probed now may have lost their connection. A serving member can close them.
     const idle =
       targets.length === 0 ? [] : this.own().filter((one) => targets.every(({ holding }) => holding !== one));
     for (const { session } of idle) void session.rescue();
     const zxids = [...readings.values()].map(({ zxid }) => zxid).join();
     const isSpread = probeModeOf(this.cluster) === 'reads' && !isLargeFleet();
     const traffic = !isSpread ? 'unknown' : zxids === this.zxids ? 'reads' : 'writes';
-    // The sync between two samples may not have been sent yet.
+    // If this sample comes early, the sync that was scheduled after the previous one may not have been sent yet.
     const isEarly = turn.at - this.sampleAt < turn.everyMs;
     this.zxids = zxids;
     this.sampleAt = turn.at;
@@ -106,16 +106,16 @@ class ClusterProbe {
   }
 
   /**
-   * Whether a reading of this time may precede the end of the console's first logins. Members count each as a write,
-   * so a mean that starts there would show the console's own set-up.
+   * Whether a reading at this time may be from before the probe had opened its first sessions. Members count each new
+   * session as a write, so a mean write latency that starts at this reading would measure the console itself.
    */
   precedesSetUp(at: number): boolean {
     return this.setUp !== null && at >= this.setUp.from && at < this.setUp.to;
   }
 
   /**
-   * Times one more request of each kind on the open sessions, for `MemberProbe.timeExtra`. These requests and those of
-   * the samples take turns, or they would wait for each other in the members.
+   * Times one more request of each kind on the open sessions, for a new cluster's early samples. It never overlaps with
+   * a regular sample, because their requests would delay each other on the members.
    */
   async runExtra(): Promise<void> {
     await this.sampling;
@@ -136,7 +136,7 @@ class ClusterProbe {
     for (const probe of probes) await time('write', probe);
   }
 
-  /** Sends an extra sync to each member. Only those that stall are kept, so that the samples remain comparable. */
+  /** Sends an extra sync to each member, to detect a stall. Fast results are discarded, so that samples stay comparable. */
   sendExtraSync(): void {
     if (this.isEnded || probeModeOf(this.cluster) === 'off') return;
     for (const probe of memberProbes(this.cluster).values()) {
@@ -159,12 +159,12 @@ class ClusterProbe {
       holdings().set(probe, (holding = { owner: this, session, turns: {}, isOpening: false }));
     }
     probe.roundTrip.beginSample(reading.wordMs);
-    // A member's own mean is shown instead of the probe's read, which a large fleet therefore saves.
+    // If the member reports its own mean read latency, pages show that, so a large fleet skips the probe's read.
     const timesRead = reading.readCount === null || !isLargeFleet();
     return holding.isOpening ? null : { probe, holding, timesRead, connection: holding.session.open };
   }
 
-  /** A session's first request may wait for its login, and the round trip is not known yet. So it is not a result. */
+  /** Opens the session. Its first sync is kept only if it stalls: it may wait for the login, and the round trip is unknown. */
   private async connect(target: Target, turn: Turn): Promise<void> {
     const { holding, probe } = target;
     holding.isOpening = true;
@@ -176,9 +176,10 @@ class ClusterProbe {
   }
 
   /**
-   * Opening a session is a write, and so is the write probe. Nothing is timed beside them, or it would wait for them.
-   * While clients write, each member gets a second sync, and all are spread out, so that some of them meet a write. One
-   * sync is sent between the samples, which would always miss a pause that recurs at a multiple of their interval.
+   * Times the requests of one sample. Opening a session and the write probe are both writes that would delay other
+   * requests, so they run separately. While clients write, each member gets a second sync, and the syncs are spread out
+   * so that some coincide with a write. One sync is sent between two samples, because a pause that recurs at a multiple
+   * of the interval could otherwise always be missed.
    */
   private async timeAll(
     targets: readonly Target[],
@@ -195,7 +196,7 @@ class ClusterProbe {
     if (opening.size > 0) await waitAtMost(stepMs, Promise.all(opening.values()));
     if (isSettingUp) this.setUp = { ...this.setUp!, to: clock.now() };
     const gapMs = Math.min(syncGapMs, stepMs / 3);
-    // The members take even shares of that part, and each gets another time in each sample.
+    // Spreads the members' later syncs evenly over `between`, with a random offset that changes with each sample.
     const shift = Math.random();
     const laterMs = (index: number) =>
       (between.from + ((shift + index / targets.length) % 1) * between.length) * turn.everyMs;
@@ -203,9 +204,9 @@ class ClusterProbe {
     const middle = traffic === 'reads' && sleep(laterMs(0), undefined, { ref: false });
     const timed = targets.map(async (target, index) => {
       if (opening.has(target)) await opening.get(target);
-      // A request that follows a slow one arrives just after a write to disk, so each sync has a time of its own.
+      // Each sync has its own timer. One that followed a slow request would always arrive just after a disk write.
       const slotOf = (ms: number) => sleep(ms, undefined, { ref: false });
-      // The third request may be another cluster's write probe.
+      // A write probe, perhaps that of another cluster with this member, takes the place of the second sync.
       const hasWrite = Math.abs(turn.at - (target.holding.turns.write?.at ?? -Infinity)) < 2 * turn.everyMs;
       const isFirst = target.probe.measurements('sync').length === 0;
       const later = traffic === 'writes' && !hasWrite ? slotOf(laterMs(index)) : !isFirst && middle;

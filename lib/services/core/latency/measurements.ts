@@ -11,11 +11,11 @@ export interface Measurement {
   /** When the request was sent, and when it ended. */
   readonly from: number;
   readonly to: number;
-  /** The member's time. */
+  /** The time spent in the member, without the network's round trip and the console's own delay. */
   readonly ms: number;
   /** It has no reply, so `ms` is a lower bound. */
   readonly atLeast: boolean;
-  /** An early estimate of the round trip has used up all of its time. It was quick, but `ms` is no figure to show. */
+  /** The round trip was still overestimated, and subtracting it left 0. The request was fast, but `ms` must not be shown. */
   readonly isUnresolved?: boolean;
 }
 

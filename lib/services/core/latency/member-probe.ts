@@ -16,14 +16,17 @@ function checkOf(path: string): Uint8Array {
   return writer.copy();
 }
 
-/** A check that fails is written to disk too, but members log it. The root may be closed, and Keeper has no /zookeeper. */
+/**
+ * The write probe is a multi with one check. A failed check is written to disk too, but members log an error for it, so
+ * the probe then switches paths: an ACL may deny access to the root, and ClickHouse Keeper has no /zookeeper.
+ */
 const checks = [checkOf('/zookeeper'), checkOf('/')] as const;
-/** A read that the root's ACL denies takes the same way through the member. */
+/** The root's ACL does not matter: a denied read passes through the same request processors. */
 const read = existsRequest.encode({ path: '/', watch: false });
 const sync = syncRequest.encode({ path: '/' });
 const codes = { read: ops.exists.code, sync: ops.sync.code, write: ops.multi.code } as const;
 
-/** A request without a reply is reported from this time on. */
+/** A request that has had no reply for this long is reported while it is still waiting. */
 export const overdueMs = 1_000;
 /** A quicker sync hardly changes the mean of the reads. */
 const notableSyncMs = 5;
@@ -38,13 +41,13 @@ interface Request extends Pick<Measurement, 'sample' | 'from'> {
 export class MemberProbe implements SessionLedger {
   ids: readonly bigint[] = [];
   lapsed = 0;
-  /** Members count a sync as a read, although it waits for writes. */
+  /** Members count a sync as a read, although it waits for writes. These totals are subtracted from their read latency. */
   readonly slowSyncs = { count: 0, sumMs: 0 };
   /** The transactions of recent write probes. */
   readonly zxids = new Set<bigint>();
   readonly roundTrip = new RoundTrip();
   private readonly results: Record<ProbeKind, readonly Measurement[]> = { read: [], sync: [], write: [] };
-  /** Resolves when `zxids` has the write that is on its way. */
+  /** The write probe in flight. It resolves after its zxid has been added to `zxids`. */
   writing: Promise<Measurement | null> | null = null;
   /** Resolves when the request that is on its way has ended. */
   ending: Promise<unknown> = Promise.resolve();
@@ -81,7 +84,7 @@ export class MemberProbe implements SessionLedger {
   private overdue(): Measurement | null {
     const { sample, from, timer } = this.pending!;
     const ms = memberMs(timer.read(), this.roundTrip.ms ?? 0) ?? 0;
-    // Whole seconds, so that the figure does not change with each look.
+    // Rounded down to whole seconds, so that the figure does not change with each call.
     const seconds = Math.floor(ms / 1_000) * 1_000;
     return ms < overdueMs ? null : { sample, from, to: from + seconds, ms: seconds, atLeast: true };
   }
@@ -102,7 +105,7 @@ export class MemberProbe implements SessionLedger {
     return this.writing ?? measured;
   }
 
-  /** The diagnosis counts `measurements`, so this result joins them only if it shows a stall. */
+  /** The diagnosis depends on the number of `measurements`, so an extra result is added to them only if it shows a stall. */
   async timeExtra(kind: ProbeKind, connection: ProbeConnection, sample: number): Promise<void> {
     const result = await this.time(kind, connection, sample, overdueMs);
     if (result !== null) this.extras[kind] = this.endedLast[kind] = result;

@@ -11,23 +11,23 @@ import { ProbeConnection, type ConnectionEnd, type SessionKey } from './probe-co
  * member, because operators watch the number of expired sessions.
  */
 
-/** Members reduce it to their maximum, which is 40 s by default. With that, samples every 10 s need no pings. */
+/** Members reduce this timeout to their maximum, 40 s by default. Requests every 10 s then keep the session alive. */
 const newSession: SessionKey = { sessionId: 0n, password: Buffer.alloc(16), timeoutMs: minuteMs };
 /** Opening a session is a write. If the console gave up early, a slow member would still create it. */
 const openWithinMs = 30_000;
 const resumeWithinMs = 2_000;
 const closeWaitMs = 1_000;
-/** Each refused login is in the member's log and counters, and may leave a session behind. */
+/** The backoff after a failure. A rejected login waits longest: the member logs and counts it, and may keep its session. */
 const pauseMs = { step: 10_000, most: 10 * minuteMs };
-/** Other failures are a problem until an attempt succeeds, so the next one must come soon. */
+/** Other failures are reported as a problem until an attempt succeeds, so their backoff is limited to this. */
 const retryWithinMs = 30_000;
 const attemptsKept = 3;
 
 /** What is remembered about the sessions on one member. */
 export interface SessionLedger {
-  /** Unsigned. The previous one is kept, because a list of sessions may have been read just before it ended. */
+  /** The unsigned ids of the current and the previous session, which a cached list of sessions may still contain. */
   ids: readonly bigint[];
-  /** How many sessions were out of reach for their whole timeout. */
+  /** How many sessions had no connection for their whole timeout, and so have probably expired. */
   lapsed: number;
 }
 

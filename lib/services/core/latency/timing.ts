@@ -5,7 +5,7 @@ import { Stopwatch } from '../meter/lateness';
 
 /** The stopwatch does not notice shorter stalls of the event loop. */
 const unnoticedMs = 30;
-/** A longer stall hides when the reply arrived, unless the request took much longer still. */
+/** After an event loop stall this long, a reply's arrival time is unknown, so only a much slower request has a result. */
 const spoilingMs = 50;
 
 export interface Elapsed {
@@ -42,11 +42,14 @@ export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: n
   return Math.max(0, totalMs - ownMs - networkMs);
 }
 
-/** A slower network is taken for the member's delay in fewer samples than a problem needs. */
+/**
+ * The round trip is estimated from this many samples. That is fewer than a latency problem needs, so a network that
+ * becomes slower is not reported as a slow member.
+ */
 const samplesCompared = 2;
-/** Less is shown as 0. */
+/** Pages show a shorter time as 0. */
 const shownFromMs = 0.05;
-/** A request that is quicker than this in all is about 0 ms, whatever the network took. */
+/** If a request took less than this in total, about 0 ms is correct whatever the network's share was. */
 const negligibleMs = 1;
 const leap = { factor: 1.5, ms: 30 };
 
@@ -62,7 +65,7 @@ export class RoundTrip {
   /** Counted from the opening of the session. */
   private samples = 0;
 
-  /** `wordMs` is the time of this sample's `srvr`. If that has leapt, the network has changed, and the past is no guide. */
+  /** `wordMs` is the time of this sample's `srvr`. If it has jumped, the network has changed, so older samples are dropped. */
   beginSample(wordMs: number | null): void {
     const hasLeapt = wordMs !== null && this.wordMs !== null && wordMs > this.wordMs * leap.factor + leap.ms;
     this.wordMs = wordMs;

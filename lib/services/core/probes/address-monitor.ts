@@ -4,15 +4,16 @@ import { type ProbeReading, roleOf, startOf, uptimeSlackMs } from './reading';
 import { answerersAt, type AskSrvr, isLower, isZxidLower, seriesLength } from './turns';
 
 /**
- * Establishes who answered at one address, before a reading is used. A load balancer shows in a series of `srvr`, which
- * is sent at the start and whenever a reading does not continue the last one. An address that has moved to another
- * member shows only in a contradiction between two readings. Pure.
+ * Detects whether one address leads to several members, before a reading from it is used. A load balancer is
+ * detected with a quick series of `srvr` commands, which is sent at the start and whenever a reading is
+ * inconsistent with the previous one. An address that has moved to another member is detected only by a
+ * contradiction between two readings. Pure.
  */
 
-/** An address counts as shared for this long after the last proof. */
+/** An address counts as shared for this long after the last evidence that several members answer there. */
 const sharedMs = 600_000;
 const recheckMs = 120_000;
-/** The coarsest samples are compared across 12.5 minutes. */
+/** Readings carry `switchedAt` for this long, because rates are computed between samples up to 12.5 minutes apart. */
 const switchKeptMs = 900_000;
 /** Requests per second above twice the recent peak that are accepted without a check. */
 const rateSlack = 20;
@@ -24,7 +25,7 @@ export interface AddressReply {
   readonly reading: ProbeReading;
   /** The reply to `srvr`. The reading may come from another connection. */
   readonly srvr: SrvrAnswer;
-  /** The numbers of the console's connections to the address that stayed open during the probe. */
+  /** Identifies the console's connections to the address that stayed open throughout the probe. */
   readonly open: readonly number[];
 }
 
@@ -33,22 +34,25 @@ export type Attribution = Required<Pick<ProbeReading, 'sharedAt' | 'switchedAt'>
 const keepsConnection = (before: AddressReply, after: AddressReply): boolean =>
   before.open.some((one) => after.open.includes(one));
 
-/** The word's own connection counts too. */
+/** Whether the member reports fewer connections than the console has to the address, including the one for `srvr`. */
 const lacksOwnConnections = ({ srvr, open }: AddressReply): boolean =>
   isLower(open.length + 1, srvr.connections);
 
-/** A restart or an election resets the uptime, but never to a time before the previous reading. */
+/** Whether the uptimes are those of two processes. A restart or an election cannot predate the previous reading. */
 function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
   const was = startOf(before);
   const is = startOf(after);
   if (was === null || is === null || after.at < before.at) return false;
-  // The wait for an endpoint that does not answer is not part of the probe's time.
+  // `probeMs` excludes the wait for an HTTP endpoint that did not answer, so the uptime may have been read later.
   const latest = is.latest + uptimeSlackMs + ((after.countedAt ?? after.at) - after.at);
   if (latest < was.earliest) return true;
   return latest < before.at && after.uptimeMs! + uptimeSlackMs < before.uptimeMs!;
 }
 
-/** A new leader reports a new epoch. A former one reports the old epoch until a write, but has closed all connections. */
+/**
+ * Whether the role changed within one epoch, which suggests another member. A newly elected leader reports a new epoch.
+ * A former leader reports the old epoch until the next write, but it has closed all its connections.
+ */
 function hasOtherRoleWithoutElection(before: AddressReply, after: AddressReply): boolean {
   const was = before.srvr;
   const is = after.srvr;
@@ -60,7 +64,7 @@ function hasOtherRoleWithoutElection(before: AddressReply, after: AddressReply):
   return was.mode === 'leader' && is.mode === 'follower' && keepsConnection(before, after);
 }
 
-/** An observer must become a voter and win an election before it leads. */
+/** One member cannot go from observer to leader within an epoch: it must become a voter and win an election first. */
 const leadsAfterObserving = ({ srvr: was }: AddressReply, { srvr: is }: AddressReply): boolean =>
   was.mode === 'observer' &&
   is.mode === 'leader' &&
@@ -97,7 +101,7 @@ const mayHaveMoved = (before: AddressReply, after: AddressReply): boolean =>
   (lacksOwnConnections(after) && !lacksOwnConnections(before)) ||
   (before.open.length > 0 && !keepsConnection(before, after));
 
-/** After `srst` or a move, but not after an election, which leaves most counters as they are. */
+/** Whether the packet count fell while the uptime grew, as after `srst` or a move of the address to another member. */
 const dropsWhileRunning = ({ reading: before }: AddressReply, { reading: after }: AddressReply): boolean =>
   isLower(before.packetsReceived, after.packetsReceived) && isLower(after.uptimeMs, before.uptimeMs);
 
@@ -112,14 +116,14 @@ export class AddressMonitor {
   private switchedAt: number | null = null;
   private hasAlternated = false;
 
-  /** Without `checksFirst`, the first reading is trusted until another contradicts it. */
+  /** With `checksFirst`, the first reading triggers a series of `srvr`. Otherwise it is trusted until one contradicts it. */
   constructor(private readonly checksFirst: boolean) {}
 
   get isShared(): boolean {
     return this.sharedAt !== null;
   }
 
-  /** Whether a series has shown that successive connections reach different members. */
+  /** Whether a series of `srvr` has shown that successive connections reach different members. */
   get isSpread(): boolean {
     return this.isShared && this.hasAlternated;
   }
@@ -129,7 +133,7 @@ export class AddressMonitor {
     if (addressReply !== null) await this.judge(addressReply, ask);
     this.last = addressReply ?? this.last;
     this.wasInterrupted = addressReply === null;
-    // While no member serves, nothing can renew the proof.
+    // `sharedAt` does not expire while no member serves, because no new evidence can arrive then.
     if (addressReply !== null && this.sharedAt !== null && Math.abs(at - this.sharedAt) > sharedMs) {
       this.sharedAt = null;
       this.hasAlternated = false;

@@ -21,7 +21,7 @@ export interface AdminTarget {
   /** The URL of this member's commands, or null if the console must not ask for them. */
   readonly adminServer: string | null;
   readonly dialer: Dialer;
-  /** By member and URL. Without it, each use of an endpoint needs a new proof. */
+  /** By member and URL. Without this cache, the endpoint's owner is verified on each use. */
   readonly proofs?: Map<string, EndpointProof>;
 }
 
@@ -48,7 +48,7 @@ export async function unprovenMonitor(target: AdminTarget): Promise<Map<string, 
 async function isOwn(target: AdminTarget, url: string): Promise<boolean> {
   const proof = proofOf(target, url);
   if (proof.isCurrent) return true;
-  // Most members have no AdminServer within reach, and are spared the words of a proof.
+  // Most members have no reachable AdminServer. Checking that first saves the `srvr` commands of a verification.
   if (proof.isRejected || (await unprovenMonitor(target)) === null) return false;
   const askSrvr = srvrReader(target.member, target.dialer);
   const read = async () => ({ result: await unprovenMonitor(target) });

@@ -5,10 +5,10 @@ import { parseSrvr } from '../command-output/state';
 import { sendFourLetterWord } from '../four-letter/send';
 import type { AskSrvr } from './turns';
 
-/** Sends the `srvr` words that establish who answers at an address. */
+/** Sends the `srvr` commands that detect whether several members answer at one address. */
 
 const bytesMax = 16_384;
-/** One of a name's addresses may be unreachable, and the reading waits for the series. */
+/** Short, because the reading waits for the whole series, and one IP address of a host name may be unreachable. */
 export const seriesTimeoutMs = 1_000;
 
 export function srvrReader(member: Member, dialer: Dialer, timeoutMs = 2_000): AskSrvr {
@@ -19,7 +19,7 @@ export function srvrReader(member: Member, dialer: Dialer, timeoutMs = 2_000): A
   };
 }
 
-/** Takes the addresses of a name in turn, as sessions do. Words otherwise keep to one. */
+/** Rotates through the IP addresses of a host name, as sessions do. Four-letter words otherwise always use the same one. */
 export const inTurn = (dialer: Dialer): Dialer => ({
   connect: (target, how) => dialer.connect(target, { ...how, onAddresses: () => undefined }),
 });

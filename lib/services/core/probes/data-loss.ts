@@ -1,7 +1,7 @@
 import { type Observation, observed, sourceOf } from './observations';
 import type { ProbeReading } from './reading';
 
-/** Notices lost data in the leaders' readings, without a session: members refuse the console's as well. Pure. */
+/** Detects data loss from the leaders' readings. It uses no session: after a loss, members refuse the console's too. Pure. */
 
 export interface DataLoss {
   readonly at: number;
@@ -14,7 +14,7 @@ export interface DataLoss {
 
 /** ZooKeeper's own znodes: the root twice, /zookeeper and its two children. */
 const emptyTreeMax = 5;
-/** Fewer znodes than this may be containers, which the leader deletes by itself. */
+/** A smaller drop is not a loss: the leader may have deleted empty container znodes. */
 const lostMin = 10;
 /** A deposed leader may report its old zxid until it notices, so the zxid must stay behind for a second reading. */
 const confirmedAfterMs = 3_000;
@@ -86,7 +86,7 @@ export class DataLossMonitor {
       if (isRelated) this.suspected = null;
       return;
     }
-    // A leader that has all the data that it ever had may lead another ensemble.
+    // If this leader's own data never went back, it may simply lead another ensemble.
     if (!hasLost && newest!.member !== member) return;
     // Two leaders are a problem of their own, and which has the right data is unknown.
     if (newest!.member !== member && this.heads.has(newest!.member)) return;

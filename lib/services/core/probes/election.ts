@@ -62,9 +62,12 @@ function grown(all: readonly Rules[], from: number, joins: (one: Rules, set: num
   return next === from ? from : grown(all, next, joins);
 }
 
-/** Returns whether a candidate that has the newest data becomes a working leader, and otherwise whose votes it wastes. */
+/**
+ * Simulates an election in which this candidate has the newest data. Returns whether it becomes a working leader, and
+ * the members whose votes are wasted if it does not.
+ */
 function campaign(all: readonly Rules[], candidate: Rules, running: number) {
-  // A member sends its vote to its own voters. It informs others only when it has decided.
+  // A member sends its vote only to the voters in its own list. Other members learn it only once it has decided.
   const sendersTo = ({ bit }: Rules) => setOf(all, ({ voters }) => (voters & bit) !== 0);
   const supporters = grown(
     all,
@@ -79,7 +82,7 @@ function campaign(all: readonly Rules[], candidate: Rules, running: number) {
     0,
     (one, set) => (supporters & one.bit) !== 0 && one.isQuorum(supporters & (sendersTo(one) | set)),
   );
-  // Each supporter first proposes itself. A member that accepts that, but not the candidate, keeps the useless vote.
+  // Each supporter first votes for itself. A member that adopts that vote, but rejects the candidate, is stuck with it.
   const wasted = grown(
     all,
     supporters,

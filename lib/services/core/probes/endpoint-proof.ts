@@ -5,9 +5,10 @@ import { roleOf } from './reading';
 import { type AskSrvr, isLower } from './turns';
 
 /**
- * Proves that an AdminServer or a Prometheus endpoint belongs to the member at a client address. Ports say nothing
- * behind a port-forward, and two idle servers report equal figures. But each `srvr` raises the member's count of
- * received packets. So the console sends a random number of them, several times, and the endpoint's count must follow.
+ * Verifies that an AdminServer or a Prometheus endpoint belongs to the member at a client address. Port numbers
+ * prove nothing behind a port-forward, and two idle servers report equal metrics. But each `srvr` increments the
+ * member's count of received packets. So the console sends a random number of them, several times, and checks
+ * that the endpoint's count follows.
  */
 
 const rounds = 4;
@@ -51,7 +52,7 @@ async function challenge({
     const answers = await Promise.all(Array.from({ length: 1 + randomInt(wordsMax) }, askSrvr));
     const counts = answers.flatMap((answer) => answer?.received ?? []);
     if (counts.length < answers.length) return 'unproven';
-    // Each word counts itself.
+    // The member counts a `srvr` before it replies, so each reply must exceed the endpoint's previous count.
     if (Math.min(...counts) <= reported) return 'foreign';
     if (round === rounds) break;
     const received = receivedOf((await read()).result);
@@ -64,7 +65,7 @@ async function challenge({
 
 const running = singleton('endpointChallenges', () => new Map<string, Promise<unknown>>());
 
-/** Challenges of one URL take turns, because the words of one could move the count that another watches. */
+/** Challenges of one URL run one at a time, because the `srvr` commands of one would change the count that another checks. */
 function challengeInTurn(endpoint: Endpoint<{ readonly result: Figures }>): Promise<Rejection | null> {
   const next = () => challenge(endpoint);
   const turn = (running().get(endpoint.url) ?? Promise.resolve()).then(next, next);
@@ -97,7 +98,7 @@ export class EndpointProof {
     if (this.isRejected) return 'foreign';
     const first = await this.attempt(endpoint, srvr);
     if (first !== 'foreign') return first;
-    // `srst` or an election between two replies looks like a contradiction, once.
+    // A `srst` or an election between two replies also looks like a contradiction, so try once more.
     const second = await this.attempt(endpoint, await endpoint.askSrvr());
     if (second === 'foreign') this.rejectedAt = performance.now();
     return second;
@@ -127,7 +128,7 @@ export class EndpointProof {
   ): Promise<Rejection | null> {
     const received = receivedOf(figures)!;
     const continues = proven !== null && proven <= received;
-    // A member at maxClientCnxns answers no word. Its endpoint remains its own while it keeps answering.
+    // A member at maxClientCnxns refuses `srvr`. A recent verification stays valid while the endpoint's count does not fall.
     if (srvr === null || srvr.received === null) return continues && this.isCurrent ? null : 'unproven';
     if (contradicts(figures, srvr)) return 'foreign';
     if (!continues) return (this.proving ??= challengeInTurn(endpoint).finally(() => (this.proving = null)));

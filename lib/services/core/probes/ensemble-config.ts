@@ -121,10 +121,10 @@ export const participantIds = ({ servers }: EnsembleConfig): string[] =>
 export const lacksServer = ({ servers }: EnsembleConfig, id: string): boolean =>
   servers.every((server) => server.id !== id);
 
-/** Whether the members replicate it. Without reconfig the version stays 0, and each member has only its zoo.cfg. */
+/** Whether reconfig is enabled, so that members share this configuration. Otherwise the version stays 0. */
 export const isDynamic = ({ version }: EnsembleConfig): boolean => version !== '0';
 
-/** The version is a zxid. That of the first configuration is the start of an epoch, not a transaction. */
+/** Whether a reconfig has happened. The version is a zxid, and that of the initial configuration has the counter 0. */
 export const isReconfigured = ({ version }: EnsembleConfig): boolean => !/(^0|0{8})$/.test(version);
 
 /** Versions are hexadecimal, without leading zeros. */

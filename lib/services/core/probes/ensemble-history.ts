@@ -22,7 +22,7 @@ interface FormerLeader {
   readonly measured: number | null;
 }
 
-/** Removes what only a known member's reading can show. */
+/** Removes the fields that are meaningless if it is unknown which member answered. */
 const anonymous = (reading: ProbeReading): ProbeReading => ({
   ...reading,
   role: 'unknown',
@@ -46,7 +46,7 @@ export class EnsembleHistory {
   constructor(
     private readonly cluster: string,
     private readonly store: TermStore,
-    /** Terms that began later come from a clock that was ahead. */
+    /** Returns the latest plausible time. Stored terms that began later come from a clock that was ahead, and are ignored. */
     private readonly until: () => number = () => Number.MAX_SAFE_INTEGER,
   ) {
     const [last] = store.list(cluster, 1, until());
@@ -66,7 +66,7 @@ export class EnsembleHistory {
     const before = this.state;
     const { state, closed } = observe(before, member, reading, this.newlyLeaderless(member, reading));
     this.state = state;
-    // No member lags behind writes that the ensemble has lost.
+    // After a data loss, forget the old zxids, or every member would seem to lag behind the lost writes.
     const isEpochBack = (state.term?.epoch ?? Infinity) < (before.term?.epoch ?? 0);
     if (isEpochBack || this.data.loss !== loss) this.clock = new ZxidClock();
     if (reading.zxid !== null) this.clock.observe(BigInt(reading.zxid), reading.at);

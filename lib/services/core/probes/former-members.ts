@@ -7,7 +7,7 @@ import type { Voters } from './voters';
 
 export interface FormerMembers {
   readonly names: readonly string[];
-  /** The other addresses, and those of the servers that the connection string lacks, if the console can use them. */
+  /** The corrected connection string: the remaining addresses, plus those of missing servers if the console can use them. */
   readonly corrected: readonly string[];
 }
 
@@ -27,12 +27,12 @@ function hasLeft(one: ObservedMember, { members }: Voters): boolean {
 
 export function formerMembersOf(voters: Voters): FormerMembers {
   const { members, config, leaders } = voters;
-  // The members of different ensembles, or those behind a load balancer, say nothing about each other.
+  // Nothing can be concluded if the addresses belong to different ensembles, or if one of them is a load balancer.
   if (config === null || leaders.length > 1 || members.some(({ row }) => row.sharedAt !== null))
     return noFormerMembers;
   const current = members.filter(({ id }) => id !== null && !lacksServer(config, id));
   const unmatched = config.servers.filter(({ id }) => !current.some((one) => one.id === id));
-  // If the console reaches the others at their configured client addresses, it would reach these there too.
+  // If the known members are reached at their configured client addresses, assume the same for the unmatched servers.
   const areAddressesKnown =
     unmatched.every(({ client }) => client !== null) &&
     current.every(({ id, member }) => serverOfMember(config, member)?.id === id);

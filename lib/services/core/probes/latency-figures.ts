@@ -11,7 +11,7 @@ interface Timing {
   readonly everyMs: number;
   /** The round trip between the console and the member. */
   readonly networkMs?: number | null;
-  /** Whether the writes after a reading of this time include the console's first logins. */
+  /** Whether the writes after a reading at this time include the opening of the latency probe's first sessions. */
   readonly precedesSetUp?: (at: number) => boolean;
 }
 
@@ -80,7 +80,7 @@ export function latencyOf(
     return isWorse ? probe : mean;
   };
   const sync = probed('sync');
-  // Nothing can be timed behind a sync that hangs, and a quicker write from before it is no longer true.
+  // The probe sends nothing while its sync hangs, so an older and faster write latency would be misleading.
   const write = best('write', 'update');
   const isOutdated = sync?.atLeast === true && write !== null && write.ms < sync.ms;
   return { read: best('read', 'read'), write: isOutdated ? null : write, sync };

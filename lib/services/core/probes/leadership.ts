@@ -48,7 +48,7 @@ export function observe(
   if (term !== null && epoch !== null && epoch < (term.epoch ?? 0) && isDeposed(term, member, reading))
     return { state, closed: null };
   if (term !== null && isSame(term, member, epoch, reading)) {
-    // It began while the clock was ahead.
+    // The stored term began while the clock was ahead, so start it again.
     if (isInFuture(term.from, reading.at)) return begin(noLeadership, member, epoch, reading, null);
     return {
       state: { term: { ...term, epoch: epoch ?? term.epoch, to: null }, seenAt: reading.at },
@@ -67,7 +67,7 @@ function isDeposed(term: LeaderTerm, member: string, { at, leaderUptimeMs }: Pro
 
 function isSame(term: LeaderTerm, member: string, epoch: number | null, reading: ProbeReading): boolean {
   if (term.leader !== member) return false;
-  // Members that lost their data use the same epochs again.
+  // An equal epoch is not always the same term: members that lost their data use the same epochs again.
   const isElectedAgain =
     term.to !== null && reading.at - (reading.leaderUptimeMs ?? Infinity) > term.to + sameTermMs;
   if (term.epoch !== null && epoch !== null) return term.epoch === epoch && !isElectedAgain;

@@ -11,7 +11,7 @@ import { isListDue, mayHaveRejoined, type OwnList, reportsList, unreadList } fro
 import { readOwnList } from './read-list';
 import { isShared, type ProbeReading } from './reading';
 
-/** Keeps each member's own server list. A probe waits for it, so that no conclusion rests on the list of an earlier process. */
+/** Keeps each member's own server list. A probe waits briefly for it, so that a list from before a restart is not used. */
 
 const waitMs = 1_000;
 /** After this many failures in a row, the list counts as unreadable. */
@@ -46,7 +46,7 @@ class ListMonitor {
     await waitAtMost(waitMs, this.read(member, reading));
   }
 
-  /** Only the first member that serves is asked whether an absent one was removed. */
+  /** Returns when another member last stopped serving, which a reconfig may explain. Only the first serving member checks. */
   private missingSince(row: MemberRow, { config }: OwnList, rows: readonly MemberRow[]): number | null {
     const serving = rows.filter(({ reading }) => reading !== null && servesInEnsemble(reading));
     if (serving[0] !== row || config === null) return null;

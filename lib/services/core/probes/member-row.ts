@@ -14,7 +14,7 @@ import type { TimeLag } from './zxid-clock';
 
 interface LookingReply {
   readonly at: number;
-  /** When it last closed a connection between two such replies. */
+  /** When the member last closed a probe's connection between two replies that it is not serving. */
   readonly closedAt: number | null;
 }
 
@@ -35,7 +35,7 @@ export interface MemberRow {
   readonly lastCounted?: ProbeReading | null;
   /** When each restart was first seen, newest last. */
   readonly starts: readonly number[];
-  /** Set while several members answer at this address, as behind a load balancer: when that was last shown. */
+  /** Set while several members answer at this address, as behind a load balancer. It is the time of the last evidence. */
   readonly sharedAt: number | null;
   /** It closed the last two probes without an answer. A running member does so once when it loses its quorum. */
   readonly keepsClosing?: boolean;
@@ -82,7 +82,7 @@ export function isSameProcess(before: ProbeReading, after: ProbeReading): boolea
 export const isSameEpoch = (one: ProbeReading, other: ProbeReading): boolean =>
   one.zxid !== null && other.zxid !== null && epochOf(BigInt(one.zxid)) === epochOf(BigInt(other.zxid));
 
-/** Without an uptime, only its counters and its epoch show a restart. An election changes them too. */
+/** Whether the member restarted. Without an uptime, this relies on its counters and epoch, so an election counts too. */
 export const isNewProcess = (before: ProbeReading, after: ProbeReading): boolean =>
   before.uptimeMs !== null && after.uptimeMs !== null
     ? !isSameProcess(before, after) || (after.connects ?? Infinity) < (before.connects ?? 0)
@@ -93,9 +93,9 @@ function isStart(row: MemberRow, reading: ProbeReading): boolean {
   const { reading: before, lastUp, lastTimed, lastCounted = null, starts } = row;
   if (before === null || reading.silence !== undefined) return false;
   const isNew = lastCounted === null || isNewProcess(lastCounted, reading);
-  // A port-forward or a firewall refuses connections too, while the process goes on counting.
+  // A refused connection is not enough: a port-forward or a firewall causes one too, while the process keeps running.
   if (before.silence === 'refused') return isNew;
-  // No election resets the counters of a standalone server. A proxy in front of it refuses no connection.
+  // Behind a proxy, no connection is refused. But a standalone server has no elections, so reset counters mean a restart.
   if (reading.role === 'standalone' && lastCounted !== null && lastCounted !== before)
     return isNew && (starts.at(-1) ?? 0) <= lastCounted.at;
   if (lastTimed !== null) return (starts.at(-1) ?? 0) < lastTimed.at && restarted(lastTimed, reading);
@@ -110,7 +110,7 @@ function timed(last: ProbeReading | null, reading: ProbeReading): ProbeReading |
   return reading.uptimeMs === null ? last : reading;
 }
 
-/** A member that cannot join closes about every second probe, so a dozen samples in a row rarely all fail. */
+/** A member that cannot join closes about every second probe. Within this time, it almost certainly replies to one. */
 const flapGapMaxMs = 180_000;
 
 function lastLookingAfter(
@@ -125,8 +125,8 @@ function lastLookingAfter(
 }
 
 /**
- * Whether it closed the last probe only because it failed to join once more. Such a member alternates between that and
- * replying that it does not serve, and both mean the same.
+ * Whether the member closed the last probe because another attempt to join failed. Such a member alternates between
+ * closing connections and replying that it is not serving, and both mean that it has no leader.
  */
 export const isFlapping = ({ lastLooking, reading }: MemberRow): boolean =>
   (lastLooking?.closedAt ?? null) !== null && closes(reading!);
@@ -134,7 +134,11 @@ export const isFlapping = ({ lastLooking, reading }: MemberRow): boolean =>
 export const roleOf = (row: MemberRow): MemberRole =>
   isFlapping(row) ? 'looking' : (row.reading ?? unread).role;
 
-/** `zkData recover build` raises the epoch by 10,000. That looks like less after a stale source, or a second build. */
+/**
+ * An epoch that rises by this much means that the data was rebuilt. `zkData recover build` adds at least
+ * 10,000 to the epoch of its source. The rise can be smaller if the member had a later epoch than that
+ * source, as after an earlier build.
+ */
 const rebuiltStepMin = 1_000;
 
 export const isRebuiltBetween = (from: string | null, to: string | null): boolean =>
@@ -191,7 +195,7 @@ export function advanceMemberRow(
       lastUp: reading.up ? { since, reading } : lastUp,
       lastCounted: reading.packetsReceived === null ? (row.lastCounted ?? null) : reading,
       lastTimed: timed(row.lastTimed, reading),
-      // The starts before a rebuild say nothing about the member with its new data.
+      // Restarts from before the data was rebuilt must not count toward a restart loop.
       starts: isRebuiltBetween(row.lastZxid, reading.zxid) ? starts.slice(-1) : starts,
       sharedAt,
       keepsClosing: before !== null && closes(before) && closes(reading),

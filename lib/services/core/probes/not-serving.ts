@@ -19,7 +19,7 @@ export interface NonServingMember {
 const notServingMs = 20_000;
 /** A joining member must first fetch the data from the leader. */
 const joinsWithinMs = 30_000;
-/** Not every reading is retained, so the last one in which the other members served may be missing. */
+/** Readings are thinned out, so the other members may have served for this long after their last retained one. */
 const samplingSlackMs = 5_000;
 /** A process that has not answered for longer is considered hung. */
 const answersWithinMs = 20_000;
@@ -30,7 +30,7 @@ const servesNothing = ({ up, role }: ProbeReading): boolean =>
   up && (role === 'looking' || role === 'readOnly' || role === 'unknown');
 const serves = ({ role }: ProbeReading): boolean => servingRoles.has(role);
 
-/** Returns its start time if it has not served since. It may close most connections, and then appears to be down. */
+/** Returns when the member started, if it has not served since. It may close most connections, and so appear to be down. */
 function startWithoutServing({ readings }: MemberTrail, row: MemberRow | undefined): number | null {
   const startedAt = row?.starts.at(-1);
   const last = readings.at(-1)!;

@@ -110,7 +110,7 @@ export interface ReportedConfig {
   readonly at: number;
   readonly serverId: string | null;
   readonly membership: EnsembleConfig | null;
-  /** After this long, the members have dropped one that stopped answering: syncLimit ticks and one more. */
+  /** The leader drops a member that has not answered for this long, which is syncLimit + 1 ticks. */
   readonly dropsAfterMs: number | null;
   readonly maxClientCnxns: number | null;
   /** Equal for two addresses of one process. */
@@ -162,7 +162,7 @@ const isQuiet = (reading: ProbeReading): boolean =>
 export const servesInEnsemble = ({ role }: ProbeReading): boolean =>
   role === 'leader' || role === 'follower' || role === 'observer';
 
-/** A process that ends closes its connections at once. A host that ends, or a paused process, closes nothing. */
+/** Whether the probe timed out. A process that exits closes its connections, but a dead host or a paused process does not. */
 export const isTimeout = (contact: Contact): boolean =>
   contact.kind === 'silent' && ['hangs', 'unreachable', 'noRoute'].includes(contact.values.how);
 
@@ -196,7 +196,7 @@ export function observeMember(
   const contact = flaps ? observed('flaps', name, 'console', own.at, {}) : own;
   const quietSince =
     contact.kind === 'silent' || contact.kind === 'closes' ? quietSinceOf(row, readings) : null;
-  // A session outlives a paused member until its timeout.
+  // A session stays connected to a paused member until it times out, so after a probe's timeout it proves nothing until then.
   const provesServing =
     session?.member === name &&
     quietSince !== null &&
@@ -234,7 +234,10 @@ export function wasJustLooking({ readings, contact, served }: ObservedMember): b
   return contact.at - at <= replyValidMs && at > (served?.at ?? -Infinity);
 }
 
-/** Whether it has no leader, also if it closed the last probe. Behind a shared address, the members that are down fail probes too. */
+/**
+ * Whether the member has no leader. A recent reply to that effect still counts if it closed the last probe, or if the
+ * last probe of a shared address failed, which may have reached a member that is down.
+ */
 export const isLooking = (one: ObservedMember): boolean =>
   hasNoLeader(one) ||
   ((one.contact.kind === 'closes' || (one.contact.kind === 'silent' && one.row.sharedAt !== null)) &&
@@ -279,13 +282,13 @@ export function lastChange(members: readonly ObservedMember[]): number {
 /** Readings of one round begin within this time. */
 export const sameRoundMs = 500;
 
-/** A member that was last read before another changed its role may have a new role too. */
+/** Whether all members were read after the last change of a role. An older reading may show a role that has changed too. */
 export function areCoherent(members: readonly ObservedMember[]): boolean {
   const changedAt = lastChange(members) - sameRoundMs;
   return members.every(({ contact }) => contact.at >= changedAt);
 }
 
-/** Apache's leader also counts the followers that its configuration lacks. It reports their number since 3.6. */
+/** Returns the number of synced followers that vote. Apache's count includes non-voters, which it reports from 3.6 on. */
 export function votingFollowers({
   syncedFollowers,
   nonVotingFollowers,

@@ -52,7 +52,7 @@ export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReadi
   isLower(before.packetsReceived, reading.packetsReceived);
 
 const everyMs = 10 * minuteMs;
-/** Shorter than the delay of an alert, so that none fires for a member that was removed. */
+/** Shorter than the delay of an alert, so that a removal by reconfig is noticed before an alert fires for that member. */
 const whileMissingMs = 15_000;
 
 /**

@@ -57,18 +57,21 @@ export class OwnShare {
     };
   }
 
-  /** Requests that are still on their way must not count yet, or they would be taken for a client's when they arrive. */
+  /**
+   * Counts only the console's requests that the member can have received. One that was counted while still in flight
+   * would look like a client's request in the next interval.
+   */
   private ownRequestsOf(all: number, { least, most }: Bounds): number {
     const last = this.requests;
     const isContinued = last !== null && all >= last.all;
     const counted = isContinued ? Math.min(most, last.own + all - last.all) : least;
-    // What has not arrived after a whole interval never will, as behind a load balancer.
+    // Requests that were sent before the previous reading always count. Behind a load balancer, they may never arrive here.
     const own = Math.max(counted, last?.sent ?? 0);
     this.requests = { all, own, sent: most };
     return own;
   }
 
-  /** If another connection of the console opened or closed during the reading, the previous number decides. */
+  /** Subtracts the console's connections. If their number changed during the reading, keeps closest to the previous result. */
   private clientsOf(reported: number, { least, most }: Bounds): number {
     this.wasExact ||= least === most || reported <= least;
     this.clients = Math.max(0, Math.min(reported - least, Math.max(reported - most, this.clients)));

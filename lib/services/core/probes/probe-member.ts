@@ -40,7 +40,7 @@ import { silenceOf } from './silence';
  */
 
 export const probeTimeoutMs = 2_000;
-/** mntr waits for the end of srvr, so that the member counts only one of their connections, but not for a member that hangs. */
+/** How long `mntr` waits for `srvr` to finish, so that the member does not count both connections at once. */
 const staggerMs = (lastMs = 0): number => Math.min(probeTimeoutMs, 250 + 2 * lastMs);
 const probedValues = mntrReader(monitorKeys);
 
@@ -51,7 +51,7 @@ export interface ProbeTarget extends AdminTarget {
   readonly holdsSession: boolean;
   /** Receives all metrics, if the member reports them. */
   readonly onMonitor?: (monitor: Monitor) => void;
-  /** The time of the previous probe, if the member answered it. */
+  /** The duration of the previous probe, if the member answered it. */
   readonly lastMs?: number | undefined;
   readonly address?: AddressMonitor;
   readonly shared?: SharedProbe;
@@ -69,7 +69,7 @@ async function ask(target: ProbeTarget, word: ProbeWord): Promise<WordResult> {
   return first instanceof WordError && first.isTransient ? once() : first;
 }
 
-/** A question to the member, with the console's traffic at that time. */
+/** A member's reply, with its timing and the console's own traffic at that time. */
 interface TimedReply<Result> {
   readonly result: Result;
   readonly startedAt: number;
@@ -101,7 +101,7 @@ async function askBoth(
   return Promise.all([asked(target, 1, () => ask(target, 'mntr')), srvr]);
 }
 
-/** A reading's content. `from` is the question that its figures answer, if that was not a word. */
+/** The content of a reading. `from` is set if its metrics come from an HTTP endpoint instead of a four-letter word. */
 type Interpreted = readonly [
   parts: ReadingParts,
   measured?: typeof nothingMeasured,
@@ -131,7 +131,7 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
     const askAgain = seriesReader(target.member, target.dialer);
     Object.assign(reading, await target.address.attribute(at, addressReply, askAgain));
   }
-  // The member that does not serve may be the only one.
+  // The address has just turned out to be shared. Probe it again, because the other members behind it may be serving.
   if (isShared(reading) && !wasShared && (reading.role === 'looking' || reading.role === 'readOnly'))
     return probeMember(target);
   // The console's sessions may be on any of the members, so its share is not subtracted.

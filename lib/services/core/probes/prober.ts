@@ -260,7 +260,7 @@ function makeProber(settings: ClusterSettings): Prober {
       if (event.member !== null) logEvent(settings.id, event);
     }
   };
-  // The stored events of a cluster that has ended may be those of its successor.
+  // If this cluster has been removed, the events stored under its id may belong to the cluster that replaced it.
   const settleOutage = hasEnded(settings)
     ? null
     : settleInheritedOutages(events, settings.id, settings.members.map(memberName));
@@ -270,7 +270,7 @@ function makeProber(settings: ClusterSettings): Prober {
   const shares = new Map(
     settings.members.map((member) => [member, ownShareOf(settings, memberName(member))]),
   );
-  // A list of several addresses rarely has a load balancer, so a large fleet waits for a sign of one.
+  // A list of several addresses rarely has a load balancer, so a large fleet checks for one only after an odd reading.
   const checksFirst = settings.members.length === 1 || !isLargeFleet();
   const addresses = new Map(settings.members.map((member) => [member, new AddressMonitor(checksFirst)]));
   const sharedProbes = new Map(

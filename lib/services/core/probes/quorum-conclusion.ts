@@ -5,9 +5,9 @@ import type { Observation } from './observations';
 
 export interface MemberConclusion {
   readonly presence: Presence;
-  /** The observations that it follows from, besides the member's own answer. */
+  /** The observations that `presence` is derived from, besides the member's own answer. */
   readonly because: readonly Observation[];
-  /** The others' reports suggest that it takes part, but do not prove it yet. */
+  /** The other members' counts suggest that this member is in sync, but do not prove it yet. */
   readonly isCounted?: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface Conclusion {
   readonly canLoseAtLeast: number;
   /** How many of `least` have reported an id of their own. */
   readonly verifiedIds: number;
-  /** Whether `least` includes voters that only the leader's count vouches for. They may still be loading the data. */
+  /** Whether `least` includes voters that are known only from the leader's count. They may still be loading the data. */
   readonly restsOnCount: boolean;
   /** In the order of the members. */
   readonly memberConclusions: readonly MemberConclusion[];

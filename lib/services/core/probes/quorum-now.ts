@@ -16,9 +16,9 @@ import { restartLoop } from './restart-loop';
 
 /** The conclusions about a cluster from its last readings. All pages, alerts and restarts share them. */
 
-/** A session proves more the longer it lasts, even if no reading arrives. */
+/** The cached result expires even without a new reading, because a session that stays connected is evidence too. */
 const keptMs = 15_000;
-/** An overloaded console drops the probes that it cannot judge. Its last readings count for this many intervals. */
+/** An overloaded console discards inconclusive probes. Its last readings then stay valid for this long. */
 const staleAfter = { intervals: 3, leastMs: 60_000 };
 
 export function trailsOf(cluster: ClusterSettings): MemberTrail[] {

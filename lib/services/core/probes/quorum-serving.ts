@@ -36,8 +36,8 @@ const endNoticedMs = 10_000;
 /** How long they may count one that has gone silent, if `conf` does not report their syncLimit. */
 const silenceNoticedMs = 60_000;
 /**
- * The leader counts a follower while it loads the data, even if it then fails. So its count vouches for a quiet member
- * only after this many readings, and a rise of the count only after this time.
+ * The leader counts a follower while it loads the data, even if it then fails. So the count is trusted for a member that
+ * does not answer only after this many readings, and a rise of the count only after this time.
  */
 const steady = { readings: 3, ms: 30_000 };
 
@@ -46,7 +46,7 @@ export const servesWrites = (one: ObservedMember): boolean =>
 
 const hasAnswered = (one: ObservedMember): boolean => one.contact.kind === 'serves' || hasNoLeader(one);
 
-/** Whether a member that keeps restarting is between two runs. Otherwise it would be unknown at each of its exits. */
+/** Whether a member in a restart loop is between two runs. It then counts as down, and not as unknown after each exit. */
 function isBetweenRuns(one: ObservedMember, { members, leaders }: Voters): boolean {
   const { row, contact, served, session } = one;
   const isStarting = contact.kind === 'closes' && (served?.at ?? 0) < (row.starts.at(-1) ?? 0);
@@ -92,14 +92,14 @@ const countsSince = ({ readings }: ObservedMember, since: number): number[] =>
     .slice(readings.findLastIndex(({ role, at }) => role === 'looking' || at < since) + 1)
     .flatMap((reading) => votingFollowers(reading) ?? []);
 
-/** Returns the leader's recent counts. It omits those from before a follower was seen to join, which explains a rise. */
+/** Returns the leader's recent follower counts. Those from before a follower was seen to join are omitted as outdated. */
 function recentCounts(leader: ObservedMember, followers: readonly ObservedMember[]): number[] {
   const { contact, readings } = leader;
   const before = readings.at(-2)?.at ?? contact.at;
   return countsSince(leader, Math.min(before, Math.max(contact.at - steady.ms, lastChange(followers))));
 }
 
-/** Returns the quiet voters for which the leader's count does not vouch yet. */
+/** Returns the voters that stopped answering too recently for the leader's count to show whether they are in sync. */
 function unconfirmed({ listed, leaders, synced }: Voters): ObservedMember[] {
   if (synced === null) return [];
   return listed.filter(
@@ -114,9 +114,9 @@ function unconfirmed({ listed, leaders, synced }: Voters): ObservedMember[] {
 interface Tally {
   readonly seen: readonly ObservedMember[];
   readonly seenVotes: number;
-  /** The votes for which no member answers: of members that are quiet, or missing from the connection string. */
+  /** The number of voters without an answer: those that do not respond, and those missing from the connection string. */
   readonly open: number;
-  /** How many of `open` the others count, at least and at most. */
+  /** The lower and upper bound on how many of `open` are in sync, according to the other members. */
   readonly least: number;
   readonly most: number;
   /** False if the readings may be from before and after an election. */
@@ -148,7 +148,7 @@ function tallyOf(voters: Voters): Tally {
   }
   const followers = seen.filter((one) => one !== leaders[0]);
   const counted = followers.filter((one) => isInCount(one, leaders[0]!));
-  // The leader counts a member before it has loaded the data, and one without a vote in some releases.
+  // The leader's count may include members that are still loading the data, and in some releases followers without a vote.
   const countsOnlyVoters = leaders[0]!.row.reading!.nonVotingFollowers !== null;
   const mayBeCounted = voters.members.filter(
     (one) =>
@@ -187,7 +187,7 @@ function tallyOf(voters: Voters): Tally {
 /** A proxy accepts the connection for a member that has stopped, and closes it. */
 const isTurnedAway = (one: ObservedMember): boolean => isRefused(one) || one.contact.kind === 'closes';
 
-/** Whether all of the leader's learners answer the console, so that a quiet member is none, whatever its role. */
+/** Whether all of the leader's learners answer the console. A member that does not answer then cannot be one of them. */
 function areLearnersSeen({ members, leaders }: Voters): boolean {
   const learners = leaders[0]?.row.reading?.learners ?? Infinity;
   const seen = directMembers(members).filter((one) =>
@@ -223,7 +223,7 @@ function boundsOf(voters: Voters, tally: Tally, doubtful: readonly ObservedMembe
   const isGrouped = groupsOf(voters) !== null;
   const most = seenVotes + tally.most;
   const absent = listed.filter((one) => hasAnswered(one) && !seen.includes(one));
-  // Its members have not yet noticed that they lost their quorum, or a reading is from before an election.
+  // Too few voters remain for a quorum. Either the serving members have not noticed yet, or a reading predates an election.
   const isContradicted =
     reported !== null && (isGrouped ? !mayFormQuorumWithout(voters, absent) : most < majorityOf(voters));
   const isSeen = doubtful.length === 0 || (leaders.length > 0 && formQuorum(voters, seen));
@@ -236,7 +236,7 @@ function boundsOf(voters: Voters, tally: Tally, doubtful: readonly ObservedMembe
   return { writes, proof, least: Math.max(counted, implied), most };
 }
 
-/** Returns how many voters may fail, if so many and these are in sync. Null if that is too costly to compute. */
+/** Returns how many voters may fail while `votes` are in sync. Groups need their `ids`. Null if too costly to compute. */
 function tolerance(voters: Voters, votes: number, ids: () => readonly string[]): number | null {
   const groups = groupsOf(voters);
   return groups === null ? Math.max(0, votes - majorityOf(voters)) : tolerableFailures(groups, ids());
@@ -300,7 +300,7 @@ export function whileServing(voters: Voters): Conclusion {
     most: most + Number(isLeaderOmitted),
     canLose: hasFigure && tally.isCoherent && atLeast === atMost ? atLeast : null,
     canLoseAtLeast: hasFigure ? (atLeast ?? 0) : 0,
-    // A member that the console does not see may have restarted with another id.
+    // A member that now refuses connections may have restarted with another id, so its reported id does not count.
     verifiedIds: votesOf(tally.seen.filter((one) => one.reportedId !== null && !isRefused(one))),
     restsOnCount: synced !== null && least > tally.seenVotes,
     memberConclusions,

@@ -96,7 +96,7 @@ function withoutLeader(voters: Voters): Conclusion {
   const running = listed.filter(hasNoLeader);
   const gone = listed.filter((one) => isDown(one) || servingRole(one) === 'standalone');
   const absent = [...running, ...gone];
-  // Without the configuration, any voter may have the weight to decide alone.
+  // Without the configuration, weights are unknown, so any remaining voter might form a quorum alone.
   const isStopped =
     config === null
       ? reported !== null && votesWithout(voters, absent) === 0
@@ -106,7 +106,7 @@ function withoutLeader(voters: Voters): Conclusion {
     formQuorum(voters, running) &&
     (config !== null || (looking.length === members.length && !voters.isPartial));
   const concludeMember = (one: ObservedMember): MemberConclusion => {
-    // If no quorum can exist, a member behind a proxy is in none.
+    // A proxy closes the connections of a stopped member. If no quorum is possible, such a member cannot be serving.
     if (isDown(one) || (isStopped && one.contact.kind === 'closes' && !wasJustLooking(one)))
       return { presence: 'down', because: looking.map(({ contact }) => contact) };
     const hasAnswered = hasNoLeader(one) || one.contact.kind === 'serves';

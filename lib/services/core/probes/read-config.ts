@@ -29,7 +29,7 @@ export const reportedConfigs = perCluster(
   'forget',
 );
 
-/** After a recovery, the znode is empty on Apache's leader until that has been a follower. Its `conf` has the same lines. */
+/** After a recovery, Apache's leader has an empty znode until it has once been a follower, so fall back to its `conf`. */
 async function read(settings: ClusterSettings): Promise<ConfigState> {
   const session = clusterSession(settings);
   const { data } = (await session.use().getConfig()).value;

@@ -26,7 +26,7 @@ const limits = { timeoutMs: 2_000, bytesMax: 65_536 };
 const configRequest = getDataRequest.encode({ path: '/zookeeper/config', watch: false });
 
 async function readZnode(connection: ProbeConnection, at: number): Promise<OwnList> {
-  // The highest byte of a session id is the lowest of the id of the member that created it.
+  // The highest byte of a session id is the lowest byte of the server id of the member that created the session.
   const idByte = BigInt.asUintN(64, connection.session!.sessionId) >> 56n;
   const reply = await connection.request(ops.getData.code, configRequest);
   if (reply === null) throw new Error('The connection ended before the configuration was read.');
@@ -77,7 +77,7 @@ export async function readOwnList(
   const list = await fromZnode(cluster, member, at);
   const { config } = list;
   if (config !== null && (role !== 'leader' || isDynamic(config))) return list;
-  // A leader that has not been a follower since its start still has the znode of its snapshot.
+  // A leader that has not been a follower since its start still has the znode from its snapshot, which may be outdated.
   const view = source === 'adminServer' ? await votingView(cluster, member) : null;
   if (view !== null)
     return voterIdsOf(view) === voterIdsOf(config) ? list : { ...list, source: 'adminServer', config: view };

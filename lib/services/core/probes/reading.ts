@@ -63,7 +63,7 @@ interface OwnPart {
   readonly wordMs: number | null;
   /** When the member read its counters, as nearly as is known. That may be well after `at`. */
   readonly countedAt: number | null;
-  /** The console's connections, which `connections` leaves out. Null while that is only an estimate, after its start. */
+  /** The console's connections, which `connections` leaves out. Null after the console starts, until the number is exact. */
   readonly ownConnections: number | null;
   /** The part of `packetsReceived` that the console has sent. Only its increase has a meaning. */
   readonly ownRequests: number | null;
@@ -75,7 +75,7 @@ export interface LeaderCount {
   readonly followers: number;
   /** The highest count in this epoch. */
   readonly highest: number;
-  /** Since when the count has not risen, or else when it fell from `highest`. */
+  /** When the count last rose, or first fell below `highest`, whichever is later. */
   readonly since: number;
 }
 
@@ -94,7 +94,7 @@ export interface SharedFacts {
   readonly outstanding: number | null;
   /** Since when the members have completed no write, although requests wait. */
   readonly stalledSince: number | null;
-  /** The same, before it is certain. */
+  /** Like `stalledSince`, but set as soon as a stall is suspected. */
   readonly waitingSince: number | null;
   /** Requests may have begun to wait, so the next reading should come soon. */
   readonly isQueueing: boolean;
@@ -114,7 +114,7 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts, OwnP
   readonly ownWatches?: number;
   /** When several members were last shown to answer at this address. If set, any of them may have given this reading. */
   readonly sharedAt?: number | null;
-  /** The last recent reading that may be another process's than the one before. Counters do not continue across it. */
+  /** When another member may last have taken over the address. Counters must not be compared across this time. */
   readonly switchedAt?: number | null;
   /** Only for a shared address. Its `zxid` is the highest of its members. */
   readonly shared?: SharedFacts | null;
@@ -296,7 +296,7 @@ export function fromMonitor(values: ReadonlyMap<string, string>): typeof nothing
   const measured = Object.assign({ ...nothingMeasured }, releaseOf(values.get('version') ?? null));
   const fields: Numbers = measured;
   for (const [name, key] of numbers) fields[name] = numberOf(values.get(key));
-  // Its name before 3.6. It includes observers too.
+  // `followers` is the name of `learners` before 3.6. It includes observers too.
   fields.learners ??= numberOf(values.get('followers'));
   return measured;
 }

@@ -13,9 +13,9 @@ export interface ServerLists {
    * - `pending`: a list is still being read.
    */
   readonly state: 'same' | 'different' | 'unread' | 'pending';
-  /** The members without which writes are not known to continue. Null if the leader's list decides that. */
+  /** The members whose failure may stop writes. Null if no list is known to differ, so that the usual quorum rule applies. */
   readonly needed: readonly string[] | null;
-  /** What follows from different lists. It is not certain if other members may help, or a list may be out of date. */
+  /** The consequences of different lists. They are uncertain if unread members may vote, or if a list may be outdated. */
   readonly risk: {
     readonly needed: readonly string[];
     readonly split: readonly (readonly string[])[] | null;
@@ -93,7 +93,7 @@ export function serverListsOf(voters: Voters, found: Conclusion): ServerLists {
   return { state: isShared || areRead ? 'same' : 'unread', needed: null, risk: null };
 }
 
-/** Replaces the figures that follow from the leader's list, if that does not decide them. */
+/** Replaces the fault tolerance, which assumes the leader's list, if the members' lists differ or are still being read. */
 export function withinLists(found: Conclusion, { needed, risk }: ServerLists, voters: Voters): Conclusion {
   if (needed === null || found.writes !== 'yes') return found;
   const canLose = risk?.isCertain === true && voters.leaders.length === 1 ? risk.canLose : null;

@@ -16,7 +16,7 @@ import {
 
 /** A member may lag, so a lower zxid counts only after no answer has reached the highest one for this long. */
 const headKeptMs = 60_000;
-/** The leader answers by chance, so its count stays valid for several probes. */
+/** A probe reaches the leader only by chance, so its follower count stays valid for several probes. */
 const countKeptMs = 90_000;
 const roleKeptMs = 600_000;
 
@@ -68,7 +68,7 @@ export class SharedRecord {
     if (followers !== null) {
       const since = last !== null && followers <= last.followers && last.at <= at ? last.since : at;
       const highest = Math.max(followers, last?.highest ?? 0);
-      // A fall from the full number is the beginning of a shortage.
+      // `since` restarts when the count first falls below its maximum, because followers are missing from then on.
       const isFirstFall = last !== null && followers < last.followers && last.followers === last.highest;
       this.count = { at, followers, highest, epoch, since: isFirstFall ? at : since };
     }

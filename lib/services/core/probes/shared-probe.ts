@@ -13,21 +13,22 @@ import { SharedRecord } from './shared-facts';
 import { SharedStall } from './shared-stall';
 
 /**
- * Completes a probe of an address that leads to several members. One answer says little about the others, so it asks
- * again: for a member that serves, for the leader's count, and for waiting requests while the zxid stands still.
+ * Completes a probe of an address that leads to several members. One answer says little about the others, so it
+ * sends more requests: to find a serving member, to get the leader's follower count, and to find queued requests
+ * while the zxid does not advance.
  */
 
-/** If two of five members do not serve, a random choice misses the others this often once in 150,000 probes. */
+/** If two of five members do not serve, this many random tries all miss the other three once in 150,000 probes. */
 const triesMax = 13;
-/** An outage that is known needs less proof. */
+/** Fewer tries are enough if the previous probe already found an outage. */
 const triesInOutage = 4;
 const queueTries = 7;
-/** Words go out together, because each one that meets a silent host waits for its timeout. */
+/** Requests are sent in parallel, because each one that reaches an unresponsive host waits for its timeout. */
 const batch = 3;
 const withinMs = 2_000;
-/** An open page makes the probes more frequent, but not these questions. */
+/** The minimum interval of the extra requests, which does not shrink when an open page makes probes more frequent. */
 const extraEveryMs = 8_000;
-/** The address may lead only to followers or observers. */
+/** After this many failed searches for the leader, search less often. The address may lead only to other members. */
 const fruitless = { searches: 3, everyMs: 60_000 };
 
 const leaderValues = mntrReader(['server_state', 'quorum_size']);
@@ -81,7 +82,7 @@ export class SharedProbe {
     const states = statesOf(replies);
     const srvr = replies.find(isServing) ?? replies.find(hasNoLeader) ?? first.srvr;
     const mntr = states.length > 0 && isSpread ? await this.seekLeader(at, first.mntr, ask) : first.mntr;
-    // Without that answer, the reading is built from srvr.
+    // Discard the `mntr` reply of a read-only member if others serve. The reading is then built from `srvr`.
     return { mntr: states.length > 0 && isReadOnly(mntr) ? notServing : mntr, srvr, states };
   }
 
@@ -106,7 +107,7 @@ export class SharedProbe {
     return replies;
   }
 
-  /** On average, that takes as many words as the members would get at their own addresses. */
+  /** Repeats `mntr` until the leader answers. On average, that costs as much as probing each member at its own address. */
   private async seekLeader(at: number, first: WordResult, ask: Ask): Promise<WordResult> {
     const everyMs = this.missedSearches >= fruitless.searches ? fruitless.everyMs : extraEveryMs;
     const isDue = Math.abs(at - this.soughtAt) >= everyMs || (this.isShort && this.missedSearches === 0);
@@ -125,7 +126,7 @@ export class SharedProbe {
     return this.last !== null && lacksFollowers(this.last);
   }
 
-  /** Replaces what a reading cannot say about its own member with the facts about the ensemble. */
+  /** Adds the facts about the ensemble to a reading, and clears the fields that only the leader would report. */
   complete(reading: ProbeReading, states: readonly SrvrAnswer[], isSpread: boolean): ProbeReading {
     const { answers, count } = this.record.add(reading, states);
     const queues = [reading, ...states].flatMap(({ outstanding }) => outstanding ?? []);

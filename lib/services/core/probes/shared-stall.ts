@@ -3,16 +3,17 @@ import { stallMs } from './impact/stall-signs';
 import type { SharedFacts } from './reading';
 
 /**
- * Finds a stall behind an address that leads to several members. Their queues cannot be compared, but they have one zxid.
- * Heavy reads also leave requests waiting while it stands still, so the console then opens a session, which is a write. Pure.
+ * Detects a stall behind an address that leads to several members. Their queues cannot be compared, but they share
+ * one zxid. Under heavy reads, requests also queue while the zxid does not advance, so the console tests with a
+ * write: it opens a session. Pure.
  */
 
-/** Some of the members may have no clients, and so no queue. */
+/** A queue is remembered for this long, because other answers may come from members without clients. */
 const waitingKeptMs = 60_000;
 const attemptEveryMs = 30_000;
 /** A session usually opens within this time. */
 const opensMs = 2_000;
-/** The member with the queue answers by chance, so the console looks for it again for this long. */
+/** A probe reaches the member with the queue only by chance, so probes are more frequent for this long after a first sign. */
 const soughtMs = 6_000;
 
 type Signs = Pick<SharedFacts, 'stalledSince' | 'waitingSince' | 'isQueueing'>;
@@ -56,7 +57,7 @@ export class SharedStall {
 
   private async attempt(): Promise<void> {
     this.isTrying = true;
-    // After a loss of data, the zxid would otherwise never pass the highest one.
+    // The write succeeded. Also forget the highest zxid, which the ensemble may never reach again after a data loss.
     if (await this.opensSession()) {
       this.waiting = null;
       this.highest = -1n;

@@ -1,17 +1,18 @@
 import type { SrvrAnswer } from '../command-output/state';
 
 /**
- * Finds out whether several members answer at one address in turn. `srvr` names no member, but it is the only word that
- * every server allows, and one process's answers to a quick series of them never go back. Pure.
+ * Detects whether several members answer at one address in turn. `srvr` does not identify the member, but it is the only
+ * four-letter word that every server allows. In a quick series of replies from one process, the packet count and the
+ * zxid never decrease, and the role stays the same. Pure.
  */
 
 /** Resolves with null if no serving member answered. */
 export type AskSrvr = () => Promise<SrvrAnswer | null>;
 
-/** `unsure`: the answers went back once, as they also do after `srst`, a restart or an election. */
+/** `unsure`: the replies were inconsistent only once, which also happens after `srst`, a restart or an election. */
 export type Answerers = 'one' | 'unsure' | 'several';
 
-/** Enough for a round-robin over seven members. A random choice between two needs more to be noticed for certain. */
+/** `routine` covers a round-robin over seven members. A random choice between two members needs a longer series. */
 export const seriesLength = { routine: 8, thorough: 16, unsure: 32 } as const;
 /** A distant or slow member gets a shorter series. */
 const withinMs = { one: 2_000, unsure: 4_000 };

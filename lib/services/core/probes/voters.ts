@@ -63,7 +63,7 @@ export function formQuorum(voters: Voters, members: readonly ObservedMember[]): 
   return groups === null ? votesOf(members) >= majorityOf(voters) : isQuorum(groups, idsOf(members));
 }
 
-/** Returns the ids of all voters except those for which only these members can vote. */
+/** Returns the voter ids that remain without these members. An id remains if another listed member has it too. */
 export function idsWithout(
   config: EnsembleConfig,
   voters: Voters,
@@ -84,7 +84,7 @@ export function mayFormQuorumWithout(voters: Voters, members: readonly ObservedM
   return isQuorum(groups, new Set(idsWithout(groups, voters, members)));
 }
 
-/** Whether the other voters would have a quorum if one of them had taken the id, and so the weight, of one of these. */
+/** Whether the other voters would have a quorum if one of them ran with the id, and so the weight, of an absent member. */
 export function mayFormQuorumWithDuplicateId(voters: Voters, members: readonly ObservedMember[]): boolean {
   const groups = groupsOf(voters);
   if (groups === null) return false;
@@ -94,7 +94,7 @@ export function mayFormQuorumWithDuplicateId(voters: Voters, members: readonly O
   );
 }
 
-/** A load balancer that is listed beside its members adds no vote. Alone, it still shows that one member serves. */
+/** Leaves out load balancers, which add no vote. They are kept if no other address serves, as evidence that a member does. */
 export function directMembers(members: readonly ObservedMember[]): readonly ObservedMember[] {
   const direct = members.filter(({ row }) => row.sharedAt === null);
   return direct.some((one) => servingRole(one) !== null) ? direct : members;
@@ -172,7 +172,7 @@ function omitsVoters({ members, leaders, synced, listed }: Omit<Voters, 'isParti
   return listed.length < 3 || (isLeaderMissing && areCoherent(listed));
 }
 
-/** An overloaded console drops probes. Readings that are further apart than this describe different ensembles. */
+/** An overloaded console drops probes. Readings that are further apart than this may show different states. */
 const comparableMs = 4_000;
 
 const epochOfMember = ({ row }: ObservedMember): bigint => BigInt(row.reading?.zxid ?? 0) >> 32n;

@@ -17,17 +17,17 @@ export const hostLimitOf = ({ report }: JudgedMember): number => report?.maxClie
 const sampleMinMs = 8_000;
 /** A change within this many samples is sudden. */
 const samplesKept = 10;
-/** A level counts once this many samples have shown it. */
+/** A number of clients counts as established once this many samples have reached it. */
 const samplesMin = 3;
 const wave = { least: 3, share: 1 / 3, samples: 2 };
-/** Fewer clients are people, who come and go. */
+/** Fewer clients than this are probably people with a shell, so it means nothing if they leave. */
 const clientsMin = 5;
 const share = { gone: 0.2, back: 0.4 };
-/** Clients that stayed for this long are no batch job. */
+/** Clients that have stayed for this long are not a batch job. */
 const residentMs = 10 * minuteMs;
 /** After this time, the lower number of clients is the new normal. */
 const acceptedMs = { usual: 15 * minuteMs, allLost: dayMs };
-/** A reply that is on its way may be missing from a member's count. */
+/** Fewer unanswered requests mean nothing, because the member may not have counted its newest replies yet. */
 const unansweredMin = 3;
 
 const noCounts = () => ({ reconnects: 0, expiredSessions: 0, rejectedConnections: 0, unanswered: 0 });
@@ -51,11 +51,11 @@ export class ClientSigns {
   private samples: readonly Sample[] = [];
   private counts = noCounts();
   private countedFrom: number | null = null;
-  /** The fewest clients in each hour of the last day, without the time in which there were none. */
+  /** The lowest number of clients in each hour of the last day. Samples without any client are ignored. */
   readonly lows: Map<number, number>;
   private residentSince: number | null = null;
   private fall: { episode: Episode; expired: number } | null;
-  /** Until this time, the console's own sessions may be coming back. */
+  /** Until this time, the console's own sessions may be reconnecting, so they are subtracted from a wave. */
   ownReturnUntil = -Infinity;
 
   constructor(
@@ -74,7 +74,7 @@ export class ClientSigns {
     return this.fall !== null || isRefusing;
   }
 
-  /** Whether some clients are connected. Those that are refused at their login also advance the zxid. */
+  /** Whether some clients are connected. The zxid alone does not show that: clients whose login fails advance it too. */
   get haveRemained(): boolean {
     return (this.samples.at(-1)?.clients ?? 0) > 0;
   }
@@ -117,7 +117,7 @@ export class ClientSigns {
     return waves.includes(true);
   }
 
-  /** At a shared address, no later count could end a fall. */
+  /** Clients cannot be counted at a shared address, so an open episode of vanished clients would never end. */
   private forgetClients(): void {
     if (this.fall !== null) this.log.close('vanished', null);
     this.samples = [];
@@ -132,7 +132,7 @@ export class ClientSigns {
     const clients = Math.max(...this.samples.map((one) => one.clients));
     if (count < Math.max(wave.least, clients * wave.share)) return false;
     const { to } = recent.at(-1)!;
-    // The sample after an outage covers all of it.
+    // The first sample after an outage spans the whole outage, so limit how far back the wave begins.
     const from = Math.max(recent[0]!.from, to - 3 * sampleMinMs);
     return this.log.add({ kind, member: null, from, to, count }).from === from;
   }
@@ -142,7 +142,7 @@ export class ClientSigns {
     const { from, to, clients } = sample;
     const level = levelOf(this.samples);
     for (const hour of this.lows.keys()) if (Math.abs(to - hour * hourMs) > dayMs) this.lows.delete(hour);
-    // The clients that were there before a batch job are still there.
+    // A fall to a level that was seen in the last day is normal, as when a batch job ends.
     const isUsual = clients >= Math.min(...this.lows.values());
     if (this.fall === null && level >= clientsMin && clients <= level * share.gone && !isUsual) {
       const wereResident = isWhole && from - (this.residentSince ?? Infinity) >= residentMs;
@@ -171,14 +171,14 @@ export class ClientSigns {
     const isAccepted = to - from > acceptedMs[hasLostAllClients ? 'allLost' : 'usual'];
     if (clients > value! * share.back || isAccepted) {
       this.log.close('vanished', null);
-      // These stay between two batch jobs.
+      // The clients that remained after a batch job are a normal low, so the next such fall is not reported.
       if (!wereResident && to - from > samplesMin * sampleMinMs) this.addLow(to, fall.episode.count ?? 0);
       this.fall = this.residentSince = null;
       if (isAccepted) this.samples = [sample];
       return;
     }
     fall.episode = { ...fall.episode, to, count: clients, sign };
-    // Clients are also away for a moment during an election.
+    // Log it only from the second sample on, because clients also disconnect briefly during an election.
     if (isWhole && from < sample.from) this.log.add(fall.episode);
   }
 }

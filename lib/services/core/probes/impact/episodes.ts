@@ -4,7 +4,7 @@ import { dayMs, hourMs } from '@/lib/base/duration';
 
 /** The periods in which a cluster's clients suffered, and the operations on them. Pure. */
 
-/** Browsers get neither these nor `value` and `count`. They only explain problems. `hostLimit` is only in older records. */
+/** Kinds for the diagnosis only. Browsers get neither them nor `value` and `count`. Only old records have `hostLimit`. */
 const innerKinds = ['slowDisk', 'late', 'hostLimit'] as const;
 
 export const episode = z.object({
@@ -13,7 +13,7 @@ export const episode = z.object({
   member: z.string().nullable(),
   from: z.number(),
   to: z.number(),
-  /** The latest mean in milliseconds if it is slow, the earlier number of clients if they vanished, or a limit. */
+  /** The latest mean latency in milliseconds, the number of clients before they vanished, or a limit, depending on `kind`. */
   value: z.number().optional(),
   /** The slow requests, the sessions of a wave, or the clients that are left. */
   count: z.number().optional(),
@@ -37,7 +37,7 @@ export const stallMinMs = 3_000;
 
 const keptMs = hourMs + hourMs / 10;
 const keptMax = 1_000;
-/** The charts show these for a week. Their samples have the stalls. */
+/** Periods in which no member served are kept for a week, for the charts. Stalls are not, because the samples store them. */
 const bands = { keptMs: 7 * dayMs, keptMax: 300 };
 const outageKinds: ReadonlySet<EpisodeKind> = new Set(['stall', 'noLeader', 'noAnswer', 'lockedOut']);
 
@@ -81,7 +81,7 @@ export const openEpisode = (
 ): Episode | undefined =>
   all.findLast((one) => one.isOpen === true && one.kind === kind && one.member === member);
 
-/** An outage may pause for a moment when it changes its kind. */
+/** Outages this close together are one, because there can be a short gap when one kind turns into another. */
 const sameOutageMs = 5_000;
 
 /** Returns the episodes of the outage that lasted at this time, oldest first. */

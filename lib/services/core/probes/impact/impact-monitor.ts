@@ -22,10 +22,10 @@ import type { ImpactRecord } from './record';
 import { serves } from './stall-signs';
 import { impactRecordOf, storedRecordOf } from './stored-record';
 
-/** Brings a cluster's impact record up to date after each reading, and polls faster after a sign. At rest it sends nothing. */
+/** Updates a cluster's impact record after each reading. It sends extra probes only after a sign of trouble. */
 
 const pollEveryMs = { usual: 1_000, largeFleet: 2_000 };
-/** The time between two readings counts as observed for this many samples. */
+/** The time between two readings counts as observed only if it is at most this long. */
 const gapMax = { samples: 3, leastMs: 30_000 };
 
 class ImpactMonitor {
@@ -51,7 +51,7 @@ class ImpactMonitor {
     if (record.isSuspicious(at)) this.pollFaster();
   }
 
-  /** Judging the quorum costs as much as a probe, and gives the same result while all members serve in the same roles. */
+  /** Caches the quorum analysis, which costs as much as a probe and does not change while all members keep their roles. */
   private availabilityAt(at: number): Availability {
     const { cluster, record, calm } = this;
     const rows = clusterProber(cluster).list();
@@ -66,7 +66,10 @@ class ImpactMonitor {
     return found;
   }
 
-  /** A process that is restarted at once listens again within a second, and without `mntr` nothing else shows that. */
+  /**
+   * Probes at once when the latency probe loses a connection. A process can be back within a second, and without `mntr`
+   * its closed port is the only evidence of the restart.
+   */
   noteLoss(member: Member, what: 'connection' | 'port'): void {
     if (this.isStopped) return;
     const prober = clusterProber(this.cluster);
@@ -75,7 +78,7 @@ class ImpactMonitor {
     prober.probeEarly();
   }
 
-  /** Call this when a request of the latency probe is overdue. */
+  /** Starts probing every second or two, until the signs of trouble are old. Call this when a probe request is overdue. */
   pollFaster(): void {
     if (this.loop !== null || this.isStopped) return;
     this.loop = every(
@@ -86,7 +89,7 @@ class ImpactMonitor {
     this.loop.runIn(0);
   }
 
-  /** A sync is cheaper than a four-letter word, and members do not log it. */
+  /** Prefers a sync to a four-letter word, because it is cheaper and members do not log it. */
   private poll(): void {
     const { cluster, record } = this;
     record.addProbes();

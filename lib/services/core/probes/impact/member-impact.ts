@@ -29,13 +29,13 @@ export class MemberImpact {
   private last: ProbeReading | null = null;
   private served: ProbeReading | null = null;
   private warmAt = -Infinity;
-  /** The zxid has changed after this time. */
+  /** The time of the last reading before the zxid last changed. */
   private movedAt = -Infinity;
   private hasMoved = false;
   private unreached: Span | null = null;
   private readonly taken = new WeakSet<Measurement>();
   private isProbeWaiting = false;
-  /** When its own figures last showed that requests waited. */
+  /** When the member's own metrics last showed that requests waited. */
   private statedAt = -Infinity;
 
   constructor(
@@ -53,7 +53,7 @@ export class MemberImpact {
     if (last.shared?.isQueueing === true) return true;
     if (stall === null || last.at - stall.since > 2 * stallMs)
       return hasProbe ? this.isProbeWaiting && stall === null : signs.isQueueing;
-    // A single write that is applied between two readings is usual.
+    // A suspected disk stall needs more readings only while the zxid keeps advancing. A single write proves nothing.
     return stall.of === 'requests' || this.hasMoved;
   }
 
@@ -104,20 +104,20 @@ export class MemberImpact {
       this.signAt = span.to;
       if (!isPaused) this.unreached = span;
     }
-    // A distance adds the same time to each answer.
+    // A distant member is always slow to answer, so the time must also be far above that of the previous probe.
     const isLate = serves(after) && wordsMs(after) >= Math.max(verySlowMs, 3 * wordsMs(before));
     if (isPaused || isLate) this.addStall(span, 'paused');
   }
 
   /**
-   * The member's counters show that a request has waited, but not when. The probes of other members may have seen the
-   * same stall, and `addOthers` takes them.
+   * Adds a stall that only the member's latency counters show. They do not say when it happened, so it is aligned with a
+   * stall that a probe has seen. `addOthers` first collects the probe results of the other members for that.
    */
   addCounted(before: ProbeReading, after: ProbeReading, addOthers: () => void): void {
     if (before.role !== after.role || isShared(after) || isSwitchBetween(before, after)) return;
     const highest = (after.latencyMax ?? 0) > (before.latencyMax ?? Infinity) ? after.latencyMax! : 0;
     const ms = Math.max(highest, meanBetween(before, after, 'update')?.ms ?? 0);
-    // The readings show a longer stall themselves, unless the whole machine was asleep.
+    // A longer stall would have shown in the readings, so such a value means that the whole machine was suspended.
     if (ms < verySlowMs || ms > abandonedMs) return;
     this.statedAt = after.at;
     addOthers();
@@ -147,16 +147,16 @@ export class MemberImpact {
     this.signAt = Math.max(this.signAt, span.to);
     this.isProbeWaiting = result.ms <= 2 * stallMs;
     if (result.ms >= stallMinMs) this.log.add({ kind: 'unanswered', member, ...span });
-    // Without a queue on the member, only the probe's connection may be broken.
+    // It is a stall only if the member reports outstanding requests. Otherwise the probe's connection may be broken.
     if (last !== null && last.at >= span.from && last.outstanding && !isUnreached)
       this.addStall({ from: Math.max(span.from, this.movedAt), to: span.to });
   }
 
   private addStall(span: Span, sign?: Episode['sign']): void {
     if (span.from < this.warmAt && lengthOf(span) < stallMs) return;
-    // A lasting stall needs no closer look.
+    // Only a short stall triggers more frequent probes. The regular ones are enough to follow a long stall.
     if (lengthOf(span) <= abandonedMs) this.signAt = Math.max(this.signAt, span.to);
-    // A probe gives up after two seconds, so the pause may be much longer.
+    // A four-letter word times out after two seconds, which is below `stallMinMs`, but the pause may be much longer.
     const isTimeout = sign === 'paused' && this.last?.silence === 'hangs';
     if (lengthOf(span) < stallMinMs && !isTimeout) return;
     this.fresh.push(this.log.add({ kind: 'stall', member: this.member, ...span, ...(sign && { sign }) }));

@@ -3,13 +3,13 @@ import type { Availability, JudgedMember, QuorumView } from '../quorum';
 import type { ImpactRecord } from './record';
 import type { Stall } from './stall-signs';
 
-/** Corrects what the members' roles suggest by whether their requests complete. Pure. */
+/** Corrects the quorum, which is derived from the members' roles, by whether their requests actually complete. Pure. */
 
 /** The readings and probes of one round are a little apart, and the last write may fall between them. */
 const roundMs = 3_000;
 
 function quorumWhileStalled({ quorum, members }: Availability, stalled: readonly JudgedMember[]): QuorumView {
-  // Without a queue on the member, only the probe's connection may be broken.
+  // It is a stall only if the member reports outstanding requests. Otherwise the probe's connection may be broken.
   const queued = stalled.filter(
     ({ row }) => row.reading!.outstanding && row.reading!.zxid !== null && row.sharedAt === null,
   );
@@ -28,7 +28,7 @@ function quorumWhileStalled({ quorum, members }: Availability, stalled: readonly
   };
 }
 
-/** A voter whose disk hangs acknowledges no write, so it is no spare. */
+/** A voter whose disk hangs acknowledges no write, so it does not add to the fault tolerance. */
 function quorumWithout(quorum: QuorumView, voters: number): QuorumView {
   if (voters === 0) return quorum;
   const canLose = quorum.canLose === null ? null : Math.max(0, quorum.canLose - voters);

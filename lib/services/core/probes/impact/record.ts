@@ -31,11 +31,11 @@ export interface Impact {
   readonly hasLostAllClients?: boolean;
 }
 
-/** Stalls that are further apart are separate events. After each sign, the console polls faster for this long. */
+/** Stalls that are further apart are separate events. After each sign of trouble, probes are more frequent for this long. */
 export const recurrenceMaxMs = 2.5 * minuteMs;
-/** Clients that had vanished when the console stopped count as gone, unless it was away for longer. */
+/** An open episode of the whole cluster continues after a restart of the console, if that took no longer than this. */
 const resumedWithinMs = 15 * minuteMs;
-/** After a time without answers, the console's own sessions are back within this. */
+/** After a period without answers, the console's own sessions reconnect within this time. */
 const ownReturnMs = minuteMs;
 /** A smaller step back is a correction of the clock. */
 const clockSlackMs = 5_000;

@@ -5,7 +5,7 @@ import { type Episode, lengthOf, overlap, stallMinMs } from './episodes';
 
 /** Concludes from the members whether the cluster as a whole serves its clients. Pure. */
 
-/** The kind of the outage that the members state. `silent`: none of them is seen to serve, and they do not say why. */
+/** The kinds of outage are those that the members confirm. `silent`: none is seen to serve, and the reason is unknown. */
 export type ServiceState = 'up' | 'stall' | 'noLeader' | 'noAnswer' | 'silent' | null;
 
 export const listedMembers = ({ members }: Availability): JudgedMember[] =>
@@ -14,7 +14,7 @@ export const listedMembers = ({ members }: Availability): JudgedMember[] =>
 export const listedVoters = (found: Availability): JudgedMember[] =>
   listedMembers(found).filter(({ row }) => row.lastRole !== 'observer' || row.sharedAt !== null);
 
-/** An address that has been part of an ensemble has at least two peers, unless the members say otherwise. */
+/** Returns the number of voters. If it is unknown, a high guess avoids reporting an outage because a minority is down. */
 function voterCount(found: Availability): number {
   const listed = listedVoters(found);
   const isAlone = found.members.length === 1 && (listed[0]?.row.lastRole ?? 'standalone') === 'standalone';
@@ -31,13 +31,14 @@ export const blockingCount = (found: Availability): number => Math.ceil(voterCou
 export const listsAllMembers = (found: Availability): boolean =>
   listedVoters(found).length >= voterCount(found) && found.quorum.unlisted.length === 0;
 
-/** A timeout says nothing, because the console's own network may fail. */
+/** Whether a member is known not to serve. A timeout does not count, because the console's own network may be failing. */
 export const isAbsent = (one: JudgedMember): boolean =>
   one.presence !== 'serving' && (one.presence === 'down' || isLooking(one) || isRefused(one));
 
 /**
- * A single follower does not show what the others do. Behind a shared address, the console's own request may wait on any
- * member, so the members must have stated that requests wait.
+ * Whether a stall of the members that the console reads proves a stall of all writes. A single follower
+ * is not enough. Behind a shared address, the console's own request may be stuck on just one member, so
+ * the members' queues must show it.
  */
 export function seesAllWrites({ members }: Availability): boolean {
   const serving = members.filter((one) => servingRole(one) !== null && one.row.reading!.zxid !== null);
@@ -52,9 +53,9 @@ export function serviceStateOf(found: Availability): ServiceState {
   if (progress?.isStalled === true) return seesAllWrites(found) ? 'stall' : null;
   if (quorum.writes === 'no') return quorum.mode === 'standalone' ? 'noAnswer' : 'noLeader';
   if (quorum.writes === 'yes' || members.some((one) => servingRole(one) !== null)) return 'up';
-  // Such a reading has asked many times, and no member that answered had a leader.
+  // A reading of a load balancer has sent many requests, and none of them reached a member with a leader.
   if (members.some((one) => isSpread(one) && isLooking(one))) return 'noLeader';
-  // Ports that refuse the console may be a firewall, unless a member that answers has no leader.
+  // Refused connections may be due to a firewall, so at least one member must report that it has no leader.
   const out = listedVoters(found).filter(isAbsent);
   return out.length >= blockingCount(found) && out.some(isLooking) ? 'noLeader' : 'silent';
 }
@@ -81,7 +82,7 @@ function drains(one: JudgedMember): boolean {
   return counts.some((count, index) => count === 0 || count * 2 <= (counts[index - 1] ?? 0));
 }
 
-/** Otherwise, requests may be waiting on a member that the console does not read. */
+/** Whether the console sees the request queue of every member. If not, requests may be waiting unnoticed. */
 const seesAllQueues = (found: Availability): boolean =>
   listsAllMembers(found) || found.members.some(isSpread);
 
@@ -102,7 +103,7 @@ export function progressEvidence(found: Availability): CriterionReason {
     : 'otherQueuesUnread';
 }
 
-/** Whether the zxid advances, or a serving quorum completes requests. Each session sends some, if only pings. */
+/** Whether the zxid advances, or a serving quorum completes requests. Empty queues prove that only if a session is pinging. */
 export function isWorking(found: Availability, hasOwnSession: boolean): boolean {
   if (hasWritten(found)) return true;
   const hasSessions = hasOwnSession || found.members.some(({ row }) => row.reading?.connections);
@@ -113,7 +114,7 @@ export function isWorking(found: Availability, hasOwnSession: boolean): boolean 
 
 /**
  * Returns the part of a member's stall in which too few voters were left to commit a write. The console's own requests
- * also wait while it is cut off, so one of these voters must have stated that requests waited.
+ * also wait while its network is down, so the metrics of one of these voters must confirm that requests waited.
  */
 export function sharedStall(
   stall: Episode,

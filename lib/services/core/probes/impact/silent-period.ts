@@ -11,25 +11,25 @@ import { serves } from './stall-signs';
 
 /** Judges a time in which no member was seen to serve, by what the members report when they serve again. Pure. */
 
-/** A member's usual pace is that of this time before the silence. */
+/** A member's usual rate of writes and requests is measured over this time before the silence. */
 const paceMs = 2 * minuteMs;
-/** Members that were paused commit a few writes as soon as they resume, so an advance of the zxid alone proves nothing. */
+/** Writes must have continued at this share of the usual rate, because paused members also commit a few when they resume. */
 const paceShareMin = 0.75;
 /**
- * A member that had already served for longer than this when it answered again was only out of the console's reach.
- * An election resets the counters too, so they must show a start at the very end of the silence.
+ * A member that had already served for longer than this when it answered again was only out of the console's reach. The
+ * limit is tighter if it is judged by the counters, because an election resets them too.
  */
 const justStartedMs = { byUptime: 20_000, byCounters: 2_000 };
-/** The cluster has served without a member that fell silent earlier, as when only its port-forward ended. */
+/** Members that fell silent within this time failed together. The cluster kept serving without one that did so earlier. */
 const togetherMs = 5_000;
-/** The console's own sessions may have ended and begun again. */
+/** Allows for the transactions that close and reopen the console's own sessions. */
 const ownTransactions = 4;
-/** By then the others have noticed that their leader is gone, and have another. */
+/** Within this time, the other members notice that their leader is gone, and elect a new one. */
 const electsWithinMs = 15_000;
-/** The requests with which a client comes back. */
+/** Allows for the requests that a client sends when it reconnects. */
 const packetsPerClient = 10;
 
-/** Two readings of one run of a member. */
+/** The first and last reading of a period in which a member served without a restart or an election. */
 interface Run {
   readonly first: ProbeReading;
   readonly last: ProbeReading;
@@ -44,7 +44,7 @@ function lastRunOf({ readings }: JudgedMember): Run | null {
   return { first: readings[readings.findLastIndex(isEarlier) + 1]!, last };
 }
 
-/** Returns how many a count would have gained in this time, at the pace of a run. */
+/** Extrapolates `count`, which accumulated during a run, to a period of `ms`. */
 const atPace = ({ first, last }: Run, count: number, ms: number): number =>
   last.at > first.at ? (count * ms) / (last.at - first.at) : 0;
 
@@ -75,7 +75,7 @@ function hasJustRestarted(run: Run, answers: readonly ProbeReading[], silentAt: 
   return after.packetsReceived! <= usual + packetsPerClient * (1 + (after.connections ?? 0));
 }
 
-/** Behind a shared address, no member's counters continue, but a new epoch shows when the ensemble began to serve. */
+/** Whether the ensemble began to serve only as the silence ended. Behind a shared address, only a new epoch shows that. */
 function hasJustBegun(run: Run, one: JudgedMember, wasStarting: boolean, silentAt: number): boolean {
   const { at, zxid, uptimeMs } = one.row.reading!;
   if (zxid === null || epochOf(BigInt(zxid)) <= epochOf(BigInt(run.last.zxid ?? zxid))) return false;
@@ -87,8 +87,8 @@ function hasJustBegun(run: Run, one: JudgedMember, wasStarting: boolean, silentA
 }
 
 /**
- * One member without a leader may only be cut off from the others. But they would then have kept their leader, or elected
- * one early, and have written since.
+ * Whether the whole ensemble had no leader until this member served again. The member alone may have been cut off, but
+ * the others would then have kept or soon elected a leader, and the epoch would have more writes by now.
  */
 function endedWithElection(run: Run, { readings }: JudgedMember): boolean {
   const since = readings.filter(({ at }) => at > run.last.at);
@@ -113,7 +113,7 @@ function endedWithElection(run: Run, { readings }: JudgedMember): boolean {
 export class SilentPeriod {
   /** The time between the readings around it, without the time in which the console did not run. */
   watched: Span[] = [];
-  /** The part of that in which the members were silent. */
+  /** The part of `watched` in which the members were silent. */
   silent: Span[] = [];
   private readonly runs: ReadonlyMap<string, Run | null>;
 
@@ -121,7 +121,7 @@ export class SilentPeriod {
     this.runs = new Map(listedVoters(found).map((one) => [one.name, lastRunOf(one)]));
   }
 
-  /** Returns null while the members that have answered show neither. */
+  /** Returns whether the cluster worked or failed during the silence, or null if the answers so far do not show it. */
   judge(found: Availability): 'worked' | 'failed' | null {
     const voters = listedVoters(found);
     const servedAt = Math.max(...[...this.runs.values()].map((run) => run?.last.at ?? 0));

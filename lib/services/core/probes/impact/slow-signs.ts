@@ -13,21 +13,21 @@ export const slowKinds = { fsync: 'slowDisk', update: 'slowWrites', read: 'slowR
 export type Timed = keyof typeof slowKinds;
 const timed = Object.keys(slowKinds) as Timed[];
 
-/** Readings come faster during trouble, which must not make it count sooner. */
+/** Shorter intervals are merged. Readings are more frequent during trouble, which must not confirm slowness sooner. */
 const intervalMinMs = 4_000;
-/** One stall can span two intervals, but not two long ones. */
+/** Slowness must last this many intervals, because a single stall can span two. Two long intervals are enough. */
 const intervalsMin = 3;
 const longIntervalMs = 30_000;
-/** This many requests in two minutes. Fewer are enough if each interval is very slow. */
+/** The number of slow requests that are needed per two minutes. Fewer are enough if each interval is very slow. */
 const requestsMin = { slow: 15, verySlow: 5, withinMs: 2 * minuteMs };
-/** A sign has ended once it has been absent for longer than its recent gaps. */
+/** Slowness has ended once it has been absent for longer than the recent gaps between its occurrences. */
 const quietMs = { least: 10_000, more: 5_000, most: minuteMs };
 
 /** Successive occurrences of one sign. */
 class Run {
   intervals = 0;
   requests = 0;
-  /** A burst of requests, as when a client starts, is one occasion. */
+  /** The most requests in one interval. They do not count, because one burst, as when a client starts, proves nothing. */
   burst = 0;
   verySlowInRow = 0;
   private ends: number[] = [];

@@ -8,7 +8,7 @@ import { isShared, type ProbeReading } from '../reading';
  */
 
 export interface Stall {
-  /** `requests` wait while the zxid stands still. Or the zxid advances, and nothing reaches the member's `disk`. */
+  /** `requests`: they wait, and the zxid does not advance. `disk`: the zxid advances, but the member logs nothing. */
   readonly of: 'requests' | 'disk';
   /** The first reading that shows it. */
   readonly since: number;
@@ -25,7 +25,7 @@ export interface RequestProgress {
   readonly isStalled: boolean;
   /** When the latency probe last proved that no write was stuck, or 0. */
   readonly syncedAt: number;
-  /** When it last completed a sync, even on a member that lets it pass waiting writes, or 0. */
+  /** When the latency probe last completed a sync, or 0. This includes members on which a sync overtakes waiting writes. */
   readonly answeredAt: number;
 }
 
@@ -33,13 +33,13 @@ export interface RequestProgress {
 export const stallMs = 12_000;
 /** The console may have been paused together with the member, so a gap between two readings counts as at most this. */
 const gapMaxMs = stallMs / 2;
-/** A slow disk holds the zxid for less than this. */
+/** A stall is suspected after this time. A disk that is merely slow delays the zxid for less. */
 const suspectedMs = 4_000;
 /** The probe is sent a little after the reading of its sample. */
 const probeLagMs = 2_000;
 /** Under heavy reads some requests always wait, but they are a tiny share of those that arrive. */
 const waitingShareMin = 0.05;
-/** While some sessions are stuck, the reads of others come and go. */
+/** A queue counts as stuck while it keeps this share of its length. It varies, because other sessions' reads complete. */
 const keptShare = 0.9;
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
@@ -81,13 +81,17 @@ function unanswered(results: ProbeResults): Measurement[] {
 interface Streak {
   readonly first: ProbeReading;
   watchedMs: number;
-  /** The readings since the queue has grown, or in which the zxid has advanced. */
+  /** The number of readings that confirm the sign: those since the queue grew, or those in which the zxid advanced. */
   proofs: number;
 }
 
 const streakFrom = (first: ProbeReading): Streak => ({ first, watchedMs: 0, proofs: 0 });
 
-/** The count stays zero with forceSync=no. `srst` resets the counters, which may then reach the same values again. */
+/**
+ * Whether the member did no fsync between two readings. A count of zero proves nothing, as it stays so
+ * with forceSync=no. The uptime and the packet count must have grown, because after `srst` the counters
+ * may reach the same values again.
+ */
 const logsNothing = (before: ProbeReading, after: ProbeReading): boolean =>
   Boolean(after.fsyncCount) &&
   before.fsyncCount === after.fsyncCount &&
@@ -123,7 +127,7 @@ export class StallSigns {
       const wasBacklogged = isComparable && pilesUp(before, after);
       this.queue = after.outstanding ? { ...streakFrom(after), wasBacklogged } : null;
     }
-    // The others form a quorum without this member's disk, so it applies writes that it has not logged. Needs 3.6.
+    // A member with a hung disk still applies the writes that the others commit. Its fsync count shows that from 3.6 on.
     if (!isComparable || !logsNothing(before, after)) this.disk = null;
     else if (hasMoved) (this.disk ??= streakFrom(before)).proofs += 1;
     if (this.disk !== null) this.disk.watchedMs += stepMs;
@@ -167,7 +171,7 @@ export class StallSigns {
   }
 }
 
-/** Behind a load balancer no two readings can be compared. The probe is sent again after a reconnect. */
+/** Finds a stall behind a load balancer. Readings cannot be compared there, so it uses `SharedStall` and the latency probe. */
 function behindBalancer({ at, shared }: ProbeReading, results: ProbeResults): Stall | null {
   const { stalledSince = null, waitingSince = null } = shared ?? {};
   if (stalledSince !== null)

@@ -58,7 +58,7 @@ class StoredRecord {
     );
   }
 
-  /** Stores the record before the cluster's id can get another meaning. */
+  /** Stores the record now, because the cluster's id may next be given to another ensemble. */
   end(): void {
     if (this.record.isConcluded) this.store(clock.now());
     flushWrites(this.db);

@@ -14,7 +14,7 @@ type Failure = 'stall' | 'noLeader' | 'noAnswer';
 /** `serves`: members report a role, but nothing shows that requests complete. */
 export type ServiceObservation = 'worked' | Failure | 'serves' | 'silent' | null;
 
-/** Writes do not commit between every two readings, so a shorter time between two proofs has worked too. */
+/** Not every reading has evidence of progress. A gap of up to this length between two known states counts as observed. */
 const bridgedMs = 15_000;
 /** Members come back one by one, so a silence is judged again for this long. */
 const judgedForMs = minuteMs;
@@ -26,7 +26,7 @@ const isServing = (finding: ServiceObservation): boolean => finding === 'worked'
 
 export class Timeline {
   last: { readonly at: number; readonly finding: ServiceObservation } | null = null;
-  /** Since when the console has run, and has had answers. */
+  /** Since when the console has been observing without a break, and has had answers from the members. */
   watchedSince = Infinity;
   lostAt = -Infinity;
   private knownAt = -Infinity;
@@ -57,7 +57,7 @@ export class Timeline {
     if (isKnown(last.finding) && isKnown(next.finding)) this.uptime.add(step);
     else if (isKnown(next.finding) && next.at - this.knownAt <= bridgedMs)
       this.uptime.add({ from: this.knownAt, to: next.at });
-    // A change happened at some time between the two readings.
+    // The state changed between the two readings. Use the time of a lost connection if there was one, or else the midpoint.
     const isDated = isServing(last.finding) && this.lostAt > last.at && this.lostAt <= next.at;
     const middle = isDated ? this.lostAt : Math.round((last.at + next.at) / 2);
     for (const [finding, half] of [
@@ -88,7 +88,7 @@ export class Timeline {
     const result = period.judge(found);
     if (result !== null || Math.abs(at - silence.endedAt) >= judgedForMs) this.silence = null;
     if (result === null) return;
-    // The console's requests waited for its own connection, or for members that were off.
+    // These were not stalls: the console's requests waited for its own network, or for members that were not running.
     const isExplained = (one: Episode) =>
       (one.member === null ? one.kind === 'unanswered' && result === 'failed' : isWait(one)) &&
       period.silent.some((span) => overlap(one, span));

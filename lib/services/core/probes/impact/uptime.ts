@@ -12,7 +12,7 @@ export const storedUptime = z.object({
   observed: z.array(span),
   /** The start of an hour, and its observed time and downtime in milliseconds. */
   hours: z.array(z.tuple([z.number(), z.number(), z.number()])),
-  /** `hours` has the time before this. */
+  /** The time up to which `hours` has been summed. */
   summedTo: z.number(),
 });
 type StoredUptime = z.infer<typeof storedUptime>;
@@ -20,7 +20,7 @@ type StoredUptime = z.infer<typeof storedUptime>;
 const windowMs = 7 * dayMs;
 /** An outage is recognised some time after it began, so recent time is not added up yet. */
 const settledMs = 5 * minuteMs;
-/** Hours are dropped by their number, so that a clock that jumps ahead deletes nothing. */
+/** Old hours are dropped by count and not by age, so that a clock that jumps ahead deletes nothing. */
 const hoursKept = windowMs / hourMs + 24;
 const spansKept = 500;
 
@@ -47,7 +47,7 @@ export class Uptime {
     this.summedTo = summedTo;
   }
 
-  /** The latest time that it has seen. */
+  /** The latest time that has been recorded. */
   get end(): number {
     return Math.max(this.summedTo, this.observed.at(-1)?.to ?? 0);
   }
@@ -72,7 +72,7 @@ export class Uptime {
     }
   }
 
-  /** Moves the settled time into the sums of its hours. With `all`, before the clock is set back, nothing is left. */
+  /** Adds the time older than `settledMs` to the hourly sums. `all` adds everything, for when the clock was set back. */
   sumUp(episodes: readonly Episode[], now: number, all = false): void {
     const until = all ? Infinity : now - settledMs;
     if (until - this.summedTo < minuteMs) return;
