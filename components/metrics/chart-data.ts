@@ -148,7 +148,7 @@ export interface Figure {
   readonly reporting: number;
 }
 
-/** Returns one figure for several lines. A sum is of a single point. */
+/** Returns the sum or the maximum of several lines at a time. A sum never mixes values from different points. */
 export function figureOf(
   times: readonly number[],
   lines: readonly Pick<PlotLine, 'values'>[],

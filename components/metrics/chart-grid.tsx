@@ -69,7 +69,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
   const groups = chartGroups.map(({ id, specs }) => ({ id, specs: specs.filter(isDrawn) }));
   const origin = groups.flatMap(({ specs }) => specs).find(({ id }) => id === state.origin) ?? main;
   const originId = state.keys.find(({ name }) => name === state.origin)?.name ?? origin.id;
-  // The causes follow the chart of the selection, for the keyboard and on narrow screens.
+  // The causes panel comes right after the selected chart in the DOM, for the tab order and for narrow screens.
   const causesAfter = (id: string) =>
     state.hasCauses &&
     id === originId && (
@@ -105,7 +105,7 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
         </Group>
       ))}
       {!isAllShared(metrics) && <MissingCharts metrics={metrics} />}
-      {/* These charts are on the member's page, but older addresses can still enlarge one. */}
+      {/* These charts are on the member's page, but an old link can still enlarge one here. */}
       {sinceResetSpecs.filter(({ id }) => id === state.chart).map(chartOf)}
       <Fold title={t('table.all')}>
         <ValueTable metrics={metrics} view={view} />

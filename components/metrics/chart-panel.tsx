@@ -18,7 +18,7 @@ import { axisOf, valueText } from './value-axis';
 import { ZoomControls } from './zoom-controls';
 
 export interface ChartPanelProps {
-  /** Identifies the enlarged chart in the address. */
+  /** Identifies the enlarged chart in the URL. */
   readonly id: string;
   readonly title: string;
   /** How to read the chart, where its values come from, and the period of a point. */
@@ -116,7 +116,7 @@ export function ChartPanel(props: ChartPanelProps) {
   );
 }
 
-/** Marks figures that are not of the past range below them. */
+/** Labels a figure as current if the chart below it shows a past range. */
 export function PresentMark({ view: { state, held } }: Pick<ChartPanelProps, 'view'>) {
   const t = useTranslations('metrics.figure');
   return state.to !== null && held === null && <span className="text-xs text-ink-2">{t('now')} </span>;
@@ -131,7 +131,7 @@ function PanelPlot({
   ...chart
 }: ChartPanelProps & { isEnlarged?: boolean }) {
   const { state, range, events } = view;
-  // The headings have the present figures. They are painted first, because the lines take several times as long.
+  // Defers the lines, so that the headings with the current figures paint first. The lines take several times as long.
   const isDrawn = useDeferredValue(true, isEnlarged);
   if (empty !== undefined)
     return (
@@ -150,7 +150,7 @@ function PanelPlot({
       events={isLarge ? events : undefined}
       selected={state.selected}
       onPin={(at) => state.setAt(at, id)}
-      // A dialog covers the causes of a selection.
+      // In an enlarged chart, dragging zooms instead of selecting, because the dialog would cover the causes panel.
       onSelect={isEnlarged ? state.zoomBetween : (one, other) => state.select(one, other, range.to, id)}
     />
   );

@@ -1,10 +1,10 @@
-/** An mntr key that has a chart. The address holds it as `rate:zk_proposal_count` or `value:zk_learners`. */
+/** An mntr key that has a chart. The URL holds it as `rate:zk_proposal_count` or `value:zk_learners`. */
 export interface ChartedKey {
   readonly name: string;
   readonly mode: 'value' | 'rate';
 }
 
-/** Each chart has its own requests. */
+/** Limited, because each chart sends its own requests. */
 export const chartedKeysMax = 12;
 
 /** Ignores entries that are malformed, repeated or too many. */

@@ -2,7 +2,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { lastIndexOf, latestValue, totalOf, withNewPoint, type Values } from './chart-data';
 import { combined, reportingMembers, type LiveMemberState } from './summary-data';
 
-/** The figure and the line of a tile that counts. The figure is always the last point of its line. */
+/** The figure and the line of a tile other than the latency tile. The figure is always the last point of its line. */
 
 export interface CountTrace {
   readonly times: readonly number[];

@@ -8,7 +8,7 @@ export function keyValues(key: MetricsResponse['key'], address: string, mode: Ch
   return (mode === 'rate' ? member?.rates : member?.values) ?? [];
 }
 
-/** A key's points end with the last reply of any member, however long ago that was. */
+/** Returns a key's current figure. Old points are ignored, because the series ends at the last reply, however old that is. */
 export function presentKeyFigure(
   present: Pick<MetricsResponse, 'key' | 'to' | 'sampleEveryMs'> | undefined,
   shown: readonly string[],

@@ -21,7 +21,7 @@ export interface LatencyTrace {
 
 type Samples = Pick<MetricsResponse, 'times' | 'members' | 'stepMs' | 'sampleEveryMs' | 'isSamplingEarly'>;
 
-/** A mean that covers more intervals had no request in the last one, so the chart has its requests already. */
+/** A mean over more intervals than this had no request in the last one, so it adds nothing to the chart. */
 const intervalsMax = 1.5;
 
 /** The current figure can be newer than the last sample. It then extends its line, at the time of its measurement. */
@@ -29,7 +29,7 @@ export function latencyTrace(samples: Samples, current: CurrentLatency): Latency
   const { times, members, stepMs, sampleEveryMs, isSamplingEarly = false } = samples;
   const shown = shownLatency(current, 'write');
   const charted = shown.figure === null ? firstLatency(members) : shown.kind;
-  // A write of half an hour ago would leave the tile without a figure.
+  // If the last value of this kind is old, show reads instead, so that the tile has a current figure.
   const isPast = current[charted] === null && latestValue(slowestLine(members, charted)) === null;
   const kind = isPast && current.read !== null ? 'read' : charted;
   const values = slowestLine(members, kind);
@@ -37,7 +37,7 @@ export function latencyTrace(samples: Samples, current: CurrentLatency): Latency
   if (figure === null) return { times, values, kind, figure };
   const last = lastIndexOf(values);
   const lastAt = times[last] ?? -Infinity;
-  // Early samples are newer than the current figure, except for the moment until they are loaded.
+  // Early samples come every second, so they are newer than the current figure as soon as they have loaded.
   const isNewer =
     !isSamplingEarly && figure.to > lastAt && figure.to - figure.from <= intervalsMax * sampleEveryMs;
   if (isNewer || figure.atLeast || figure.from > lastAt + stepMs) {

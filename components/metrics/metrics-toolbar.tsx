@@ -24,7 +24,7 @@ interface ToolbarProps {
   readonly onWhatChanged: () => void;
 }
 
-/** The page's one row of controls. It stays in view while the page scrolls, unless the window is low. */
+/** The page's one row of controls. It is sticky, unless the window is too short. */
 export function MetricsToolbar(props: ToolbarProps) {
   const { state, metrics } = props;
   const t = useTranslations('metrics');
@@ -63,7 +63,7 @@ function RangeControls({ state, metrics }: ToolbarProps) {
       onClick={() => setWanted(true)}
     >
       <span className="sr-only">{t('range')} </span>
-      {/* Only the browser knows its time zone, and it has loaded the metrics. */}
+      {/* The times render only once the metrics have loaded, and so never on the server, which lacks the time zone. */}
       {state.to === null
         ? t('last', { span: t(`ranges.${state.range}`) })
         : metrics

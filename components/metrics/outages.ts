@@ -6,7 +6,7 @@ const labels: Partial<Record<EpisodeView['kind'], StallBand['outage']>> = {
   noAnswer: 'noService',
 };
 
-/** Adds the timeline's gaps to the stalls, in order. A wait that lies within a gap is the console's own. */
+/** Adds the timeline's outages to the stalls, in order. A stall mostly within one is dropped: it is the console's own wait. */
 export function withOutages(stalls: readonly StallBand[], gaps: readonly EpisodeView[] = []): StallBand[] {
   const bands = gaps.map(({ kind, from, to }) => ({
     from,

@@ -17,7 +17,7 @@ const common: ReadonlySet<string> = new Set<SeriesName>([
   'networkMs',
 ]);
 
-/** Drops one member's counters from shared addresses. They have some from before the console noticed the others. */
+/** Drops the per-member series of shared addresses, which were sampled before the console noticed the load balancer. */
 export function attributedMembers({ members, sharedAddresses = [] }: Samples): Samples['members'] {
   return members.map((member) => {
     if (!sharedAddresses.includes(member.name)) return member;

@@ -1,7 +1,7 @@
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { reachOf, type TimeRange, type Values } from './chart-data';
 
-/** A recorded stall is always inside a band, and the main latency line has a peak or a gap there. */
+/** A shaded period of a chart. Every recorded stall is inside one, and the main latency line has a peak or a gap there. */
 
 export interface StallBand extends TimeRange {
   readonly members: readonly string[];
@@ -18,7 +18,7 @@ export function stallBands(
     (series.stallMs ?? []).flatMap((ms, index) => {
       if (ms === null) return [];
       const at = times[index]!;
-      // A sample is dated at its start, and then waits for a paused member.
+      // A sample has the time at which its probe began, but the probe may then have waited for a paused member.
       const waitedMs = series.probeMs?.[index] ?? 0;
       // A stall may be recognized late. Its length counts back from the end of the point's last sample.
       const began = at + stepMs - sampleEveryMs + waitedMs - ms;

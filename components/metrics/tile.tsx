@@ -12,7 +12,7 @@ export interface TileProps extends Omit<PlotProps, 'onPin' | 'onSelect'> {
   readonly figure: string;
   /** The figure's period and source. */
   readonly notes: readonly (string | false)[];
-  /** Changes the figure's meaning, so it stays visible. */
+  /** A note that changes the meaning of the figure, so it is always visible. */
   readonly caveat?: ReactNode;
   /** Replaces the chart. */
   readonly empty?: string | undefined;

@@ -9,8 +9,8 @@ import { chartedKeyText, parseChartedKeys, withEdit, type ChartedKey } from './c
 const saved = browserStore('charts', (text) => parseChartedKeys(text?.split('\n') ?? []));
 
 /**
- * Returns the charts that the address names. An address without any gets the user's own, so that it can be shared.
- * Opening a link does not change the user's own charts, but adding, changing or removing a chart does.
+ * Returns the charts in the URL. If it has none, the user's saved charts are written to it, so that it can be shared.
+ * Opening a link does not change the saved charts, but adding, changing or removing a chart does.
  */
 export function useChartedKeys(
   cluster: string,

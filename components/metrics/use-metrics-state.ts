@@ -58,7 +58,7 @@ export interface MetricsState {
   readonly zoomBetween: (one: number, other: number) => void;
   /** Zooms around the pinned time if there is one, and otherwise around the middle. */
   readonly zoomBy: (factor: number, drawn: TimeRange) => void;
-  /** Stops a live range at `end` until the causes are closed, so that the selection does not move away. */
+  /** Selects a period. A live range is frozen at `end` until the causes are closed, so that the selection stays in view. */
   readonly select: (one: number, other: number, end: number, origin: string) => void;
   readonly zoomToSelection: () => void;
   readonly showCauses: () => void;
@@ -102,7 +102,7 @@ export function useMetricsState(cluster: string): MetricsState {
     latency: parseAsString,
   });
   const [origin, setOrigin] = useState<string | null>(null);
-  // A link to an exact range points at an incident.
+  // A link to an exact range is usually about an incident, so it opens with the causes.
   const [wantsCauses, setWantsCauses] = useState(zoom !== null);
   const [stoppedAt, setStoppedAt] = useState<number | null>(null);
   const unselected = { selected: null, to: query.to === stoppedAt ? null : query.to };

@@ -52,7 +52,7 @@ export function valueText(
     return scale === undefined
       ? formatBytes(value, locale)
       : `${formatNumber(value / scale, locale, value < scale ? 3 : 1)} ${formatBytes(scale, locale).split(' ')[1]}`;
-  // Members count whole milliseconds, and no request takes no time.
+  // Members measure in whole milliseconds, so 0 means less than 1 ms.
   if (unit === 'ms' && value < 0.005) return '< 1 ms';
   return formatMeasure(value, locale) + (suffixes[unit] ?? '');
 }

@@ -9,7 +9,7 @@ export const metricChange = z.object({
   /** Null if the console has no plain name for the key. */
   name: z.object({ en: z.string(), zh: z.string() }).nullable(),
   unit: z.enum(['count', 'ms', 'bytes', 'perSecond', 'bytesPerSecond', 'perMinute']),
-  /** The members at which it moved in this direction. The values are those of the first, where it moved most. */
+  /** The members on which the metric moved in this direction. The values are those of the first, where it moved most. */
   members: z.array(z.string()),
   /** The median of the baseline. */
   before: z.number(),
@@ -25,7 +25,7 @@ export type MetricChange = z.infer<typeof metricChange>;
 export const metricChangesResponse = z.object({
   from: epochMs,
   to: epochMs,
-  /** Null if there are too few readings. It ends after `from` if nothing earlier is known. */
+  /** The period that the range is compared with, or null with too few readings. Without older data, it overlaps the range. */
   baseline: z.object({ from: epochMs, to: epochMs }).nullable(),
   /** The number of metrics that had values in both periods. */
   compared: z.int(),

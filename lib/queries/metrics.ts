@@ -26,7 +26,7 @@ export const metricsPollMs: Readonly<Record<MetricRange, number>> = {
 
 const earlyPollMs = 1_000;
 
-/** A young cluster has finer points than its range suggests, and is polled as often as it gets one. */
+/** A new cluster has finer points than is usual for the range, so its charts are polled once per point. */
 function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined): number {
   if (metrics?.isSamplingEarly === true) return earlyPollMs;
   if (metrics?.oldest === null) return metricsPollMs['5m'];
@@ -60,7 +60,10 @@ export function useMetrics(cluster: string, options: MetricsOptions, series?: re
   return useMetricsRoute(cluster, options, { series: series?.join(','), early: 'true' });
 }
 
-/** Its last points are single samples, whereas those of a long range merge up to two hours. The Metrics page opens on it. */
+/**
+ * The range for current values. Its last points are single samples, whereas those of a long range merge up to two hours.
+ * It is also the default range of the Metrics page.
+ */
 const presentRange = { range: '15m', to: null } as const;
 
 const ifCurrent = ({ data, error }: ReturnType<typeof useMetrics>): MetricsResponse | undefined =>
@@ -78,7 +81,7 @@ export function usePresentKey(cluster: string, key: string): MetricsResponse | u
   return ifCurrent(useKeyMetrics(cluster, presentRange, key));
 }
 
-/** For charts without a time axis. */
+/** Omits a new cluster's early samples, so the points are evenly spaced, as a chart without a time axis needs. */
 export function useEvenMetrics(cluster: string, options: MetricsOptions, series: readonly SeriesName[]) {
   return useMetricsRoute(cluster, options, { series: series.join(',') });
 }

@@ -35,11 +35,11 @@ interface LoadListProps {
 }
 
 const shortRows = 3;
-/** A remainder of this size changes the meaning of a short list. */
+/** A short list also shows the remaining requests if they have at least this share. */
 const notableShare = 0.25;
 /** Readings are not taken exactly at the times of a chart. */
 const slackMs = 2_000;
-/** The newest period ends with a sample, so a little is always missing. */
+/** The figures end at the last sample, so a difference of up to this from the selection is normal. */
 const missingMs = 15_000;
 
 /** A ranking with what is missing from it. Its period and source are in a hint. */

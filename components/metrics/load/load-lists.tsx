@@ -69,7 +69,7 @@ export function LoadLists({
   );
 }
 
-/** If the members could not report, their gaps give the reason. */
+/** Says that the load is unknown. The general advice is omitted if `gaps` give the actual reason. */
 function Unknown({ reply, gaps }: Pick<ListProps, 'reply'> & { readonly gaps: readonly LoadGap[] }) {
   const t = useTranslations('load');
   return (
@@ -83,7 +83,7 @@ function Unknown({ reply, gaps }: Pick<ListProps, 'reply'> & { readonly gaps: re
 const isOneOf = <Reason extends string>(reasons: readonly Reason[], reason: string): reason is Reason =>
   (reasons as readonly string[]).includes(reason);
 
-/** Below this, the four-letter words of other monitors may be most of the load. */
+/** Below this rate, unattributed requests may just be the four-letter words of other monitoring tools. */
 const noticeablePerSecond = 5;
 
 const clientGaps = ['refused', 'keeperRefused', 'truncated', 'tooMany'] as const;

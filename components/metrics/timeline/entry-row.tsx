@@ -156,7 +156,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
   );
 }
 
-/** Each step has a row as a change, so the start that a probe noticed would repeat it. */
+/** Omits the restarts that a probe noticed, because each step already has a row as a change. */
 const partsOf = (restart: string, parts: readonly TimelineEntry[]): TimelineEntry[] =>
   parts.filter((part) => part.partOf === restart && !(part.kind === 'member' && part.what === 'restarted'));
 

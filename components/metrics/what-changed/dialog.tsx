@@ -29,7 +29,7 @@ interface Lookback {
 }
 
 interface BodyProps extends WhatChangedProps {
-  /** Lists the changes of znodes. It belongs to another page. */
+  /** Lists the changes of znodes. It is passed in, because it belongs to another feature. */
   readonly Changes: JSXElementConstructor<Lookback & { readonly limit: number }>;
 }
 
@@ -119,7 +119,7 @@ function Events({ cluster, from, to, hint }: Lookback & { readonly hint: string 
     ) : (
       <ErrorNote error={error} onRetry={() => void refetch()} />
     );
-  // Changes have their own list, and what began earlier is not news.
+  // Changes have their own list, and events that began before the period are left out.
   const entries = data.entries.filter(({ kind, at }) => kind !== 'change' && at >= from).slice(0, rowsMax);
   if (entries.length === 0) return <p className="order-last text-xs text-ink-3">{t('noEvents')}</p>;
   return (

@@ -24,7 +24,7 @@ function isCovered(at: number, stored: readonly SampleRow[], early: readonly Ear
   return early.some((round) => Math.abs(round.at - at) <= earlyEveryMs || round.rows.some(isRepeated));
 }
 
-/** Only stored samples know of stalls. */
+/** Keeps only the stalls of stored rows, because early samples do not record stalls. */
 const stallsOf = (rows: readonly SampleRow[]): SampleRow[] =>
   rows.flatMap(({ sample: { stallMs, probeMs }, ...row }) =>
     stallMs === undefined ? [] : { ...row, sample: { stallMs, probeMs } },

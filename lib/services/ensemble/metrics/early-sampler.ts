@@ -19,20 +19,20 @@ import { SampleStore } from './sample-store';
 import { WriteRate } from './write-rate';
 
 /**
- * Samples a new cluster each second while one of its pages is open, so that its charts have lines at once. These samples
- * stay in memory and only the charts get them. Everything that counts or merges samples has the stored ones alone.
+ * Samples a new cluster every second while one of its pages is open, so that its charts have lines at once. These early
+ * samples stay in memory, and only the charts use them. Code that counts or merges samples sees only the stored ones.
  */
 
 const roundsMax = minuteMs / earlyEveryMs;
-/** A cluster is new for a minute after its first sample. With a long interval, it is new until the samples make lines. */
+/** A cluster is new for a minute after its first sample, or for three sampling intervals if that is longer. */
 const newFor = { leastMs: minuteMs, intervals: 3 };
 /** After this time, the stored samples alone fill a chart. */
 const keptFor = { leastMs: 5 * minuteMs, intervals: 10 };
-/** A shorter interval is quick enough. */
+/** If the regular interval is shorter than this, no early samples are needed. */
 const intervalMinMs = 3 * earlyEveryMs;
 /** A page without an event stream counts as open for this long after it has loaded its charts. */
 const viewedForMs = 3 * earlyEveryMs;
-/** Slow members get a rest between two rounds. A reading that is younger than this is not the last round's. */
+/** The minimum pause between two rounds, for slow members. It is also the maximum age of a reading that a round reuses. */
 const pauseMinMs = earlyEveryMs / 2;
 
 class EarlySampler {
@@ -119,7 +119,7 @@ class EarlySampler {
     this.lookUpFirst();
     if (!this.isWanted() || overload() !== null) return;
     const readings = await clusterProber(cluster).refreshAnswering(pauseMinMs);
-    // The minute begins with the first answer.
+    // Rounds are limited in number, so empty ones do not count until a member has answered.
     if (readings.size === 0 && this.rounds.length === 0) return;
     const probe = clusterProbe(cluster);
     await probe.runExtra();

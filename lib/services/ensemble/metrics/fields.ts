@@ -67,10 +67,10 @@ export function sampleOf(
   return Object.assign(sample, found, timed, { countedAt: reading.countedAt ?? reading.at });
 }
 
-/** The console's logins are writes, and pass through each of these. */
+/** The latency metrics that include the opening of the console's sessions, which is a write. */
 const writeSpans = spanNames.filter((name) => name !== 'read');
 
-/** Removes what would show the console's first logins as the latency of writes. */
+/** Removes the values in which the opening of the probe's first sessions would appear as write latency. */
 export function withoutSetUp(
   sample: Sample,
   { isBefore, follows }: { isBefore: boolean; follows: boolean },
@@ -111,7 +111,7 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
     const last = rows.findLast((row) => row.sample[field] !== undefined)?.sample[field];
     if (last !== undefined) merged[field] = last;
   }
-  // A sum and its count must be of one reading, and a console's first row has only the count.
+  // A sum and its count must come from the same reading. `withoutSetUp` leaves rows that have only the count.
   for (const name of writeSpans) {
     const { sum, count } = spans[name];
     const paired = rows.findLast((row) => row.sample[sum] !== undefined)?.sample[count];

@@ -9,7 +9,7 @@ import type { KeyPoint } from './key-series';
  * key. Several hundred keys per member would multiply the size of the database, so it has only those that are charted.
  */
 
-/** Together they stay within `pointsMax`, so a chart shows every round. */
+/** The two limits together stay within `pointsMax`, so a chart shows every round. */
 const minuteRoundsMax = 360;
 const extraRoundsMax = 200;
 /** The share of the memory for the rounds between the minutes. */
@@ -98,7 +98,7 @@ export class KeyHistory {
 
   constructor(private readonly bytesMax: () => number) {}
 
-  /** Makes the next rounds worth keeping. */
+  /** Records that a chart is open, so that every round is kept for a while, and not just one per minute. */
   noteView(now: number): void {
     this.viewedAt = now;
   }

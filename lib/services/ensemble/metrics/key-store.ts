@@ -8,10 +8,10 @@ import { deleteStep } from '@/lib/services/core/databases/steps';
 /** Stores one point per minute of the mntr keys that users chart. A key is stored from the first view of its chart. */
 
 export const keyPointsKeptMs = 7 * dayMs;
-/** Charts are saved in browsers, so only the lack of views shows that nobody has one any more. */
+/** Charts are saved in browsers, so the server cannot see a removal. A key is dropped after this long without a view. */
 export const unviewedKeptMs = 30 * dayMs;
 export const storedKeysMax = { cluster: 24, all: 200 } as const;
-/** A key that was viewed more recently never makes room for another. */
+/** A key that was viewed within this time is never evicted for another. */
 const protectedMs = dayMs;
 /** Tolerates small backward adjustments of the clock. */
 const futureMs = 5 * minuteMs;

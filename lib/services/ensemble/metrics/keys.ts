@@ -19,9 +19,9 @@ import { gapIntervals } from './series';
 
 /** Serves any mntr key from the history in memory, and a charted key's older values from the database. */
 
-/** For all clusters together. Each gets the share of its members. */
+/** The memory for all clusters together. Each cluster's share is proportional to its number of members. */
 const historyBytesMax = 24 * 1_048_576;
-/** With more members, a share would hold only minutes. Then only the clusters whose keys someone charts have one. */
+/** With more members, each share would hold only minutes, so only clusters with a recently viewed chart keep a history. */
 const membersMax = 200;
 const keptAfterViewMs = 3_600_000;
 const prefix = 'zk_';
@@ -72,7 +72,7 @@ function storeKeys(cluster: ClusterSettings, at: number, monitors: () => Monitor
   }
 }
 
-/** Takes the members' newest complete replies. One is older than its reading if the member has stopped answering. */
+/** Stores the members' newest complete replies. It skips those of members that have stopped answering since. */
 export function keepKeys(
   cluster: ClusterSettings,
   at: number,
@@ -123,7 +123,7 @@ function pointsOf({ cluster, history, store, now }: KeySources, name: string, fr
     const since = Math.min(store.since(id) ?? Infinity, inMemory.since ?? Infinity);
     return { points: [...older, ...recent], since: since === Infinity ? null : since, isStored: true };
   } catch {
-    // The regular writes report a full disk. The chart says that it is not stored.
+    // The disk may be full. The regular writes report that, and the chart shows that the key is not stored.
     return inMemory;
   }
 }

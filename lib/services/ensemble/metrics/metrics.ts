@@ -134,11 +134,11 @@ export async function readMetrics(
     await slice.yieldIfDue();
     const name = memberName(member);
     const sampled = seriesOf(byMember.get(name) ?? [], grid, gapMs, isSparse);
-    // Samples show outages that are shorter than the interval of the sizes, but are not kept as long.
+    // Folder sizes are read rarely, so their gaps are taken from the samples, for as long as those are kept.
     const isGap = (point: number) =>
       times[point]! >= now - coarseKeptMs && (sampled.znodes?.[point] ?? null) === null;
     const folders = folderSeriesOf(sizesByMember.get(name) ?? [], grid, isGap);
-    // The members behind a shared address report figures that are not stored.
+    // Members behind a shared address report these series, but they are not stored. Return nulls instead of omitting them.
     const unstored = !isSparse && sharedAddresses.includes(name) ? seriesNames : [];
     const empty = Object.fromEntries(unstored.map((series) => [series, nulls]));
     members.push({ name, series: selected({ ...empty, ...sampled, ...folders }, query) });
@@ -170,7 +170,7 @@ function beginsBefore(response: MetricsResponse): boolean {
   return response.oldest === null || response.from < response.oldest;
 }
 
-/** In Prometheus, these include the console. */
+/** For these series, the console's samples take precedence, because Prometheus' values include the console's own load. */
 const ownFirst: readonly SeriesName[] = ['connections', 'receivedPerSecond'];
 
 /** Fills the gaps in Prometheus' history from the console's own samples. */
@@ -230,7 +230,7 @@ function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<Metri
 async function seriesMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<MetricsResponse> {
   const { prometheus } = cluster;
   if (prometheus === null) return ownMetrics(cluster, query);
-  // Prometheus may have what precedes the first sample.
+  // Do not fit the range to the first sample, because Prometheus may have older data.
   const own = await ownMetrics(cluster, { ...query, fit: undefined, early: undefined });
   const known = { ...own, longHistory: true };
   if (query.series === '' || !beginsBefore(own)) return known;

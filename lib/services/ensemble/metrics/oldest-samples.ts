@@ -3,7 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { periodMs } from './sample-store';
 
-/** Shortens the metrics for the disk budget. Raw samples go first, because the minutes still cover their time. */
+/** Deletes old metrics to meet the disk budget. Raw samples go first, because the per-minute rows cover the same time. */
 
 const stepRows = 2_000;
 

@@ -25,7 +25,7 @@ export const coarseMs = 5 * minuteMs;
 
 const rollUpBatchMs = 5 * minuteMs;
 const coarsenBatchMs = 4 * coarseMs;
-/** A multiple of `coarseMs`, so that rows which are merged between two steps are read once. */
+/** A multiple of `coarseMs`, so that no row is read twice or missed if `coarsen` runs between two batches. */
 const readBatchMs = 48 * coarseMs;
 const pruneBatchMs = 15 * minuteMs;
 /** Tolerates the small backward clock adjustments that happen all the time. */
@@ -57,7 +57,7 @@ const storedRow = (source: number, { at, member, sample }: SampleRow): StoredRow
   storedText(sample),
 ];
 
-/** A row that waits for the next transaction. Its source is filled in then. */
+/** The rows that wait for the next transaction, by cluster. Their source ids are filled in then. */
 type Queue = Map<string, StoredRow[]>;
 /** While the disk is full, charts show the newest samples from memory, up to this number for all clusters. */
 const queuedRowsMax = 30_000;
@@ -67,7 +67,7 @@ export class SampleStore {
   /** Rows before this time are already coarse. Null until it has been looked up. */
   private coarseTo: number | null = null;
 
-  /** The time of the last pruning, which is safe for deleting by age. A sample's own time is not. */
+  /** The time of the last pruning. Unlike a sample's own time, it is protected against a clock that jumps ahead. */
   private prunedAt = 0;
 
   constructor(readonly db: Db) {}
@@ -94,7 +94,7 @@ export class SampleStore {
     });
   }
 
-  /** Deleting rows also writes their pages, unless new rows reuse them in the same transaction. */
+  /** Deletes expired samples in the transaction that inserts new ones, which reuse their pages. That saves disk writes. */
   private makeRoom(now: number): void {
     this.db
       .prepare('DELETE FROM samples WHERE period <= min(?, (SELECT MIN(period) FROM samples) + 1)')

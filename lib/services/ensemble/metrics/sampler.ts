@@ -45,14 +45,14 @@ export interface Sampled {
     readings: ReadonlyMap<string, ProbeReading>,
     turn: Turn,
   ) => Promise<ReadonlyMap<string, ProbeFindings>>;
-  /** Whether the writes after a reading of this time include the console's first logins. */
+  /** Whether the writes after a reading at this time include the opening of the latency probe's first sessions. */
   readonly precedesSetUp?: (at: number) => boolean;
   /** Returns the length of a stall that the member had since its last sample. */
   readonly stallOf?: (member: string, reading: ProbeReading) => number | undefined;
   readonly onRound?: (at: number, readings: ReadonlyMap<string, ProbeReading>) => void;
 }
 
-/** Turns are at least this far apart. Waking the process costs more than a probe, so a few clusters share a turn. */
+/** Clusters are sampled in time slots of this length. Waking the process costs more than a probe, so a few share a slot. */
 const turnMs = 200;
 /** Clusters that are added together get their first probe in groups of this size, one group per turn. */
 const firstGroup = 10;
@@ -154,9 +154,9 @@ export class Sampler {
     if (this.entries.get(id) !== entry) return;
     const timed = await timeRequests?.(readings, { at: due, everyMs: this.everyMs });
     if (this.entries.get(id) !== entry) return;
-    // A first round that lasts into the next interval takes its place, or the charts would begin with a gap.
+    // If the first round lasts into the next interval, it is dated there. Otherwise the charts would begin with a gap.
     const at = last === null ? Math.max(due, clock.now() - (clock.now() % this.everyMs)) : due;
-    // While no member answers, the probe's requests may be waiting for the console's own connection.
+    // While no member answers, the console's own network may be down, so the latency probe's results are left out.
     const isSilent = [...readings.values()].every(({ silence }) => silence !== undefined);
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
@@ -193,7 +193,7 @@ export class Sampler {
   }
 }
 
-/** A cluster that ends stores its waiting samples, before its id can get another meaning. */
+/** When a cluster is removed, its queued samples are flushed, because its id may next be given to another ensemble. */
 const rounds = perCluster(
   'sampledAt',
   (_cluster: ClusterSettings) => ({ db: metricsDatabase(), at: null as number | null }),
@@ -215,7 +215,7 @@ const stallCursors = perCluster(
 
 const sampled = (cluster: ClusterSettings): Sampled => ({
   id: cluster.id,
-  // The prober reads stored rows, so it is created only when those of a reused id have been moved.
+  // The prober is created lazily. It reads stored rows, and those of an earlier cluster with this id must be moved first.
   prober: {
     refresh(ageMaxMs) {
       impactMonitor(cluster);

@@ -22,9 +22,9 @@ export class StallCursor {
       !silences.some((other) => overlap(one, other));
     const stalls = episodes.filter((one) => one.kind === 'stall' && (one.member === null || isOwn(one)));
     const lengths = stalls.filter(({ to }) => to > this.takenTo).map(lengthOf);
-    // It follows the record, which starts again when the clock is set back.
+    // Assigned, and not only raised, because the episodes start again when the clock is set back.
     this.takenTo = Math.max(0, ...stalls.map(({ to }) => to));
-    // The record stops following a paused member once its clients have moved to others.
+    // The episodes omit a member that has been paused for over a minute, so use the probe's timeout as the stall.
     if (reading.silence === 'hangs') lengths.push(Math.round(reading.probeMs));
     return lengths.length === 0 ? undefined : Math.max(...lengths);
   }

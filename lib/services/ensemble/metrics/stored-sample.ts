@@ -32,7 +32,7 @@ export function storedText(sample: Sample): string {
   return JSON.stringify(values.slice(0, values.findLastIndex((value) => value !== null) + 1));
 }
 
-/** Rolling up reads thousands of samples a minute, and the schema is slow. It remains for old rows and error messages. */
+/** Avoids the slow schema, because a roll-up reads thousands of samples. It is used only for old rows and for errors. */
 function valuesOf(text: string): z.output<typeof storedValues> {
   try {
     const values = JSON.parse(text) as unknown;
