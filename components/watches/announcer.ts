@@ -9,7 +9,7 @@ import { watchCovers } from '@/lib/api/watch-modes';
 import { NoticePace } from './notice-pace';
 import { hasNews } from './unread';
 
-/** Values and lifetimes have their own toasts and their own pace, so locks never push out a changed setting. */
+/** Writes have one toast and rate limit, and creations and deletions another, so busy locks never hide a changed setting. */
 export type Topic = NonNullable<WatchedChangesQuery['only']>;
 
 type Read = (query: WatchedChangesQuery) => Promise<WatchedChangesResponse>;
@@ -27,7 +27,7 @@ export class Announcer {
   private waiting: { readonly list: SavedWatchesResponse; readonly show: Show | null } | null = null;
   private isBusy = false;
 
-  /** The changes that `handled` counts are not announced. */
+  /** `handled` is the initial list. The changes up to its position are not announced. */
   constructor(
     private handled: SavedWatchesResponse,
     private readonly read: Read,
@@ -47,7 +47,7 @@ export class Announcer {
       this.waiting = null;
       this.handled = list;
       if (show === null || list.position <= before.position || !list.watches.some(hasNews)) continue;
-      // After a failure, the count in the top bar remains.
+      // A failed request only loses the toast. The top bar still counts the change.
       const found = await Promise.all(
         topics.map((only) => this.find(only, before, list).catch(() => undefined)),
       );

@@ -16,11 +16,11 @@ interface ApplicationRowProps extends Pick<RowProps, 'onView'> {
   readonly watch: string;
 }
 
-/** Of each kind of detail, while the row is closed. */
+/** The number of items shown for each kind of detail while the row is collapsed. */
 const shownMax = 3;
 const mono = 'font-mono text-xs';
 
-/** What became of the instances of one application. It expands to all details, and to the folders that it registers in. */
+/** Shows how the instances of one application changed. It expands to all details, and to the folders that it registers in. */
 export function ApplicationRow({ row, watch, onView }: ApplicationRowProps) {
   const t = useTranslations('watches.applications');
   const [isOpen, setOpen] = useState(false);
@@ -112,7 +112,7 @@ function Details({ row, limit }: Pick<ApplicationRowProps, 'row'> & { readonly l
         {more(all.length)} {t(part)}
       </span>
     );
-  // Without a provider, all its services are lost.
+  // If no provider is left, it is obvious that all services are lost, so the collapsed row does not list them.
   const services = row.after === 0 && limit < Infinity ? [] : lostServices;
   const unlisted = row.addresses - left.length - joined.length - stayed.length;
   return (

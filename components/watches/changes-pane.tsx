@@ -21,14 +21,14 @@ export interface EveryChangeProps {
 }
 
 export interface ChangesPaneProps {
-  /** The list of Changes. */
+  /** The list component of the Changes page. */
   readonly everyChange: ComponentType<EveryChangeProps>;
   readonly scope: WatchedScope;
   /** The newest change that the page knows of. */
   readonly position: number;
 }
 
-/** Each search reads the history again. */
+/** The search is debounced, because each one reads the history again. */
 const typingMs = 300;
 
 function useSettled(text: string): string {

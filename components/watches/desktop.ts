@@ -75,7 +75,7 @@ function show(tag: string, { title, body, onClick }: DesktopNotice): void {
   }
 }
 
-/** Competes for a lock until the returned function is called. A tab takes it with the focus, or when its holder closes. */
+/** Competes for a Web Lock until the returned function is called. A tab takes it on focus, or when the holder closes. */
 function followFocus(name: string, onHeld: (isHeld: boolean) => void): () => void {
   // Without Web Locks every tab notifies, and the notifications replace each other by their tag.
   if (navigator.locks === undefined) {

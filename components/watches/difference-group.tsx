@@ -21,7 +21,7 @@ export interface GroupLineProps extends RowProps {
   readonly group: DifferenceGroup;
 }
 
-/** Returns what to ignore to be rid of a line, unless that is the whole watch. */
+/** Returns the subtree to ignore so that this group disappears, or null if that would be the whole watch. */
 function ignorableOf(watch: SavedWatch, { kind, path }: DifferenceGroup): string | null {
   return (kind === 'passing' || kind === 'consumers') && isDescendant(path, watch.path) ? path : null;
 }

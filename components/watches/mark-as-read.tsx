@@ -11,7 +11,7 @@ export interface MarkAsReadProps {
   readonly watch?: string | undefined;
   /** The newest change that the page knows of. */
   readonly position: number;
-  /** It would also mark the rows that the search hides. */
+  /** Disables the button, which would also mark the rows that the search hides. */
   readonly isSearching?: boolean;
 }
 

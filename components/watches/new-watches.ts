@@ -1,6 +1,6 @@
 import { Store } from '@/lib/base/store';
 
-/** The watches that this tab has added or given another mode, until it has reported what they leave out. */
+/** The watches that this tab has added or changed. Each stays here until the tab has checked it against the limits. */
 
 export interface NewWatch {
   readonly cluster: string;

@@ -1,6 +1,6 @@
 import type { SavedWatch } from '@/lib/api/saved-watches';
 
-/** What the page and the top bar count. */
+/** Helpers for the unread counts on the Watches page and in the top bar. */
 
 /** Since when a watch's differences are listed. */
 export const readAt = ({ seenAt, since }: SavedWatch): number => seenAt ?? since;

@@ -34,7 +34,7 @@ function failureOf(error: unknown): UploadFailure {
   };
 }
 
-/** Returns the failures by path, and never rejects. The console has all other watches. */
+/** Returns the failures by path, and never rejects. All other watches have been saved. */
 export async function uploadWatches(
   cluster: string,
   requests: WatchRequests,

@@ -12,7 +12,7 @@ import { useWatchTexts } from './use-watch-texts';
 /** A watch in one of these states has yet to read its znodes. */
 const waitingStates: readonly SavedWatch['state'][] = ['starting', 'offline', 'recorder'];
 
-/** Says at once if a new watch is above a limit, or cannot run. A large one knows that only when it has been read. */
+/** Shows a toast if a new watch exceeds a limit or cannot run. That is known only after its znodes have been read. */
 export function useLimitNotices(cluster: string, watches: readonly SavedWatch[]): void {
   const t = useTranslations('watches');
   const readable = useReadablePath();

@@ -39,7 +39,7 @@ export function useLinkedWatches(cluster: string): boolean {
         const title = t('linkFailed', { path: readable(first[0]), others: failures.size - 1 });
         toast({ tone: 'danger', title, error: first[1] });
       }
-      // Other pages have a `path` of their own. After a temporary failure, a reload tries again.
+      // Clear the URL only on this page, as others use `path` too. After a temporary failure, keep it for a reload.
       const isDone = [...failures.values()].every(({ isRefusal }) => isRefusal);
       if (isDone && location.pathname.endsWith(pagePaths.watches(cluster))) void setQuery(null);
       else setFailed(link);

@@ -47,7 +47,7 @@ export function useNotices(cluster: string, list: SavedWatchesResponse, isListed
   const mayToast = (): boolean => !document.hidden && !isListed;
   const show = (change: WatchedChange, topic: Topic): void => {
     if (isOwnEdit(queries, change)) {
-      // A read position cannot skip a change, so the edit stays unread if there are others.
+      // Marks the user's own edit as read, but only if nothing else is unread: `upTo` would mark earlier changes too.
       if (list.unread === 1 && change.id <= list.position)
         markSeen({ upTo: change.id }).catch(() => undefined);
       return;
@@ -61,7 +61,7 @@ export function useNotices(cluster: string, list: SavedWatchesResponse, isListed
     const detail = [text, unread].filter(Boolean).join(' · ');
     if (mayToast()) toast({ id: `watches ${topic}`, title, detail, action: { label: t('open'), onClick } });
   };
-  // A change is shown after a request, and the user may have opened the list meanwhile.
+  // The announcer calls back after a request, so it needs the latest `show`: the user may have opened the list meanwhile.
   const latest = useRef(show);
   const [announcer] = useState(
     () =>

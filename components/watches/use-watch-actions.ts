@@ -21,7 +21,7 @@ export function useWatchActions(cluster: string): (path: string) => readonly Act
     (path) => {
       const current = watches.find((watch) => watch.path === path);
       const start = async (mode: WatchScope): Promise<void> => {
-        // What the watch leaves out replaces this toast, and so does an error.
+        // A limit warning or an error has the same id, and replaces this toast.
         toast({
           id: `watch ${path}`,
           title: t('started', { path: readable(path) }),

@@ -13,7 +13,7 @@ const parsers = {
   first: parseAsInteger,
 };
 
-/** The state of the Watches page in its address. */
+/** The state of the Watches page, which is kept in the URL. */
 export function useWatchView(): readonly [ViewState, (next: Partial<ViewState>) => void] {
   const [view, setView] = useQueryStates(parsers);
   return [view, (next) => void setView(next)];

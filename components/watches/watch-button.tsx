@@ -21,7 +21,7 @@ export function WatchButton({ cluster, path }: WatchButtonProps) {
   const router = useRouter();
   const { watches, put, remove } = useWatchList(cluster);
   const watch = watches.find((one) => one.path === path);
-  // The console answers when it has read the znodes, which can take seconds.
+  // Shows the new mode optimistically, because the server replies only after reading the znodes, which can take seconds.
   const [saving, setSaving] = useState<WatchFilter | null>(null);
   const save = async (next: WatchFilter): Promise<void> => {
     setSaving(next);

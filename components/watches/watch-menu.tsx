@@ -25,7 +25,7 @@ export interface WatchMenuProps {
   readonly watch: SavedWatch;
 }
 
-/** The menu's button has left with its watch. */
+/** Moves the focus after a removal, because the menu's button disappears with its watch. */
 function focusWatchList(): void {
   const main = document.querySelector('main');
   (main?.querySelector<HTMLElement>('[data-watch-list] button') ?? main?.querySelector('button'))?.focus();

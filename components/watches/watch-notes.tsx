@@ -60,7 +60,7 @@ export function WatchNotes({ cluster, watches }: WatchedScope) {
       {watches.map((watch) => {
         const path = isSingle ? undefined : watch.path;
         const state = shared.includes(watch) ? null : texts.state(watch);
-        // A limit stays as long as its watch, and the list of watches already marks it.
+        // A limit is permanent and the list of watches already marks it, so its note appears only for a single watch.
         const others = [texts.target(watch), isSingle ? texts.limit(watch) : null];
         return (
           <div key={watch.path}>

@@ -118,7 +118,7 @@ interface PanesProps extends WatchesPageProps {
 
 function Panes({ cluster, list, selected: wanted, onSelect, everyChange }: PanesProps) {
   const t = useTranslations('watches');
-  // The address may name a watch that was removed, or another user's.
+  // The URL may name a watch that was removed, or another user's.
   const selected = list.watches.find(({ path }) => path === wanted)?.path;
   const watches = list.watches.filter(({ path }) => (selected ?? path) === path);
   return (

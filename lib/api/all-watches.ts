@@ -16,11 +16,11 @@ export const ownedWatch = savedWatch
     readsPerMinute: true,
   })
   .extend({
-    /** Names it in a DELETE, together with its path. */
+    /** Identifies the watch in a DELETE request, together with its path. */
     owner: z.string(),
     /** `user:ann` or `token:deploy`. Null without a login. */
     user: z.string().nullable(),
-    /** For a script's watch, the number of its open streams. It stays for an hour after the last one. */
+    /** For a script's watch, the number of its open streams. The watch is kept for an hour after the last one closes. */
     streams: z.int().nullable(),
   });
 export type OwnedWatch = z.infer<typeof ownedWatch>;

@@ -33,20 +33,21 @@ export const savedWatch = z.object({
    */
   state: z.enum(['active', 'starting', 'offline', 'recorder', 'denied', 'hidden', 'paused', 'failed']),
   reason: z.string().nullable(),
-  /** Its last pause, or a slow start. The changes of that time may be missing. `to` is null while it lasts. */
+  /** The watch's last pause or slow start, during which changes may be missing. `to` is null while it lasts. */
   pause: z.object({ from: epochMs, to: epochMs.nullable() }).nullable(),
   /** The znodes that it covers, including its own. Null if they are not counted, as with a recorder. */
   znodes: z.int().nullable(),
   /** The size of the values that are kept for it, and the znodes that were read for it in the last minute. Null like `znodes`. */
   bytes: z.int().nullable(),
   readsPerMinute: z.int().nullable(),
-  /** Set while it has more changes than it can read: those since this time come later, perhaps as net changes. */
+  /** Set while changes arrive faster than the console reads them. Those since this time come later, perhaps as net changes. */
   behindSince: epochMs.nullable(),
   /** The znodes within it that an ACL hides from the console. Their changes and their descendants are not reported. */
   unreadable: z.int(),
   /**
-   * Set if it is above a limit. Beyond that limit, it lacks the `oldValues` and the net changes of gaps, or with
-   * one-time watches the `changes` themselves. With `isShared`, all watches of the cluster have reached the limit.
+   * Set if the watch exceeds a limit. The znodes beyond the limit have no old values and no net changes after a gap
+   * (`oldValues`). With one-time watches, their changes are not reported at all (`changes`). `isShared` means that the
+   * limit is the one for all watches of the cluster together.
    */
   leavesOut: z
     .object({
@@ -61,7 +62,7 @@ export const savedWatch = z.object({
   seenAt: epochMs.nullable(),
   /** Counted up to 100. */
   unread: z.int(),
-  /** The lines of its differences since `seen`, without the folded ones. Null while they are being counted. */
+  /** The number of rows in its list of differences since `seen`, without collapsed groups. Null while they are counted. */
   differences: z.int().nullable(),
 });
 export type SavedWatch = z.infer<typeof savedWatch>;
@@ -73,7 +74,10 @@ export const savedWatchesResponse = z.object({
   unread: z.int(),
   /** Later changes have higher ids. */
   position: z.int(),
-  /** `leader` sees every transaction and its session. `watch` merges fast changes, and misses others' ACL changes. */
+  /**
+   * How changes are recorded. `leader` sees every transaction and its session. `watch` uses ZooKeeper watches, which
+   * merge rapid changes and miss the ACL changes of other clients.
+   */
   source: z.enum(['leader', 'watch']),
   /** With `memory`, a restart of the console loses the values. */
   values: z.enum(['disk', 'memory']),
@@ -180,7 +184,7 @@ export const streamedGap = z.object({
   /** Null if the start is unknown. */
   from: epochMs.nullable(),
   to: epochMs,
-  /** The events just before this one have the net changes of the gap. */
+  /** Whether the console compared the znodes after the gap. If so, the events just before this one are its net changes. */
   compared: z.boolean(),
 });
 export type StreamedGap = z.infer<typeof streamedGap>;

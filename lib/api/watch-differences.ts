@@ -6,8 +6,9 @@ import { watchLimits } from './watch-modes';
 /** GET /saved-watches/differences: how the znodes of a watch differ from what they were when it was last read. */
 
 /**
- * `same`: changed, and now as before. `passing`: created, and deleted again. Only with `by`: applications that are `back`
- * with as many instances, Dubbo's `consumers` that came or went, and the znodes of its `metadata`.
+ * `same`: znodes that changed, and are now as before. `passing`: znodes that were created and deleted again. Three kinds
+ * exist only with `by`. `back`: applications that registered again with as many instances. `consumers`: Dubbo consumers
+ * that joined or left. `metadata`: Dubbo's metadata znodes.
  */
 const groupKind = z.enum(['created', 'deleted', 'same', 'passing', 'back', 'consumers', 'metadata']);
 
@@ -30,7 +31,7 @@ export const differencesQuery = z.object({
 });
 export type DifferencesQuery = z.output<typeof differencesQuery>;
 
-/** The id, time and author are those of the znode's last change. The kind and the preview lead from then to now. */
+/** The id, time and author are those of the znode's last change. The kind and the preview describe the net change. */
 export const znodeDifference = changeRow.extend({
   preview: changePreview.nullable(),
   /** The id of its first change. */
@@ -43,7 +44,7 @@ export const znodeDifference = changeRow.extend({
 });
 export type ZnodeDifference = z.infer<typeof znodeDifference>;
 
-/** The instances of a service. `again` have left and joined. `more` counts those that are not named. */
+/** The changed instances of a service. Those in `again` left and rejoined. `more` counts those omitted from the lists. */
 export const registryDifference = z.object({
   path: z.string(),
   id: z.int(),
@@ -55,7 +56,10 @@ export const registryDifference = z.object({
 });
 export type RegistryDifference = z.infer<typeof registryDifference>;
 
-/** The gravest first. `lostBrokers`: others have joined, but no broker replaces another. `newRelease`: only parameters such as `revision` or `methods` differ. */
+/**
+ * Most severe first. `lostBrokers`: a Kafka broker left, and one that joined with another id does not replace it.
+ * `newRelease`: only parameters such as `revision` or `methods` differ.
+ */
 export const applicationOutcomes = [
   'fewer',
   'lostServices',
@@ -73,7 +77,7 @@ export const applicationDifference = z.object({
   unit: z.enum(['providers', 'consumers', 'instances', 'brokers']),
   outcome: z.enum(applicationOutcomes),
   at: epochMs,
-  /** Its instances in `folders`. Null if they were not counted: they are as many as before, or a folder cannot be listed. */
+  /** The number of instances in `folders`. Null if not counted, because it is unchanged or a folder cannot be listed. */
   before: z.int().nullable(),
   after: z.int().nullable(),
   /** The addresses whose registrations changed. `addresses` counts all of them. */
@@ -81,9 +85,9 @@ export const applicationDifference = z.object({
   joined: z.array(z.string()),
   stayed: z.array(z.string()),
   addresses: z.int(),
-  /** With a loss: the last addresses that joined and left again. */
+  /** If the application lost instances: the last addresses that joined and left again in the meantime. */
   departed: z.array(z.string()),
-  /** Dubbo's services that lost their last provider of any application, or more providers than this one lost instances. */
+  /** The Dubbo services that have no provider left at all, or that lost more providers than the application lost instances. */
   lostServices: z.array(z.object({ name: z.string(), before: z.int(), after: z.int(), isLast: z.boolean() })),
   parameters: z.array(
     changePreview.pick({ before: true, after: true, unchanged: true }).extend({
@@ -112,7 +116,7 @@ export const differencesResponse = z.object({
   applications: z.array(applicationDifference).optional(),
   /** The lines beyond the limit. */
   more: z.int(),
-  /** The newest times whose changes are unknown, and whether there are earlier ones. */
+  /** The newest periods whose changes are unknown. `hasMoreGaps` is set if there are earlier ones. */
   gaps: z.array(changeRow),
   hasMoreGaps: z.boolean(),
   /** Pass it to PUT /saved-watches/seen to mark all this as read. */

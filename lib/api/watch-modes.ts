@@ -10,7 +10,7 @@ export type WatchScope = (typeof watchScopes)[number];
 export interface WatchFilter {
   readonly path: string;
   readonly mode: WatchScope;
-  /** Patterns of the subtrees below `path` that are left out, each with its own root. */
+  /** Patterns of the subtrees below `path` that are left out. The top znode of such a subtree is left out too. */
   readonly ignored?: readonly string[] | undefined;
 }
 
@@ -54,6 +54,6 @@ export function watchCovers(
   return path === watch.path || (mode !== 'value' && path !== '/' && parentPath(path) === watch.path);
 }
 
-/** Whether an application's line comes before the changed values. */
+/** Whether an application's row is severe enough to be listed above the changed values. */
 export const isLeading = ({ outcome }: { readonly outcome: string }): boolean =>
   ['fewer', 'lostServices', 'lostBrokers', 'changed'].includes(outcome);

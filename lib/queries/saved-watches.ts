@@ -23,7 +23,7 @@ export function useSavedWatches(cluster: string): UseQueryResult<SavedWatchesRes
     ...apiQuery(route, { cluster }),
     enabled,
     staleTime: Infinity,
-    // Each request continues a count that took too long.
+    // The server counts differences for a limited time per request, so poll until every count is complete.
     refetchInterval: ({ state }) =>
       state.data?.watches.some(({ differences }) => differences === null) === true && 1_000,
   });
@@ -31,7 +31,7 @@ export function useSavedWatches(cluster: string): UseQueryResult<SavedWatchesRes
 
 export async function refetchSavedWatches(client: QueryClient, cluster: string): Promise<void> {
   const queryKey = apiKey(route, { cluster });
-  // A running request may have been answered before the change.
+  // A request in flight may have been answered before the change, so wait for it and then fetch again.
   if (client.isFetching({ queryKey }) > 0)
     await client.refetchQueries({ queryKey }, { cancelRefetch: false });
   await client.invalidateQueries({ queryKey }, { cancelRefetch: false });
@@ -49,7 +49,7 @@ export function useWatchRequests(cluster: string): WatchRequests {
   const client = useQueryClient();
   return useMemo((): WatchRequests => {
     const keep = (list: SavedWatchesResponse): SavedWatchesResponse => {
-      // A reply that another request has overtaken would hide its changes.
+      // Responses can arrive out of order. An older list must not replace a newer one.
       client.setQueryData(apiQuery(route, { cluster }).queryKey, (cached) =>
         cached !== undefined && cached.position > list.position ? cached : list,
       );

@@ -8,14 +8,14 @@ import { useSavedWatches } from './saved-watches';
 
 export type DifferencesFilter = Partial<Omit<DifferencesQuery, 'watch'>>;
 
-/** Follows the list of watches, which the event stream keeps up to date. A null filter loads nothing. */
+/** Refetches when the list of watches, which the event stream updates, has a newer position. A null filter loads nothing. */
 export function useDifferences(
   cluster: string,
   { path, mode, ignored, state }: SavedWatch,
   filter: DifferencesFilter | null,
 ): UseQueryResult<DifferencesResponse> {
   const address = filter && { cluster, query: { ...filter, watch: path } };
-  // Another scope or other roles also select other changes of the past.
+  // These are part of the query key, because the watch's scope and the user's roles decide which past changes match.
   const selection = [mode, ignored, state === 'hidden', useCluster(cluster)?.grants];
   const query = useQuery({
     ...apiQuery('GET clusters/[cluster]/saved-watches/differences', address, selection),
@@ -29,7 +29,7 @@ export function useDifferences(
     address !== null &&
     !isFetching &&
     (isError ? listedAt > errorUpdatedAt : isBehind || data?.isComplete === false);
-  // After the history was deleted, a new answer stays behind an old list.
+  // After the history was deleted, even a fresh response is behind the cached list. The pause prevents a tight loop.
   const pauseMs = isBehind && dataUpdatedAt > listedAt ? 1_000 : 0;
   useEffect(() => {
     const timer = isDue ? setTimeout(() => void refetch({ cancelRefetch: false }), pauseMs) : undefined;

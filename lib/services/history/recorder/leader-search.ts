@@ -13,10 +13,10 @@ import { speakTls } from './quorum-addresses';
  * server list may resolve only among the members.
  */
 
-/** Followers that join after an election disturb a proof, so the first failures are not final. */
+/** A check counts the leader's learners, so followers that join after an election can make it fail. Retry soon at first. */
 const earlyTries = 3;
 const retryMs = 1_000;
-/** A leader logs each proof as a failed connection. */
+/** Later retries are rare, because each check opens a connection to the quorum port, which the leader logs as failed. */
 const lateRetryMs = 600_000;
 const previewEveryMs = 60_000;
 const previewWaitMs = 5_000;
@@ -33,9 +33,9 @@ interface Leader {
 }
 
 export class LeaderSearch {
-  /** The proven address of the last leader that was looked for. */
+  /** The verified quorum address of the leader from the last search. */
   found: Member | null = null;
-  /** Whether any search has found a leader. The server list is then known to be of no use. */
+  /** Whether any search has found a leader. If so, the addresses in the server list are known not to work. */
   hasSucceeded = false;
   private term: string | null = null;
   private failures = 0;
@@ -103,7 +103,7 @@ export class LeaderSearch {
     const { cluster } = this;
     for (const address of await this.candidates(leader, named)) {
       if (!(await leadsTo(cluster, leader, address))) continue;
-      // Without a certificate, a watch records more than a port that requires TLS.
+      // If the port requires TLS and the console has no certificate, return null, so that the recorder uses watches instead.
       return cluster.history.tls === null && (await speakTls(cluster, [address])) ? null : address;
     }
     return null;

@@ -88,7 +88,7 @@ function register(cluster: ClusterSettings, watches: ClusterWatches, filters: re
   const stale = ({ path, mode }: WatchFilter): boolean =>
     watches.find(scriptOwner(mode, caller), path)?.reader !== reader;
   if (!filters.some(stale)) return;
-  // The watches of an earlier account with this name end first.
+  // First remove the watches of a deleted account with the same name, so that the caller does not inherit them.
   watches.cover();
   const known = new Set(watches.all.filter(isOfScript).map(filterKey));
   const { size } = new Set([...known, ...filters.map(filterKey)]);
@@ -150,7 +150,7 @@ class ChangeStream {
     );
   }
 
-  /** Returns what may be missing after an id: it has expired, or nothing recorded the path then. */
+  /** Returns the gaps after an event id: the history has expired since, or a path was not being recorded yet. */
   private gapsAfter(id: number): StreamedGap[] {
     const history = recordedHistoryOf(this.cluster);
     const from = id === 0 ? null : timeOfId(id);
@@ -170,7 +170,7 @@ class ChangeStream {
       mode: watch.mode,
       ...visibleStatus(this.cluster, watch),
     }));
-    // Its cost changes all the time, and is not a new state.
+    // The cost figures change all the time, and must not trigger a `state` event.
     return JSON.stringify({
       watches: watches.map(({ znodes: _, bytes: _b, readsPerMinute: _r, ...watch }) => watch),
     });
@@ -206,7 +206,7 @@ class ChangeStream {
       }));
       let count = 0;
       this.isBehind = false;
-      // The script was too slow for the history's limits.
+      // The script reads so slowly that changes left the history before they were sent.
       if (after < upTo && after !== lastId && history.hasExpiredAfter(after))
         yield message('gap', this.gapsAfter(after)[0], null);
       for await (const { name, id, data } of streamEvents(

@@ -16,7 +16,7 @@ import { chosenWatches } from './own-watches';
 import { ownPathOf } from './watch-scan';
 import { watchedPage } from './watched-changes';
 
-/** The list of Changes, filtered to the caller's watches. */
+/** Lists the rows of the Changes page that match the caller's watches. */
 
 type Filter = (change: ReadChange) => Promise<boolean>;
 
@@ -24,7 +24,7 @@ function filterOf(cluster: ClusterSettings, query: ChangesQuery, search: ChangeS
   const { path, below, by = 'all', zxid, from = 0, to = Infinity } = query;
   const facts = { ...historyQuery(cluster, { ...query, below: true }), path: undefined };
   return async (change) => {
-    // The missing changes may have matched any filter but that of the time.
+    // The changes that a gap hides could have matched any filter, so only the time range applies to it.
     if (change.kind === 'gap') return change.atMs >= from && (change.sinceMs ?? change.atMs) < to;
     const own = ownPathOf(cluster, change)!;
     if (path !== undefined && own !== path && (below === '0' || !isWithin(own, path))) return false;

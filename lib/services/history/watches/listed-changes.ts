@@ -17,7 +17,7 @@ export async function listedChanges(
   const { by, watch, q } = query;
   const search = ChangeSearch.of(cluster, q, namesOf);
   const read = () => (watch === undefined ? listAllChanges : listChangesOfWatch)(cluster, query, search);
-  // Only the gate of a search may need the cluster.
+  // Only a search may send requests to the cluster, to check which values the caller may see.
   const page = await (search === null ? read() : withApiErrors(clusterSession(cluster), '/', read));
   if ((by ?? watch) === undefined) return page;
   return { ...page, changes: await withInstances(cluster, page.changes) };

@@ -12,8 +12,8 @@ import { isPaused, type StoredWatch } from './watch-store';
 /** The caller's watches, and what the caller may know about them. */
 
 /**
- * Returns the caller's watches, and notes the caller's present groups in them. A limited token does not learn the paths
- * that only its user may see.
+ * Returns the caller's watches, and stores the caller's current groups in them. A token with limits gets only the
+ * watches whose paths it may see.
  */
 export function ownWatches(cluster: ClusterSettings): StoredWatch[] {
   const owner = userKey();
@@ -24,7 +24,7 @@ export function ownWatches(cluster: ClusterSettings): StoredWatch[] {
   const own = (): StoredWatch[] => watches.all.filter((watch) => watch.owner === owner);
   const reader = currentReader(false);
   if (own().some((watch) => watch.reader !== reader)) {
-    // The watches of an earlier account with this name end first.
+    // First remove the watches of a deleted account with the same name, so that the caller does not inherit them.
     watches.cover();
     watches.note(own().map((watch) => ({ ...watch, reader })));
     watches.cover();
@@ -39,7 +39,7 @@ export function chosenWatches(cluster: ClusterSettings, path: string | undefined
   throw new ApiError('BAD_REQUEST', `You have no watch of ${shortened(path, 300)}.`, { path });
 }
 
-/** The size of a subtree would reveal hidden znodes. */
+/** Returns the status without the counts if the caller cannot see the whole subtree, as they would reveal hidden znodes. */
 export function visibleStatus(cluster: ClusterSettings, watch: StoredWatch): WatchStatus {
   const { showsName, seesBelow, isWhole } = currentVisibility(cluster.id);
   if (!showsName(watch.path)) return plainStatus('hidden');

@@ -14,13 +14,13 @@ export interface WatchParts {
   readonly roots: readonly HistoryRoot[];
   /** The znodes whose children must be listed, because a role has a `*` there. */
   readonly lists: readonly string[];
-  /** The owner's, which selects the children in those lists. */
+  /** What the owner may see. It filters the children in `lists`. */
   readonly visibility: Visibility;
-  /** It has more than `partsMax` roots and lists, and lacks the others. */
+  /** The watch needs more than `partsMax` roots and lists, and the rest are not watched. */
   readonly isCut: boolean;
 }
 
-/** The list can be older than the roles. A child that a role names is watched even before it exists. */
+/** Filters the stored list again, as roles may have changed. A child that a role names is watched before it exists. */
 function listedChildren(visibility: Visibility, path: string, listed: readonly string[]): Set<string> {
   const named = visibility.children(path)?.literalNames ?? [];
   return new Set([...named, ...visibility.visibleChildren(path, listed)]);
@@ -38,7 +38,7 @@ export function readableParts(
   };
   const visit = (path: string, depth: number, isCovered: boolean): void => {
     if (parts.isCut || isIgnored(watch.ignored, path)) return;
-    // No role can name this child, so it stands for any.
+    // No role can name a child `*` literally, so this path tests the permission for an arbitrary child.
     const anyChild = joinPath(path, '*');
     if (depth > 1 && visibility.seesBelow(anyChild)) return add(path, depth);
     const seesChildren = depth > 0 && visibility.sees(anyChild);

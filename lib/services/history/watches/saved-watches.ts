@@ -52,7 +52,7 @@ function noteOpened(cluster: ClusterSettings): void {
 /** Every page asks for the list after each change, so it waits only this long for the differences of all watches. */
 const countingMs = 300;
 
-/** A count that needs the members waits for them. */
+/** Returns null if the count needs the members and they are unreachable. The page then asks again. */
 async function differencesOf(
   cluster: ClusterSettings,
   watch: StoredWatch,
@@ -129,7 +129,7 @@ function changedWatch(
   return { ...watch, actor, ...((target !== known.target || isNewMode) && { sent: position }) };
 }
 
-/** Sending values elsewhere concerns more than the user. */
+/** Audits a change of the alert target, because a target sends the watched values out of the console. */
 function auditTarget(
   { id }: ClusterSettings,
   path: string,
@@ -141,7 +141,7 @@ function auditTarget(
   recordAuditEvent({ act, cluster: id, paths: [path], details: { name: after ?? before } });
 }
 
-/** A new watch begins at the end of the history, so a change that is still on its way there would count as new. */
+/** Waits until the recorder has caught up. Otherwise a new watch would report changes from before it was added. */
 async function recordEarlierChanges(cluster: ClusterSettings): Promise<void> {
   const session = clusterSession(cluster);
   const { state } = clusterRecorder(cluster);

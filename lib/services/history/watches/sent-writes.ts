@@ -10,8 +10,9 @@ import { journalDatabase, withoutSync } from '@/lib/services/core/databases/jour
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /**
- * The history drops most writes of a busy znode, and a later write counts them. That includes writes that a reader
- * already has, so the versions that were sent are stored. They are facts about the history, and serve all readers.
+ * Stores the versions of the writes that were sent to readers. The history drops most writes of a busy znode, and adds
+ * their number to a later write, even if a reader already has some of them. The stored versions correct that number.
+ * They do not depend on the reader, so all readers share them.
  */
 
 const znodesMax = 1_000;
@@ -42,7 +43,7 @@ export function noteSent({ id: cluster }: ClusterSettings, writes: readonly Sent
   tryWrite(() => withoutSync(store));
 }
 
-/** A script that polls continues after the page's position. */
+/** Records a page's writes as sent, because a script that polls continues after the page's position. */
 export function notePage(cluster: ClusterSettings, page: WatchedChangesResponse): WatchedChangesResponse {
   const writes = page.changes.flatMap(({ kind, path, id, zxid, version }) =>
     kind === 'set' && zxid && version !== undefined
@@ -53,7 +54,7 @@ export function notePage(cluster: ClusterSettings, page: WatchedChangesResponse)
   return page;
 }
 
-/** Takes the writes up to the id `after` out of a later change's count. */
+/** Reduces a change's count of dropped writes by those up to the id `after`, which the reader already has. */
 export function countedAfter<Change extends StoredChange>(
   cluster: ClusterSettings,
   after: number,
@@ -66,7 +67,7 @@ export function countedAfter<Change extends StoredChange>(
     )
     .get(cluster.id, change.path, after);
   const { czxid, version } = change.after.stat;
-  // An earlier znode of this path had its own versions.
+  // Versions are not comparable if the sent write was to an earlier znode with the same path.
   if (last === undefined || BigInt(last.zxid) <= czxid || last.version >= version) return change;
   return { ...change, thinned: Math.min(change.thinned, version - last.version - 1) };
 }

@@ -23,7 +23,7 @@ export type StreamEvent =
 
 /** About this many changes are held in memory. */
 const partChanges = 1_000;
-/** A script gets this many writes of one znode at a time, and the number of the others. */
+/** A script gets at most this many writes of one znode per batch. The others are only counted. */
 const writesMax = 100;
 
 /** The history is read newest first, so a long range is read once to divide it, and once more part by part. */

@@ -34,7 +34,7 @@ export async function unreadIds(
   const ids = [...known.ids];
   if (ids.length >= watchLimits.unread) return ids;
   for await (const { changes } of scanWatched(cluster, [watch], { after: known.upTo, upTo })) {
-    // The net changes of a gap are counted themselves.
+    // Skip a gap whose net changes are known, because those are counted instead.
     const counted = changes.filter(({ kind, before }) => kind !== 'gap' || before !== null);
     for (const { id } of counted.slice(0, watchLimits.unread - ids.length)) ids.push(id);
     if (ids.length >= watchLimits.unread) break;

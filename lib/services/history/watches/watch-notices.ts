@@ -12,10 +12,10 @@ import type { StoredWatch } from './watch-store';
 
 /** Reads each new change once, and wakes the pages and scripts whose watches report it. */
 
-/** A reader waits this long for each change that it has just got, so a busy znode wakes it once a second. */
+/** A reader pauses this long per change that it has received, so a busy znode wakes it at most once a second. */
 const restMsPerChange = 10;
 const restMsMax = 1_000;
-/** If the history has grown by more, everybody is woken, because that is cheaper than finding out who. */
+/** With more new changes than this, all watches are notified, which is cheaper than matching each change. */
 const changesMax = 20_000;
 
 export const restAfter = (changes: number): number => Math.min(restMsMax, changes * restMsPerChange);
@@ -26,9 +26,9 @@ interface Match {
 }
 
 interface Pending {
-  /** Null if they are not known. */
+  /** The matching changes of each notified watch. A list is null if there were too many changes to match. */
   lists: (readonly Match[] | null)[];
-  /** Set while the user's pages rest. */
+  /** Set during the pause after a notification of the user's pages. */
   timer: NodeJS.Timeout | null;
 }
 
@@ -91,7 +91,7 @@ export class WatchNotices {
     return found;
   }
 
-  /** A page that may not see a change does not learn when it happened. */
+  /** Notifies only the pages that may see one of the changes, because even the time of a hidden change must not leak. */
   private announce(owner: string): void {
     const { lists } = this.pending.get(owner)!;
     if (lists.length === 0) return void this.pending.delete(owner);

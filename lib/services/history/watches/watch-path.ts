@@ -4,7 +4,7 @@ import { ignoredPatternError, isBelowWatch, widestIgnored } from '@/lib/api/igno
 import { watchLimits, type WatchFilter } from '@/lib/api/watch-modes';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
-/** A member drops the connection for a request that is too large, and all users' watches share one. */
+/** Limits the path's length. A member closes the connection on an oversized request, and all watches share one connection. */
 export function requireWatchPath(path: string): void {
   if (path.length > watchLimits.pathLength)
     throw new ApiError(

@@ -16,11 +16,11 @@ const readerSchema = z.object({
   limits: storedTokenLimits.nullable(),
   /** When the local user was added. A later user of the same name is somebody else. */
   userAdded: z.number().nullable(),
-  /** The token that the watch ends with. */
+  /** The watch is removed when this token is. */
   tokenId: z.string().nullable(),
 });
 
-/** Describes the caller. A personal token stands for its user, except in its own stream. */
+/** Serializes the caller's identity. A personal token counts as its user, except for a stream that the token opened. */
 export function currentReader(isStream: boolean): string | null {
   const { person } = currentActor();
   if (!needsLogin() || person === null || person === 'console') return null;
@@ -40,7 +40,7 @@ export function currentReader(isStream: boolean): string | null {
   });
 }
 
-/** 0.7.0 stored only the owner's name. Of a user of a proxy or a provider, any group is possible. */
+/** For watches from 0.7.0, which stored only the owner's name. A user of a proxy or a provider may be in any group. */
 function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions | null {
   const { login, roles } = consoleHost().settings.access;
   const name = userOf(watch);
@@ -54,7 +54,7 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
     return null;
   if (name.startsWith('user:') && !(login!.proxy ?? login!.oidc ?? login!.ldap)) {
     const user = users.list().find((one) => `user:${one.name}`.toLowerCase() === name);
-    // It may belong to a user of a provider that is switched off for now.
+    // Keep the watch, because it may belong to a user of a login provider that is disabled for now.
     if (user === undefined) return noAccess;
     if (user.added > watch.since) return null;
     const claims = { user: user.name, groups: user.groups, token: null };
@@ -77,7 +77,7 @@ function ownerOf(reader: string): Person | null {
   return { claims: { ...claims, groups: user?.groups ?? claims.groups }, limits, way: 'token', facts: {} };
 }
 
-/** For work that prepares what the owner will ask for. Returns null if their permissions are not known exactly. */
+/** Returns the actor for background work on the owner's behalf, or null if their permissions are not known exactly. */
 export function ownerActor(watch: StoredWatch): Actor | null {
   if (!needsLogin()) return userOf(watch) === '' ? backgroundActor : null;
   const person = watch.reader === null ? null : ownerOf(watch.reader);

@@ -35,7 +35,7 @@ export interface WatchedBatch {
 export const ownPathOf = (cluster: ClusterSettings, { kind, path }: StoredChange): string | null =>
   kind === 'gap' && path === '/' ? path : belowChroot(cluster, path);
 
-/** A count of missed children would reveal hidden ones. */
+/** A gap that counts missed children needs access to the whole subtree, because the count would reveal hidden ones. */
 export function isVisibleChange(
   visibility: Visibility,
   { kind, thinned }: StoredChange,
@@ -45,7 +45,7 @@ export function isVisibleChange(
   return thinned === 0 ? visibility.showsName(path) : visibility.seesBelow(path);
 }
 
-/** Stands for changes that cannot be read. */
+/** Returns a gap in place of a damaged part of the history. */
 function damageAt(id: number): ReadChange {
   const facts = { id, path: '/', atMs: timeOfId(id), sinceMs: null, zxid: 0n, session: 0n, thinned: 0 };
   return {

@@ -19,7 +19,7 @@ export interface StoredWatch extends WatchFilter {
   readonly muted: 0 | 1;
   /** When it was added, or last got another mode. */
   readonly since: number;
-  /** It reports the changes with higher ids. */
+  /** The history's newest id when the watch was added. It reports only changes with higher ids. */
   readonly added: number;
   /** The newest id when it was first active, or null until then. Earlier gaps do not concern it. */
   readonly started: number | null;
@@ -32,7 +32,7 @@ export interface StoredWatch extends WatchFilter {
   readonly target: string | null;
   /** The user whose permissions apply to the target's messages, as JSON. */
   readonly actor: string | null;
-  /** The target has the changes up to this id. */
+  /** The changes up to this id have been sent to the target. */
   readonly sent: number;
 }
 

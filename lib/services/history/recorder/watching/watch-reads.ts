@@ -28,14 +28,14 @@ import type { WatchHistory } from './watch-history';
 
 export const readBatchSize = 32;
 const recentBytesMax = 8 * 2 ** 20;
-/** In the long run, one reported znode of users' watches is read in this time. Reads can be ahead by the credit. */
+/** Users' watches may read one znode per `readMs` on average. A burst may run ahead of that rate by `creditMs`. */
 const readMs = 1;
 const creditMs = 20_000;
-/** A root with more znodes in its queue is compared instead. */
+/** If a root has more znodes in its queue, the queue is dropped, and a scan finds the net changes instead. */
 const queueMax = { watched: 8_000, recorded: 10_000 };
-/** A single flood, such as an import, is compared soon, and a lasting one once a minute. */
+/** The delay of the scan after a queue overflows: short after one burst, such as an import, and longer if it recurs. */
 const rest = { firstMs: 2_000, laterMs: minuteMs, lastingMs: 5 * minuteMs };
-/** A root whose queue is this old says that it is behind. */
+/** A root is reported as behind if its oldest queued event is this old. */
 const behindMs = 5_000;
 
 type Found = ZnodeImage | null | 'hidden';
@@ -60,7 +60,7 @@ export class WatchReads {
     maxSize: recentBytesMax,
     sizeCalculation: ({ image }, path) => 300 + path.length + (image?.data?.length ?? 0),
   });
-  /** The roots in which znodes can have come and gone without being counted, each with the earliest time. */
+  /** The roots in which znodes may have been created and deleted unnoticed, each with the earliest time. */
   private readonly uncounted = new Map<string, number>();
   private reading: readonly string[] = [];
   private spentMs = -Infinity;
@@ -124,7 +124,10 @@ export class WatchReads {
     this.ancestors.dropUnused();
   }
 
-  /** The roots that want the events of a znode. A one-time watch is set again only by a read, so its event always counts. */
+  /**
+   * Returns the roots that need a znode's events. A root that is behind drops them, unless it has one-time
+   * watches, which only a read sets again.
+   */
   private listening(path: string): Root[] {
     return this.roots
       .covering(path)
@@ -149,7 +152,7 @@ export class WatchReads {
     const { roots, waiting } = this;
     const isRecorded = roots.isRecorded(root.path);
     const atMs = performance.now();
-    // The limits of a root bound the events of its one-time watches.
+    // One-time watches need no queue limit: each fires once until it is read, and a root has a limited number of them.
     if (!roots.hasRecursiveWatch(root.path) || (isRecorded && waiting.sizeOf(root) <= queueMax.recorded))
       return;
     const restMs = atMs - root.restsUntilMs < rest.lastingMs ? rest.laterMs : rest.firstMs;
@@ -159,7 +162,10 @@ export class WatchReads {
     this.dropUncovered();
   }
 
-  /** Keeps the first time until the root has caught up, so that its users are notified only twice. Returns whether that is due. */
+  /**
+   * Updates `behindSinceMs`, and returns whether it changed. It changes only when the root falls behind or catches up,
+   * so that users are notified only twice.
+   */
   noteBehind(root: Root): boolean {
     const oldestMs = this.waiting.sizeOf(root) > readBatchSize ? this.waiting.oldestMs(root) : Infinity;
     const isLate = oldestMs < clock.now() - (root.behindSinceMs === null ? behindMs : 0);
@@ -235,7 +241,7 @@ export class WatchReads {
     this.uncounted.clear();
   }
 
-  /** Reads one batch and records its changes. `gap` is that of the scan which asks. */
+  /** Reads one batch and records its changes. If a scan calls this, `gap` is the gap that it is closing. */
   readBatch(client: ZooKeeperClient, batch: readonly string[], gap: Gap | null): Promise<void> {
     return this.inTurn(() => {
       this.reading = batch;
@@ -246,7 +252,10 @@ export class WatchReads {
     });
   }
 
-  /** Returns the gap in which the znode's events were lost, unless a root without a gap vouches for it. */
+  /**
+   * Returns the earliest gap among the roots that cover the znode. Returns null if one of them has no gap and tracks the
+   * znode, because that root has received all its events.
+   */
   private gapOf(node: string): Gap | null {
     const covering = this.roots.covering(node);
     const knows = (root: Root): boolean =>
@@ -329,7 +338,7 @@ export class WatchReads {
     if (covering.some(wasAbsent)) return null;
     if (reported === null) return covering.some(knowsAll) ? null : undefined;
     if (reported.first === 'NodeCreated') return null;
-    // In a complete root, an earlier read has already found this deletion.
+    // A complete root knows all its znodes. If it lacks this one, an earlier read has already recorded the deletion.
     const isGone = reported.first === 'NodeDeleted' || after === null;
     return isGone && covering.some(({ isComplete }) => isComplete) ? null : undefined;
   }
@@ -377,7 +386,7 @@ export class WatchReads {
       if (isKeeperError(error, 'NOAUTH')) return { after: 'hidden', zxid: client.lastZxid + 1n };
       if (!isKeeperError(error, 'NONODE')) throw error;
     }
-    // The list of its parent reports any other znode again.
+    // Only a root needs an exists watch. The child watch on the parent reports when any other znode is created again.
     if (isOneTime && this.roots.covering(node).some(({ path }) => path === node))
       await this.awaitCreation(client, node);
     return { after: null, zxid: null };

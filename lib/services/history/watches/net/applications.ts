@@ -20,7 +20,7 @@ export type Unchanged = (folder: string) => readonly Sibling[] | undefined;
 export interface Application {
   readonly line: ApplicationDifference;
   readonly znodes: readonly NetZnode[];
-  /** All its addresses that changed. The line has only the first. */
+  /** All addresses whose registration changed. `line` lists only the first `listedMax`. */
   readonly addresses: readonly string[];
 }
 
@@ -31,7 +31,7 @@ const sideOf = (all: readonly Registered[], side: 'before' | 'after'): Registrat
   all.flatMap((one) => one[side] ?? []);
 const addressesOf = (all: readonly Sibling[]): Set<string> => new Set(all.map(({ address }) => address));
 
-/** Outside Dubbo's URLs, a folder is one application. Only some of its values may be known. */
+/** Dubbo's URLs name their application. Other registrations are grouped by folder, because their values may be unknown. */
 function applicationKey(one: Registered): string {
   const { unit, registry, application, folder, service } = anyOf(one);
   return service === '' ? folder : [unit, registry, application].join('\0');
@@ -68,7 +68,7 @@ function outcomeOf(
 ): ApplicationDifference['outcome'] {
   if (growth < 0) return 'fewer';
   if (lostServices.length > 0) return 'lostServices';
-  // Kafka assigns replicas by the id.
+  // Kafka assigns replicas by broker id, so a broker with another id does not replace the one that left.
   if (unit === 'brokers' && left.length > 0) return 'lostBrokers';
   if (!parameters.every(isOfRelease)) return 'changed';
   return growth > 0 ? 'more' : parameters.length > 0 ? 'newRelease' : 'back';
@@ -109,7 +109,7 @@ function applicationOf(
   const lostServices = [...groupBy(before, (one) => one.service)].flatMap(([name, [first]]) => {
     const counts = { before: had.get(name)!, after: has.get(name) ?? 0 };
     const isLast = counts.after === 0 && !isProvided(first!.folder, name);
-    // An instance that left is missing from each of its services.
+    // An instance that left reduces each of its services by one. Report only a service that lost more than that.
     const isWorse = counts.after - counts.before < Math.min(0, is.size - was.size);
     return name === '' || unit !== 'providers' || !(isLast || isWorse) ? [] : { name, ...counts, isLast };
   });
@@ -124,7 +124,7 @@ function applicationOf(
   const listed = (isWanted: (address: string) => boolean) => addresses.filter(isWanted).slice(0, listedMax);
   const folders = foldersOf(own).sort();
   const left = listed((address) => !is.has(address));
-  // The instances that a deployment brought may have failed much later.
+  // Instances that a deployment added may have failed much later. They have no net change, but they date the loss.
   const later = is.size < was.size ? (departed.get(applicationKey(own[0]!)) ?? []) : [];
   const line: ApplicationDifference = {
     name: application,
@@ -154,7 +154,7 @@ const rankOf = ({ line }: Application): number => applicationOutcomes.indexOf(li
 const isUnserved = ({ line }: Application): number =>
   Number(line.after === 0 || line.lostServices[0]?.isLast === true);
 
-/** Dubbo 3 can register an instance both by interface and by application. The graver line stands for both. */
+/** Dubbo 3 can register an instance both by interface and by application. Only the more severe of the two rows is kept. */
 function withoutTwins(sorted: readonly Application[]): Application[] {
   const keyOf = ({ line, addresses }: Application): string =>
     [line.unit === 'consumers', line.name, ...addresses].join('\0');

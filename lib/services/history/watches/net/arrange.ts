@@ -4,16 +4,16 @@ import { registeredName } from '@/lib/base/registered-name';
 import { ancestorPaths, isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { lifted, type NetZnode, type Passing } from './net-changes';
 
-/** Decides which znodes get a row of their own, so that no bulk of changes buries a single one. Pure. */
+/** Decides which znodes get a row of their own, so that a bulk change does not hide a single one. Pure. */
 
-/** From this many creations or deletions in one place, they share a line. */
+/** This many creations or deletions under one parent are grouped into one row. */
 const groupMin = 10;
 const passingGroupsMax = 5;
 const namesMax = 20;
 
 export interface Group extends DifferenceGroup {
   readonly znodes: readonly NetZnode[];
-  /** Of passing znodes, which have no entries. */
+  /** For a `passing` group, the ids of the newest deletions. Such a group has no `znodes`. */
   readonly ids: readonly number[];
 }
 
@@ -23,7 +23,7 @@ export interface Arranged {
   readonly groups: readonly Group[];
 }
 
-/** A busy znode keeps its place, and sinks below those that changed for the first time since. */
+/** Sorts by the first change, so that a busy znode does not jump to the top with each write. */
 const newestFirst = (one: NetZnode, other: NetZnode): number => other.firstId - one.firstId;
 
 function instanceOf({ path, isEphemeral, existed, exists }: NetZnode) {
@@ -57,7 +57,7 @@ function commonPath(znodes: readonly NetZnode[]): string {
   return common;
 }
 
-/** The znodes of a new or deleted subtree count for the place of its root. */
+/** Groups znodes by parent. All znodes of a created or deleted subtree belong to the parent of its root. */
 function byPlace(znodes: readonly NetZnode[]): (readonly NetZnode[])[] {
   const paths = new Set(znodes.map(({ path }) => path));
   const placeOf = ({ path }: NetZnode): string =>
@@ -65,7 +65,7 @@ function byPlace(znodes: readonly NetZnode[]): (readonly NetZnode[])[] {
   return [...groupBy(znodes, placeOf).values()];
 }
 
-/** A lock's own directory comes and goes too. Both count for the directory above. */
+/** Groups short-lived znodes by parent, and merges nested groups, because a lock's own parent is often short-lived too. */
 function passingGroups(root: string, passing: ReadonlyMap<string, Passing>): Group[] {
   const few = [...lifted(passing, passingGroupsMax)];
   const topOf = ([path]: readonly [string, Passing]): string =>
@@ -80,7 +80,7 @@ function passingGroups(root: string, passing: ReadonlyMap<string, Passing>): Gro
   }));
 }
 
-/** The znodes that are `isInstance` are summed up by their folder. */
+/** Splits the differences into rows and groups. Service instances, as chosen by `isInstance`, get one row per parent. */
 export function arrange(
   root: string,
   { different, same }: Readonly<Record<'different' | 'same', readonly NetZnode[]>>,

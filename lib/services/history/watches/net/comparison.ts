@@ -69,7 +69,7 @@ export class Comparison {
     return history.hasExpiredAfter(this.after) ? history.sinceMs : null;
   }
 
-  /** Brings it up to date, and calls `read` before anything else changes it. `read` gets false if time ran out. */
+  /** Updates the comparison, and calls `read` before anything else can change it. `read` gets false if time ran out. */
   update<T>(endMs: number, read: (isComplete: boolean) => Promise<T>): Promise<T> {
     return this.enqueue(async () => {
       this.endMs = endMs;
@@ -88,7 +88,7 @@ export class Comparison {
     );
   }
 
-  /** Call it within `read`, if that got true. Returns null if time ran out. */
+  /** Call this only inside the `read` of `update`, and only if the comparison is complete. Returns null if time ran out. */
   summary(): Promise<Summary | null> {
     return this.summarizer.summaryOf(this, this.endMs);
   }
@@ -180,7 +180,7 @@ export interface Wanted {
 function keyOf(cluster: ClusterSettings, watch: ScannedWatch, { after, wanted = '' }: Wanted): string {
   const { masked } = consoleHost().settings.access;
   const history = recordedHistoryOf(cluster);
-  // It would keep changes that have left the history.
+  // Part of the key, because a cached comparison would otherwise keep changes that have left the history.
   const sinceMs = history.hasExpiredAfter(after) ? history.sinceMs : null;
   return JSON.stringify([
     filterKey(watch),
@@ -193,7 +193,7 @@ function keyOf(cluster: ClusterSettings, watch: ScannedWatch, { after, wanted = 
   ]);
 }
 
-/** Runs `work` with the comparison that the caller's last such request has left. */
+/** Runs `work` with the cached comparison for this caller and query, or with a new one. */
 async function withComparison<T>(
   cluster: ClusterSettings,
   watch: ScannedWatch,
@@ -216,7 +216,7 @@ async function withComparison<T>(
     comparisons(cluster).set(key, { comparison });
     return result;
   } catch (error) {
-    // It may hold a part of a stretch.
+    // The comparison may have added only a part of a range of changes, so it cannot be continued.
     comparisons(cluster).delete(key);
     throw error;
   }
@@ -237,7 +237,7 @@ export function compared<T>(
 
 export const unreadAfter = ({ seen, added }: StoredWatch): number => Math.max(seen, added);
 
-/** It starts no comparison in a cache that is half full, which would push out those of open pages. */
+/** Updates a comparison in the background. It starts none if the cache is half full, to keep those of open pages cached. */
 export async function keepUp(cluster: ClusterSettings, watch: StoredWatch): Promise<void> {
   const cache = comparisons(cluster);
   const query = { after: unreadAfter(watch) };

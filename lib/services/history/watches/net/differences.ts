@@ -46,7 +46,7 @@ async function differenceOf(cluster: ClusterSettings, states: States): Promise<Z
   const { existed, exists, wasDeleted, version = NaN, oldVersion = NaN } = znode;
   return {
     ...row,
-    // The undo of its last change is one of its changes.
+    // The row covers several changes, so the undo links of the last one do not apply to it.
     ...(!isSingle && { undoneBy: null, undoes: null }),
     preview: preview && { id: row.id, ...preview },
     first: znode.firstId,
@@ -104,7 +104,7 @@ async function listsOf(
 const ofEveryRule =
   /^(category|dynamic|enabled|compatible_config|interface|group|version|name|runtime|router)$/;
 
-/** A rule of Dubbo is in its znode's name. Its value is only the address of its author. */
+/** Previews a Dubbo rule from its znode's name, which holds the rule. The value is only the address of its author. */
 function withRule(row: ZnodeDifference): ZnodeDifference {
   const url = /\/(configurators|routers)\/[^/]+$/.test(row.path) ? urlOfName(nodeName(row.path)) : null;
   const settings = byImportance(url?.parameters ?? []).filter(

@@ -9,7 +9,7 @@ import { ownerActor } from '../watch-reader';
 import { isOfScript } from '../watch-store';
 import { keepUp } from './comparison';
 
-/** Adds new changes to the comparison of each watch while its owner is away, so that a night of changes opens at once. */
+/** Updates each watch's comparison in the background, so that the page opens at once even after a night of changes. */
 
 const roundMs = 30_000;
 

@@ -18,7 +18,7 @@ export interface NetZnode {
   readonly exists: boolean;
   readonly wasDeleted: boolean;
   readonly isEphemeral: boolean;
-  /** False if the history has dropped the writes just before the first change, which may be on either side of the start. */
+  /** False if the history has dropped writes just before the first change, so that the state at the start is unknown. */
   readonly isOldKnown: boolean;
   readonly oldVersion: number | undefined;
   readonly version: number | undefined;
@@ -78,7 +78,7 @@ function addPassing(all: Map<string, Passing>, path: string, { count, ids }: Pas
 
 const depthOf = (path: string): number => (path === '/' ? 0 : path.split('/').length - 1);
 
-/** Counts the deepest ones for their parents, until at most `max` paths are left. */
+/** Merges the counts of the deepest paths into their parents, until at most `max` paths are left. */
 export function lifted(passing: ReadonlyMap<string, Passing>, max: number): Map<string, Passing> {
   if (passing.size <= max) return new Map(passing);
   const deepest = Math.max(...[...passing.keys()].map(depthOf));
@@ -94,7 +94,7 @@ export class NetChanges {
   passing = new Map<string, Passing>();
   /** The last registrations that came and went in each folder, newest first. Each has the ids of its deletion. */
   readonly departed = new Map<string, readonly NetZnode[]>();
-  /** The newest gaps whose net changes are unknown, newest first. One more than `gapsMax` says that there are others. */
+  /** The newest gaps whose net changes are unknown, newest first. One beyond `gapsMax` is kept, to show that more exist. */
   gaps: StoredChange[] = [];
 
   /** Only passing znodes whose path `isCounted` are counted. */
@@ -107,7 +107,7 @@ export class NetChanges {
       const newer = this.znodes.get(path);
       return this.put(newer === undefined ? own : joined(own, newer));
     }
-    // One-time watches count the creations and deletions of children that they never saw.
+    // With one-time watches, a gap can count missed creations and deletions of children. Two of them make one znode.
     if (change.thinned > 0 && this.isCounted(path))
       this.pass(path, { count: Math.ceil(change.thinned / 2), ids: [] });
     else if (change.before !== null) this.addOlderGap(change);
@@ -126,7 +126,7 @@ export class NetChanges {
     for (const gap of older) this.addOlderGap(gap);
   }
 
-  /** One interruption can leave a gap for the recorder, and one for each watch. */
+  /** Merges adjacent gaps, because one interruption can leave a gap for the recorder and one for each watch. */
   private addOlderGap(gap: StoredChange): void {
     const newer = this.gaps.at(-1);
     if (newer === undefined || startOf(newer) - gap.atMs > adjacentMs) {

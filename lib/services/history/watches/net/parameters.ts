@@ -22,7 +22,7 @@ export const isOfRelease = ({ field }: Parameter): boolean => ofRelease.test(fie
 function valueOf({ address, parameters }: Registration, key: string): string | undefined {
   const value = parameters!.get(key);
   if (value === undefined) return value;
-  // The JVM lists them in any order.
+  // The JVM lists methods in no fixed order.
   if (key === 'methods') return value.split(',').sort().join();
   const host = address.replace(/:\d+$/, '');
   return generated.test(value)
@@ -37,7 +37,7 @@ function valueOf({ address, parameters }: Registration, key: string): string | u
 
 type Values = readonly (string | undefined)[];
 
-/** Such as the name of a pod. */
+/** Whether each instance has its own non-numeric value, such as a pod name. That is not a change of configuration. */
 const namesInstance = (was: Values, is: Values): boolean =>
   Math.min(was.length, is.length) > 1 &&
   new Set([...was, ...is]).size === was.length + is.length &&
@@ -56,7 +56,7 @@ function changeOf(key: string, before: readonly Registration[], after: readonly 
   const now = new Set(is);
   const added = is.filter((value) => !old.has(value));
   const removed = was.filter((value) => !now.has(value));
-  // A value that left with its instance is no change of the others.
+  // A value that disappeared only because its instance left is not a change.
   if (added.length === 0 && (removed.length === 0 || is.length < was.length)) return null;
   if (namesInstance(was, is)) return null;
   const from = listed(removed.length > 0 ? removed : was);

@@ -90,7 +90,7 @@ export function valueRegistration(
 export const isDubboMetadata = (path: string): boolean =>
   /\/metadata\/(?:[\w$]+\.[\w$.]+(?:\/|$)|[^/]+\/[\da-f]{32}$)/.test(path);
 
-/** Whether the znode comes and goes with the registrations in these folders: as their parent, or as a part of their interface. */
+/** Whether the znode only supports the registrations in these folders: it is their parent, or belongs to their interface. */
 export function isFolderOf(folders: ReadonlySet<string>, path: string): boolean {
   const type = path
     .replace(/\/(providers|consumers|configurators|routers)$/, '')

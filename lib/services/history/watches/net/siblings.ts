@@ -38,13 +38,13 @@ const listings = perCluster(
 /** Resolves with null if no member answers, or an ACL denies it. */
 async function childrenOf(cluster: ClusterSettings, folder: string): Promise<readonly string[] | null> {
   const session = clusterSession(cluster);
-  // The session closes while nobody uses the console, as at night.
+  // An idle session is closed, as at night, and opens again on use. So give up only if it has failed.
   const { state, fault } = session.view();
   if (state !== 'connected' && fault !== null) return null;
   await pacesOf(cluster).reads.wait(2);
   try {
     const client = session.use();
-    // The member may be behind the history.
+    // Sync first, because the member may lag behind the history.
     const [, { value }] = await Promise.all([client.sync(folder), client.getChildren(folder)]);
     return value.children;
   } catch (error) {
@@ -77,7 +77,7 @@ async function textAt(cluster: ClusterSettings, gate: ValueGate, path: string): 
 
 const hasUuid = (path: string): boolean => /\/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(path);
 
-/** After a crash, an instance has two UUIDs until its old session ends. Only their values show that. */
+/** Reads the values of znodes that are named by UUID. After a crash, one instance has two until its old session expires. */
 async function siblingsAt(
   cluster: ClusterSettings,
   paths: readonly string[],
@@ -108,7 +108,7 @@ export class Siblings {
 
   readonly of = (folder: string): readonly Sibling[] | undefined => this.known.get(folder);
 
-  /** Call it for each new change. A listing may have been ahead of the history. */
+  /** Call this for each new change. It drops the cached listing, which may have been read before or after that change. */
   forget(kind: string, path: string): void {
     if (kind === 'gap') this.known.clear();
     else if (path !== '/') this.known.delete(parentPath(path));

@@ -23,11 +23,11 @@ import { hasSameAcl, statesOf, type States } from './states';
 /** Arranges a comparison by application. The page, the top bar and the messages all show this one answer. */
 
 export interface Summary {
-  /** Without those that are back as they were, and without consumers. */
+  /** Excludes consumers, and applications that registered again without any difference. */
   readonly applications: readonly Application[];
   readonly znodes: readonly NetZnode[];
   readonly groups: readonly (Group & { readonly applications?: readonly Application[] })[];
-  /** The lines that are differences. The other groups are folded. */
+  /** The number of rows that count as differences. Collapsed groups, such as `same` and `passing`, do not. */
   readonly count: number;
 }
 
@@ -58,7 +58,7 @@ function fromValues(states: States): Registered | null {
   const was = existed ? valueRegistration(path, isEphemeral, textOf(before)) : null;
   const is = exists ? valueRegistration(path, isEphemeral, textOf(after)) : null;
   if ((existed && was === null) || (exists && is === null)) return null;
-  // A write of a registration that stayed is a changed value, unless the parameters show it.
+  // A write to an existing registration is listed as a changed value, unless its decoded parameters show the change.
   const isWritten = existed && exists && !wasDeleted;
   const isDecoded = was?.unit === 'instances' && was.parameters !== null && is?.parameters !== null;
   return isWritten && !(isDecoded && hasSameAcl(states)) ? null : { znode, before: was, after: is };
@@ -101,7 +101,7 @@ function consumersPath(root: string, consumers: readonly Application[]): string 
 export class Summarizer {
   readonly siblings: Siblings;
   private readonly decoded = new WeakMap<NetZnode, Registered | null>();
-  /** Locks may come and go all the time, while the registrations stay as they are. */
+  /** The last result. It is reused while only other znodes change, such as locks. */
   private last: {
     readonly of: readonly Registered[];
     readonly folders: readonly string[];
