@@ -13,7 +13,7 @@ const styles = {
 interface ComparisonLineProps {
   readonly tone: keyof typeof styles;
   readonly title: string;
-  /** A caveat or the next step, which stays visible. */
+  /** A caveat or the next step. Unlike `hint`, it is always visible. */
   readonly note?: string | undefined;
   /** The evidence, on demand. */
   readonly hint?: string;

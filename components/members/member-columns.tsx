@@ -119,7 +119,7 @@ function NameCell({ cluster, name }: { readonly cluster: string; readonly name: 
       >
         <MemberName address={name} />
       </Link>{' '}
-      {/* A long address takes the room that the figures leave. */}
+      {/* A long address gets only the width that the other columns leave. */}
       <MemberAddress address={name} />
     </span>
   );

@@ -9,7 +9,7 @@ import { lagOfMember, lagToleranceMs } from './lag';
 
 interface LagText {
   readonly isBehind: boolean;
-  /** Fits on a link of the picture. */
+  /** Short enough to label a line in the picture of the ensemble. */
   readonly short: string;
   readonly long: string;
 }

@@ -1,7 +1,7 @@
 import { isSharedAddress } from '@/lib/api/blind-spots';
 import type { MemberRole, MemberView, OverviewResponse } from '@/lib/api/overview';
 
-/** A member's role, or why it has none: a planned restart, its removal, a fault on the way to it, or a shared address. */
+/** A member's role, or why it has none: it is restarting as planned, unreachable, removed, or behind a shared address. */
 export type MemberState = MemberRole | 'restarting' | 'unreached' | 'removed' | 'several';
 
 type Situation = Pick<OverviewResponse, 'problems' | 'restart'>;

@@ -86,7 +86,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={refresh} />}
           {mayManage && <RestartPanel cluster={cluster} restart={restart} url={url} />}
-          {/* The user may not read the plan, or it belongs to another cluster on the same ensemble. */}
+          {/* The row replaces the panel if the user may not read the plan, or another cluster on this ensemble runs it. */}
           {(!mayManage ||
             (restart.newest !== undefined && restart.newest?.startedAt !== overview.restart?.startedAt)) && (
             <RestartRow cluster={cluster} overview={overview} />

@@ -61,7 +61,7 @@ export function ensembleBlindGroups(
   ];
 }
 
-/** These come and go with a failure or an election, which has its own problem, or they hide no metric. */
+/** Not worth a warning: the first two belong to a failure that is reported as a problem, and the others hide no metric. */
 const minorSpots: ReadonlySet<BlindGroup['what']> = new Set([
   'unreachable',
   'notServing',

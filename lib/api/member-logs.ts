@@ -20,9 +20,9 @@ export const logMessage = z.object({
   count: z.int(),
   /** Null if the lines have no timestamps. */
   lastAt: epochMs.nullable(),
-  /** The member served after the last of these lines, or started again after a fatal one. */
+  /** The message no longer applies: the member served after its last line, or started again after a fatal one. */
   isPast: z.boolean(),
-  /** The newest ones, newest first. */
+  /** The newest log lines with this message, newest first. */
   lines: z.array(z.string()),
 });
 export type LogMessage = z.infer<typeof logMessage>;
@@ -34,7 +34,7 @@ export const logReport = z.object({
   lines: z.int(),
   /** The timestamps name no time zone, so the console's own is assumed. */
   assumesZone: z.boolean(),
-  /** The id that the log names, if it is not this member's. The log is then no evidence. */
+  /** The server id in the log, if it is another member's. The diagnosis then ignores the log. */
   otherServer: z.string().nullable(),
   /** Current messages first, then by severity. */
   messages: z.array(logMessage),

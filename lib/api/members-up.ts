@@ -23,10 +23,10 @@ export function membersUpOf(all: readonly CountedMember[], quorum: OverviewRespo
   if (mode !== 'ensemble')
     return result(members.filter(({ up, presence }) => up || presence === 'serving').length);
   const counted = (votersUp ?? 0) + (observersUp ?? 0);
-  // The leader's count can show that a voter is in sync, without showing which.
+  // The leader reports how many voters are in sync, not which. That count fits only if all voters are listed here.
   const areAllListed = voters !== null && voters + (observers ?? 0) - observersUnlisted === members.length;
   if (areAllListed && quorum.unlisted.length === observersUnlisted) return result(counted);
-  // As for the voters: without a leader, a member is up if it is running.
+  // The same rule as for `votersUp`: without a leader, a member is up if it is running.
   const wanted = members.some(({ presence }) => presence === 'serving') ? 'serving' : 'notServing';
   // Two members with one id count once, and a standalone server does not count.
   return result(Math.min(counted, members.filter(({ presence }) => presence === wanted).length));

@@ -72,9 +72,9 @@ const dataDifference = z.object({
 });
 export type DataDifference = z.infer<typeof dataDifference>;
 
-/** The comparison of the members' data, on which the problem `dataDiffers` rests too. */
+/** The result of comparing the members' data. The problem `dataDiffers` is based on the same result. */
 const agreementView = z.object({
-  /** `pending`: there is no result at one zxid yet. `alone`: fewer than two members can be compared. */
+  /** `pending`: the members have not yet been compared at the same zxid. `alone`: fewer than two can be compared. */
   result: z.enum(['sameDigests', 'sameCounts', 'different', 'pending', 'alone']),
   differences: z.array(dataDifference),
   /** Set if the result is `pending` because these members report no digest, although others do. */
@@ -180,7 +180,7 @@ export const restartRefusal = z.object({
     'noSpare',
     'recentElection',
     'hidden',
-    /** The members' own server lists do not show that writes continue without it. */
+    /** The members' server lists differ or are still being read, so writes may stop without this member. */
     'serverLists',
   ]),
   members: z.array(z.string()),

@@ -57,7 +57,7 @@ export const presence = z.enum([
   'serving',
   /** It answers, and is in no quorum. */
   'notServing',
-  /** It does not answer, and a second source shows that it is in no quorum. */
+  /** It does not answer, and other evidence, such as the leader's follower count, shows that it is in no quorum. */
   'down',
   'unknown',
 ]);
@@ -145,7 +145,7 @@ export const quorumView = z.object({
   voters: z.int().nullable(),
   /** The distinct voters that are known to be in sync. Without a leader: known to be running. */
   votersUp: z.int().nullable(),
-  /** How many more may be. */
+  /** How many more voters may be in sync or running, besides `votersUp`. */
   votersUnknown: z.int().optional(),
   /** Whether the ensemble can commit. */
   writes: z.enum(['yes', 'no', 'unknown']).optional(),
@@ -238,7 +238,7 @@ const healthCriteria = z.record(
 export const overviewResponse = z.object({
   members: z.array(memberView),
   quorum: quorumView,
-  /** The observations behind `quorum`, and the candidates of the worst problem of the members. */
+  /** The observations that `quorum` is based on, and the possible causes of the members' worst problem. */
   verdict: reasoning.optional(),
   criteria: healthCriteria.optional(),
   /** Absent for a snapshot. */

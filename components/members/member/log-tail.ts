@@ -1,6 +1,6 @@
 import { logTailChars } from '@/lib/api/limits';
 
-/** Compressed logs expand about twenty times. */
+/** Small, because a compressed chunk expands about twenty times in memory. */
 const chunkBytes = 65_536;
 
 /** Returns the end of a text, from the start of a line. */

@@ -18,7 +18,7 @@ interface RestartButtonProps {
   readonly url: MembersUrlState;
 }
 
-/** One button starts, stops and continues a restart, so that it keeps the focus. A read-only cluster only tracks one. */
+/** One button starts, stops and resumes a restart, so it keeps the focus. On a read-only cluster, it tracks a manual one. */
 export function RestartButton({ cluster, restart: { plan, action }, url }: RestartButtonProps) {
   const t = useTranslations('members.restart');
   const [isDialogOpen, setDialogOpen] = useState(false);

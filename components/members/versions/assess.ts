@@ -5,7 +5,7 @@ import { type ClusterFacts, conditions, type ConditionResult, type Applicability
 import { compareReleases, hasChange, releaseLineOf } from './release';
 import { type CveId, cves, lines, type Range, tableDate, type TrapId, traps } from './table';
 
-/** Compares the members with the table. It sees only what the API has returned to this user, so it can reveal no more. */
+/** Compares the members' versions with table.ts. It uses only what the API returned to this user, so it leaks nothing. */
 
 export type AssessedMember = Pick<MemberView, 'name' | 'version' | 'product' | 'productName' | 'role'>;
 
@@ -31,7 +31,7 @@ export interface Assessment {
   readonly unchecked: readonly string[];
   /** Only CVEs whose range includes a member, worst first. */
   readonly cves: readonly CveStatus[];
-  /** One release for all members, or null if they all have it. */
+  /** The release to which all members should upgrade, or null if they already run it. */
   readonly recommended: string | null;
   readonly traps: readonly TrapId[];
 }

@@ -4,7 +4,7 @@ import type { advisories } from '@/lib/i18n/en/advisories';
 import { compareReleases } from './release';
 import type { CveId } from './table';
 
-/** Whether a CVE applies to a member whose release is affected. "Does not apply" always needs an observation. */
+/** Decides whether a CVE applies to a member with an affected release. A CVE is ruled out only by something observed. */
 
 export type Applicability = 'applies' | 'unknown' | 'ruledOut';
 

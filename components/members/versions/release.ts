@@ -14,7 +14,7 @@ export function compareReleases(left: string, right: string): number {
 
 export const releaseLineOf = (release: string): string => numbersOf(release).slice(0, 2).join('.');
 
-/** Whether `release` has a change that came with these releases, one per line, oldest first. */
+/** Whether `release` includes a change. `cameWith` has the first release with it in each release line, oldest first. */
 export function hasChange(release: string, cameWith: readonly string[]): boolean {
   const first = cameWith.find((one) => releaseLineOf(one) === releaseLineOf(release)) ?? cameWith.at(-1)!;
   return compareReleases(release, first) >= 0;

@@ -69,7 +69,7 @@ export const cves = {
 } as const satisfies Record<string, Range>;
 export type CveId = keyof typeof cves;
 
-/** For each trap, the first release of each line that is past it. In the order in which an upgrade meets them. */
+/** The upgrade pitfalls, in the order in which an upgrade meets them, each with its first release in each release line. */
 export const traps = {
   lineByLine: ['3.7.0'],
   through346: ['3.4.6'],

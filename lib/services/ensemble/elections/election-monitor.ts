@@ -26,10 +26,10 @@ import {
   withChanges,
 } from './election-record';
 
-/** Keeps a cluster's recent elections across restarts of the console. At rest it sends no request. */
+/** Keeps a cluster's recent elections across restarts of the console. It sends no request while the ensemble is stable. */
 
 const storeEveryMs = 60_000;
-/** A member that loses its quorum closes its connections once. A process that has ended keeps failing. */
+/** The leader is asked twice: a member that lost its quorum closes connections only once, but a stopped one fails again. */
 const askAgainMs = 150;
 const answerBytesMax = 16_384;
 
@@ -40,7 +40,7 @@ class ElectionMonitor {
   private isConnected: boolean;
   private readonly db = metricsDatabase();
 
-  /** The id may be given to another ensemble, whose higher epoch would then count as elections. */
+  /** Includes the members, because the id may be reused for another ensemble, whose higher epoch would count as elections. */
   private readonly key: string;
 
   constructor(private readonly cluster: ClusterSettings) {
@@ -79,7 +79,7 @@ class ElectionMonitor {
     this.record = advanceElections(before, { now, rows, configVersion, isWatching });
     this.updatedAt = now;
     const newest = this.record.recent.at(-1);
-    // Only an open page reads the configuration regularly.
+    // A reconfig may explain this election, so refresh the configuration. Otherwise only an open page does that.
     if (newest !== undefined && newest.cause !== 'explained' && now - newest.at <= nearMs)
       void ensembleConfig(cluster, 0);
     if (this.record.zxid === null) return;
@@ -93,8 +93,8 @@ class ElectionMonitor {
   }
 
   /**
-   * Without counters, a quick restart looks like any other election afterwards. But all clients lose their connection
-   * when the leader stops, and at that time its port is closed.
+   * Checks whether the leader's process has stopped, as soon as the console's session is disconnected. Without the
+   * counters of `mntr`, a quick restart would later look like any other election.
    */
   private async checkLeader(): Promise<void> {
     const { leader, counters } = this.record;

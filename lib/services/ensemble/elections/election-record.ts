@@ -47,7 +47,7 @@ export const noElections: ElectionRecord = {
 
 /** Elections count as repeated if they happen within this time. */
 export const electionWindowMs = 900_000;
-/** A change explains the elections that are this close to it. */
+/** An election counts as explained if a stop, a start or a reconfig is this close to it. */
 export const nearMs = 30_000;
 /** After this long, a lower epoch is not that of a deposed leader. The ensemble has begun again with older data. */
 const deposedMaxMs = 30_000;
@@ -92,7 +92,7 @@ function stopsAndStarts({ counters }: ElectionRecord, row: MemberRow): number[] 
 
 function reconfigs(record: ElectionRecord, { configVersion, now }: ElectionInputs): number[] {
   if (configVersion === null || configVersion === record.configVersion) return [];
-  // The first leader gives the configuration of zoo.cfg the start of its epoch as a version.
+  // A version with the counter 0 is not a reconfig. The first leader assigns it to the configuration from zoo.cfg.
   if (!/^[0-9a-f]{1,16}$/i.test(configVersion) || zxidCounter(BigInt(`0x${configVersion}`)) === 0n) return [];
   const epoch = epochIn(`0x${configVersion}`);
   const caused = record.recent.filter((one) => one.epoch - one.count <= epoch && epoch < one.epoch);
@@ -100,7 +100,7 @@ function reconfigs(record: ElectionRecord, { configVersion, now }: ElectionInput
   return [...caused.map(({ at }) => at), ...(isRecent ? [now] : [])];
 }
 
-/** A voter that has run all the time has counted the elections that the console has missed. */
+/** Whether a voter's election count did not rise with the epoch, which means that it was not running all the time. */
 function hasMissedElections({ counters, seenAt }: ElectionRecord, { name, reading }: MemberRow): boolean {
   if (reading === null || reading.at <= seenAt || reading.role === 'observer') return false;
   return (reading.elections ?? Infinity) <= (counters[name]?.elections ?? -1);

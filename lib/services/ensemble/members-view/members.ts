@@ -21,7 +21,7 @@ import { memberFindingsOf, uncheckedMembers } from '../members/findings';
 import { paceView } from '../members/pace';
 import { restartAdvice } from '../members/restart-advice';
 
-/** A longer window does not reflect the current state. */
+/** Averages are computed between two readings only if they are at most this far apart, so that they are current. */
 const windowMaxMs = 3_600_000;
 
 const firstWaitMs = 2_500;
@@ -34,7 +34,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
   const members = reading.members.map((member, index) => {
     const now = seen.find(({ name }) => name === member.name);
     const myid = member.facts?.settings.get('serverId') ?? null;
-    // The probes notice a failure seconds later, so the reading itself must show that the member was there.
+    // The probes notice a failure only seconds later, so this reading must also have reached the member.
     const wasReached =
       member.monitor !== null ||
       reading.sources.some(

@@ -85,7 +85,7 @@ function serverRows(members: readonly MemberConfiguration[]): DriftRow[] {
   return [...keys].sort(byMembershipKey).map((key) => {
     const values = members.map(({ facts }) => {
       if (facts === null || facts.membership.size === 0) return null;
-      // AdminServer's voting_view, which has no version, lists only participants.
+      // AdminServer's voting_view, which has no version, omits observers. A line that it lacks is unknown, not absent.
       return facts.membership.get(key) ?? (facts.membership.has('version') ? '' : null);
     });
     return rowOf('servers', key, values);

@@ -28,11 +28,11 @@ export interface ReportedFolders {
   readonly dataLogDir: string | null;
 }
 
-/** Members report the folder `version-2` inside each. Returns null if the facts have no folder. */
+/** Strips the `version-2` that members append to both folders. Returns null if the facts have no folder. */
 export function foldersOf({ settings }: MemberFacts): ReportedFolders | null {
   const folder = (name: string): string | null => {
     const path = settings.get(name) ?? '';
-    // Long values are truncated. A terminal would act on a control character in a pasted command.
+    // Reject a truncated path, and control characters, which a terminal would interpret in a pasted command.
     const isComplete = path.startsWith('/') && !/…$|\p{Cc}/u.test(path);
     return isComplete ? path.replace(/\/version-2$/, '') || '/' : null;
   };

@@ -49,7 +49,7 @@ interface SettingsCoverage {
 
 const nothingSeen: SettingsSeen = { members: [], rows: [], since: 0 };
 
-/** The settings and folder sizes at a shared address would be another member's each time. */
+/** Excludes shared addresses, where each reading could return another member's settings and folder sizes. */
 const serves = ({ reading, sharedAt }: MemberRow): boolean =>
   reading !== null && sharedAt === null && servingRoles.has(reading.role);
 
