@@ -20,7 +20,10 @@ export interface ChartSpec {
   /** The first is the main series. A second one is drawn dotted. */
   readonly lines: readonly SeriesName[];
   readonly band?: readonly [low: SeriesName, high: SeriesName];
-  /** Fills the main series' gaps, and replaces the values that it contradicts. Its note is for a chart that has nothing else. */
+  /**
+   * The probe's series fills gaps in the main series, and replaces values that it contradicts. Its `note` is shown if
+   * the chart has no other values.
+   */
   readonly probe?: { readonly kind: LatencySlot; readonly series: SeriesName; readonly note: Note };
   /** The console's share, which the main series leaves out at the points where it is known. */
   readonly own?: SeriesName;
@@ -173,7 +176,7 @@ const specs = (Object.keys(charts) as (keyof typeof charts)[]).map((id) => ({ id
 const specsIn = (group: ChartRow['group']): readonly ChartSpec[] =>
   specs.filter((spec) => spec.group === group);
 
-/** Replaces the members' requests behind an address that leads to several of them. */
+/** Replaces the chart of requests per member if the address leads to several members. */
 export const ensembleWrites: ChartSpec = specs.find(({ id }) => id === 'writes')!;
 export const jvmSpecs = specsIn('jvm');
 
@@ -272,7 +275,7 @@ export function hasData(members: Members, { lines, probe }: ChartSpec): boolean 
   );
 }
 
-/** Returns the members with a point of the probe where they have a mean of their own, or where they have none. */
+/** Returns the members for which the probe replaces a reported mean (`hasMean`), or else those for which it fills a gap. */
 function probedMembers(members: Members, { probe, lines }: ChartSpec, hasMean: boolean): string[] {
   if (probe === undefined) return [];
   const isProbed = ({ series }: Members[number]): boolean =>
@@ -314,10 +317,7 @@ export function ownShareOf(
   return { values, lastIncluded };
 }
 
-/**
- * Says why write latency is missing, or returns null if it is not. A member that counts writes but had none is worth
- * a word only if no member has a figure.
- */
+/** Returns why write latency is missing, or null. A member that had no writes counts only if no member has a value. */
 export function missingWrites(
   members: Members,
 ): { reason: 'notReported' | 'noWrites'; names: string[] } | null {

@@ -175,7 +175,7 @@ function spansOf(rows: readonly SampleRow[], grid: Points, gapMs: number): Serie
     const sums = new Map(deltasOf(rows, sum, gapMs).map((delta) => [delta.at, delta]));
     const intervals = deltasOf(rows, count, gapMs).flatMap(({ at, value: times, elapsedMs }) => {
       const added = sums.get(at);
-      // A console's first row has the count without the sum.
+      // `withoutSetUp` leaves rows that have the count without the sum. Skip the intervals in which the two do not match.
       if (added?.elapsedMs !== elapsedMs) return [];
       return [{ at, value: { added: times === 0 ? 0 : added.value, times } }];
     });
@@ -207,7 +207,7 @@ export function seriesOf(rows: readonly SampleRow[], grid: Points, gapMs: number
     const place = field === 'writesPerSecond' ? overIntervals : onGrid;
     if (values.length > 0) series[field] = place(grid, values, (bucket) => merge(field, bucket));
   }
-  // A sample lacks the reported connections while the console does not know its own share.
+  // `connections` is missing until the console knows its own share. Return an empty series, as the member does report it.
   if (!isSparse && rows.some(({ sample }) => sample.ownRequests !== undefined))
     series.connections ??= onGrid(grid, [], average);
   for (const name of rateNames) {
