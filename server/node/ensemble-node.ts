@@ -70,7 +70,7 @@ export class EnsembleNode extends ServerNode {
       authTimeoutMs,
       isMemberHost: (host: string) => this.hasMemberAt(host),
       listensOnAllIps: this.ensemble.quorumListenOnAllIPs,
-      patienceMs: reachabilityCheckEnabled ? reachabilityCheckTimeoutMs : null,
+      waitMaxMs: reachabilityCheckEnabled ? reachabilityCheckTimeoutMs : null,
     };
     try {
       return withCredentials(() => new SocketTransport(settings, this.portLog));

@@ -100,7 +100,7 @@ export class Recorder {
     );
     this.spans = spans;
     this.applier = new TxnApplier({ database, writer, oldTree, spans, onMismatch, failed, warn, nowMs });
-    const common = { keepAlive: true, listensOnAllIps: false, patienceMs: null, authTimeoutMs: 10_000 };
+    const common = { keepAlive: true, listensOnAllIps: false, waitMaxMs: null, authTimeoutMs: 10_000 };
     const { tls, sasl } = settings;
     const login = sasl !== null && 'naming' in sasl ? new KerberosClient(sasl.login, sasl.naming) : sasl;
     const security = { tls: tlsSettings(tls), sasl: login };

@@ -21,7 +21,7 @@ export type PurgeSettings = Pick<
 >;
 
 /** After this time, a slow purge continues beside the requests if the disks have room. */
-const patienceMs = 500;
+const waitMaxMs = 500;
 /** The room for logs and small files. A member may also need a snapshot from its leader, and then write its own. */
 const room = { bytes: 256 << 20, snapshots: 2, files: 100 };
 
@@ -65,7 +65,7 @@ export async function purgeAtStart(
     return isHeld(folders) ? null : zxid;
   };
   const startedMs = disk.nowMs();
-  let checkAtMs = startedMs + patienceMs;
+  let checkAtMs = startedMs + waitMaxMs;
   let files = 0;
   events.onPurge?.started();
   try {
@@ -76,7 +76,7 @@ export async function purgeAtStart(
       if (isHeld(folders)) return true;
       if (disk.nowMs() < checkAtMs) continue;
       if (await hasRoom(disk, folders)) return true;
-      checkAtMs = disk.nowMs() + patienceMs;
+      checkAtMs = disk.nowMs() + waitMaxMs;
     }
     events.onPurge?.completed({ files, durationMs: disk.nowMs() - startedMs });
   } catch (error) {

@@ -26,7 +26,7 @@ const pollMs = 50;
 const askTimeoutMs = 5_000;
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
-const complain = (text: string): void => void process.stderr.write(`${text}\n`);
+const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 function serverCommand(files: ServerFiles): string[] {
   const flags = (process.env.SERVER_NODE_FLAGS ?? '').split(/\s+/).filter((flag) => flag !== '');
@@ -47,7 +47,7 @@ async function askSrvr({ host, keyStore }: ServerFiles, clientPort: number): Pro
 /** Returns whether the process was started with another file. */
 function noteSharedPidFile(files: ServerFiles, pid: number): boolean {
   const note = sharedPidFile(files, pid, process.env);
-  if (note !== null) complain(note);
+  if (note !== null) printError(note);
   return note !== null;
 }
 
@@ -72,14 +72,14 @@ async function start(files: ServerFiles): Promise<number> {
   const apache = apacheInPidFile(files, process.env);
   if (apache !== null) {
     say(`Starting zookeeper ... already running as process ${apache.pid}.`);
-    complain(apache.note);
+    printError(apache.note);
     return 1;
   }
   const purged = await purgeBeforeWriting(files, process.env);
   const out = openOutput(files, purged);
   if (typeof out === 'string') {
     say('Starting zookeeper ... FAILED TO START');
-    complain(out);
+    printError(out);
     return 1;
   }
   const outFrom = fs.fstatSync(out).size;
@@ -100,7 +100,7 @@ async function start(files: ServerFiles): Promise<number> {
   const pidFailure = writePid(files, child);
   if (pidFailure !== null) {
     say('Starting zookeeper ... FAILED TO WRITE PID');
-    complain(pidFailure);
+    printError(pidFailure);
     return 1;
   }
   const stopMs = Date.now() + startWaitMsMax;
@@ -115,12 +115,12 @@ async function start(files: ServerFiles): Promise<number> {
   if (child.exitCode === null && child.signalCode === null) {
     // The other members may not be started yet.
     const warnings = outputSince(files, outFrom).match(/(?<=^\S+ )WARN (?!Cannot open channel).*/gm);
-    if (warnings !== null) complain(lastLines(warnings.join('\n')));
+    if (warnings !== null) printError(lastLines(warnings.join('\n')));
     say('Starting zookeeper ... STARTED');
     return 0;
   }
   say('Starting zookeeper ... FAILED TO START');
-  complain(lastLines(outputSince(files, outFrom)));
+  printError(lastLines(outputSince(files, outFrom)));
   removeStartFiles(files);
   return 1;
 }
@@ -133,7 +133,7 @@ async function stop(files: ServerFiles): Promise<number> {
     );
     const apache = apacheInPidFile(files, process.env);
     if (apache === null) fs.rmSync(files.pidFile, { force: true });
-    else complain(apache.note);
+    else printError(apache.note);
     return 0;
   }
   noteSharedPidFile(files, pid);
@@ -199,12 +199,12 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   if (!['start', 'stop', 'restart', 'status', 'print-cmd'].includes(command)) {
     if (command === '' && named !== '')
-      complain(`Using config: ${path.resolve(named)}${fs.existsSync(named) ? '' : ' (does not exist)'}`);
-    complain(usage);
+      printError(`Using config: ${path.resolve(named)}${fs.existsSync(named) ? '' : ' (does not exist)'}`);
+    printError(usage);
     return 2;
   }
   const configFile = path.resolve(named);
-  complain(`Using config: ${configFile}`);
+  printError(`Using config: ${configFile}`);
   const files = locateServer(configFile, process.env);
   switch (command) {
     case 'start':
@@ -225,7 +225,7 @@ async function main(argv: readonly string[]): Promise<number> {
 main(process.argv.slice(2)).then(
   (code) => process.exit(code),
   (error: unknown) => {
-    complain(error instanceof Error ? error.message : String(error));
+    printError(error instanceof Error ? error.message : String(error));
     process.exit(1);
   },
 );

@@ -24,7 +24,7 @@ export interface TransportSettings {
   /** Whether to listen on all interfaces (quorumListenOnAllIPs). */
   readonly listensOnAllIps: boolean;
   /** How long to try one of several addresses before the next. Null divides the timeout evenly. */
-  readonly patienceMs: number | null;
+  readonly waitMaxMs: number | null;
   readonly tls: QuorumTlsConfig;
   readonly sasl: QuorumSaslConfig | Login | KerberosClient | null;
   /** How long members may take to authenticate. */
@@ -99,7 +99,7 @@ export class SocketTransport implements PeerTransport {
         ticketError ??= ticket.fault;
         return void next(others, leftMs, reason);
       }
-      const shareMs = others.length === 0 ? leftMs : this.patienceMs(leftMs, others.length);
+      const shareMs = others.length === 0 ? leftMs : this.waitMaxMs(leftMs, others.length);
       const beganMs = performance.now();
       attempt = this.connectToAny(
         [address],
@@ -121,8 +121,8 @@ export class SocketTransport implements PeerTransport {
   }
 
   /** The timeout for one address, with `others` more addresses left to try. */
-  private patienceMs(leftMs: number, others: number): number {
-    return this.options.patienceMs ?? Math.max(leftMs / (others + 1), 1);
+  private waitMaxMs(leftMs: number, others: number): number {
+    return this.options.waitMaxMs ?? Math.max(leftMs / (others + 1), 1);
   }
 
   private connectToAny<To extends Address>(
@@ -160,7 +160,7 @@ export class SocketTransport implements PeerTransport {
       const dialled = this.dial(address, ready, (why) => socket === dialled && next(why));
       socket = dialled;
       if (others.length === 0) return;
-      const waitMs = this.patienceMs(deadlineMs - performance.now(), others.length);
+      const waitMs = this.waitMaxMs(deadlineMs - performance.now(), others.length);
       addressTimer = setTimeout(() => {
         socket = null;
         dialled.destroy();

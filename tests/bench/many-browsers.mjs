@@ -6,7 +6,7 @@ const [url, cluster, ...paths] = process.argv.slice(2);
 const base = `${url}/api/clusters/${cluster}`;
 const pollMs = 5_000;
 /** Longer than the pause of the console and this process: a request sent just before the pause is answered after it. */
-const patienceMs = 60_000;
+const waitMaxMs = 60_000;
 /** Errors from sending on a keep-alive connection just as the console closes it for being idle. */
 const closedUnder = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE']);
 const counts = { polls: 0, again: 0, failed: {}, events: 0 };
@@ -53,7 +53,7 @@ async function poll() {
 /** Returns the poll's error, or null on success. Like a browser, it retries once if a keep-alive connection was closed. */
 async function faultOf(resource, again = false) {
   try {
-    const answer = await fetch(resource, { signal: AbortSignal.timeout(patienceMs) });
+    const answer = await fetch(resource, { signal: AbortSignal.timeout(waitMaxMs) });
     await answer.arrayBuffer();
     return answer.ok ? null : String(answer.status);
   } catch (error) {

@@ -42,7 +42,7 @@ const timeoutMs = 2_000;
 const largeBytes = 300_000;
 const replyHeaderBytes = 16;
 /** How long the client waits for a response before it tries another member. */
-const patienceMs = 1_500;
+const waitMaxMs = 1_500;
 
 export class SimClient {
   sessionId = 0n;
@@ -117,7 +117,7 @@ export class SimClient {
       passwd: this.passwd,
     });
     this.give(Buffer.concat([request, Buffer.from([Number(this.isContentToRead)])]));
-    this.world.after(patienceMs, () => client === this.client && client.phase !== 'open' && this.leave());
+    this.world.after(waitMaxMs, () => client === this.client && client.phase !== 'open' && this.leave());
   }
 
   private give(frame: Buffer): void {
@@ -292,8 +292,8 @@ export class SimClient {
     this.asked = { op, path, xid, floor: this.checker.acknowledgedZxid, watch, afterSync: this.syncFloor };
     if (op !== 'sync') this.syncFloor = 0n;
     this.give(Buffer.concat([proto.requestHeader.encode({ xid, type: ops[op].code }), body]));
-    const patience = world.random.chance(0.02) ? world.random.int(0, 5) : patienceMs;
-    world.after(patience, () => client === this.client && this.asked?.xid === xid && this.leave());
+    const waitMs = world.random.chance(0.02) ? world.random.int(0, 5) : waitMaxMs;
+    world.after(waitMs, () => client === this.client && this.asked?.xid === xid && this.leave());
   }
 
   private choose(): { op: OpName; path: string; body: Buffer } {

@@ -30,7 +30,7 @@ export function transportWith(
 ): SocketTransport {
   const log = { info: (line: string) => lines.push(line), warn: (line: string) => lines.push(line) };
   const tls = { ...noTls, ...settings };
-  const usual = { keepAlive: false, listensOnAllIps: false, patienceMs: 1_000, authTimeoutMs: 5_000 };
+  const usual = { keepAlive: false, listensOnAllIps: false, waitMaxMs: 1_000, authTimeoutMs: 5_000 };
   return new SocketTransport({ ...usual, tls, sasl, ...more }, log);
 }
 

@@ -81,7 +81,7 @@ class ModelRun {
   constructor(
     seed: number,
     private readonly members: ModelMembers,
-    private readonly patienceMs: number,
+    private readonly waitMaxMs: number,
   ) {
     this.random = new Random(seed);
     this.base = `/seed-${seed}${members.quorumPorts === null ? '' : '-recorded'}`;
@@ -258,7 +258,7 @@ class ModelRun {
     await work();
     const calm = isCalm ? this.writer.truth.slice(from) : [];
     for (const change of calm) this.calm.add(change);
-    const endMs = performance.now() + this.patienceMs;
+    const endMs = performance.now() + this.waitMaxMs;
     const verdicts = await until('the round is checked', async () => {
       const isLast = performance.now() > endMs;
       // This only skips the wait for the next timer. After a failure, the console must catch up by itself.
@@ -280,9 +280,9 @@ export async function runModel(
   seed: number,
   members: ModelMembers,
   chosen: readonly Failure[],
-  patienceMs = 30_000,
+  waitMaxMs = 30_000,
 ): Promise<ModelResult> {
-  const run = new ModelRun(seed, members, patienceMs);
+  const run = new ModelRun(seed, members, waitMaxMs);
   try {
     return await run.run(chosen);
   } finally {

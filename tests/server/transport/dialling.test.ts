@@ -46,7 +46,7 @@ test('tries the next address if a forwarder closes during authentication', async
   const network = new SocketNetwork({
     transport: transportWith({}, [], null, {
       sasl: { username: 'bob', password: 'secret' },
-      patienceMs: 60_000,
+      waitMaxMs: 60_000,
     }),
     helloTimeoutMs: 60_000,
     retryDelayMs: 1,

@@ -243,8 +243,8 @@ test('skips an unresponsive address for the next one, with or without a per-addr
     host: '127.0.0.1',
     port: one,
   }));
-  for (const patienceMs of [100, null]) {
-    const transport = transportWith(tlsOf('member'), [], null, { patienceMs });
+  for (const waitMaxMs of [100, null]) {
+    const transport = transportWith(tlsOf('member'), [], null, { waitMaxMs });
     open.push(transport);
     const reached = await new Promise((resolve, reject) =>
       transport.connect(

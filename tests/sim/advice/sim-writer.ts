@@ -10,7 +10,7 @@ import type { Write } from './writes';
 
 /** One session on one simulated member, with one request at a time. */
 
-const patienceMs = 500;
+const waitMaxMs = 500;
 
 function requestOf({ op, path }: Write): [OpName, Buffer] {
   const data = Buffer.from('value');
@@ -38,7 +38,7 @@ export class SimWriter {
     const { world, member, out } = this;
     out.reset();
     member.handle(() => member.pipeline!.receive(this.client, frame, 0, frame.length, member.nowMs));
-    return (await world.play(world.nowMs + patienceMs, () => out.size > 0)) ? out.copy().subarray(4) : null;
+    return (await world.play(world.nowMs + waitMaxMs, () => out.size > 0)) ? out.copy().subarray(4) : null;
   }
 
   async connect(): Promise<void> {

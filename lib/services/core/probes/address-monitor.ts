@@ -1,7 +1,7 @@
 import { epochOf } from '@/lib/protocol/zxid';
 import type { SrvrAnswer } from '../command-output/state';
 import { type ProbeReading, roleOf, startOf, uptimeSlackMs } from './reading';
-import { answerersAt, type AskSrvr, isLower, isZxidLower, seriesLength } from './turns';
+import { answerersAt, type AskSrvr, hasDropped, isZxidLower, seriesLength } from './turns';
 
 /**
  * Detects whether one address leads to several members, before a reading from it is used. A load balancer is
@@ -36,7 +36,7 @@ const keepsConnection = (before: AddressReply, after: AddressReply): boolean =>
 
 /** Whether the member reports fewer connections than the console has to the address, including the one for `srvr`. */
 const lacksOwnConnections = ({ srvr, open }: AddressReply): boolean =>
-  isLower(open.length + 1, srvr.connections);
+  hasDropped(open.length + 1, srvr.connections);
 
 /** Whether the uptimes are those of two processes. A restart or an election cannot predate the previous reading. */
 function hasOtherStart(before: ProbeReading, after: ProbeReading): boolean {
@@ -75,7 +75,7 @@ const leadsAfterObserving = ({ srvr: was }: AddressReply, { srvr: is }: AddressR
 
 /** Whether the two connections of one probe may have reached different members. */
 const isMixed = ({ reading, srvr }: AddressReply): boolean =>
-  reading.role !== roleOf(srvr.mode) || isLower(srvr.received, reading.packetsReceived);
+  reading.role !== roleOf(srvr.mode) || hasDropped(srvr.received, reading.packetsReceived);
 
 function goesBack(
   { reading: before, srvr: was }: AddressReply,
@@ -85,8 +85,8 @@ function goesBack(
     was.mode !== is.mode ||
     was.version !== is.version ||
     isZxidLower(was.zxid, is.zxid) ||
-    isLower(was.received, is.received) ||
-    isLower(before.packetsReceived, after.packetsReceived)
+    hasDropped(was.received, is.received) ||
+    hasDropped(before.packetsReceived, after.packetsReceived)
   );
 }
 
@@ -97,13 +97,13 @@ function rateOf({ reading: before }: AddressReply, { reading: after }: AddressRe
 
 /** Whether a jump of the counters may come from a move of the address, rather than from load. */
 const mayHaveMoved = (before: AddressReply, after: AddressReply): boolean =>
-  isLower(before.reading.latencyMax, after.reading.latencyMax) ||
+  hasDropped(before.reading.latencyMax, after.reading.latencyMax) ||
   (lacksOwnConnections(after) && !lacksOwnConnections(before)) ||
   (before.open.length > 0 && !keepsConnection(before, after));
 
 /** Whether the packet count fell while the uptime grew, as after `srst` or a move of the address to another member. */
 const dropsWhileRunning = ({ reading: before }: AddressReply, { reading: after }: AddressReply): boolean =>
-  isLower(before.packetsReceived, after.packetsReceived) && isLower(after.uptimeMs, before.uptimeMs);
+  hasDropped(before.packetsReceived, after.packetsReceived) && hasDropped(after.uptimeMs, before.uptimeMs);
 
 export class AddressMonitor {
   /** The last probe that a serving member answered. */

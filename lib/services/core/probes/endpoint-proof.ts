@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { singleton } from '@/lib/config/singleton';
 import { numberOf, type SrvrAnswer } from '../command-output/state';
 import { roleOf } from './reading';
-import { type AskSrvr, isLower } from './turns';
+import { type AskSrvr, hasDropped } from './turns';
 
 /**
  * Verifies that an AdminServer or a Prometheus endpoint belongs to the member at a client address. Port numbers
@@ -39,7 +39,7 @@ function contradicts(figures: NonNullable<Figures>, srvr: SrvrAnswer): boolean {
   return (
     (state !== undefined && roleOf(state) !== roleOf(srvr.mode)) ||
     (version !== undefined && version !== srvr.version) ||
-    isLower(srvr.received, receivedOf(figures))
+    hasDropped(srvr.received, receivedOf(figures))
   );
 }
 
@@ -133,6 +133,6 @@ export class EndpointProof {
     if (contradicts(figures, srvr)) return 'foreign';
     if (!continues) return (this.proving ??= challengeInTurn(endpoint).finally(() => (this.proving = null)));
     if (received - srvr.received <= aheadMax) return null;
-    return isLower(received, (await endpoint.askSrvr())?.received ?? null) ? 'foreign' : null;
+    return hasDropped(received, (await endpoint.askSrvr())?.received ?? null) ? 'foreign' : null;
   }
 }

@@ -2,7 +2,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
 import { type EnsembleConfig, isDynamic, parseEnsembleConfig } from './ensemble-config';
 import type { ProbeReading } from './reading';
-import { isLower } from './turns';
+import { hasDropped } from './turns';
 
 /** A member's own server list, and when it must be read again. Pure. */
 
@@ -48,8 +48,8 @@ export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReadi
   before.role !== reading.role ||
   before.quorumSize !== reading.quorumSize ||
   epochOfReading(before) !== epochOfReading(reading) ||
-  isLower(before.uptimeMs, reading.uptimeMs) ||
-  isLower(before.packetsReceived, reading.packetsReceived);
+  hasDropped(before.uptimeMs, reading.uptimeMs) ||
+  hasDropped(before.packetsReceived, reading.packetsReceived);
 
 const everyMs = 10 * minuteMs;
 /** Shorter than the delay of an alert, so that a removal by reconfig is noticed before an alert fires for that member. */

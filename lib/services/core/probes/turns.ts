@@ -17,7 +17,7 @@ export const seriesLength = { routine: 8, thorough: 16, unsure: 32 } as const;
 /** A distant or slow member gets a shorter series. */
 const withinMs = { one: 2_000, unsure: 4_000 };
 
-export const isLower = (was: number | null, is: number | null): boolean =>
+export const hasDropped = (was: number | null, is: number | null): boolean =>
   was !== null && is !== null && is < was;
 
 export const isZxidLower = (was: string | null, is: string | null): boolean =>
@@ -26,7 +26,7 @@ export const isZxidLower = (was: string | null, is: string | null): boolean =>
 const goesBack = (before: SrvrAnswer, after: SrvrAnswer): boolean =>
   before.mode !== after.mode ||
   before.version !== after.version ||
-  isLower(before.received, after.received) ||
+  hasDropped(before.received, after.received) ||
   isZxidLower(before.zxid, after.zxid);
 
 /** `first` is an answer that has just arrived. */

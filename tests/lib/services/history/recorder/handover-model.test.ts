@@ -29,7 +29,7 @@ const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + ind
 const watched = ['/watched/a', '/watched/b', '/watched/c'];
 const paths = [...watched, '/other'];
 const pauses = 2;
-const patienceMs = 60_000;
+const waitMaxMs = 60_000;
 
 async function startScene() {
   const home = await tempDir('handover');
@@ -58,7 +58,7 @@ async function startScene() {
   return { client, main };
 }
 
-test.each(seeds)('seed %i', { timeout: 4 * patienceMs }, async (seed) => {
+test.each(seeds)('seed %i', { timeout: 4 * waitMaxMs }, async (seed) => {
   const { client, main } = await startScene();
   const random = new Random(seed);
   const me = watchesOf('main');
@@ -69,10 +69,10 @@ test.each(seeds)('seed %i', { timeout: 4 * patienceMs }, async (seed) => {
     await client.setData(one, Buffer.from(String(versions.get(one))), -1);
   };
   const writeUntil = (what: string, isDone: () => boolean) =>
-    until(what, async () => isDone() || (await write()), patienceMs, 40);
+    until(what, async () => isDone() || (await write()), waitMaxMs, 40);
   const isServing = (): boolean => recorder.isInSync && !recorder.users.isActive;
   await setRecorder(main, { on: true });
-  await until('it records', () => isServing() || undefined, patienceMs);
+  await until('it records', () => isServing() || undefined, waitMaxMs);
   await me.add({ path: '/watched' });
   const stream = await me.openChanges('path=/watched');
   await stream.untilCount('ready', 1);
@@ -88,7 +88,7 @@ test.each(seeds)('seed %i', { timeout: 4 * patienceMs }, async (seed) => {
     for (const one of paths) await write(one);
     const isStreamed = (one: string): boolean =>
       stream.all('change').some(({ data }) => data.path === one && data.new.version === versions.get(one));
-    await until('the stream has the last writes', () => watched.every(isStreamed) || undefined, patienceMs);
+    await until('the stream has the last writes', () => watched.every(isStreamed) || undefined, waitMaxMs);
   }
 
   // Only a marked gap may skip writes, and nothing may repeat one.

@@ -22,7 +22,7 @@ afterEach(async () => {
   await removeDir(dir);
 });
 
-function run(failures: readonly Failure[], patienceMs?: number) {
+function run(failures: readonly Failure[], waitMaxMs?: number) {
   const { port } = server;
   const members = {
     ports: [port],
@@ -30,7 +30,7 @@ function run(failures: readonly Failure[], patienceMs?: number) {
     hasRecursiveWatches: true,
     connect: () => connectTo(port),
   };
-  return runModel(1, members, failures, patienceMs);
+  return runModel(1, members, failures, waitMaxMs);
 }
 
 test('watches show every change across a lost connection', async () => {
