@@ -123,6 +123,7 @@ export interface ChangeSource {
 
 /** A page of a search takes up to three seconds, and can be empty. */
 const searchedPagesMax = 10;
+/** A search stops at this many matches, or after `searchedPagesMax` pages. */
 const screenRows = 20;
 
 const needsMore = (pages: readonly ChangesResponse[]): boolean =>

@@ -69,7 +69,10 @@ export const aclChangeFacts = z.object({
 });
 export type AclChangeFacts = z.infer<typeof aclChangeFacts>;
 
-/** What one identity gains, loses or keeps on `count` znodes. `world:anyone` also covers `ip` ranges with /0. */
+/**
+ * What one identity gains, loses or keeps on `count` znodes. `world:anyone` also covers `ip` ranges with /0. A permission
+ * is not lost if everyone still has it, or gained if everyone had it. Overlapping `ip` ranges count separately.
+ */
 const accessRow = groupEntry.pick({ scheme: true, id: true, password: true }).extend({
   verb: z.enum(accessVerbs),
   permissions: aclEntry.shape.permissions,

@@ -143,6 +143,7 @@ export class FollowedLeader implements LearnerHost {
     if (!this.lag!.takeProbe(nowMs, this.unprobed.length > 0)) return;
     this.probed.push(this.unprobed);
     this.unprobed = [];
+    // Each probe raises the leader's `revalidate_count`.
     this.learner!.revalidate(probeSession, 0);
   }
 

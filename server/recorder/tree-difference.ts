@@ -158,7 +158,7 @@ export class TreeDifference implements SnapshotSink {
     return (BigInt(this.ints[at]!) << 32n) | BigInt(this.ints[at + 1]! >>> 0);
   }
 
-  /** A snapshot does not store the number of children. */
+  /** A snapshot does not store the number of children. So the `cversion` of a Stat from before a gap may be too high. */
   private oldImage(data: Buffer | null, aclId: number): ZnodeImage {
     const { ints } = this;
     return {

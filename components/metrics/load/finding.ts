@@ -36,6 +36,7 @@ export function findingIn(
   if (value === -Infinity) return null;
   const index = peaks.indexOf(value);
   const others = part(lines[index]!, false);
+  // The usual value is this member's median in the rest of the chart.
   const usual = others.length >= usualPointsMin ? median(others) : null;
   const factor = usual && value / usual >= factorMin ? value / usual : null;
   return { kind: 'peak', member: members[index]!.name, value, factor };

@@ -43,7 +43,7 @@ interface Scope {
   readonly field: FieldRule | null;
 }
 
-/** `/path`, `/path#$.field` or `#$.field`. */
+/** `/path`, `/path#$.field` or `#$.field`. A name with `#` or `*` cannot be written, so a rule needs `*` in its place. */
 function scopeOf(text: string): Scope {
   const [, path = '', field] = /^([^#]*)(?:#(.*))?$/s.exec(text) ?? [];
   const isAny = path === '' && field !== undefined;

@@ -24,7 +24,10 @@ export interface HistoryBounds {
   readonly keepsEveryWrite?: boolean;
 }
 
-/** The limits of a packed block, which must be inflated whole to read one change. */
+/**
+ * The limits of a packed block, which must be inflated whole to read one change. If a block is damaged, all its changes
+ * are lost.
+ */
 const blockChangesMax = 1_000;
 const blockBytesMax = 1 << 20;
 /** The limits on changes that are not packed yet. */

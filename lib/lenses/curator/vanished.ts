@@ -4,6 +4,7 @@ import { listSome } from '../phrases';
 
 /** A service's znode is a container, so ZooKeeper deletes it after its last instance. The lens has to remember it. */
 
+/** A service whose znode has disappeared is reported for this long, or until the console restarts. */
 const rememberedMs = 86_400_000;
 /** Members delete empty containers every minute. A znode that stayed empty for longer was deleted on purpose. */
 const containerMs = 300_000;

@@ -75,7 +75,7 @@ export class RestoredParents {
     this.unfinished.set(path, acl);
   }
 
-  /** Changes nothing. `limit` replaces the limit for one counter. */
+  /** Changes nothing. `limit` replaces the limit for one counter. Unlike a job's plan, it does not warn of a full quota. */
   async plan(limit?: number): Promise<ParentsPlan> {
     const raised = (total: number) => ({ each: limit!, total: Math.max(total, 10 * limit!) });
     const { needed, optional } = counterLimits;

@@ -48,7 +48,7 @@ const repair = z.object({ text: z.string(), commands: z.array(z.string()) });
 
 const memberReport = z.object({
   folder: z.string(),
-  /** Every server starts, and has the folder's data. */
+  /** Every server starts, and has the folder's data. A healthy folder of 3.4 counts too. */
   loads: z.boolean(),
   lastZxid: zxid,
   faults: z.array(z.string()),

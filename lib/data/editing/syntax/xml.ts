@@ -25,6 +25,7 @@ function repeatedAttribute(tag: string, offset: number): SyntaxProblem | null {
   return null;
 }
 
+/** Namespaces are not checked. */
 export function xmlProblem(text: string): SyntaxProblem | null {
   // A document type can define more entities.
   const entity = text.includes('<!DOCTYPE') ? bareAmpersand : unknownEntity;

@@ -11,6 +11,7 @@ import { toModified } from './text';
  * again, and is kept only if it reduces the differences from the requested value.
  */
 
+/** A larger object is read-only. */
 const bytesMax = 65_536;
 const triesMax = 200;
 

@@ -19,6 +19,7 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** Across all clusters. */
 const runningMax = 3;
+/** A comparison keeps both sides on disk, until this many newer ones exist or it is unused for `keptMs`. */
 const keptMax = 8;
 const keptMs = 3_600_000;
 

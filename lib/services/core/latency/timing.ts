@@ -35,7 +35,10 @@ export class RequestTimer {
   }
 }
 
-/** Returns the member's time, or null if the console's stall hides it. In doubt, a delay counts as the console's. */
+/**
+ * Returns the member's time, or null if the console's stall hides it. In doubt, a delay counts as the console's. So a busy
+ * console can report up to `unnoticedMs` too little.
+ */
 export function memberMs({ totalMs, stalledMs, activeMs }: Elapsed, networkMs: number): number | null {
   if (stalledMs >= spoilingMs && stalledMs > totalMs / 2) return null;
   const ownMs = Math.max(stalledMs, Math.min(activeMs, stalledMs + unnoticedMs));

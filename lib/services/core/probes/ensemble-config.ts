@@ -131,7 +131,10 @@ export const isReconfigured = ({ version }: EnsembleConfig): boolean => !/(^0|0{
 export const isNewer = ({ version }: EnsembleConfig, { version: other }: EnsembleConfig): boolean =>
   version.length === other.length ? version > other : version.length > other.length;
 
-/** Returns a text that is equal for configurations with the same voters, groups and weights. */
+/**
+ * Returns a text that is equal for configurations with the same voters, groups and weights. It leaves out the addresses,
+ * so a wrong address is not noticed.
+ */
 export function votingRules(config: EnsembleConfig): string {
   const voters = participantIds(config).sort();
   const groups = [...config.groups.values()].map((ids) =>

@@ -288,7 +288,10 @@ export function areCoherent(members: readonly ObservedMember[]): boolean {
   return members.every(({ contact }) => contact.at >= changedAt);
 }
 
-/** Returns the number of synced followers that vote. Apache's count includes non-voters, which it reports from 3.6 on. */
+/**
+ * Returns the number of synced followers that vote. Apache's count includes non-voters, which it reports from 3.6 on. A
+ * leader counts a follower as synced while it still loads the data.
+ */
 export function votingFollowers({
   syncedFollowers,
   nonVotingFollowers,

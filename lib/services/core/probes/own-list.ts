@@ -51,6 +51,7 @@ export const mayHaveRejoined = (before: ProbeReading | null, reading: ProbeReadi
   hasDropped(before.uptimeMs, reading.uptimeMs) ||
   hasDropped(before.packetsReceived, reading.packetsReceived);
 
+/** With only `srvr` and no open page, it can take this long to notice a reconfig. */
 const everyMs = 10 * minuteMs;
 /** Shorter than the delay of an alert, so that a removal by reconfig is noticed before an alert fires for that member. */
 const whileMissingMs = 15_000;

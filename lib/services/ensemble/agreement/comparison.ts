@@ -195,6 +195,7 @@ export class DataComparison {
     const byDigest = equal.filter(({ digest }) => digest.equalAt !== null);
     if (cover(byDigest)) return { result: 'sameDigests', differences };
     const capable = [...this.serving].flatMap(([name, reading]) => (hasDigests(reading) ? [name] : []));
+    // A restarted member may report no digest for up to 128 transactions. The result is pending meanwhile.
     const withoutDigest = capable.filter((name) => !this.reporting.has(name));
     // Counts are enough only where the releases or the settings allow nothing better.
     return withoutDigest.length > 0 && withoutDigest.length < capable.length

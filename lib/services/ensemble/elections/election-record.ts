@@ -113,6 +113,7 @@ function causeOf(
 ): Elections['cause'] {
   if (!isWatching && rows.some((row) => row.sharedAt === null && hasMissedElections(record, row)))
     return 'explained';
+  // The cause is unknown if the connection string does not list the leader.
   if (record.leader === null) return 'unknown';
   // ClickHouse Keeper has no epoch in its zxid, and keeps sessions connected during an election.
   return record.counters[record.leader] !== undefined || (isWatching && epoch > 0)

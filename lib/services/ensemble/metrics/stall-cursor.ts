@@ -3,7 +3,8 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /**
  * Copies one member's stalls from the impact record, which keeps an hour, into its samples. No other series shows every
- * stall: a mean counts only completed requests, and a leader answers a sync while its disk hangs.
+ * stall: a mean counts only completed requests, and a leader answers a sync while its disk hangs. Samples from Prometheus
+ * or from before 0.8.0 have no stalls, so their charts have no bands.
  */
 export class StallCursor {
   /** Stalls that ended by `takenTo` are in earlier samples. */

@@ -16,6 +16,7 @@ const intervalsMax = 4;
 
 const epochBitsOf = (zxid: bigint): bigint => zxid >> 32n;
 
+/** The zxid also counts sessions that open or close, and the write probe, so the rate includes them. */
 export class WriteRate {
   /** The highest zxid, and when it was last read. */
   private highest: Mark | null = null;

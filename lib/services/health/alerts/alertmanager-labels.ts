@@ -42,7 +42,10 @@ export function alertName({ cluster, kind }: Pick<Condition, 'cluster' | 'kind'>
   return `${cluster === noCluster ? 'Zoodeck' : 'ZooKeeper'}${name}`;
 }
 
-/** `console` names this console. */
+/**
+ * `console` names this console. If the severity or the cluster's labels change, the old alert is resolved and a new one
+ * fires.
+ */
 export function postableAlert(condition: Condition, names: ClusterNames, console: string): PostableAlert {
   const { cluster, kind, member, check, target, tone, since, text, link } = condition;
   // Sorted, so that the same label wins on every console if two names become equal.

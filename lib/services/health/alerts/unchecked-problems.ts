@@ -21,7 +21,10 @@ function uncheckedProblems(cluster: string, current: readonly Problem[], viewer:
   });
 }
 
-/** Adds the problems that the diagnosis no longer finds, but whose alerts are open because they cannot be checked. */
+/**
+ * Adds the problems that the diagnosis no longer finds, but whose alerts are open because they cannot be checked. This
+ * needs an open alert at one of the console's targets.
+ */
 export function withUncheckedProblems(
   current: readonly Problem[],
   cluster: string,

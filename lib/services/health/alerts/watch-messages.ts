@@ -168,6 +168,7 @@ async function follow(
   own.failures = sent === null ? own.failures + 1 : 0;
   if (sent === null || hasEnded(cluster)) return;
   own.foundAt = null;
+  // This is stored only after sending, so a console that is killed in between sends the message again.
   markSent(cluster, watch, sent);
 }
 

@@ -55,6 +55,7 @@ async function prove(cluster: ClusterSettings, leader: Member, address: Member):
 /** Proofs take turns, because two clusters may list the same leader, and one's connection would count for the other. */
 const turns = singleton('leaderProofs', () => ({ last: Promise.resolve(false) }));
 
+/** The proof needs `mntr` or the AdminServer. It does not work with quorum SASL, or with Zoodeck's own server. */
 export function leadsTo(cluster: ClusterSettings, leader: Member, address: Member): Promise<boolean> {
   const next = () => prove(cluster, leader, address);
   return (turns().last = turns().last.then(next, next));

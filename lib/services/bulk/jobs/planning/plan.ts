@@ -247,7 +247,10 @@ export class PlanBuilder extends PlanFacts {
     return args;
   }
 
-  /** Returns false if the znode cannot have a parent. */
+  /**
+   * Returns false if the znode cannot have a parent. A missing parent gets no value and the ACL of its first child, unless
+   * an undo has saved the parent.
+   */
   private async provideParents(item: NewItem, checks: ItemChecks, order: Order): Promise<boolean> {
     const { cluster, path, args } = item;
     const missing = await missingParentsOf(checks, path, (at) => this.skipped.has(at));

@@ -22,7 +22,10 @@ import { touchedBy } from '../store/touched';
  * Queries the members only on request, and shares its cache with the Clients page.
  */
 
-/** Whether the members count so few watches that they can list them without a request from the user. */
+/**
+ * Whether the members count so few watches that they can list them without a request from the user. A warning about other
+ * clients' watches needs `wchs`, `wchp` and the `clients` permission.
+ */
 async function hasFewWatches(cluster: ClusterSettings): Promise<boolean> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   return hasAnswer(counts) && watchesBytes(counts) <= ownReadBytesMax;

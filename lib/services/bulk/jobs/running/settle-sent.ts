@@ -43,6 +43,7 @@ function commonCzxid(sent: readonly SentItem[]): bigint | undefined {
   return czxids.length === 0 ? undefined : czxids.reduce((first, one) => (one < first ? one : first));
 }
 
+/** The outcome can stay unknown if another client has changed the znodes in the meantime. */
 export async function settleSent(writer: JobWriter): Promise<void> {
   const { job, store, clusterOf, cancelled } = writer.context;
   const { seqs, isOneTransaction } = store.sentOf(job.id);

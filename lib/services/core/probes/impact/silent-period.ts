@@ -121,7 +121,11 @@ export class SilentPeriod {
     this.runs = new Map(listedVoters(found).map((one) => [one.name, lastRunOf(one)]));
   }
 
-  /** Returns whether the cluster worked or failed during the silence, or null if the answers so far do not show it. */
+  /**
+   * Returns whether the cluster worked or failed during the silence, or null if the answers so far do not show it. A pause
+   * of all members stays unknown, because it looks like a stuck port-forward. A restart just before a cut-off console
+   * reaches the members again makes the whole silence count as failed.
+   */
   judge(found: Availability): 'worked' | 'failed' | null {
     const voters = listedVoters(found);
     const servedAt = Math.max(...[...this.runs.values()].map((run) => run?.last.at ?? 0));

@@ -35,7 +35,10 @@ const followEveryMs = 10_000;
 const searchEveryMs = { first: 60_000, most: 960_000 };
 const searchStatsMax = 500;
 const queuesMax = 5;
-/** Longer lists of entries are not read. */
+/**
+ * Longer lists of entries are not read. So a queue that is longer when it is first found is not checked for missing
+ * consumers.
+ */
 const entriesMax = 20_000;
 /** Some parents have other children too. */
 const numberedShare = 0.9;

@@ -121,7 +121,10 @@ export class Roots {
   private bytes = 0;
   /** The members have no recursive watches. */
   isOneTime = false;
-  /** On ClickHouse Keeper, a `cversion` also counts the writes of children. */
+  /**
+   * On ClickHouse Keeper, a `cversion` also counts the writes of children. So a short-lived child can go unnoticed there
+   * while its siblings change.
+   */
   isKeeper = false;
 
   get all(): Root[] {

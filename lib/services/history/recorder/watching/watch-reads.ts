@@ -40,6 +40,10 @@ const behindMs = 5_000;
 
 type Found = ZnodeImage | null | 'hidden';
 
+/**
+ * Changes of different znodes can be recorded out of order while a root is behind, and on members without recursive
+ * watches.
+ */
 export class WatchReads {
   readonly waiting = new ReportedZnodes(
     (path) => this.listening(path),

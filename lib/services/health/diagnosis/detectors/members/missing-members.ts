@@ -34,6 +34,7 @@ export function asAbsence<Kind extends ProblemKind>(
   problem: ProblemOf<Kind>,
   { absences, availability, now }: Facts,
 ): ProblemOf<Kind> {
+  // A return of less than a minute does not restart the time until the absence becomes critical.
   const since = absences.starts[problem.member ?? ''] ?? problem.since;
   const isCritical =
     now - since >= absences.criticalAfterMs ||
