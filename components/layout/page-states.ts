@@ -20,7 +20,8 @@ export const sessionViews = ['hosts', 'watches', 'labels'] as const;
 
 /**
  * The parameters that each page remembers. All others are dropped: those of dialogs, plans and runs, points in time, and
- * texts that may be part of a value.
+ * texts that may be part of a value. So a new parameter cannot leak a secret. The state is in the URL, so that pages need
+ * no code to remember it.
  */
 const keptParams: Partial<Record<PageName, readonly string[]>> = {
   tree: ['path', 'tab', 'open', 'q', 'children', 'sort', 'names'],

@@ -3,7 +3,10 @@ import type { RestorableSpan } from '@/lib/api/recovery-span';
 import { hourMs } from '@/lib/base/duration';
 import { isValidOut } from './commands';
 
-/** Completes the choices in the page's address with those that fit the state of the cluster. Pure. */
+/**
+ * Completes the choices in the page's address with those that fit the state of the cluster. The choices are in the URL,
+ * and the progress follows from observations, so that two people see the same steps. Pure.
+ */
 
 export const plans = ['quorum', 'member', 'time'] as const;
 export type Plan = (typeof plans)[number];

@@ -46,7 +46,10 @@ function useSize() {
   return [ref, size] as const;
 }
 
-/** Draws each subtree with an area in proportion to its size. It is one tab stop, and arrow keys move between tiles. */
+/**
+ * Draws each subtree with an area in proportion to its size. It is one tab stop, and arrow keys move between tiles. The
+ * treemap of Recharts has no keyboard support.
+ */
 export function Treemap({ root, by, onOpen, empty }: TreemapProps & { readonly empty: ReactNode }) {
   const t = useTranslations('usage.map');
   const id = useId();

@@ -6,8 +6,11 @@ import { newClaim, type ArchiveState, type StateHolder } from './state';
 import type { ArchiveStore } from './store';
 
 /**
- * Decides which of the consoles of one installation is current. The first has generation 0. Each takeover creates the record of
- * the next generation beside the archives, such as `generation_1f2e3d4c_2.json`, and only one console can create it.
+ * Decides which of the consoles of one installation is current. The first has generation 0. Each takeover creates the
+ * record of the next generation beside the archives, such as `generation_1f2e3d4c_2.json`, and only one console can create
+ * it. A lease would instead stop the only console during an outage of its store. The restored console creates the record
+ * itself, so a restore that fails leaves the old console in charge. Only writes are fenced: the successor may have been a
+ * test that no longer runs, and two alerts are better than none.
  */
 
 const generationRecord = z.object({

@@ -6,7 +6,10 @@ import { restoredArchive, successor } from '@/lib/api/archive';
 import { parseStored } from '@/lib/base/stored-json';
 import { replaceFile } from '@/lib/store/files/durable-file';
 
-/** `console/archive.json`: what the console knows about its own archives. Each archive begins with this file. */
+/**
+ * `console/archive.json`: what the console knows about its own archives. Each archive begins with this file. It says who
+ * may take over. A replaced console reads only this file of an archive, and the archive's encryption authenticates it.
+ */
 
 /** Counters that only grow, and a key that never changes, unless a file was lost. */
 const dataMarks = z.object({ changes: z.number(), audit: z.number(), clustersKey: z.string().nullable() });

@@ -1,6 +1,9 @@
 import { memberName, type Member } from './connection-string';
 
-/** Derives the members' short names. No two addresses get the same name, and no name depends on a member's position. */
+/**
+ * Derives the members' short names. No two addresses get the same name, and no name depends on a member's position.
+ * Otherwise `zk2` for the second address could be `server.3`, and someone would restart the wrong one.
+ */
 
 export interface IdentifiedMember extends Member {
   /** The N of `server.N`, or null if it is unknown. */

@@ -1,4 +1,7 @@
-/** Estimates the cost of expensive readings, so that pages can decide whether to fetch them automatically. */
+/**
+ * Estimates the cost of expensive readings, so that pages can decide whether to fetch them automatically. Listing sessions
+ * or watches pauses a member.
+ */
 
 /** A page asks the user before it reads more than this from the members. */
 export const ownReadBytesMax = 1_000_000;

@@ -4,7 +4,10 @@ import { z } from 'zod';
 import { clusterId, clusterRequest } from '@/lib/api/managed-clusters';
 import { ConfigError, fieldName } from './errors';
 
-/** The format of `console/clusters.json` in the data folder, which has the clusters that were added in the browser. */
+/**
+ * The format of `console/clusters.json` in the data folder, which has the clusters that were added in the browser. It is a
+ * file, because the launcher needs their ids before any database is open.
+ */
 
 const storedCluster = z.object({
   /** Without its secrets. */

@@ -5,9 +5,10 @@ import { builtBasePath } from './built-base-path.mjs';
 import { bytesWithPrefix, withPrefix } from './with-prefix.mjs';
 
 /**
- * Replaces the placeholder base path in Next's responses with the request's actual one. Pages and their assets are
- * small, so text is buffered, rewritten and compressed. Other content passes through. Responses of `/api` do not come
- * here, so znode data is never rewritten.
+ * Replaces the placeholder base path in Next's responses with the request's actual one. Pages and their assets are small,
+ * so text is buffered, rewritten and compressed. Other content passes through. Responses of `/api` do not come here, so
+ * znode data is never rewritten. Next needs the base path at build time, so the placeholder lets one build work under any
+ * sub-path.
  */
 
 export type Encoding = 'br' | 'gzip' | null;

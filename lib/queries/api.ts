@@ -21,7 +21,11 @@ import type {
   RouteQuery,
 } from './routes';
 
-/** The browser's client for the console's HTTP API. A route's name determines its URL, its types and its query key. */
+/**
+ * The browser's client for the console's HTTP API. A route's name determines its URL, its types and its query key. It is
+ * derived from the routes' types, not generated from OpenAPI. So it needs no build step, cannot be out of date, and adds
+ * no schema code to the bundle.
+ */
 
 type Options = Pick<RequestOptions, 'reason' | 'signal' | 'timeoutMs'>;
 type Input<Name extends Route> = RouteAddress<Name> & Payload<Name> & Options;

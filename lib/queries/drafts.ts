@@ -6,7 +6,10 @@ import { basePath } from './paths';
 const typingPauseMs = 300;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** The drafts of this browser. */
+/**
+ * The drafts of this browser. Editors keep them instead of asking before the user leaves. Unlike IndexedDB, `localStorage`
+ * can be written while a page closes.
+ */
 export const drafts: DraftStore = new DraftStore(
   () => window.localStorage,
   `zoodeck.draft${basePath}:`,

@@ -3,8 +3,9 @@ import { browserStore, type BrowserStore } from './browser-store';
 import { basePath } from './paths';
 
 /**
- * Keeps the users of one browser apart in entries that were once common to all. The first user who logs in inherits
- * those entries in place, so that nothing is copied or deleted. A console without logins uses them too.
+ * Keeps the users of one browser apart in entries that were once common to all. The first user who logs in inherits those
+ * entries in place, so that nothing is copied or deleted. A console without logins uses them too. A copy could fail in a
+ * full storage, and a move would break a downgrade.
  */
 
 const firstUserKey = `zoodeck.firstUser${basePath}`;

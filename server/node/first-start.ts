@@ -6,7 +6,8 @@ import { findVoterLists, nameServers } from '@/server/quorum/voter-lists';
 /**
  * `db.initializeWhenAllEmpty`: decides whether a member with an empty folder may begin with an empty tree, and so get a
  * vote. It uses the election messages, which have the members' TLS and SASL. Silence never counts as "empty", so the
- * setting is harmless at every later start. Pure.
+ * setting is harmless at every later start. The server decides this, because hooks and init containers run again, and
+ * cannot distinguish a new ensemble from a damaged one. Pure.
  */
 
 export interface FirstStartVerdict {

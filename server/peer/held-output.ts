@@ -3,9 +3,10 @@ import type { LinkHandler, PeerLink, SaveState } from '@/server/zab/contract';
 import type { PeerPorts } from './ports';
 
 /**
- * Holds everything that a member sends to other members while it saves an epoch, its voters or a config. So nobody
- * hears of a promise, or of anything that follows from it, before it is on disk. The order of the output is kept.
- * Clients are served meanwhile: what they get is committed, and so does not depend on this member's files.
+ * Holds everything that a member sends to other members while it saves an epoch, its voters or a config. So nobody hears
+ * of a promise, or of anything that follows from it, before it is on disk. The order of the output is kept. Clients are
+ * served meanwhile: what they get is committed, and so does not depend on this member's files. Leaders and followers
+ * therefore need no waiting states. If saving takes a leader longer than `syncLimit`, there is an election.
  */
 export function withHeldOutput(ports: PeerPorts): PeerPorts {
   const { election, quorum } = ports;

@@ -29,6 +29,10 @@ interface Candidate {
  *   that its history may have been committed under. Those lists are on disk, and pass from a leader to its learners.
  * - Progress: every member votes with all servers that it hears of, and judges a candidate by the candidate's lists. So
  *   a member can elect and follow a leader whose list differs from its own.
+ *
+ * The lists travel as a comment in election messages and after the version in LEADERINFO, where Apache's server ignores
+ * them. A member that is killed just after it first serves with a new list may still require the earlier one. The operator
+ * then repeats that step.
  */
 export class ResizeGuard implements Electorate, Succession {
   /** Why no leader can be elected, or null. */

@@ -31,7 +31,10 @@ import { FolderSizes } from '@/server/storage/folder-sizes';
 const tokenWaitMs = 10_000;
 const digestOf = (bytes: Buffer | string): Buffer => createHash('sha256').update(bytes).digest();
 
-/** Other users of this machine can reach the port, so each connection must begin with the token. */
+/**
+ * Other users of this machine can reach the port, so each connection must begin with the token. This server enforces no
+ * ACLs.
+ */
 function tokenGate(token: string): ConnectionGate {
   const admit = (socket: Socket, accepted: (socket: Socket) => void): void => {
     const timer = setTimeout(() => socket.destroy(), tokenWaitMs);

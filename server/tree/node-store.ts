@@ -12,6 +12,8 @@ import { emptyValue, ValueStore } from './value-store';
  *
  * Invariants: a node's parent has a slot as long as the node has one, which the snapshot relies on. The root is slot 0
  * under both of its names, "" and "/". Its stored path is "".
+ *
+ * Typed arrays save memory and garbage collection.
  */
 
 export const column = {

@@ -10,7 +10,11 @@ import { SshOptions, type Undecided } from './config-options';
 import { expandHome, globFiles, readIfExists } from './ssh-files';
 import { matchesPatterns } from './wildcard';
 
-/** Reads the SSH configuration for one host, in the same passes as `ssh`. It never runs a command. */
+/**
+ * Reads the SSH configuration for one host, in the same passes as `ssh`. It never runs a command. The image has no
+ * OpenSSH, so asking `ssh -G` would need a second reader, and two readers could choose different routes. `ssh -G` also
+ * runs `Match exec`, and does not say which line set a value.
+ */
 
 export interface ConfigFile {
   readonly file: string;

@@ -1,4 +1,5 @@
 // Minifies the package's server code, so that the installation needs less disk.
+// Joining Next's chunks would save more, but depends on a format that Next's releases change.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { transform } from 'esbuild';
 import { filesBelow } from '../build-fingerprint.mjs';

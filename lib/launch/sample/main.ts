@@ -6,7 +6,8 @@ import { createInitialZnodes } from './initial-znodes';
 
 /**
  * The process of the sample clients: `main.js 127.0.0.1:2181/zoodeck-sample`. The console starts it and receives status
- * updates. It exits when the console does, or when the sample tree is deleted.
+ * updates. It exits when the console does, or when the sample tree is deleted. The sample is their chroot, so they cannot
+ * change anything else.
  */
 
 const reportEveryMs = 100;

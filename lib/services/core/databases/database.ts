@@ -11,8 +11,8 @@ import { flushWrites } from './write-batch';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 
 /**
- * The metrics database, `<data>/console/metrics.db`, SQLite in WAL mode. Calls are synchronous and short: the samples
- * of ten seconds are one transaction, and a chart reads at most a few thousand rows.
+ * The metrics database, `<data>/console/metrics.db`, SQLite in WAL mode. Calls are synchronous and short: the samples of
+ * ten seconds are one transaction, and a chart reads at most a few thousand rows. A crash loses at most those ten seconds.
  */
 
 export function openDatabase(file: string, migrations = metricsMigrations): Db {

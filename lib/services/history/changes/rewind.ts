@@ -4,7 +4,10 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import type { StoredChange, StoredImage } from '@/lib/data/history/changes';
 import type { Coverage } from '../recorder/coverage';
 
-/** Computes the earlier state of znodes and its certainty, for point-in-time reads, comparisons and undo. Pure. */
+/**
+ * Computes the earlier state of znodes and its certainty, for point-in-time reads, comparisons and undo. It works
+ * backwards from the current state, so that no old tree has to be stored. Pure.
+ */
 
 /** The minimum that identifies a state of a znode. It is kept small, because there may be very many. */
 export interface StateMarks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {

@@ -18,7 +18,7 @@ import { endPartial, restoreChild } from './restore-child';
 
 /**
  * Runs a cleanup by age. Each child is compared with the plan just before it is deleted, and is deleted completely or
- * skipped. Small children share a transaction.
+ * skipped. Small children share a transaction. It has its own runner, because its unit is a child and not a znode.
  */
 
 /** The values of a transaction are in memory until it is journaled. */

@@ -17,8 +17,9 @@ import { countBelow, deleteBytes, findChange, type PlannedChild, type ReadItem }
 import { endPartial, restoreChild } from './restore-child';
 
 /**
- * Deletes a child that does not fit into one transaction. All its znodes are checked and saved first. The last
- * transaction has those that could not be restored, so at any earlier point the child can be made whole again.
+ * Deletes a child that does not fit into one transaction. All its znodes are checked and saved first. The last transaction
+ * has those that could not be restored, so at any earlier point the child can be made whole again. The child is saved
+ * apart from the journal, which does not keep the values of large jobs.
  */
 
 const partZnodes = 1_000;

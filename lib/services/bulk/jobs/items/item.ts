@@ -5,9 +5,12 @@ import type { MisreadField } from '@/lib/api/text-writing';
 import type { Acl } from '@/lib/protocol/data';
 import type { NodeKind } from '@/lib/protocol/owners';
 
-/** One change of a plan, and its place in the order of the run. */
+/** One change of a plan, and its place in the order of the run. Plans are on disk, so that their memory is constant. */
 
-/** Items run in sequence order. Each change has its own range of numbers, and deletes are numbered downwards. */
+/**
+ * Items run in sequence order. Each change has its own range of numbers, and deletes are numbered downwards. A walk finds
+ * parents first, but a job must delete children first.
+ */
 export const stages: Readonly<Record<ItemOp, number>> = {
   create: 0,
   counter: 0,

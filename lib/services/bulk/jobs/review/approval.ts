@@ -14,8 +14,9 @@ import { findJob, jobs, mayDecide, viewOf } from '../lifecycle/registry';
 import { otherSourceOf } from '../store/touched';
 
 /**
- * Plans that a second person approves. A plan is immutable, and each znode is checked again when it runs, so it runs as
- * it was reviewed or not at all.
+ * Plans that a second person approves. A plan is immutable, and each znode is checked again when it runs, so it runs as it
+ * was reviewed or not at all. Even a change of one znode becomes a job, because jobs already store, show and recheck a
+ * plan.
  */
 
 const waitingMax = 200;

@@ -5,7 +5,11 @@ import { copyFailure, notDone, type AppliedItem, type CheckedChunk, type Prepare
 import type { JobWriter } from './job-writer';
 import { copyPaths, type Pairs } from '../items/pairs';
 
-/** Lets a move delete a source only while its copy exists with the same value, and notices sources that others have deleted. */
+/**
+ * Lets a move delete a source only while its copy exists with the same value, and notices sources that others have
+ * deleted. The order of the items alone would not ensure that. A move's undo is planned from the destination, because
+ * inverting each change alone deletes the copy even where the original cannot return.
+ */
 
 export function isCopyOf(copy: ImageParts | null, { data }: ImageParts): boolean {
   if (!copy?.stat || isEphemeral(copy.stat.ephemeralOwner) || copy.data === 'noAuth' || data === 'noAuth')

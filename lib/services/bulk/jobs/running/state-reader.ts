@@ -29,6 +29,10 @@ const stateOf = ({ isMissing, stat, data, acl }: ZnodeRead): ImageParts | null =
 const hasSeenAcl = ({ args }: JobItem, { czxid, aversion }: Stat): boolean =>
   aversion === args.aversion && formatZxid(czxid) === args.czxid;
 
+/**
+ * Trusts the plan for sizes and ACLs, because Apache's members take several times as long for a single read as for one in
+ * a `multiRead`. The job still compares each Stat.
+ */
 export class StateReader {
   private readonly batches: BatchReader;
   /** The number of children that this run has created, by parent. */

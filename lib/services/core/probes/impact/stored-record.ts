@@ -9,7 +9,10 @@ import { flushWrites, writeLater } from '../../databases/write-batch';
 import { probeResultsOf } from '../../latency/own-probes';
 import { ImpactRecord, storedImpact, type StoredImpact } from './record';
 
-/** Keeps each cluster's impact record across restarts of the console. After a crash, the lost time is unknown. */
+/**
+ * Keeps each cluster's impact record across restarts of the console. After a crash, the lost time is unknown. A crash
+ * loses up to five minutes. The record exists because the latest readings cannot show trouble that comes and goes.
+ */
 
 const storeEveryMs = { quiet: 300_000, eventful: 30_000 };
 

@@ -4,7 +4,10 @@ import type { RecipeKind } from './names';
 import { isOrderedQueue, isOwnerless } from './queue';
 import { waitedSince, waitingIn, type LockUse, type LockUses } from './uses';
 
-/** Detects unusually long waits for locks. Elections and semaphores look alike, but their standbys may wait for weeks. */
+/**
+ * Detects unusually long waits for locks. Elections and semaphores look alike, but their standbys may wait for weeks. No
+ * metric shows a stuck lock, so a lock's past use decides whether its clients wait too long.
+ */
 
 export interface LongWait {
   readonly since: number;

@@ -30,7 +30,9 @@ import { writerOf, type ConnectionsSnapshot } from './writers';
 
 /**
  * Queries members for the path and the client that cause a problem. It shares expensive readings with the pages, makes
- * only those that a page would load automatically, and reads a bounded number of Stats.
+ * only those that a page would load automatically, and reads a bounded number of Stats. It finds a growing subtree by
+ * sampling Stats, because `getAllChildrenNumber` scans the whole tree. Detecting the problem itself costs no extra
+ * requests.
  */
 
 /** The Stats of this many most-watched znodes are compared. */

@@ -5,8 +5,8 @@ import { clientHints } from '../../analysis/client-hints';
 import type { Facts } from '../../facts/facts';
 
 /**
- * Separates the effects of the console's own rolling restart from problems. An effect is expected only if it begins
- * with a step, and only for a limited time. Pure.
+ * Separates the effects of the console's own rolling restart from problems. An effect is expected only if it begins with a
+ * step, and only for a limited time. This is part of the diagnosis, so that pages, alerts and Prometheus agree. Pure.
  */
 
 /** A problem's `since` may be the last reading before it began. */
