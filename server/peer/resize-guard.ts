@@ -23,7 +23,7 @@ interface Candidate {
 }
 
 /**
- * `safeResizeEnabled`: lets the members' static server lists differ and change in any order (docs/develop/decisions.md).
+ * `safeResizeEnabled`: lets the members' static server lists differ and change in any order.
  *
  * - Safety: a leader commits with a quorum of its own list. Before it serves, it also needs a decisive part of each list
  *   that its history may have been committed under. Those lists are on disk, and pass from a leader to its learners.
@@ -33,6 +33,9 @@ interface Candidate {
  * The lists travel as a comment in election messages and after the version in LEADERINFO, where Apache's server ignores
  * them. A member that is killed just after it first serves with a new list may still require the earlier one. The operator
  * then repeats that step.
+ *
+ * On Kubernetes the list stays static, because a reconfig needs an operator and a quorum. The members check its changes,
+ * because Helm cannot check a rollback.
  */
 export class ResizeGuard implements Electorate, Succession {
   /** Why no leader can be elected, or null. */

@@ -12,7 +12,11 @@ import { lastHop, type Route, routeTo } from './route';
 import { throughSocks } from './socks';
 import { SshTunnel } from './ssh-tunnel';
 
-/** Connects through a cluster's SOCKS5 proxy and jump hosts. Members with the same route share one SSH connection. */
+/**
+ * Connects through a cluster's SOCKS5 proxy and jump hosts. Members with the same route share one SSH connection. A tunnel
+ * is a transport and not a local port, so members keep their names. A failed hop has its own error kind, because it is no
+ * evidence about the members.
+ */
 
 /** The SSH configuration is read again after this time. */
 const routeTtlMs = 10_000;

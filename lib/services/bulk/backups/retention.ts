@@ -14,7 +14,10 @@ import { isRetentionHeld } from './hold';
 import type { BucketFolder } from './s3/bucket-folder';
 import { backupStore, type Schedule } from './schedules';
 
-/** Applies the retention rule to the backups of a schedule. A failure is logged, and the next backup tries again. */
+/**
+ * Applies the retention rule to the backups of a schedule. A failure is logged, and the next backup tries again. A new
+ * console never expires the backups of a lost one, so that backups of an empty cluster cannot replace good ones.
+ */
 
 /** Files older than this time belong to the cluster that was at this address before. */
 export const clusterReplacedAt = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;

@@ -10,8 +10,10 @@ import { sessionTables, tablesWithJournalKeys } from './journal-keys';
 import { storedStrings } from './stored-values';
 
 /**
- * Each database notes in its table `ensembles` whose rows are under which key, so it can catch up by itself after a
- * crash or a full disk. The journal's database has the records' state. The other has a copy, whose evidence may be older.
+ * Each database notes in its table `ensembles` whose rows are under which key, so it can catch up by itself after a crash
+ * or a full disk. The journal's database has the records' state. The other has a copy, whose evidence may be older. A new
+ * cluster id moves its rows in one transaction, although that stalls the console, so that no row ever belongs to the wrong
+ * ensemble.
  */
 
 interface Row extends Pick<Ensemble, 'key' | 'members' | 'chroot'> {

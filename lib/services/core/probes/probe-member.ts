@@ -34,9 +34,10 @@ import type { SharedProbe, SharedRound } from './shared-probe';
 import { silenceOf } from './silence';
 
 /**
- * Probes one member through the best source that it allows: mntr, then AdminServer's monitor, then its Prometheus
- * endpoint with srvr, then srvr alone, then the state of the console's session. mntr has no zxid, so srvr, which every
- * server allows, is always sent too. Words whose cost grows with sessions or watches are never used.
+ * Probes one member through the best source that it allows: mntr, then AdminServer's monitor, then its Prometheus endpoint
+ * with srvr, then srvr alone, then the state of the console's session. mntr has no zxid, so srvr, which every server
+ * allows, is always sent too. Words whose cost grows with sessions or watches are never used. mntr comes first because it
+ * uses the client port, so its failure is evidence about the member.
  */
 
 export const probeTimeoutMs = 2_000;

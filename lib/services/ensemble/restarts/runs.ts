@@ -36,7 +36,7 @@ class ClusterRestarts {
     }
   }
 
-  /** Saves the plan as the newest. Throws if it cannot be saved. */
+  /** Saves the plan as the newest. Throws if it cannot be saved. A step is durable before its command runs. */
   save(plan: Plan): void {
     journalFirst(() => putPlan(this.cluster.id, plan));
     this.plans = [plan, ...this.plans.filter(({ id }) => id !== plan.id)].slice(0, plansKept);
