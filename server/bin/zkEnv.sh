@@ -39,6 +39,7 @@ zoodeck_failed() {
   zoodeck_refuse "line $3: $2"
 }
 
+# A file that fails stops the start, because a missing setting may be the one that requires authentication.
 for zoodeck_file in "$ZOOCFGDIR/zookeeper-env.sh" "$ZOOCFGDIR/java.env"; do
   [ -f "$zoodeck_file" ] || continue
   [ -r "$zoodeck_file" ] || zoodeck_refuse 'it cannot be read'

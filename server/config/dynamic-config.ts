@@ -9,11 +9,12 @@ import { decodeText } from '@/lib/store/files/text-file';
 import { withDataFolders } from './data-folder';
 
 /**
- * Writes the files of a reconfig (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig). The members go
- * into `zoo.cfg.dynamic.<version hex>`, and zoo.cfg refers to that file instead of listing them. An uncommitted config
- * is in `zoo.cfg.dynamic.next`. As in Apache, zoo.cfg loses its comments, and the original is kept as `zoo.cfg.bak`.
- * Each file is replaced atomically and synced, the dynamic one first. If the folder is read-only, the member logs the
- * error and continues, as Apache's does. After a restart it learns the current config from the other members.
+ * Writes the files of a reconfig (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig). The members go into
+ * `zoo.cfg.dynamic.<version hex>`, and zoo.cfg refers to that file instead of listing them. An uncommitted config is in
+ * `zoo.cfg.dynamic.next`. As in Apache, zoo.cfg loses its comments, and the original is kept as `zoo.cfg.bak`. Each file
+ * is replaced atomically and synced, the dynamic one first. If the folder is read-only, the member logs the error and
+ * continues, as Apache's does. After a restart it learns the current config from the other members. The reply to a
+ * reconfig can arrive a moment before zoo.cfg is rewritten.
  */
 export class DynamicConfigStore {
   private proposed: QuorumConfig | null;

@@ -3,7 +3,9 @@ import type { PollTimes } from '@/server/runtime/poll-times';
 
 /**
  * Estimates when each chunk of a connection arrived, which is where the latency of its requests begins. A chunk that
- * waited in the kernel gets the middle of the period in which it can have arrived. Only statistics use these times.
+ * waited in the kernel gets the middle of the period in which it can have arrived. Only statistics use these times. The
+ * latency is too low for a client with more than about 128 KiB of unanswered requests, because the rest waits where the
+ * server cannot see it. A pause of the whole process can be left out if the server was idle when it began.
  */
 
 /** The chunks that wait in a paused stream. */

@@ -7,6 +7,7 @@ import type { Log } from '@/server/runtime/log';
 /** A client port. Each has its own limits, like each of Apache's connection factories. */
 
 /** The kernel lowers this to its own limit. Beyond Node's default of 511, a client would retry only after a second. */
+/** The kernel lowers this to `net.core.somaxconn`. Clients beyond that retry after a second. */
 const systemBacklog = 65_535;
 
 export type PortKind = 'plain' | 'secure';

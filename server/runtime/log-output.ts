@@ -5,7 +5,8 @@ import { writeToWindowsConsole } from './windows-console';
 /**
  * Writes the server's log in order, without blocking the event loop. A pipe or socket takes what fits at once. A file or
  * terminal gets one write at a time in libuv's pool. While the output is stalled or failing, lines are queued up to a
- * limit. Further lines are dropped, and a line in their place says how many.
+ * limit. Further lines are dropped, and a line in their place says how many. An exit writes the queue first. A process
+ * that is killed or runs out of memory loses it.
  */
 
 export const waitingCharsMax = 2 << 20;

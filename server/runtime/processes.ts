@@ -5,7 +5,8 @@ import { runCommand, type RunCommand } from './process-age';
 
 /**
  * Lists this machine's processes, and finds which of them listen on a port: from /proc, or else with `ps` and `lsof`.
- * Anything that cannot be read is left out, so an empty answer proves nothing.
+ * Anything that cannot be read is left out, so an empty answer proves nothing. `zkServer status` then compares only the
+ * mode, and can mistake one member for another.
  */
 
 export interface ProcessEntry {

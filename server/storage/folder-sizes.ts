@@ -15,7 +15,7 @@ export async function folderBytes(disk: Disk, folder: string): Promise<number> {
   return total;
 }
 
-/** How long a reply waits for the count. */
+/** How long a reply waits for the count. After that, it reports the previous sizes. */
 const waitMaxMs = 250;
 
 /** The sizes that `conf` and `dirs` report. All requests share one count, which occupies one thread of the pool. */
