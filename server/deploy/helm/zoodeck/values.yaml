@@ -48,6 +48,7 @@ console:
     ipFamilyPolicy: ''
     ipFamilies: []
     # The port of a sidecar that gets the requests in place of the console, such as a login proxy. Set loopbackOnly too.
+    # With IPv6, the sidecar must listen on it, as `:4180` does. Its upstream stays 127.0.0.1.
     targetPort: ''
     annotations: {}
   ingress:
@@ -90,7 +91,8 @@ console:
     seccompProfile: { type: RuntimeDefault }
   env: []
   envFrom: []
-  # These run first. One with `restartPolicy: Always` is a native sidecar.
+  # These run first. One with `restartPolicy: Always` is a native sidecar, which needs Kubernetes 1.29. Its startup probe
+  # must not depend on the console, which starts after it.
   initContainers: []
   # Sidecars.
   extraContainers: []
