@@ -17,7 +17,9 @@ export interface Krb5Config {
   readonly unsupportedKdcs: ReadonlyMap<string, readonly string[]>;
   /** `[capaths]`: by the client's and then the service's realm, the realms between them. */
   readonly trustPaths: ReadonlyMap<string, ReadonlyMap<string, readonly string[]>>;
-  /** `default_ccache_name`, with its parameters. */
+  /**
+   * `default_ccache_name`, with its parameters. `KRB5CCNAME` overrides it. Without both, the cache is `/tmp/krb5cc_UID`.
+   */
   readonly defaultCacheName: string | null;
   /** Keyed by host name, or by domain with a leading dot. */
   readonly domainRealm: ReadonlyMap<string, string>;
