@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** Templates put quotes around every value. Where a setting needs a number or a boolean, the quotes are removed. */
+/**
+ * Templates put quotes around every value. Where a setting needs a number or a boolean, the quotes are removed. A setting
+ * that also accepts a file name, such as `ssh.config`, reads `"false"` as a name.
+ */
 
 /**
  * Only spellings with one meaning: `010` may be octal, and `30.000` may be thirty thousand. More digits would lose

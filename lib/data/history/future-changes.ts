@@ -9,7 +9,9 @@ import { listSegments, removeSegment } from './segments';
  * otherwise be in the future too.
  */
 
-/** They are rewritten in memory. */
+/**
+ * They are rewritten in memory. With more, all times in the history are marked as uncertain until those changes expire.
+ */
 const changesMax = 50_000;
 
 interface FutureChanges {

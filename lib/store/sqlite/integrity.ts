@@ -12,7 +12,10 @@ export interface IntegrityResult {
 
 export const isDamageCode = (code: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB)/.test(String(code));
 
-/** Reads the whole file and blocks meanwhile, so the console runs it in a process of its own. It writes no data. */
+/**
+ * Reads the whole file and blocks meanwhile, so the console runs it in a process of its own. It writes no data. It finds a
+ * broken structure, but not a wrong byte inside a value.
+ */
 export function checkIntegrity(file: string): Integrity {
   try {
     const db = connectDatabase(`${pathToFileURL(file).href}?mode=ro`, { timeout: 2_000 });

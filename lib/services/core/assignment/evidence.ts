@@ -1,8 +1,12 @@
 import { z } from 'zod';
 
 /**
- * An ensemble has no name, and the console writes no marker into it. So it compares what the members said at two
- * addresses, or at two times.
+ * An ensemble has no name. The console writes no marker into it, because that would be a write, and a copy would have
+ * it too. So it compares what the members said at two addresses, or at two times. Only a new entry is compared with
+ * stored evidence about other ensembles, because a copy resembles its stopped original.
+ *
+ * There is less to compare on ZooKeeper 3.4, and if the root is empty or unreadable, so the console asks more often.
+ * With such a root, it can confuse two servers that have the same id and started in the same millisecond.
  */
 
 const int64 = z.coerce.bigint();

@@ -35,7 +35,11 @@ import {
 import { removalTest } from './removed-clusters';
 import { rebuildIfSmall, shrink, trimHistory, trimMetrics } from './trimming';
 
-/** Keeps metrics, history and recorders within the disk budget if one is set, and otherwise within the disk. */
+/**
+ * Keeps metrics, history and recorders within the disk budget if one is set, and otherwise within the disk. Metrics lose
+ * raw samples first, and history the plans that did not run. The job that ran last always stays. So do a recorder's newest
+ * file of changes and two snapshots, and all snapshots of a recorder that is off.
+ */
 
 const mebibyte = 2 ** 20;
 /** Rounds are frequent only while a few minutes of writes could use up the budget. */

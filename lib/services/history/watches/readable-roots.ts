@@ -12,7 +12,10 @@ export const partsMax = 200;
 
 export interface WatchParts {
   readonly roots: readonly HistoryRoot[];
-  /** The znodes whose children must be listed, because a role has a `*` there. */
+  /**
+   * The znodes whose children must be listed, because a role has a `*` there. They are listed once a minute, and earlier
+   * changes of a new child are not reported.
+   */
   readonly lists: readonly string[];
   /** What the owner may see. It filters the children in `lists`. */
   readonly visibility: Visibility;
