@@ -2,20 +2,27 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import { createTranslator } from 'use-intl/core';
-import { isConsoleKind, type ProblemKind, problemKindNames, problemKinds } from '@/lib/api/problem-kinds';
+import { type ProblemKind, problemKindNames } from '@/lib/api/problem-kinds';
 import { problems } from '@/lib/i18n/en/problems';
 import { evidence } from '@/lib/i18n/en/server/evidence';
 import { noCluster } from '@/lib/services/health/alerts/rounds';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
 import type { Cause } from '@/lib/services/health/diagnosis/evidence/candidates';
 import { root } from '../support/project-files.mjs';
+import { causeTitles } from './problems/cause-titles';
 import { dataAndConsoleProblems } from './problems/data-and-console';
-import { subjects, type ProblemDescription, type Values } from './problems/description';
+import {
+  subjectIntroductions,
+  subjects,
+  type BriefDescription,
+  type ProblemDescription,
+  type Values,
+} from './problems/description';
 import { ensembleProblems } from './problems/ensemble';
 
 /** Renders docs/reference/problems.md from the descriptions, the English catalogue and the detectors' lists of causes. */
 
-const problemDescriptions: Readonly<Record<ProblemKind, ProblemDescription>> = {
+const problemDescriptions: Readonly<Record<ProblemKind, BriefDescription | ProblemDescription>> = {
   ...ensembleProblems,
   ...dataAndConsoleProblems,
 };
@@ -27,12 +34,13 @@ const introduction = `# Problems
 Look up the \`kind\` of an alert here. The problem on the Overview adds the actual evidence, and removes the causes that it can rule out.
 
 - Warnings and critical problems send [alerts](../operate/alerts.md), with the \`tone\` \`warn\` or \`danger\`. Notes send none.
-- In Alertmanager, \`memberDown\` is named \`ZooKeeperMemberDown\`. Problems of the console itself begin with \`Zoodeck\`.
-- Each possible cause comes with a check. Their order says nothing about how likely they are. Confirm the cause before you restart a member or move its data.`;
+- In Alertmanager, \`memberDown\` is named \`${alertName({ cluster: 'main', kind: 'memberDown' })}\`. Problems of [the console itself](#the-console-itself) have another prefix, as in
+  \`${alertName({ cluster: noCluster, kind: 'taskFailing' })}\`.
+- Each possible cause links to [its check](#causes). Their order says nothing about how likely they are. Confirm the cause before you restart a member or move its data.`;
 
-/** Breaks only before a letter, so that no line begins with Markdown syntax. */
+/** Breaks only before a letter or a link, so that no line begins with other Markdown syntax, and never inside a link. */
 const wrap = (text: string, indent = ''): string =>
-  text.replace(/(?=.{157})(.{1,156}) (?=\p{L})/gu, `$1\n${indent}`);
+  text.replace(/(?=.{157})(.{1,156}) (?=[\p{L}[])(?![^[]*\]\()/gu, `$1\n${indent}`);
 
 const item = (text: string): string => wrap(`- ${text}`, '  ');
 
@@ -55,9 +63,14 @@ function causesBelow(node: ts.Node, isInList = false): Cause[] {
   return node.getChildren().flatMap((child) => causesBelow(child, isList));
 }
 
+function causeSourceOf(kind: ProblemKind): ProblemDescription['causes'] {
+  const description = problemDescriptions[kind];
+  return 'causes' in description ? description.causes : undefined;
+}
+
 /** Reads the source, because a detector returns only the causes that fit its facts. */
 function causesOf(kind: ProblemKind): Cause[] {
-  const [file, ...names] = problemDescriptions[kind].causes ?? [];
+  const [file, ...names] = causeSourceOf(kind) ?? [];
   if (file === undefined) return [];
   const text = readFileSync(path.join(root, 'lib/services/health/diagnosis', file), 'utf8');
   const declarations = ts
@@ -76,54 +89,71 @@ function causesOf(kind: ProblemKind): Cause[] {
   return [...new Set(causes)];
 }
 
-const link = (kind: ProblemKind): string => `[\`${kind}\`](#${kind.toLowerCase()})`;
+const link = (title: string): string =>
+  `[${title}](#${title.toLowerCase().replaceAll(',', '').replaceAll(' ', '-')})`;
 
-function causesSection(kind: ProblemKind): string[] {
-  const { causes: source } = problemDescriptions[kind];
-  if (source === undefined) return [];
-  const first = problemKindNames.find((other) => problemDescriptions[other].causes === source)!;
-  if (first !== kind) return [`**Possible causes:** the same as for ${link(first)}.`];
-  const lines = causesOf(kind).map((cause) => evidence.causes[cause]);
-  return ['**Possible causes:**', lines.map(({ name, check }) => item(`${name}. ${check}`)).join('\n')];
+function titleOf(cause: Cause): string {
+  const title = causeTitles[cause];
+  if (title === undefined) throw new Error(`Give ${cause} a title in tests/docs/problems/cause-titles.ts`);
+  return title;
 }
 
-function adviceSection(kind: ProblemKind): string[] {
-  const { advice, cases, values = {} } = problemDescriptions[kind];
+function causesSection(kind: ProblemKind): string[] {
+  const source = causeSourceOf(kind);
+  if (source === undefined) return [];
+  const first = problemKindNames.find((other) => causeSourceOf(other) === source)!;
+  if (first !== kind) return [`**Possible causes:** the same as for ${link(first)}.`];
+  return [wrap(`**Possible causes:** ${causesOf(kind).map(titleOf).map(link).join(', ')}.`)];
+}
+
+function causeEntry(cause: Cause): string[] {
+  const title = titleOf(cause).replace(/^(?!max)./, (letter) => letter.toUpperCase());
+  const { name, check } = evidence.causes[cause];
+  const repeatsTitle = name.replace(/^A /, '').toLowerCase() === title.toLowerCase();
+  return [`### ${title}`, wrap(repeatsTitle ? check : `${name}. ${check}`)];
+}
+
+/** A sentence that all cases share appears once, before them. */
+function adviceSection(kind: ProblemKind, { advice, cases, values = {} }: ProblemDescription): string[] {
   if (cases === undefined) return [wrap(`**What to do:** ${advice ?? adviceOf(kind, values)}`)];
-  const lines = Object.entries(cases).map(
-    ([name, own]) => `${name}: ${adviceOf(kind, { ...values, ...own })}`,
+  const all = Object.entries(cases).map(([name, own]) => ({
+    name,
+    sentences: adviceOf(kind, { ...values, ...own }).split(/(?<=\.) /),
+  }));
+  const shared = all[0]!.sentences.filter((one) => all.every(({ sentences }) => sentences.includes(one)));
+  const lines = all.map(
+    ({ name, sentences }) => `${name}: ${sentences.filter((one) => !shared.includes(one)).join(' ')}`,
   );
-  return ['**What to do:**', lines.map(item).join('\n')];
+  return [wrap(['**What to do:**', ...shared].join(' ')), lines.map(item).join('\n')];
 }
 
 function entryOf(kind: ProblemKind): string[] {
-  const { meaning, evidence: seen, severity, more } = problemDescriptions[kind];
-  // The console's work for a cluster has the cluster's prefix, which readers would not guess.
-  const showsName = isConsoleKind(kind) || problemKinds[kind].isOfTask === true;
-  const name = alertName({ cluster: isConsoleKind(kind) ? noCluster : 'main', kind });
+  const description = problemDescriptions[kind];
+  const start = [`### ${kind}`, wrap(description.meaning)];
+  if (!('severity' in description)) return start;
+  const { evidence: seen, severity, more } = description;
   return [
-    `### ${kind}`,
-    wrap(showsName ? `${meaning} In Alertmanager, it is \`${name}\`.` : meaning),
-    wrap(`**Evidence:** ${seen}`),
+    ...start,
+    ...(seen === undefined ? [] : [wrap(`**Evidence:** ${seen}`)]),
     wrap(`**Severity:** ${severity}`),
-    ...adviceSection(kind),
+    ...adviceSection(kind, description),
     ...causesSection(kind),
     ...(more === undefined ? [] : [wrap(more)]),
   ];
 }
 
 export function problemReference(): string {
-  const groups = Object.entries(subjects).map(([subject, title]) => ({
-    title,
-    kinds: problemKindNames.filter((kind) => problemDescriptions[kind].subject === subject),
-  }));
+  const causes = [...new Set(problemKindNames.flatMap(causesOf))];
   return [
     introduction,
-    [
-      '| subject | kinds |',
-      '| --- | --- |',
-      ...groups.map(({ title, kinds }) => `| ${title} | ${kinds.map(link).join(', ')} |`),
-    ].join('\n'),
-    ...groups.flatMap(({ title, kinds }) => [`## ${title}`, ...kinds.flatMap(entryOf)]),
+    wrap(Object.values(subjects).map(link).join(' · ')),
+    ...Object.entries(subjects).flatMap(([subject, title]) => [
+      `## ${title}`,
+      ...(subject in subjectIntroductions ? [wrap(subjectIntroductions[subject]!)] : []),
+      ...problemKindNames.filter((kind) => problemDescriptions[kind].subject === subject).flatMap(entryOf),
+    ]),
+    '## Causes',
+    '“It” is the member or the client that the problem names.',
+    ...causes.sort((left, right) => titleOf(left).localeCompare(titleOf(right), 'en')).flatMap(causeEntry),
   ].join('\n\n');
 }

@@ -1,41 +1,23 @@
-import { critical, warning, note, type ProblemDescription } from './description';
+import { critical, warning, note, type BriefDescription, type ProblemDescription } from './description';
 
 /** Problems of applications, of growth, and of the console. */
 
-const application = (name: string, examples: string): ProblemDescription => ({
+const application = (name: string, examples: string): BriefDescription => ({
   subject: 'applications',
   meaning: `${name} has a problem, such as ${examples}.`,
-  evidence: 'Its znodes. The problem shows the worst finding, and counts the others.',
-  severity: 'That of the worst finding.',
-  advice:
-    'Follow the advice in the problem. See [Applications](../operate/lenses.md#find-and-fix-a-problem).',
 });
 
 const grown = (what: string, factor: string, least: string): ProblemDescription => ({
   subject: 'growth',
-  meaning: `The cluster has far more ${what} than an hour or a day ago.`,
-  evidence: `The metrics show at least ${factor} the earlier value, and at least ${least} more.`,
+  meaning: `The cluster has at least ${factor} the ${what} of an hour or a day ago, and at least ${least} more.`,
   severity: warning,
 });
 
 const quota = (what: string): ProblemDescription => ({
   subject: 'growth',
-  meaning: `A subtree is near its quota for ${what}, or over it.`,
-  evidence: 'Its usage is at least 90% of the quota. The problem names the fullest one.',
+  meaning: `A subtree uses at least 90% of its quota for ${what}.`,
   severity: 'Warning, or critical once the quota is used up.',
 });
-
-const failingTask = {
-  evidence:
-    'It failed 3 times in a row over a minute, or twice over 30 minutes. Or one run has taken 15 minutes; tasks that read whole trees or files get 1 to 4 hours.',
-  severity: warning,
-  cases: {
-    'It fails': { target: '\\<task>' },
-    'It cannot read stored data': { cause: 'stored' },
-    'It hangs': { how: 'hanging' },
-  },
-  more: 'See [Find a failing task](../deploy/background-tasks.md#find-a-failing-task).',
-} as const;
 
 export const dataAndConsoleProblems = {
   clickhouse: application('ClickHouse', 'an inactive replica or missing parts'),
@@ -55,7 +37,6 @@ export const dataAndConsoleProblems = {
   check: {
     subject: 'rules',
     meaning: 'One of your [checks](../operate/checks.md) fails or cannot run.',
-    evidence: 'Its last run found a znode that does not meet the condition, or could not read one.',
     severity: "The check's `severity`. At most a warning if it cannot run.",
     cases: { 'It fails': {}, 'It cannot run': { unread: 'yes' } },
   },
@@ -68,20 +49,17 @@ export const dataAndConsoleProblems = {
   drift: {
     subject: 'rules',
     meaning: 'A [saved comparison](../use/compare.md#saved-comparisons) finds differences.',
-    evidence: 'Its last run found znodes that differ, and no rule allows that.',
     severity: warning,
   },
   notCompared: {
     subject: 'rules',
     meaning: 'A [saved comparison](../use/compare.md#saved-comparisons) could not run.',
-    evidence: 'The error of its last run.',
     severity: warning,
   },
   backupFailing: {
     subject: 'tasks',
     meaning: 'A [backup schedule](../operate/backups.md) has no current backup.',
-    evidence:
-      'Its last backup failed, it is an hour late, or its newest file is gone. A backup that was already late when the console started gets 10 minutes.',
+    evidence: 'Its last backup failed, it is an hour late, or its newest file is gone.',
     severity: warning,
     advice:
       "If it failed, fix the error that the problem shows. If it is late, read the console's log. If its file is gone, check that the disk is mounted. Then back up again.",
@@ -94,12 +72,11 @@ export const dataAndConsoleProblems = {
       'It has failed, paused or lagged for a minute, has not caught up in 30 minutes, or exited 3 times in 10 minutes.',
     severity: warning,
     values: { reason: 'no' },
-    more: 'The problem names the setting to change, if there is one. To see it, you need `read` for the whole cluster.',
+    more: 'To see it, you need `read` for the whole cluster.',
   },
   historyDamaged: {
     subject: 'tasks',
     meaning: 'A file of the recorded history is damaged.',
-    evidence: 'A file of a running recorder is damaged, or was set aside within the last day.',
     severity: warning,
     cases: {
       'It is still in use': { file: 'the file' },
@@ -108,25 +85,24 @@ export const dataAndConsoleProblems = {
     more: 'To see it, you need `read` for the whole cluster.',
   },
   clusterTaskFailing: {
-    ...failingTask,
     subject: 'tasks',
-    meaning: 'A background task of one cluster keeps failing or hangs, such as its checks or comparisons.',
+    meaning:
+      'This is [`taskFailing`](#taskfailing) for a task of one cluster, such as its checks or comparisons.',
   },
   settingsDiffer: {
     subject: 'ensemble',
     meaning: 'Members differ in a setting that must be the same on all.',
     evidence:
-      'They report a different `tickTime`, `initLimit`, `syncLimit`, `jute.maxbuffer` or `sslQuorum`, or different servers, roles, groups or weights. Members that started within two minutes do not count.',
+      'They report a different `tickTime`, `initLimit`, `syncLimit`, `jute.maxbuffer` or `sslQuorum`, or different servers, roles, groups or weights.',
     severity: warning,
   },
   growingFolders: {
     subject: 'growth',
     meaning: 'Old snapshots and logs do not seem to be purged. ZooKeeper does not purge them by default.',
     evidence:
-      'In `conf` (since ZooKeeper 3.5), the data folders have grown steadily for more than a day. They have gained more than a purge retains: three snapshots and four logs of 64 MiB.',
-    severity:
-      'Warning. It is a note during the first day above that size, while the growth is below both 128 MiB per day and 1 GiB in total, or while earlier purges were as far apart (up to 8 days).',
-    more: 'The Metrics page charts the sizes under **Disk**. They include the preallocated space of logs, so they can exceed what `du` shows. They are read every ten minutes. A member that retains more than three snapshots, or writes very large logs, can be reported until its first purge removes a file.',
+      'The data folders have grown steadily for more than a day, by more than a purge retains. This needs `conf` and ZooKeeper 3.5.',
+    severity: 'Warning, or a note while the growth is new or slow.',
+    more: 'The Metrics page charts the sizes under **Disk**.',
   },
   certificateNearEnd: {
     subject: 'growth',
@@ -211,8 +187,6 @@ export const dataAndConsoleProblems = {
     subject: 'console',
     meaning:
       'The console does not monitor some clusters [of the file](../deploy/configuration.md#a-missing-secret) or [from the browser](../deploy/add-cluster.md).',
-    evidence:
-      'Their secrets are missing or cannot be decrypted, their hosts are not allowed, or they duplicate another cluster.',
     severity: critical,
     cases: {
       'A secret is missing': { why: 'secretMissing' },
@@ -223,9 +197,17 @@ export const dataAndConsoleProblems = {
     more: 'Users see only the clusters for which they have `read`. A target with `clusters` learns only of those that it names.',
   },
   taskFailing: {
-    ...failingTask,
     subject: 'console',
     meaning: 'A background task of the console keeps failing, hangs, or could not start.',
+    evidence:
+      'It failed 3 times in a row over a minute, or twice over 30 minutes. Or one run has taken 15 minutes; tasks that read whole trees or files get 1 to 4 hours.',
+    severity: warning,
+    cases: {
+      'It fails': { target: '\\<task>' },
+      'It cannot read stored data': { cause: 'stored' },
+      'It hangs': { how: 'hanging' },
+    },
+    more: 'See [Find a failing task](../deploy/background-tasks.md#find-a-failing-task).',
   },
   archiveFailing: {
     subject: 'console',
@@ -245,7 +227,6 @@ export const dataAndConsoleProblems = {
     subject: 'console',
     meaning:
       'The console’s volume is too small, or nearly so, to [save or restore an archive](../deploy/takeover.md#disk-space).',
-    evidence: 'The sizes of the files in the last archive.',
     severity: warning,
   },
   consoleReplaced: {
@@ -258,8 +239,7 @@ export const dataAndConsoleProblems = {
   },
   consoleRestored: {
     subject: 'console',
-    meaning: 'The console started with an empty data folder, and restored an archive.',
-    evidence: 'The restore was less than an hour ago.',
+    meaning: 'The console restored an archive less than an hour ago.',
     severity: warning,
     values: { skipped: '0', hasAge: 'no' },
     more: 'See [After a restore](../deploy/takeover.md#after-a-restore).',
@@ -274,8 +254,7 @@ export const dataAndConsoleProblems = {
   },
   alertTargetFailing: {
     subject: 'console',
-    meaning: 'An [alert target](../operate/alerts.md#targets) does not receive alerts.',
-    evidence: 'One of its addresses or recipients did not accept the last message.',
+    meaning: 'An [alert target](../operate/alerts.md#targets) did not accept its last message.',
     severity: 'Critical, or a warning if only some of its addresses fail.',
   },
   heartbeatFailing: {
@@ -284,4 +263,4 @@ export const dataAndConsoleProblems = {
     evidence: 'The last two requests failed.',
     severity: warning,
   },
-} satisfies Readonly<Record<string, ProblemDescription>>;
+} satisfies Readonly<Record<string, BriefDescription | ProblemDescription>>;

@@ -14,14 +14,23 @@ export const subjects = {
   console: 'The console itself',
 } as const;
 
+export const subjectIntroductions: Readonly<Record<string, string>> = {
+  applications:
+    "Each of these problems shows the worst finding in the application's znodes, and has its severity. Follow the advice in the problem, and see [Applications](../operate/lenses.md#find-and-fix-a-problem).",
+};
+
 /** Values for the variables of the catalogue's `next`. A `select` without a value takes its `other` branch. */
 export type Values = Readonly<Record<string, string>>;
 
-export interface ProblemDescription {
+/** For a kind whose severity and advice are in the introduction of its subject, or in the entry that it links to. */
+export interface BriefDescription {
   readonly subject: keyof typeof subjects;
   readonly meaning: string;
-  /** What the detector sees, with its thresholds. */
-  readonly evidence: string;
+}
+
+export interface ProblemDescription extends BriefDescription {
+  /** What triggers the problem, unless the meaning says it. Rare conditions belong in the detector's comments. */
+  readonly evidence?: string;
   readonly severity: string;
   readonly values?: Values;
   /** If the advice depends on the situation: each situation with its values. */

@@ -21,7 +21,6 @@ export const ensembleProblems = {
     subject: 'outages',
     meaning:
       'The console cannot reach members, because a jump host or proxy fails. The members may be healthy.',
-    evidence: 'The SSH or SOCKS5 connection fails.',
     severity: critical,
     advice:
       'The problem names the step that fails, and how to fix it. See [Jump hosts](../deploy/jump-hosts.md).',
@@ -30,14 +29,13 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning: 'The members in the connection string do not belong to one ensemble.',
     evidence:
-      'One runs standalone, or two have been leaders for 10 seconds. Or their server lines share no address, and their ids or zxids conflict. At a shared address, a standalone server and a member of an ensemble have both answered within three minutes.',
+      'One runs standalone, two have been leaders for 10 seconds, or their server lines share no address.',
     severity: critical,
     causes: ['detectors/members/identities.ts', 'strangers', 'otherEnsembles'],
   },
   noneAnswers: {
     subject: 'outages',
     meaning: 'No member answers the console.',
-    evidence: 'Every connection fails, gets no answer, or is closed.',
     severity: critical,
     values: { how: 'refused' },
     causes: quietCauses,
@@ -46,7 +44,6 @@ export const ensembleProblems = {
   noLeader: {
     subject: 'outages',
     meaning: 'The members that answer have no leader, so they accept no writes.',
-    evidence: 'No member is known to serve, and at least one replies that it is not serving or is read-only.',
     severity: 'Critical, or a warning in the first 20 seconds if enough voters answer to elect a leader.',
     cases: {
       'Too few voters are up': { lost: 'yes' },
@@ -59,8 +56,7 @@ export const ensembleProblems = {
   writesStalled: {
     subject: 'outages',
     meaning: 'The members report their roles, but no write completes.',
-    evidence:
-      'The zxid has not changed for 12 seconds, while outstanding requests pile up or the [latency probe](../operate/latency.md) gets no reply. No member shows that writes commit.',
+    evidence: 'The zxid has not changed for 12 seconds while requests wait.',
     severity: critical,
     causes: ['detectors/clients/stalled-requests.ts', 'ofCluster'],
   },
@@ -85,15 +81,13 @@ export const ensembleProblems = {
   duplicateId: {
     subject: 'ensemble',
     meaning: 'Several addresses report the same server id, so together they have one vote.',
-    evidence: 'The ids that serving members report.',
     severity: 'Warning, or critical if they are different processes.',
-    causes: ['detectors/members/identities.ts', 'twinProblem'],
+    causes: ['detectors/members/identities.ts', 'duplicateIdProblem'],
   },
   crashLoop: {
     subject: 'outages',
     meaning: 'A member keeps restarting, or the members keep restarting in turn.',
-    evidence:
-      "It started three times, with at most six minutes between starts. If all other members restarted in between, the problem is the cluster's, and counts the restarts of all.",
+    evidence: 'It started three times, with at most six minutes between starts.',
     severity: `${byAbsence} If several members restart in turn, it stays a warning.`,
     values: { start: 'compare' },
     cases: { 'One member': { whose: 'member' }, 'Several members': { whose: 'console', start: 'start' } },
@@ -103,7 +97,6 @@ export const ensembleProblems = {
   memberDown: {
     subject: 'outages',
     meaning: 'A member does not answer, and nothing shows that it still works.',
-    evidence: 'The connection fails or gets no answer, and the leader is not known to count the member.',
     severity: byAbsence,
     values: { start: 'compare' },
     causes: quietCauses,
@@ -111,19 +104,17 @@ export const ensembleProblems = {
   },
   notJoined: {
     ...idleMember,
-    meaning: 'A member is running, but has not joined the others.',
-    evidence: 'It keeps replying that it is not serving. The console has not seen it serve since it started.',
+    meaning: 'A member is running, but has not joined the others since it started.',
   },
   notServing: {
     ...idleMember,
     meaning: 'A member has left the quorum without a restart, or a standalone server does not serve yet.',
-    evidence: 'It served earlier, and now keeps replying that it is not serving or is read-only.',
   },
   memberStalled: {
     subject: 'outages',
     meaning: 'One member answers four-letter words, but its requests or its disk hang.',
     evidence:
-      'Its zxid has not changed for 12 seconds while requests wait. Or it applies writes without an fsync, which shows since ZooKeeper 3.6. Behind a load balancer, a new session takes more than 12 seconds.',
+      'Its zxid has not changed for 12 seconds while requests wait, or it applies writes without an fsync.',
     severity: critical,
     cases: { 'Requests wait': {}, 'Its disk hangs': { of: 'disk' } },
     causes: ['detectors/clients/stalled-requests.ts', 'ofMember'],
@@ -131,8 +122,6 @@ export const ensembleProblems = {
   outOfReach: {
     subject: 'outages',
     meaning: 'The console cannot reach a member that is running.',
-    evidence:
-      "It does not answer, but the other members or the console's session show that it works. Or it accepts connections and closes them.",
     severity: warning,
     cases: {
       'The leader counts it': {},
@@ -145,7 +134,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'Members refuse clients that have seen a newer zxid.',
     evidence:
-      "Five refusals over 10 seconds in a [member's log](../operate/logs.md), or connect requests that lead to no session for 20 seconds. Before ZooKeeper 3.6, or without `mntr` and the AdminServer, the console can only compare packets, and marks the problem as uncertain.",
+      "Five refusals over 10 seconds in a [member's log](../operate/logs.md), or connect requests that lead to no session for 20 seconds.",
     severity: 'Warning, or critical if it is certain and no client is connected.',
     values: { sure: 'yes' },
     causes: ['detectors/clients/admission.ts', 'clientsAhead'],
@@ -154,7 +143,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member serves, but gives the console no session.',
     evidence:
-      'Three attempts of the [latency probe](../operate/latency.md) fail over 20 seconds, or the console has had no session for two minutes. Or the member rejects a login that another member accepts.',
+      'The latency probe fails for 20 seconds, the console has had no session for two minutes, or only this member rejects its login.',
     severity: warning,
     causes: ['detectors/clients/admission.ts', 'noSessions'],
   },
@@ -169,15 +158,13 @@ export const ensembleProblems = {
   twoQuorums: {
     subject: 'ensemble',
     meaning:
-      'Two sets of members can each elect a leader. Growing from three to five voters in one step passes through this state.',
-    evidence: "The members' own [server lists](../operate/diagnosis.md#server-lists).",
+      'Two sets of members can each elect a leader, because their [server lists](../operate/diagnosis.md#server-lists) differ. Growing from three to five voters in one step causes this.',
     severity: warning,
   },
   neededVoter: {
     subject: 'ensemble',
     meaning:
-      'Writes can stop if the named member fails, because the server lists differ. A rolling restart waits before that member.',
-    evidence: "The members' own [server lists](../operate/diagnosis.md#server-lists).",
+      'Writes can stop if the named member fails, because the [server lists](../operate/diagnosis.md#server-lists) differ. A rolling restart waits before that member.',
     severity: warning,
     values: { known: 'yes' },
   },
@@ -185,21 +172,17 @@ export const ensembleProblems = {
     subject: 'ensemble',
     meaning:
       'The connection string names a server that is not in the ensemble, for example after reconfig. This is not an outage.',
-    evidence:
-      "The ensemble's configuration lacks it. If it stopped before the console started, this needs a reconfigured ensemble whose servers are all listed, or are listed by their configured client addresses.",
     severity: 'Warning, or a note while it still serves.',
     values: { connect: 'the one in the problem.' },
   },
   restartStopped: {
     subject: 'ensemble',
     meaning: 'A [rolling restart](../operate/restarts.md) stopped before its end.',
-    evidence: 'Nobody has continued or ended it.',
     severity: 'Warning, or a note if a user stopped it and no member is missing.',
   },
   loginFailed: {
     subject: 'access',
     meaning: "The console's own login to the members failed. The members may still look healthy.",
-    evidence: "The error of the console's session.",
     severity: critical,
     cases: { Kerberos: { method: 'kerberos' }, 'Other methods': {} },
   },
@@ -245,17 +228,14 @@ export const ensembleProblems = {
   repeatedElections: {
     subject: 'ensemble',
     meaning: 'The ensemble keeps electing a leader.',
-    evidence:
-      'The epoch shows three elections within 15 minutes that no restart or reconfig explains. If the console cannot see restarts, it needs more than two for each voter, and marks the problem as uncertain. If the first election followed a stall, the next [stall](#recurringstalls) is enough.',
+    evidence: 'Three elections within 15 minutes that no restart or reconfig explains.',
     severity: warning,
     causes: ['detectors/members/stability.ts', 'repeatedElections'],
-    more: 'The problem ends 3 to 15 minutes after the last election.',
   },
   recurringStalls: {
     subject: 'speed',
     meaning: 'Requests stall again and again, although the cluster works in between.',
-    evidence:
-      'Twice within 150 seconds, a request waits for 3 seconds or a member accepts a connection and does not answer. The latency probe, the queues and the highest latency show it, also with only `srvr`.',
+    evidence: 'Twice within 150 seconds, a request waits for 3 seconds or a member does not answer.',
     severity:
       'Warning. Critical if sessions expire in the stalls, or if writes stall for a third of the time.',
     cases: {
@@ -264,7 +244,6 @@ export const ensembleProblems = {
       'The cause is unknown': {},
     },
     causes: ['detectors/clients/recurring-stalls.ts', 'hypothesesOf'],
-    more: 'It replaces the problems that each stall causes, and ends after three periods without one, but not within 90 seconds. If the first stall cost a leader, the problem is `repeatedElections` instead.',
   },
   recentOutage: {
     subject: 'outages',
@@ -276,22 +255,19 @@ export const ensembleProblems = {
   slowDisk: {
     subject: 'speed',
     meaning: "One member's transaction log is on a slow disk.",
-    evidence:
-      'Its fsyncs average at least 100 ms in three successive readings of `mntr`, and take three times as long as on the other members.',
+    evidence: 'Its fsyncs keep averaging at least 100 ms, and three times as long as on the other members.',
     severity: bySlowness,
   },
   slowNetwork: {
     subject: 'speed',
     meaning: 'A member answers the console slowly, although its own latency is low.',
-    evidence:
-      "Six successive probes have about the same delay of at least 100 ms, while the member's own latency is low.",
+    evidence: 'Six successive probes have about the same delay of at least 100 ms.',
     severity: 'Warning, or a note for an observer.',
   },
   hangs: {
     subject: 'speed',
     meaning: 'A member responds late, or pauses.',
-    evidence:
-      "Three probes in a minute take 100 ms (300 ms if the console's host is busy), while another member answers quickly.",
+    evidence: 'Three probes in a minute take 100 ms, while another member answers quickly.',
     severity: bySlowness,
     causes: ['detectors/clients/late-answers.ts', 'hangingMember'],
   },
@@ -299,21 +275,20 @@ export const ensembleProblems = {
     subject: 'speed',
     meaning: "Writes are slow, and no single member's disk or pause explains it.",
     evidence:
-      'Writes average at least 100 ms in three successive readings of `mntr`, over at least 15 requests. The [latency probe](../operate/latency.md#slow-writes) can also show it.',
+      'They keep averaging at least 100 ms, in `mntr` or the [latency probe](../operate/latency.md#slow-writes).',
     severity: bySlowness,
     causes: ['detectors/clients/slow-requests.ts', 'withSharedCause'],
   },
   slowReads: {
     subject: 'speed',
     meaning: 'Reads on a member are slow.',
-    evidence:
-      'They average at least 100 ms in three successive readings of `mntr`, over at least 15 requests.',
+    evidence: 'They keep averaging at least 100 ms in `mntr`.',
     severity: bySlowness,
   },
   memberBehind: {
     subject: 'data',
     meaning: 'A member serves, but lags behind the others.',
-    evidence: 'For 8 seconds, its zxid has shown that it lacks transactions older than 10 seconds.',
+    evidence: 'It lacks transactions that are older than 10 seconds.',
     severity: warning,
   },
   filesNearLimit: {
@@ -332,9 +307,8 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'Nearly all connections have suddenly gone, although the members serve the console.',
     evidence:
-      'Of at least five clients, four fifths go within 90 seconds. Every member must be listed. A return to a number above zero that was usual in the last day does not count, as after a batch job.',
-    severity:
-      'Note. A warning if the clients had stayed for ten minutes, and either most of their sessions expired, or all have been gone for two minutes. It is never critical.',
+      'Of at least five clients, four fifths go within 90 seconds. The connection string must list every member.',
+    severity: 'Note. A warning if long-lived clients expired, or have all been gone for two minutes.',
     causes: ['detectors/clients/missing-clients.ts', 'hypothesesOf'],
     more: 'It ends when two fifths of the clients are back, or after 15 minutes. If long-lived clients expired or are all gone, it lasts for up to a day.',
   },
@@ -349,7 +323,7 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member rejects connections because of `maxClientCnxns`, `maxCnxns` or throttling.',
     evidence:
-      'Its count of rejected connections rises (since ZooKeeper 3.6), or its [log](../operate/logs.md) has five refusals over 10 seconds. Only the log shows the reason.',
+      'Its count of rejected connections rises, or its [log](../operate/logs.md) has five refusals over 10 seconds.',
     severity: warning,
     causes: ['detectors/clients/admission.ts', 'refusesClients'],
   },
@@ -364,8 +338,7 @@ export const ensembleProblems = {
   expiringSessions: {
     subject: 'access',
     meaning: 'Sessions keep expiring.',
-    evidence:
-      'In `mntr`, sessions expired three times within ten minutes. Members do not report whose they were. A host is certain if its sessions fell silent and then ended, and probable if only their ends match.',
+    evidence: 'In `mntr`, sessions expired three times within ten minutes.',
     severity: 'Warning if successive sessions of one host expired, and otherwise a note.',
     causes: ['analysis/expiring-sessions.ts', 'expiringSessions'],
   },
@@ -379,27 +352,24 @@ export const ensembleProblems = {
     subject: 'access',
     meaning: 'A member rejects logins, or closes the sessions of clients that do not log in.',
     evidence:
-      'Its count of failed logins keeps rising, or its [log](../operate/logs.md) has five refusals over 10 seconds. Clients that lack a required login show only in the log.',
+      'Its count of failed logins keeps rising, or its [log](../operate/logs.md) has five refusals over 10 seconds.',
     severity: 'Warning if clients lack a required login or no client is connected, and otherwise a note.',
     causes: ['detectors/clients/admission.ts', 'refusedLogins'],
   },
   deadlock: {
     subject: 'clients',
     meaning: 'Clients wait for locks that they hold against each other.',
-    evidence: 'The holders and waiters of the lock znodes form a cycle.',
     severity: warning,
   },
   ownerlessLock: {
     subject: 'clients',
     meaning: 'Clients wait for a lock that is never released.',
-    evidence: 'The first znode in line is persistent.',
     severity: warning,
   },
   stuckLock: {
     subject: 'clients',
     meaning: 'One client holds a lock for unusually long, and others wait.',
-    evidence:
-      'A client has waited 50 seconds and three times the usual hold time. If that time is unknown, two clients must wait.',
+    evidence: 'A client has waited 50 seconds and three times the usual hold time.',
     severity: 'Warning, or a note if the waiting clients may be standbys.',
   },
   stuckQueue: {

@@ -13,7 +13,10 @@ export interface FormerMembers {
 
 export const noFormerMembers: FormerMembers = { names: [], corrected: [] };
 
-/** Without reconfig, a voter has left when it has stopped, and no member that serves still lists it. */
+/**
+ * Without reconfig, a voter has left when it has stopped, and no member that serves still lists it. The console must
+ * have seen it serve, so this misses one that stopped before the console started.
+ */
 function hasLeft(one: ObservedMember, { members }: Voters): boolean {
   const serving = members.filter((other) => servingRole(other) !== null);
   const wasVoter = one.served !== null && one.served.role !== 'observer';

@@ -30,6 +30,7 @@ export const growsMs = dayMs + 20 * minuteMs;
 const growsAfterPurgeMs = dayMs + 2 * hourMs;
 /** Growth counts if it recurs in as many periods as a day has, so that one import or restart is not a trend. */
 const period = { ms: 6 * hourMs, count: 4, bytesMin: mib };
+/** ZooKeeper's default. A member that retains more, or writes very large logs, can be reported until its first purge removes a file. */
 const retainedSnapshots = 3;
 /** Slower growth needs no action until it adds up to `slow.bytes`. */
 const slow = { bytesPerDay: 2 * logStepBytes, bytes: 1_024 * mib };

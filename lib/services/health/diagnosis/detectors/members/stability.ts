@@ -40,7 +40,7 @@ export const repeatedElections: ProblemDetector<'repeatedElections'> = (facts) =
   const series = currentSeries(facts);
   const judged = series.filter(({ at }) => now - at >= judgedAfterMs);
   const isCertain = totalOf(judged.filter(({ cause }) => cause === 'unexplained')) >= electionsMin;
-  // Two rolling restarts cause at most this many.
+  // Two rolling restarts cause at most this many. If the console cannot see restarts, only more make a problem, an uncertain one.
   const byRestartsMax = 2 * Math.max(electionsMin, availability.quorum.voters ?? rows.length);
   if ((!isCertain && totalOf(judged) <= byRestartsMax) || areStrangers(facts)) return [];
   const since = series[0]!.from;
