@@ -6,11 +6,16 @@ import { alternatives, type Schema, type Setting, settingsOf } from './settings-
 const code = (value: unknown): string => `\`${String(value)}\``;
 const unique = (texts: readonly string[]): string[] => [...new Set(texts)];
 
-function typesOf(schema: Schema): string[] {
+/** The limits of a file's or folder's path, which the introduction states once. A check's text has the same limits. */
+const isPath = (form: Schema, key: string): boolean =>
+  form.minLength === 1 && form.maxLength === 4096 && !key.includes('.expect.');
+
+function typesOf(schema: Schema, key: string): string[] {
   return alternatives(schema).flatMap((form) => {
+    if (isPath(form, key)) return 'path';
     if (form.const !== undefined) return code(form.const);
     if (form.enum !== undefined) return form.enum.map(code);
-    if (form.type === 'array') return `list of ${unique(typesOf(form.items as Schema)).join(' / ')}`;
+    if (form.type === 'array') return `list of ${unique(typesOf(form.items as Schema, key)).join(' / ')}`;
     if (form.type === 'object' && form.properties === undefined) return 'map';
     return form.type ?? [];
   });
@@ -22,10 +27,10 @@ function range(least: number | undefined, most: number | undefined, unit: string
   return [`${from} to ${most.toLocaleString('en')}${unit}`];
 }
 
-const limitsOf = (schema: Schema): string[] =>
+const limitsOf = (schema: Schema, key: string): string[] =>
   alternatives(schema).flatMap((form) => [
     ...range(form.minimum, form.maximum, ''),
-    ...range(form.minLength, form.maxLength, ' characters'),
+    ...(isPath(form, key) ? [] : range(form.minLength, form.maxLength, ' characters')),
     ...range(form.minItems, form.maxItems, ' items'),
   ]);
 
@@ -37,11 +42,11 @@ function defaultOf(value: unknown): string {
 /** `variants` are the definitions of one key in the alternatives of a union, such as the kinds of alert targets. */
 function cellsOf(path: string, variants: readonly Setting[], isRequired: boolean): string[] {
   const schemas = variants.map(({ schema }) => schema);
+  const types = unique(schemas.flatMap((schema) => typesOf(schema, path))).join(' / ');
   return [
     code(path),
-    unique(schemas.flatMap(typesOf)).join(' / '),
+    [types, ...unique(schemas.flatMap((schema) => limitsOf(schema, path)))].join(', '),
     isRequired ? 'required' : defaultOf(schemas[0]!.default),
-    unique(schemas.flatMap(limitsOf)).join('; '),
     descriptions[path] ?? '',
   ];
 }
@@ -73,15 +78,50 @@ const introduction = `# Settings
 This page lists the console's command-line options, its environment variables and every key of \`zoodeck.yaml\`.
 [Configuration](../deploy/configuration.md) explains how they work together, and how to get completion in your editor.
 
-In a key, \`[]\` is an item of a list. A required key is required only if its parent is present.`;
+In a key, \`[]\` is an item of a list. A required key is required only if its parent is present. A path names a file or folder, and has 1 to 4,096 characters.
+A secret comes from either \`secretEnv\` or \`secretFile\`.`;
+
+/** Objects that have the keys of another one, and refer to its rows. */
+const sameKeys: Readonly<Record<string, string>> = {
+  'clusters[].history.kerberos': 'clusters[].kerberos',
+  'clusters[].history.sasl': 'clusters[].sasl',
+  'clusters[].protobuf': 'protobuf',
+};
+
+const hasOwnRow = (path: string): boolean =>
+  !path.endsWith('.secretFile') && !Object.keys(sameKeys).some((parent) => path.startsWith(`${parent}.`));
+
+function withRelatedKeys(
+  path: string,
+  cells: readonly string[],
+  paths: readonly string[],
+): readonly string[] {
+  const [key, type, fallback, description] = cells as [string, string, string, string];
+  if (path.endsWith('.secretEnv')) {
+    const keys = `${key}, ${code(path.replace(/Env$/, 'File'))}`;
+    return [keys, `${type}, path`, fallback, description.replace('Environment variable', 'Variable or file')];
+  }
+  const model = sameKeys[path];
+  if (model === undefined) return cells;
+  const keysOf = (parent: string): string =>
+    paths
+      .flatMap((one) => (one.startsWith(`${parent}.`) ? code(one.slice(parent.length + 1)) : []))
+      .join(', ');
+  if (keysOf(path) !== keysOf(model)) throw new Error(`${path} no longer has the keys of ${model}`);
+  return [key, type, fallback, `${description} It has the keys of ${code(model)}: ${keysOf(path)}.`];
+}
 
 export function settingsReference(root: Schema): string {
   const settings = settingsOf(root);
   const paths = unique(settings.map(({ path }) => path));
-  const rowOf = (path: string): string[] => {
+  const rowOf = (path: string): readonly string[] => {
     const variants = settings.filter((setting) => setting.path === path);
     const required = variants.filter(({ isRequired }) => isRequired);
-    return cellsOf(path, variants, required.length === objectKinds(path, settings));
+    return withRelatedKeys(
+      path,
+      cellsOf(path, variants, required.length === objectKinds(path, settings)),
+      paths,
+    );
   };
   return [
     introduction,
@@ -98,8 +138,8 @@ export function settingsReference(root: Schema): string {
       `## ${section.title}`,
       `See [the guide](${section.page}).`,
       table(
-        ['key', 'type', 'default', 'limits', 'description'],
-        paths.filter((path) => sectionOf(path) === section).map(rowOf),
+        ['key', 'type and limits', 'default', 'description'],
+        paths.filter((path) => hasOwnRow(path) && sectionOf(path) === section).map(rowOf),
       ),
     ]),
   ].join('\n\n');
