@@ -139,7 +139,10 @@ export const jobView = z.object({
   parentAccess: accessStatement.omit({ opened: true }).optional(),
   /** The znodes that keep their ACL, although the left side of a sync has another one, or they had another before a move. */
   keptAcls: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
-  /** Set for a copy that takes each value as it is when it is read: the sources that had changed, or were gone, by then. */
+  /**
+   * Set for a copy that takes each value as it is when it is read: the sources that had changed, or were gone, by then.
+   * Those that were gone are `skipped`, and no longer count in `items` and `total`.
+   */
   liveSources: z.object({ changed: z.int(), gone: z.int() }).optional(),
   /** For a job that fails at a changed source: the sources that were written in the `minutes` before the plan. */
   recentlyWritten: z.object({ count: z.int(), minutes: z.int(), listed: z.array(z.string()) }).optional(),
@@ -329,6 +332,7 @@ export const jobView = z.object({
 export type JobView = z.infer<typeof jobView>;
 
 export const jobItemRow = z.object({
+  /** Items run in this order. It can be negative, and have gaps. */
   seq: z.int(),
   op: itemOp,
   path: z.string(),

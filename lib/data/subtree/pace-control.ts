@@ -135,6 +135,7 @@ class Stretch {
     return this.isDiskHarmful ? 0 : 2 * this.usual.diskMs;
   }
 
+  /** Where reads do not wait for the disk, a rare write of another client may still wait for one of the job's disk writes. */
   private get isDiskTooSlow(): boolean {
     return this.isDiskHarmful && this.usual.diskMs > allowanceMs(this.usual.readMs);
   }

@@ -7,7 +7,8 @@ import { answerersAt, type AskSrvr, hasDropped, isZxidLower, seriesLength } from
  * Detects whether one address leads to several members, before a reading from it is used. A load balancer is
  * detected with a quick series of `srvr` commands, which is sent at the start and whenever a reading is
  * inconsistent with the previous one. An address that has moved to another member is detected only by a
- * contradiction between two readings. Pure.
+ * contradiction between two readings. Only members that serve show that an address is shared, so an outage during which
+ * the console starts is alerted, but counts as unknown time. Pure.
  */
 
 /** An address counts as shared for this long after the last evidence that several members answer there. */

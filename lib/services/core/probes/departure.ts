@@ -51,6 +51,7 @@ function diagnose({ last, now, past }: Contact, led: ProbeReading): Why | null {
     return { cause: isNew ? 'restarted' : causeOf(past.silence), silence };
   }
   if (last === null || last.at <= led.at) return null;
+  // A port-forward that moves from the leader to a follower without an uptime can look like this too.
   return { cause: isNewProcess(led, last) === true ? 'restarted' : 'lostQuorum', silence: null };
 }
 

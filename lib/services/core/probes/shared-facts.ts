@@ -57,7 +57,10 @@ export class SharedRecord {
     if (answer.role !== 'unknown') this.roles.set(answer.role, answer);
   }
 
-  /** ClickHouse Keeper counts a follower as synced even if it is gone. */
+  /**
+   * ClickHouse Keeper counts a follower as synced even if it is gone. Apache's leader also counts one that keeps loading
+   * its data, or that has another member's id.
+   */
   private countAfter(reading: ProbeReading): LeaderCount | null {
     const { at, role, productName } = reading;
     const epoch = this.head && epochOf(BigInt(this.head.zxid));

@@ -16,6 +16,7 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
  */
 
 const znodesMax = 1_000;
+/** After this many other writes, `merged` of a resumed stream can count writes that its reader already has. */
 const storedMax = 50_000;
 
 export interface SentWrite {
