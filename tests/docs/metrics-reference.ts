@@ -36,7 +36,7 @@ with a restart or \`srst\`.`,
   {
     title: 'Alerts and background tasks',
     names: /^zoodeck_(alert|task)_/,
-    note: 'Some [tasks](../deploy/background-tasks.md) run only on demand, so an old success alone is not a failure.',
+    note: 'Some [tasks](../deploy/configuration.md#find-a-failing-task) run only on demand, so an old success alone is not a failure.',
   },
   {
     title: "The console's work for each cluster",

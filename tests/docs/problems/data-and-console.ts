@@ -172,7 +172,7 @@ export const dataAndConsoleProblems = {
       "The file fails SQLite's `quick_check`, cannot be opened, or was removed while in use. A file that is missing at a start is reported for a day.",
     severity: 'Critical, or a warning for `metrics.db`.',
     advice:
-      "Read the error in the console's log, and check the disk. Then [replace the database](../deploy/background-tasks.md#replace-a-damaged-database).",
+      "Read the error in the console's log, and check the disk. Then [replace the database](../deploy/disk.md#replace-a-damaged-database).",
   },
   clusterFileLost: {
     subject: 'console',
@@ -207,7 +207,7 @@ export const dataAndConsoleProblems = {
       'It cannot read stored data': { cause: 'stored' },
       'It hangs': { how: 'hanging' },
     },
-    more: 'See [Find a failing task](../deploy/background-tasks.md#find-a-failing-task).',
+    more: 'See [Find a failing task](../deploy/configuration.md#find-a-failing-task).',
   },
   archiveFailing: {
     subject: 'console',

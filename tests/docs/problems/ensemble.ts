@@ -194,7 +194,7 @@ export const ensembleProblems = {
       'No member has answered at a new address, the root is empty or closed, or it may be a restored copy.',
     severity: warning,
     values: { reason: 'mayBeCopy' },
-    more: 'See [Moving clusters](../deploy/moving-clusters.md).',
+    more: 'See [Moving clusters](../deploy/configuration.md#change-a-clusters-address-or-id).',
   },
   slowConsole: {
     subject: 'speed',
