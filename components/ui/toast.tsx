@@ -1,5 +1,6 @@
 'use client';
 
+import { useEffect } from 'react';
 import { Store } from '@/lib/base/store';
 import { onDemand, useOnDemand } from './on-demand';
 import type { ToastOptions } from './toast-impl';
@@ -25,5 +26,8 @@ export function useToast(): (options: ToastOptions) => void {
 export function Toaster() {
   const queued = useStore(waiting);
   const impl = useOnDemand(toasters, queued.length > 0);
+  useEffect(() => {
+    if (impl !== null) waiting.set([]);
+  }, [impl]);
   return impl && <impl.Toaster queued={queued} />;
 }
