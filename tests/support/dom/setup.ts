@@ -1,5 +1,5 @@
 import { cleanup, configure } from '@testing-library/react';
-import { afterEach } from 'vitest';
+import { afterAll, afterEach, vi } from 'vitest';
 
 // Runs before each test file with components.
 
@@ -45,7 +45,12 @@ Object.assign(Range.prototype, { getClientRects: () => [] });
 HTMLCanvasElement.prototype.getContext = () => null;
 
 afterEach(() => {
+  // Drops the changes of the URL that are not written yet. They would reach the next test's page.
+  window.dispatchEvent(new PopStateEvent('popstate'));
   cleanup();
   localStorage.clear();
   sessionStorage.clear();
 });
+
+// A lazy part that is still loading when its file ends would fail, also for the worker's later files.
+afterAll(() => vi.dynamicImportSettled());
