@@ -201,7 +201,7 @@ test('the Overview has the sentence once, and keeps unconfirmed causes in the de
   expect(textContent.match(/Writes are slow/g)).toHaveLength(1);
   expect(textContent).not.toMatch(/A full disk|A pause/);
   fireEvent.click(screen.getByRole('button', { name: /What to check/ }));
-  await screen.findByText('Look at A full disk.', undefined, { timeout: 60_000 });
+  await screen.findByText('Look at A full disk.');
 });
 
 test('a confirmed cause follows the first line', () => {

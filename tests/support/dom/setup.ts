@@ -1,5 +1,6 @@
 import { cleanup, configure } from '@testing-library/react';
 import { afterAll, afterEach, vi } from 'vitest';
+import { defaultWaitMs } from '../wait';
 
 // Runs before each test file with components.
 
@@ -12,7 +13,7 @@ function getElementError(message: string | null): Error {
 }
 
 // The limit only ends a wait that would fail anyway. A page compiles its lazy parts while a test waits for them.
-configure({ asyncUtilTimeout: 60_000, getElementError });
+configure({ asyncUtilTimeout: defaultWaitMs, getElementError });
 
 // jsdom has no layout. Its window acts like a laptop's, in which nothing changes size or scrolls.
 const nothing = (): void => undefined;
