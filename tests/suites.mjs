@@ -153,7 +153,7 @@ export const suites = {
     needs: ['root'],
     files: {
       e2e: 'storage',
-      process: 'aged-folder console-failures disk-budget full-disk-* import-full-disk',
+      process: 'aged-folder console-failures disk-budget full-disk-* import-full-disk newer-data',
     },
   },
   s3: {

@@ -19,8 +19,10 @@ const storedCluster = z.object({
 });
 export type StoredCluster = z.output<typeof storedCluster>;
 
+export const storedClustersVersion = 1;
+
 const storedClusters = z.object({
-  version: z.literal(1),
+  version: z.literal(storedClustersVersion),
   clusters: z.array(storedCluster),
   /** The configuration file may still name these ids, and that must not prevent the next start. */
   removedIds: z.array(z.string()),
@@ -41,7 +43,8 @@ export function readStoredClusters(dataDir: string): StoredClusters {
     content = JSON.parse(readFileSync(source, 'utf8'));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ENOTDIR') return { version: 1, clusters: [], removedIds: [] };
+    if (code === 'ENOENT' || code === 'ENOTDIR')
+      return { version: storedClustersVersion, clusters: [], removedIds: [] };
     throw damaged('', code === undefined ? 'is not valid JSON' : `cannot be read (${code})`);
   }
   const parsed = storedClusters.safeParse(content);

@@ -5,7 +5,7 @@ import { ensembleMembers } from '@/lib/config/bundled';
 import { installBundledSwitch } from '@/lib/config/bundled-switch';
 import { type BuildCommit, type ConsoleHost, installHost } from '@/lib/config/host';
 import { installReloader } from '@/lib/config/reloader';
-import type { Resolved } from '@/lib/config/resolve';
+import { dataDirOf, type Resolved } from '@/lib/config/resolve';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { StopHooks } from '@/lib/config/stop-hooks';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
@@ -19,6 +19,7 @@ import { ConsoleServer } from './console-server';
 import { AlreadyRunning, holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
 import { type ConsoleLog, createLog } from './log';
+import { refuseNewerData } from './newer-data';
 import { OpenCommand } from './open/command';
 import { type Installation, parseOptions, type StartOptions } from './options';
 import { nextFreePort, requireFreePorts } from './ports';
@@ -70,8 +71,10 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   const open = options.open && new OpenCommand({ ...options, open: options.open }, workingDir);
   if (!open) {
     const inputs = withoutStack(() => configInputs(options, process.env, workingDir, defaultDataDir));
+    refuseNewerData(dataDirOf(inputs), version, builder.start);
     await restoreEmptyFolder(inputs, createLog(process.env));
-  }
+  } else if (options.data !== undefined)
+    refuseNewerData(path.resolve(workingDir, options.data), version, builder.start);
   const config = open
     ? readConfig({ ...options, withServer: open.hasServers }, process.env, workingDir, undefined, open.adjust)
     : readConfig(options, process.env, workingDir, defaultDataDir);

@@ -1,6 +1,7 @@
 import { accountMigrations } from '@/lib/access/accounts/database';
 import { blockOutlines, segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+import { knownTreeMigrations } from '@/lib/store/schemas/known-tree-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 
@@ -11,6 +12,7 @@ export const schemas = {
   metrics: metricsMigrations,
   accounts: accountMigrations,
   segment: [...segmentMigrations, blockOutlines],
+  knownTree: knownTreeMigrations,
 } as const;
 
 /** A few rows for each cluster or user, or rows that people enter by hand. */

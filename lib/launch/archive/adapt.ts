@@ -1,36 +1,26 @@
-import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { accountMigrations } from '@/lib/access/accounts/database';
 import type { RestoredArchive } from '@/lib/api/archive';
 import { newArchiveState, readArchiveState, writeArchiveState } from '@/lib/archive/state';
 import { escapeProperty } from '@/lib/base/properties';
-import { segmentMigrations } from '@/lib/data/history/segment';
-import { journalMigrations } from '@/lib/store/schemas/journal-schema';
-import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
+import { isNewerFormat, storedFormatOf, type StoredFormat } from '../stored-formats';
 import type { Manifest } from './format';
 import { UnusableArchive } from './read';
 
 /** Checks that this release can use the unpacked data, and adapts it to the target folder. */
 
 const journalName = 'console/changes.db';
-const userVersionAt = 60;
-const schemas: readonly (readonly [name: RegExp, migrations: readonly string[]])[] = [
-  [/^console\/changes\.db$/, journalMigrations],
-  [/^console\/metrics\.db$/, metricsMigrations],
-  [/^console\/access\.db$/, accountMigrations],
-  [/^console\/recorder\/.*\/changes-\d+\.db$/, segmentMigrations],
-];
 
 export function adaptData(staging: string, manifest: Manifest, dataDir: string, keepsLogins: boolean): void {
   for (const { name } of manifest.files) {
     const file = path.join(staging, name);
     if (/^[^/]+\/zoo\.cfg$/.test(name)) movePaths(file, manifest.dataDir, dataDir);
-    const known = schemas.find(([pattern]) => pattern.test(name))?.[1].length;
-    if (known === undefined) continue;
-    requireKnownSchema(file, name, known);
+    const format = storedFormatOf(staging, name);
+    if (format === null) continue;
+    requireKnownSchema(format);
     if (name === journalName) moveSchedules(file, manifest.dataDir, dataDir);
     if (name === journalName) markUnfinishedJobs(file, Date.parse(manifest.at));
     if (name === 'console/access.db' && !keepsLogins) endLogins(file);
@@ -87,19 +77,12 @@ function markUnfinishedJobs(file: string, archivedAt: number): void {
   }
 }
 
-/** Reads SQLite's header itself. A prepared statement would keep the file open after `close`, and Windows cannot rename an open file. */
-function requireKnownSchema(file: string, name: string, known: number): void {
-  const header = Buffer.alloc(userVersionAt + 4);
-  const fd = openSync(file, 'r');
-  try {
-    readSync(fd, header);
-  } finally {
-    closeSync(fd);
-  }
-  if (!header.toString('latin1').startsWith('SQLite format 3'))
+/** Opens no connection. A prepared statement would keep the file open after `close`, and Windows cannot rename an open file. */
+function requireKnownSchema(format: StoredFormat): void {
+  const { name, version, known } = format;
+  if (version === null && name.endsWith('.db'))
     throw new UnusableArchive(`${name} in the archive is not a SQLite database.`);
-  const version = header.readUInt32BE(userVersionAt);
-  if (version <= known) return;
+  if (!isNewerFormat(format)) return;
   throw new UnusableArchive(
     `A newer Zoodeck wrote the archive: ${name} has schema version ${version}, and this Zoodeck reads up to ${known}. ` +
       'Upgrade Zoodeck first.',

@@ -3,6 +3,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
 import type { ZnodeImage } from '@/lib/data/history/changes';
+import { knownTreeMigrations } from '@/lib/store/schemas/known-tree-schema';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 
@@ -11,11 +12,6 @@ import { openDatabase } from '@/lib/store/sqlite/open';
  * state. It is on disk, so that it survives a restart. Where values must not be on disk, they are in memory, and the
  * images of a later start lack them.
  */
-
-const migrations: readonly string[] = [
-  `CREATE TABLE znodes (path TEXT PRIMARY KEY, stat BLOB NOT NULL, acl BLOB NOT NULL, data BLOB, walk INTEGER NOT NULL);
-   CREATE TABLE state (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;`,
-];
 
 interface Row {
   readonly stat: ArrayBuffer;
@@ -48,7 +44,7 @@ export class KnownTree {
     /** Whether the value of a znode must stay off the disk. */
     private readonly withholds: (path: string) => boolean = () => isInMemory,
   ) {
-    this.db = openDatabase(file, migrations);
+    this.db = openDatabase(file, knownTreeMigrations);
     if (isInMemory && this.state('values') !== 'memory') {
       this.db.exec('PRAGMA secure_delete = ON');
       this.clear();
