@@ -40,6 +40,13 @@ interface Message {
   readonly channels: Channel[];
 }
 
+/**
+ * A read-only console makes no backups, and its successor may be a trial that is already deleted. These alerts stay
+ * warnings, because receivers route by severity and a planned takeover raises them too.
+ */
+const isForEveryTarget = ({ kind }: Condition): boolean =>
+  kind === 'consoleReplaced' || kind === 'archiveShared';
+
 export interface RoundContext {
   /** Returns why the absence of a condition proves nothing in this round, or null if it does. */
   readonly whyUnchecked?: (condition: Condition) => LocalizedText | null;
@@ -141,7 +148,8 @@ export class Delivery {
     { whyUnchecked, isInOutage, recoveryOf, silences = this.silences }: RoundContext = {},
   ): Promise<void> {
     const { target, channels } = this;
-    const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
+    const isMinor = (condition: Condition): boolean =>
+      target.least === 'danger' && condition.tone !== 'danger' && !isForEveryTarget(condition);
     const wanted = conditions
       .filter(({ cluster }) => this.covers(cluster))
       .map(isForPeople(target) ? forPeople : forPrograms);

@@ -357,6 +357,21 @@ test('a replaced console keeps alerting and says so, until a takeover resolves t
   ]);
 });
 
+test.each([
+  ['consoleReplaced', 1],
+  ['archiveShared', null],
+])('a target for critical alerts gets the warning %s, and its resolution', async (kind, generation) => {
+  await reload([hook(good, { least: 'danger' })], []);
+  setInvalid({ since: 0, issues: [] });
+  replaceConsole(generation);
+  await rounds(30);
+  await rounds(70);
+  expect(good.take()).toMatchObject([{ status: 'firing', kind, tone: 'warn' }]);
+  await succession().takeOver();
+  await rounds(70);
+  expect(good.take()).toMatchObject([{ status: 'resolved', kind }]);
+});
+
 test('a rehearsal sends nothing, even if its data is that of a replaced console', async () => {
   await outage('a');
   await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
