@@ -45,3 +45,9 @@ test('recognises a refused client in the log of Zoodeck 0.7.0', () => {
     '2027-01-03T10:00:00.000Z WARN A connection was closed: the client has seen a later zxid than this server. (4 more like it since the last line.) client=10.0.0.7:50000';
   expect(kindsIn(line)).toEqual(['clientAhead']);
 });
+
+test('recognises a refused client once in a line with the phrases of 0.7.0 and 0.8.0', () => {
+  const message =
+    'Refusing session(0x0) request for client /10.0.0.7:50000 as it has seen zxid 0x9 our last zxid is 0x1 client must try another server. A connection was closed: the client has seen a later zxid than this server.';
+  expect(kindsIn(ours(message))).toEqual(['clientAhead']);
+});
