@@ -68,6 +68,8 @@ const archiveState = z.object({
   /** After a restore or a takeover, only these backup schedules delete files. Null means all. */
   confirmedSchedules: z.array(z.string()).nullable().default(null),
   restored: restoredArchive.extend({ isAudited: z.boolean() }).nullable(),
+  /** `zoodeck restore` restored this folder as a trial, so every start is a rehearsal. Only another restore clears it. */
+  isTrial: z.literal(true).optional(),
 });
 export type ArchiveState = z.infer<typeof archiveState>;
 

@@ -3,6 +3,7 @@ import type { ConsoleSettings } from '@/lib/config/settings';
 import { isLoopback } from '@/lib/base/loopback';
 import { isWildcardHost } from '@/lib/base/listen-host';
 import { describeConfigIssue } from '@/lib/config/errors';
+import { isTrialFolder, trialNote } from './archive/trial';
 import { networkFolderWarning } from './network-folder';
 
 export function printLine(line: string): void {
@@ -47,6 +48,7 @@ export function announce(
   }
   if (settings.isRehearsal === true)
     printLine('Rehearsal: the console is read-only, and runs no schedules or alerts.');
+  if (settings.isRehearsal === true && isTrialFolder(settings.dataDir)) printLine(trialNote);
   const warning = networkFolderWarning(settings.dataDir);
   if (warning !== null) printLine(`Warning: ${warning}`);
   printLine('Press Ctrl-C to stop.');

@@ -4,11 +4,18 @@ import { snapshotClusterId } from '@/lib/api/snapshots';
 import { ConfigIssueCollector } from '@/lib/config/collector';
 import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
-import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
+import {
+  dataDirOf,
+  resolveConfig,
+  type CommandLine,
+  type ConfigInputs,
+  type Resolved,
+} from '@/lib/config/resolve';
 import { SecretMemory } from '@/lib/config/secret-memory';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { storedClusterIds } from '@/lib/config/stored-clusters';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { isTrialFolder } from './archive/trial';
 import { ConfigReloader } from './config-reloader';
 import { type MovablePorts, movablePorts } from './movable-ports';
 import { StartupError } from './startup-error';
@@ -40,6 +47,9 @@ export function configInputs(
   };
 }
 
+export const configuresArchives = ({ file, env }: ConfigInputs): boolean =>
+  file?.content.archive !== undefined || Boolean(env.ZOODECK_ARCHIVE_FOLDER);
+
 /** Converts a `ConfigError` to a `StartupError`, which is printed without a stack trace. */
 export function withoutStack<T>(read: () => T): T {
   try {
@@ -69,7 +79,10 @@ export function readConfig(
 ): Resolved & { readonly movable: MovablePorts; readonly reloader: ConfigReloader | null } {
   const files = new WatchedFiles();
   const read = (file: string): string => files.read(file);
-  const inputs = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
+  const given = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
+  // Without --data, `open` uses a temporary folder.
+  const isTrial = (!options.open || options.data !== undefined) && isTrialFolder(dataDirOf(given));
+  const inputs = isTrial ? { ...given, options: { ...options, rehearsal: true } } : given;
   const memory = new SecretMemory();
   const { settings, bundled } = withoutStack(() => resolveConfig({ ...inputs, memory }));
   const movable = movablePorts(inputs, settings, isatty(0) || isatty(1));

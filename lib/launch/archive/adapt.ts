@@ -27,8 +27,13 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string, 
   }
 }
 
-/** The restored console continues the same series of archives, and takes over from the generation `after` when it starts. */
-export function noteRestore(staging: string, restored: RestoredArchive, after: number | null): void {
+/** The restored console continues the same series of archives, and takes over from the generation `after` when it starts, unless it is a trial. */
+export function noteRestore(
+  staging: string,
+  restored: RestoredArchive,
+  after: number | null,
+  isTrial: boolean,
+): void {
   const fresh = newArchiveState();
   let { installation, generation, attempts, pinned, extras } = fresh;
   try {
@@ -44,7 +49,8 @@ export function noteRestore(staging: string, restored: RestoredArchive, after: n
     attempts: attempts.slice(0, 1),
     pinned,
     extras,
-    takeover: { after, isForced: !restored.isAtStart },
+    takeover: { after, isForced: !restored.isAtStart && !isTrial },
+    ...(isTrial && { isTrial }),
     confirmedSchedules: [],
     restored: { ...restored, isAudited: false },
   });

@@ -4,7 +4,7 @@ import type { Log } from '@/lib/config/log';
 import { dataDirOf, type ConfigInputs } from '@/lib/config/resolve';
 import { destinationsOf } from '@/lib/config/resolve-destinations';
 import { restoreMarkOf } from '../data-folder';
-import { resolvePart } from '../read-config';
+import { configuresArchives, resolvePart } from '../read-config';
 import { filesAt } from './capture';
 
 /**
@@ -12,7 +12,7 @@ import { filesAt } from './capture';
  * roles may name clusters that only the restored folder has.
  */
 export async function restoreEmptyFolder(inputs: ConfigInputs, log: Log): Promise<void> {
-  if (inputs.file?.content.archive === undefined && !inputs.env.ZOODECK_ARCHIVE_FOLDER) return;
+  if (!configuresArchives(inputs)) return;
   const dataDir = dataDirOf(inputs);
   const files = existsSync(restoreMarkOf(dataDir)) ? [] : filesAt(dataDir, 'console');
   // Commands such as `user add` create this database. A console that has run leaves more.

@@ -20,6 +20,7 @@ import { adaptData, noteRestore } from './adapt';
 import { filesAt, namesIn } from './capture';
 import { isLockFile, isOwnFolder, isServerFolder, type ArchivedFile, type Manifest } from './format';
 import type { Archive } from './read';
+import { hasUsedArchives } from './trial';
 
 /**
  * `zoodeck restore` unpacks and checks everything next to the existing data, and then only renames. The data folder
@@ -33,6 +34,8 @@ export interface RestoreOptions {
   readonly signal?: AbortSignal;
   /** A file of `zoodeck backup` keeps them, so that a planned move or upgrade logs nobody out. */
   readonly keepsLogins?: boolean;
+  /** Called when the archive has passed all checks, before any data is replaced. Without it, the console takes over. */
+  readonly isTrial?: (hasUsedArchives: boolean) => boolean | Promise<boolean>;
   /** Set if the console restores by itself. Only `console` must then be empty, and other folders that have data stay. */
   readonly atStart?: { readonly skipped: readonly string[]; readonly generation: number };
 }
@@ -97,6 +100,7 @@ async function replaceData(
     );
   await unpack(archive, files, staging, signal);
   adaptData(staging, { ...archive.manifest, files }, dataDir, options.keepsLogins === true);
+  const isTrial = (await options.isTrial?.(hasUsedArchives(staging))) ?? false;
   noteRestore(
     staging,
     {
@@ -107,6 +111,7 @@ async function replaceData(
       skipped: [...(atStart?.skipped ?? [])],
     },
     atStart?.generation ?? null,
+    isTrial,
   );
   syncAll(staging, files);
   return swap(dataDir, staging, present);

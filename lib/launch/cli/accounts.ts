@@ -12,7 +12,7 @@ import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
 import { readStoredClusters } from '@/lib/config/stored-clusters';
 import { StartupError } from '../startup-error';
-import { configInputs, withoutStack } from '../read-config';
+import { configInputs, configuresArchives, withoutStack } from '../read-config';
 import { recordDatabases } from '@/lib/store/files/known-databases';
 import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 import type { Db } from '@/lib/store/sqlite/driver';
@@ -28,6 +28,7 @@ export interface CliContext {
 export interface CliConfig {
   readonly dataDir: string;
   readonly hasUsers: boolean;
+  readonly hasArchives: boolean;
   readonly roles: readonly Role[];
   readonly clusters: readonly string[];
 }
@@ -64,6 +65,7 @@ export function readCliConfig(
     return {
       dataDir: dataDirOf(inputs),
       hasUsers: login?.users === true,
+      hasArchives: configuresArchives(inputs),
       roles,
       clusters: [
         ...(ids.length > 0 ? ids : [bundledClusterId, connectedClusterId]),

@@ -1,11 +1,12 @@
 import { createReadStream, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { formatBytes } from '@/lib/base/format';
 import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/resolve-archive';
 import type { Secret } from '@/lib/config/secret';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { isTrialFolder, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
 import { StartupError } from '../startup-error';
 import {
@@ -17,6 +18,7 @@ import {
   printToStderr,
   type CliContext,
 } from './accounts';
+import { askIsTrial, canAsk } from './restore-question';
 
 /** `zoodeck backup`, `restore` and `archive-key`. Their modules load only when they run, so that the console starts without them. */
 
@@ -25,6 +27,8 @@ interface Options {
   readonly data?: string;
   readonly force?: boolean;
   readonly key?: string;
+  readonly trial?: boolean;
+  readonly takeover?: boolean;
 }
 
 export function backupCommand(context: CliContext): Command {
@@ -41,6 +45,13 @@ export function restoreCommand(context: CliContext): Command {
     .argument('<file>', 'an archive of the command backup, or a scheduled one')
     .option('--key <file>', 'the key of an encrypted archive (default: that of the configuration)')
     .option('--force', 'restore although the data folder has data, which is then moved aside')
+    .option('--trial', 'the restored console always starts as a read-only rehearsal')
+    .addOption(
+      new Option(
+        '--takeover',
+        'the restored console replaces the current one (default without a terminal)',
+      ).conflicts('trial'),
+    )
     .action((file: string, options: Options) =>
       run('restore', (signal) => restore(context, path.resolve(context.workingDir, file), options, signal)),
     );
@@ -78,7 +89,8 @@ async function restore(
     import('../archive/restore'),
     import('../archive/encryption'),
   ]);
-  const { dataDir } = readCliConfig(context, options);
+  const { dataDir, hasArchives } = readCliConfig(context, options);
+  const isDecided = options.trial === true || options.takeover === true;
   // The owner of the data folder may not be allowed to open the archive and its key.
   let openArchive: Parameters<typeof restoreArchive>[0];
   const isEncrypted = await beginsWith(file, encryptedStart);
@@ -98,10 +110,16 @@ async function restore(
     dataDir,
     force: options.force === true,
     keepsLogins: !isEncrypted,
+    // Only a console with archives takes over. The data counts too, because this command often gets no configuration.
+    isTrial: (hasUsedArchives) =>
+      !isDecided && canAsk() && (hasArchives || hasUsedArchives)
+        ? askIsTrial(signal)
+        : options.trial === true,
     signal,
   });
   print(`Restored the data of ${formatUtcMinute(Date.parse(manifest.at))} UTC to ${dataDir}.`);
   if (kept !== null) print(`The data that was there before is in ${kept}.`);
+  if (isTrialFolder(dataDir)) print(trialNote);
 }
 
 async function beginsWith(file: string, text: string): Promise<boolean> {
