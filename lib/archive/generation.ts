@@ -11,6 +11,12 @@ import type { ArchiveStore } from './store';
  * it. A lease would instead stop the only console during an outage of its store. The restored console creates the record
  * itself, so a restore that fails leaves the old console in charge. Only writes are fenced: the successor may have been a
  * test that no longer runs, and two alerts are better than none.
+ *
+ * Limits:
+ * - A console that cannot reach the location does not notice a takeover. It accepts changes, and can abort its successor's
+ *   uploads. It deletes only backups that wait for an upload.
+ * - A console whose disk is reverted to a snapshot counts as replaced only if an archive was saved since.
+ * - On a store without conditional writes, two consoles that restore together are both current until the next check.
  */
 
 const generationRecord = z.object({

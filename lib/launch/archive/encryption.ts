@@ -6,7 +6,11 @@ import type { Secret } from '@/lib/config/secret';
 import { StartupError } from '../startup-error';
 import { damaged } from './read';
 
-/** Encrypts archives in the format of age (age-encryption.org/v1), which authenticates each chunk and detects truncation. */
+/**
+ * Encrypts archives in the format of age (age-encryption.org/v1), which authenticates each chunk and detects truncation.
+ * It does not authenticate the sender, so the public key is enough to forge an archive. Without Zoodeck,
+ * `age --decrypt --identity archive.key FILE` returns the zip file.
+ */
 
 export const encryptedStart = 'age-encryption.org/';
 

@@ -14,7 +14,8 @@ import { restoreArchive } from './restore';
 
 /**
  * Restores the newest good archive into an empty data folder. The console starts empty only if the location responds and
- * has no archive. After any other failure it exits, and its service manager tries again.
+ * has no archive. After any other failure it exits, and its service manager tries again. An interrupted restore begins
+ * again at the next start. Metrics then have a gap, recordings may have one, and only a forwarded audit log has the lost entries.
  */
 
 const retryAdvice =

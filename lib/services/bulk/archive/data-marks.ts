@@ -21,7 +21,10 @@ export function dataMarks(): DataMarks {
   };
 }
 
-/** True if a database or the key of the clusters' secrets was lost or replaced. */
+/**
+ * True if a database or the key of the clusters' secrets was lost or replaced. The last earlier archive is then kept until
+ * the operator deletes it.
+ */
 export const hasLostData = (before: DataMarks, now: DataMarks): boolean =>
   now.changes < before.changes ||
   now.audit < before.audit ||

@@ -4,7 +4,10 @@ import type { BackupCalendar } from '@/lib/config/backup-calendar';
 
 /** Decides when the next archive is due. Pure. */
 
-/** A restore would revive a removed user or token, so a removal is archived at once. */
+/**
+ * A restore would revive a removed user or token, so a removal is archived at once. Additions follow within five minutes,
+ * unless `when` is `manually`. Changes to a stopped console are archived at its next start.
+ */
 export type AccountsChange = 'none' | 'added' | 'removed';
 
 const addedAfterMs = 5 * minuteMs;
