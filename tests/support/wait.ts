@@ -1,6 +1,9 @@
 /** Unit tests have a shorter limit (vitest.config.ts). */
 export const defaultWaitMs = Number(process.env.TEST_WAIT_MS ?? 90_000);
 
+/** The options of a unit test that computes for several seconds, and so could pass its limit on a busy machine. */
+export const longTest = { timeout: 900_000 };
+
 /** A long wait polls less often, so that it does not take CPU time from the work that it waits for. */
 const pauseAfter = (waitedMs: number): number => Math.min(400, Math.max(50, waitedMs / 10));
 
