@@ -3,6 +3,7 @@ import { EventSource } from 'eventsource';
 import type { ReactNode } from 'react';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { ClusterFrame } from '@/app/cluster-frame';
+import { noteConsoleTime } from '@/lib/base/console-clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { cluster, type HostOptions } from '../console-host';
@@ -18,7 +19,8 @@ export interface PageScene {
 
 /**
  * Pages in jsdom whose requests and event stream reach the real routes, services and one of our servers, all in this
- * process. Give each file its own cluster id: the browser's modules keep some state by cluster.
+ * process. Give each file its own cluster id: the browser's modules keep some state by cluster. One of
+ * `moreClusters` with that id replaces the cluster of this server.
  */
 export function pageScene(
   id: string,
@@ -26,7 +28,10 @@ export function pageScene(
   morePorts = (): number[] => [],
   moreClusters = (): ClusterSettings[] => [],
 ): PageScene {
-  const scene = serviceScene(id, (port) => [cluster(id, [port, ...morePorts()], options), ...moreClusters()]);
+  const scene = serviceScene(id, (port) => {
+    const more = moreClusters();
+    return more.some((one) => one.id === id) ? more : [cluster(id, [port, ...morePorts()], options), ...more];
+  });
   let routes: RouteServer;
   beforeAll(async () => {
     // The first render can block this process, and so the server, for longer than a handshake may take.
@@ -43,7 +48,11 @@ export function pageScene(
       },
     );
   });
-  afterAll(() => routes?.stop());
+  afterAll(async () => {
+    await routes?.stop();
+    // The next file shares the browser's modules, but not this console's clock.
+    noteConsoleTime(new Date().toUTCString(), new Date().getTime());
+  });
   return {
     scene,
     open(url, page, locale) {

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { clock } from '@/lib/config/clock';
 import { encodingHeader } from '@/lib/config/host';
 import type { RouteHandler } from '@/lib/services/http';
 import { root } from '../project-files.mjs';
@@ -43,6 +44,8 @@ async function serve(request: IncomingMessage, response: ServerResponse): Promis
   response.once('close', () => closed.abort());
   try {
     const { status, headers, body } = await answer(request, closed.signal);
+    // Pages take the time from this header, and a test may have moved the console's clock.
+    response.setHeader('date', new Date(clock.now()).toUTCString());
     // The console's HTTP server renames this header too.
     if (headers.has(encodingHeader)) response.setHeader('content-encoding', headers.get(encodingHeader)!);
     response.writeHead(status, Object.fromEntries(headers));
