@@ -40,9 +40,12 @@ const lastMinute = 8;
 /** zk7 restarts before this sample, so its counters begin again. */
 const restartMinute = 4;
 
-/** The level, the size in MiB, the increase per second, or the mean duration. */
+/**
+ * The level, the size in MiB, the increase per second, or the mean duration. The connections stay the same, because
+ * the console estimates them from the previous reading while it opens one of its own.
+ */
 const figureOf = (key: Key, name: Name, minute: number): number =>
-  100 * (keys.indexOf(key) + 1) + tens[name] + digits[minute]!;
+  100 * (keys.indexOf(key) + 1) + tens[name] + digits[key === 'num_alive_connections' ? lastMinute : minute]!;
 
 function script(name: Name, minute: number): Figures {
   const start = name === 'zk7' && minute >= restartMinute ? restartMinute : 0;

@@ -41,7 +41,7 @@ function script(name: Name, minute: number): Figures {
     min_latency: 1,
     avg_latency: 10 + id,
     max_latency: 300 + id,
-    num_alive_connections: clients - lastMinute + minute,
+    num_alive_connections: clients,
     outstanding_requests: id,
     packets_received: 6_000 * id * minute,
     packets_sent: 70_000 + id,
@@ -201,7 +201,7 @@ test('the overview has each member’s role, the sums of the load, and the slowe
   await expectShown(tiles, ['Write latency 44 ms', 'Requests 2,300/s', 'Connections 200', 'Znodes 1,209']);
   await expectShown(
     () => ['Write latency', 'Requests', 'Connections', 'Znodes'].map((title) => tooltipAt(title, '10:02:00')),
-    [['Write 1 ms'], ['Requests 2,300/s'], ['Connections 192'], ['Znodes 1,207']],
+    [['Write 1 ms'], ['Requests 2,300/s'], ['Connections 200'], ['Znodes 1,207']],
   );
   const hints = all('header:has(h2 a) [aria-description]').map((one) => one.getAttribute('aria-description'));
   expect(hints[0]).toMatch(/^The average of .* 10:04:00\.\n.*highest.*\nRead latency: 8 ms/);

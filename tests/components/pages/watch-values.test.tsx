@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from
 import { WatchesWithDialogs } from '@/app/c/[cluster]/watches/watches-client';
 import { NotificationsMenu } from '@/components/watches/notifications-menu';
 import { WatchButton } from '@/components/watches/watch-button';
-import type { WatchScope } from '@/lib/api/saved-watches';
+import type { SavedWatch } from '@/lib/api/saved-watches';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterApi } from '@/lib/queries/api';
 import { pagePaths } from '@/lib/queries/paths';
@@ -62,7 +62,9 @@ const untilActive = (count: number) =>
       (await saved()).watches.filter(({ state }) => state === 'active').length === count || undefined,
   );
 
-async function watch(...watches: { path: string; mode?: WatchScope; isMuted?: boolean }[]): Promise<void> {
+async function watch(
+  ...watches: { path: string; mode?: SavedWatch['mode']; isMuted?: boolean }[]
+): Promise<void> {
   await send('PUT clusters/[cluster]/saved-watches', { body: { watches } });
   await untilActive(watches.length);
 }
