@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { pageTextsPath } from '@/lib/config/host';
 import type { Locale } from '@/lib/i18n/locale';
 import { messagesFor } from '@/lib/i18n/messages';
 
@@ -21,4 +22,4 @@ export const messagesFileOf = (locale: Locale): string =>
 
 /** Returns the URL of a language's file, without the base path. It changes with the texts, also in development. */
 export const messagesUrlOf = (locale: Locale): string =>
-  `/page-texts/${messagesFileOf(locale)}${hasFixedNames ? `?hash=${hashOf(locale)}` : ''}`;
+  `${pageTextsPath}${messagesFileOf(locale)}${hasFixedNames ? `?hash=${hashOf(locale)}` : ''}`;

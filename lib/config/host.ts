@@ -40,6 +40,9 @@ export const remoteAddressHeader = 'x-zoodeck-remote-address';
 export const subPathHeader = 'x-zoodeck-sub-path';
 /** The page's URL without the base path. */
 export const pageHeader = 'x-zoodeck-page';
+
+/** Pages load their texts from here, because a proxy that lists paths already allows the scripts' folder. */
+export const pageTextsPath = '/_next/static/page-texts/';
 /** Set only on requests from a trusted proxy. */
 export const trustedProxyHeader = 'x-zoodeck-trusted-proxy';
 

@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import { pageTextsPath } from '@/lib/config/host';
 import { withoutPrefix } from './forwarded';
 import { refuse } from './refuse';
 
@@ -29,6 +30,12 @@ function isDecodable(pathname: string): boolean {
   }
 }
 
+/** Next allows no route below `/_next`, so the texts' route is `/page-texts`. Pages of 0.8.0 request it there. */
+function routeOf(pathname: string): string {
+  const name = pathname.startsWith(pageTextsPath) ? pathname.slice(pageTextsPath.length) : '';
+  return /^[\w.-]+\.json$/.test(name) ? `/page-texts/${name}` : pathname;
+}
+
 /** Returns the URL for Next, or null if the request has been answered. */
 export function resolveAddress(
   response: ServerResponse,
@@ -48,6 +55,6 @@ export function resolveAddress(
     response.writeHead(308, { location: prefix + withoutPrefix(pathname, prefix) + query }).end();
   } else if (!isDecodable(pathname)) {
     refuse(response, 'BAD_REQUEST', `The path ${shown} has an invalid percent-escape.`);
-  } else return pathname + query;
+  } else return routeOf(pathname) + query;
   return null;
 }

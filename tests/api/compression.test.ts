@@ -49,11 +49,11 @@ test.each([
 
 test('a page’s scripts, styles and texts are the same in each encoding, and may be cached forever', async () => {
   const page = await (await get('/', 'br')).text();
-  const urls = [...page.matchAll(/(?:src=|href=|Map\(\[)"(\/(?:_next\/static|page-texts)\/[^"]+)"/g)].map(
-    ([, url]) => url!,
-  );
-  expect(urls.filter((url) => url.startsWith('/page-texts/'))).not.toEqual([]);
-  for (const url of new Set(urls)) {
+  const urls = [...page.matchAll(/(?:src=|href=|Map\(\[)"(\/_next\/static\/[^"]+)"/g)].map(([, url]) => url!);
+  const texts = urls.find((url) => url.startsWith('/_next/static/page-texts/'));
+  expect(texts).toBeDefined();
+  // Pages of 0.8.0 request the texts at this path.
+  for (const url of new Set([...urls, texts!.replace('/_next/static', '')])) {
     const replies = await Promise.all(['br', 'gzip', 'identity'].map((encoding) => get(url, encoding)));
     expect(replies.map(encodingOf), url).toEqual(['br', 'gzip', null]);
     expect(replies[0]!.headers.get('cache-control'), url).toContain('immutable');

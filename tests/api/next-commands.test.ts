@@ -49,7 +49,8 @@ test('the build traces no sources, tests, docs or data', () => {
 test('a built console refuses unknown texts and routes, and does not advise `npm start`', async () => {
   const { url, stop } = await startConsole();
   onTestFinished(stop);
-  for (const name of ['/page-texts/en.json', '/page-texts/en.0123456789abcdef.json', '/use-npm-start'])
+  const texts = ['/page-texts/en.json', '/page-texts/en.0123456789abcdef.json', '/page-texts/a/en.json'];
+  for (const name of [...texts, ...texts.map((one) => `/_next/static${one}`), '/use-npm-start'])
     expect((await fetch(url + name)).status, name).toBe(404);
   for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])
     for (const name of ['/api', '/api/clusters/local/%E6%A0%91', '/api/use-npm-start']) {

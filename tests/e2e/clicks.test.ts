@@ -254,11 +254,11 @@ test('a link requests its cluster, its znode and the texts before any script has
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/_next/static/**', (route) => released.then(() => route.continue()));
   await page.goto(stage.running.url + pagePaths.tree('dev', '/0-short/key-a'), { waitUntil: 'commit' });
-  const first = ['/page-texts/', '/api/clusters', '/api/clusters/dev/node'];
+  const first = ['/_next/static/page-texts/', '/api/clusters', '/api/clusters/dev/node'];
   await expect.poll(() => sent, patience).toEqual(expect.arrayContaining(first));
   release();
   await valueText(page, '/0-short/key-a').waitFor();
-  expect(sent.filter((one) => one === '/page-texts/')).toHaveLength(1);
+  expect(sent.filter((one) => one === first[0])).toHaveLength(1);
 });
 
 test('a link to a long name, such as a Dubbo provider’s, shows its value', async () => {

@@ -81,7 +81,9 @@ test.each([
 ] as const)('%s takes no text before hydration, and keeps what is typed after it', async (name, label) => {
   const { page, faults, close } = await scene.open();
   // Hydration waits for the page's texts.
-  const release = await holdRequests(page, ({ pathname }) => pathname.startsWith('/page-texts/'));
+  const release = await holdRequests(page, ({ pathname }) =>
+    pathname.startsWith('/_next/static/page-texts/'),
+  );
   await page.goto(pageUrl(scene.console.url, 'apache', name));
   const field = page.getByLabel(label, { exact: true });
   const rendered = await field.inputValue();
