@@ -1,4 +1,5 @@
 import { NavigationGuard, routerReadyEvent } from '@/components/layout/navigation-guard';
+import { watchLoads } from '@/components/layout/use-load-failure';
 import { addressChanges, pendingPage } from '@/components/ui/address-changes';
 import { hideCompositionKeys } from '@/components/ui/composition';
 import { basePath } from '@/lib/queries/paths';
@@ -11,6 +12,7 @@ function addressOf(url: string): string {
 }
 
 hideCompositionKeys();
+watchLoads();
 
 // The router writes while React commits, where no other update may start.
 const reportAddress = (): void => queueMicrotask(() => addressChanges.notify());

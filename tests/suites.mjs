@@ -37,7 +37,7 @@ export const suites = {
       e2e: `
         tree editing bundled metrics watches acl-change acl-summary pages confirm create-parents fields
         children-table company-* find imports backups compare history approval terminal forms
-        first-minute chinese clicks no-provider`,
+        first-minute chinese clicks no-provider failed-loads`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery replay',
       process: 'durability releases',
       install: 'installed',

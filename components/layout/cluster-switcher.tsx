@@ -82,8 +82,11 @@ function Switcher({ id, cluster }: ClusterSwitcherProps) {
   );
   if (wanted && popup !== null) return <popup.SwitcherPopup cluster={id} trigger={trigger()} />;
   return trigger({
-    onClick: () => setWanted(true),
-    onPointerEnter: popups.request,
+    onClick: () => {
+      popups.request();
+      setWanted(true);
+    },
+    onPointerEnter: popups.preload,
     'aria-haspopup': 'dialog',
     'aria-expanded': false,
   });

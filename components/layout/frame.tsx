@@ -36,9 +36,13 @@ export function Frame({ cluster: clusterId, railCollapsed, activity, children }:
   const openPalette = useCallback(() => {
     returnTo.current = document.activeElement as HTMLElement | null;
     startKeyBuffer();
+    palettes.request();
     setOpen('palette');
   }, []);
-  const openSheet = useCallback(() => setOpen('sheet'), []);
+  const openSheet = useCallback(() => {
+    sheets.request();
+    setOpen('sheet');
+  }, []);
   const palette = useOnDemand(palettes, open === 'palette');
   const sheet = useOnDemand(sheets, open === 'sheet');
   useShortcuts({ cluster: clusterId, openPalette, openSheet });

@@ -19,6 +19,7 @@ import { followMasks } from '@/lib/queries/masks';
 import { setStorageUser } from '@/lib/queries/user-storage';
 import { AddressAdapter } from './address-adapter';
 import { BundledLabels } from './bundled-labels';
+import { LoadNotice } from './load-notice';
 import { routerReadyEvent } from './navigation-guard';
 import { PreferencesProvider } from './preferences';
 
@@ -59,6 +60,7 @@ export function Providers(props: ProvidersProps) {
                   </VisitorProvider>
                   <BundledLabels />
                   <Toaster />
+                  <LoadNotice />
                   <TooltipLayer />
                 </LoginBoundary>
               </PreferencesProvider>

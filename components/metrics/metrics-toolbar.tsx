@@ -59,8 +59,11 @@ function RangeControls({ state, metrics }: ToolbarProps) {
       ref={button}
       aria-haspopup="dialog"
       className="tnum"
-      onPointerEnter={rangePicker.request}
-      onClick={() => setWanted(true)}
+      onPointerEnter={rangePicker.preload}
+      onClick={() => {
+        rangePicker.request();
+        setWanted(true);
+      }}
     >
       <span className="sr-only">{t('range')} </span>
       {/* The times render only once the metrics have loaded, and so never on the server, which lacks the time zone. */}

@@ -69,6 +69,7 @@ function useEarlyChildren(cluster: string, path: string): void {
     // A list that has failed may be oversize, so it is not requested again.
     if (client.getQueryState(query.queryKey)?.error) return;
     void client.prefetchQuery(query);
+    // Only a preload: the tab loads its code again, and reports a failure.
     void import('./children/children-tab').catch(() => undefined);
   }, [client, rows, cluster, path, at]);
 }

@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { nullAfterReport } from '@/lib/base/failed-loads';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
 import type { Shape } from '@/lib/data/formats/shape';
 
@@ -35,7 +36,7 @@ export function useSyntaxError(shape: Shape, text: string): SyntaxErrorNote | nu
     const check = new AbortController();
     void checkSyntax(shape, text, check.signal)
       // A parser that fails to load must not prevent saving.
-      .catch(() => null)
+      .catch(nullAfterReport)
       .then((problem) => check.signal.aborted || setChecked({ shape, text, problem }));
     return () => check.abort();
   }, [shape, text]);

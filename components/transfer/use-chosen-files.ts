@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import { fileSelectionOf, zipChosenFiles, type FileSelection, type ChosenFile } from './chosen-files';
 
 interface ImportOptions {
@@ -53,8 +54,10 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
       if (last.current !== own || sent === null) return;
       setFile(sent);
       onChoose({ file: sent, ...own.treatment });
-    } catch {
-      if (last.current === own) setFailed(true);
+    } catch (error) {
+      if (last.current !== own) return;
+      const retry = (): void => void (last.current === own && choose(reading));
+      if (!reportFailedLoad(error, retry)) setFailed(true);
     }
   };
   const treat = (more: Partial<ImportOptions>): void => {

@@ -1,16 +1,13 @@
 'use client';
 
 import type { ComponentType, ReactNode } from 'react';
-import { Store } from '@/lib/base/store';
-import { useStore } from './use-store';
+import { onDemand, useOnDemand } from './on-demand';
 
 export interface LazyComponent<Props> {
   (props: Props): ReactNode;
   /** Starts to load the code, so that it arrives together with the data that the component will show. */
   readonly preload: () => void;
 }
-
-type Loading<Props> = { readonly Component: ComponentType<Props> } | { readonly error: unknown } | null;
 
 /**
  * A component whose code the browser loads on first use. The server renders only the placeholder.
@@ -22,29 +19,18 @@ export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Placeholder?: ComponentType,
 ): LazyComponent<Props> {
-  const loading = new Store<Loading<Props>>(null);
-  let isRequested = false;
-  let isShown = false;
-  const onError = (error: unknown): void => {
-    // A failed preload is repeated on first use. Any other failure goes to the page's error boundary.
-    if (isShown) loading.set({ error });
-    else isRequested = false;
-  };
-  const preload = (): void => {
-    if (isRequested || typeof window === 'undefined') return;
-    isRequested = true;
-    load().then((Component) => loading.set({ Component }), onError);
-  };
-  const request = (): void => {
-    isShown = true;
-    preload();
+  const source = onDemand(() => load().then((Component) => ({ Component })));
+  let hasRendered = false;
+  // The first render starts the load, because its effect runs later. After a failure, further renders must not repeat it.
+  const preloadOnce = (): void => {
+    if (!hasRendered) source.preload();
+    hasRendered = true;
   };
   function Lazy(props: Props): ReactNode {
-    const loaded = useStore(loading);
-    request();
+    preloadOnce();
+    const loaded = useOnDemand(source, true);
     if (loaded === null) return Placeholder && <Placeholder />;
-    if ('error' in loaded) throw loaded.error;
     return <loaded.Component {...props} />;
   }
-  return Object.assign(Lazy, { preload });
+  return Object.assign(Lazy, { preload: source.preload });
 }

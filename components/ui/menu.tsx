@@ -11,8 +11,11 @@ export function Menu(props: MenuProps) {
   const impl = useOnDemand(menus, wanted);
   if (wanted && impl !== null) return <impl.Menu {...props} />;
   return cloneElement(props.trigger, {
-    onClick: () => setWanted(true),
-    onPointerEnter: menus.request,
+    onClick: () => {
+      menus.request();
+      setWanted(true);
+    },
+    onPointerEnter: menus.preload,
     'aria-haspopup': 'menu',
     'aria-expanded': false,
   });

@@ -12,8 +12,11 @@ export function Popover(props: PopoverProps) {
   const impl = useOnDemand(popovers, wanted);
   if (wanted && impl !== null) return <impl.Popover {...props} />;
   return cloneElement(props.trigger, {
-    onClick: () => setWanted(true),
-    onPointerEnter: popovers.request,
+    onClick: () => {
+      popovers.request();
+      setWanted(true);
+    },
+    onPointerEnter: popovers.preload,
     'aria-haspopup': 'dialog',
     'aria-expanded': false,
   });

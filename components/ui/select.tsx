@@ -20,6 +20,10 @@ export function Select<Value extends string>(props: SelectProps<Value>) {
     if (next !== value) noteChoice?.();
     props.onChange(next);
   };
+  const open = (): void => {
+    selects.request();
+    setWanted(true);
+  };
   if (wanted && impl !== null) return <impl.Select {...props} onChange={onChange} />;
   return (
     <button
@@ -33,13 +37,13 @@ export function Select<Value extends string>(props: SelectProps<Value>) {
       aria-invalid={props['aria-invalid']}
       disabled={disabled}
       data-disabled={disabled ? '' : undefined}
-      onPointerEnter={selects.request}
-      onFocus={selects.request}
-      onClick={() => setWanted(true)}
+      onPointerEnter={selects.preload}
+      onFocus={selects.preload}
+      onClick={open}
       onKeyDown={(event) => {
         if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
         event.preventDefault();
-        setWanted(true);
+        open();
       }}
       className={selectClass(props.className)}
     >

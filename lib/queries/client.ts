@@ -1,5 +1,6 @@
-import { QueryClient } from '@tanstack/react-query';
+import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
 import { ApiError } from '@/lib/api/errors';
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import { ConsoleUnreachableError } from './fetcher';
 
 const retriesMax = 2;
@@ -13,7 +14,13 @@ export function mayRetry(failures: number, error: Error): boolean {
 
 /** Data stays on screen during a refetch. Hidden tabs do not poll, and refetch stale data when they become visible. */
 export function newQueryClient(): QueryClient {
-  return new QueryClient({
+  const client: QueryClient = new QueryClient({
+    queryCache: new QueryCache({
+      onError: (error, { queryKey }) =>
+        void reportFailedLoad(error, () => void client.refetchQueries({ queryKey, exact: true })),
+    }),
+    // Only the user may repeat a change.
+    mutationCache: new MutationCache({ onError: (error) => void reportFailedLoad(error) }),
     defaultOptions: {
       queries: {
         retry: mayRetry,
@@ -25,4 +32,5 @@ export function newQueryClient(): QueryClient {
       mutations: { retry: false, networkMode: 'always' },
     },
   });
+  return client;
 }

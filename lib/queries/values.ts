@@ -1,4 +1,5 @@
 import type { ProtobufHint } from '@/lib/api/protobuf';
+import { nullAfterReport } from '@/lib/base/failed-loads';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { api } from './api';
@@ -22,9 +23,9 @@ export async function schemaFor(cluster: string, hint: ProtobufHint): Promise<Sc
   cache.set(key, schemas);
   try {
     return (await schemas)(hint.message);
-  } catch {
+  } catch (error) {
     cache.delete(key);
-    return null;
+    return nullAfterReport(error);
   }
 }
 

@@ -37,7 +37,7 @@ test('after a preload, the first render has no placeholder', async () => {
   expect(render(<Lazy name="Ann" />).container.textContent).toBe('Hello, Ann');
 });
 
-test('a failed preload is repeated, and a failed use reaches the error boundary', async () => {
+test('a failed preload is repeated, and an error in the loaded code reaches the error boundary', async () => {
   const { Lazy, loads } = staged();
   Lazy.preload();
   await act(async () => loads[0]!.reject(new Error('first')));

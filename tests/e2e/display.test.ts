@@ -165,24 +165,3 @@ function landmark(page: Page, name: 'overview' | 'metrics' | 'console') {
   if (name === 'metrics') return page.getByRole('heading', { name: 'Outstanding requests' });
   return page.getByRole('region', { name: 'Requests to members, by purpose' });
 }
-
-test('a page that could not load a script works again after Try again', async () => {
-  await scene.writers.zoodeck.create('/reloaded', 'x');
-  const { page, close } = await scene.open();
-  await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/reloaded'));
-  const tab = page.getByRole('tab', { name: 'Stat' });
-  await tab.waitFor();
-  await page.route('**/_next/static/**', (route) => route.abort());
-  // A script that was still loading can crash the page before the click.
-  await page.evaluate(() =>
-    [...document.querySelectorAll<HTMLElement>('[role=tab]')]
-      .find((one) => one.innerText === 'Stat')
-      ?.click(),
-  );
-  await page.getByText('This page has crashed').waitFor();
-  await page.unrouteAll();
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await tab.click();
-  await page.getByText('mzxid').first().waitFor();
-  await close();
-});

@@ -6,6 +6,7 @@ import { ChangedFields } from '@/components/review/changed-fields';
 import { Detail, ShowsDetails } from '@/components/ui/detail';
 import { useDisplay } from '@/components/ui/display';
 import type { ValueSummary } from '@/lib/api/advice';
+import { nullAfterReport, runWithLoadRetry } from '@/lib/base/failed-loads';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
@@ -40,8 +41,11 @@ export function ChangeView({
   const [review, setReview] = useState<Review | null>(null);
   useEffect(() => {
     let stale = false;
-    void reviewOf(before ?? noBytes, after ?? noBytes, asked, how).then((found) => stale || setReview(found));
+    const cancel = runWithLoadRetry(() =>
+      reviewOf(before ?? noBytes, after ?? noBytes, asked, how).then((found) => stale || setReview(found)),
+    );
     return () => {
+      cancel();
       stale = true;
     };
   }, [before, after, asked, how]);
@@ -121,7 +125,7 @@ async function reviewOf(
   const fields = await import('@/lib/data/editing/review/summary')
     .then(({ summarize }) => summarize(texts.before, texts.after, shape))
     // The diff is complete without the list.
-    .catch(() => null);
+    .catch(nullAfterReport);
   return { shape, texts, fields };
 }
 

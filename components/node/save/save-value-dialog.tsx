@@ -13,6 +13,7 @@ import { useToast } from '@/components/ui/toast';
 import type { IntendedWrite } from '@/lib/api/advice';
 import type { ClusterInfo } from '@/lib/api/clusters';
 import type { AclEntry, StatView } from '@/lib/api/common';
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import type { ZnodeIdentity } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
 import { nodeName } from '@/lib/protocol/path';
@@ -52,11 +53,12 @@ export function SaveValueDialog(props: SaveValueDialogProps) {
   );
   const fail = useEffectEvent((error: Error | null) => {
     // The editor shows why a text cannot be encoded.
-    toast({
-      id: 'review',
-      title: t(error === null ? 'notEncodable' : 'reviewFailed'),
-      detail: error?.message,
-    });
+    if (!reportFailedLoad(error))
+      toast({
+        id: 'review',
+        title: t(error === null ? 'notEncodable' : 'reviewFailed'),
+        detail: error?.message,
+      });
     onClose();
   });
   useEffect(() => {

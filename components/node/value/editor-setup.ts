@@ -9,6 +9,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
+import { runWithLoadRetry } from '@/lib/base/failed-loads';
 import { hexGutters } from './editor-hex';
 import { languageOf } from './editor-languages';
 import { panelTheme } from './editor-panels';
@@ -71,12 +72,12 @@ const editorTheme = EditorView.theme({
   },
 });
 
-/** Loads search on demand. The key does nothing until it has loaded, or if loading fails. */
+/** Loads search on demand. The key does nothing until it has loaded. */
 function search(view: EditorView, panel: 'find' | 'line'): boolean {
-  import('./editor-search').then(
-    ({ openPanel }) => openPanel(view, panel),
-    () => undefined,
-  );
+  runWithLoadRetry(async () => {
+    const { openPanel } = await import('./editor-search');
+    if (view.dom.isConnected) openPanel(view, panel);
+  });
   return true;
 }
 

@@ -1,5 +1,6 @@
 import { Facet, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, ViewPlugin, type Panel } from '@codemirror/view';
+import { nullAfterReport } from '@/lib/base/failed-loads';
 import { checkSyntax, hasSyntax, type LocatedProblem } from '@/lib/data/editing/syntax/check';
 
 /** Marks the first syntax error when typing pauses, and explains it below the editor. */
@@ -67,7 +68,7 @@ function checker(syntax: string): Extension {
       const timer = setTimeout(() => {
         // In `toString`, each line break is one character, as in the editor's positions.
         void checkSyntax(syntax, view.state.doc.toString(), check.signal)
-          .catch(() => null)
+          .catch(nullAfterReport)
           .then((problem) => check.signal.aborted || view.dispatch({ effects: checked.of(problem) }));
       }, pauseMsOf(view.state.doc.length));
       return () => {

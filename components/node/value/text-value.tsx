@@ -24,14 +24,13 @@ export interface TextValueProps extends Omit<CodeEditorProps, 'startAt' | 'takeI
  */
 export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps) {
   const { text, shape, readOnly } = editor;
-  const [preload, setPreload] = useState(false);
   const spot = useRef<CaretPosition | null>(null);
   const [scrollTop, setScrollTop] = useState(0);
   // A text that the reader cannot show stays in the editor, even if it later becomes plain.
   const [plain, setPlain] = useState(() => isPlain(text));
   if (plain && !begun && !isPlain(text)) setPlain(false);
   const inEditor = begun || !plain;
-  const loaded = useOnDemand(codeEditor, preload || inEditor);
+  const loaded = useOnDemand(codeEditor, inEditor);
   const early = useRef({ input: [] as EarlyInput[], stop: (): void => undefined });
   const awaitsFocus = editor.takeFocus !== false;
   useLayoutEffect(
@@ -67,7 +66,7 @@ export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps
       busy={begun}
       scrollTop={scrollTop}
       onScroll={(top) => !begun && (spot.current = top)}
-      onPreload={readOnly ? null : () => setPreload(true)}
+      onPreload={readOnly ? null : codeEditor.preload}
       onEdit={
         readOnly
           ? null

@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { KeptDraft } from '@/components/editing/use-draft';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { runWithLoadRetry } from '@/lib/base/failed-loads';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
 import { drafts } from '@/lib/queries/drafts';
 import { withLayout, withShape, type Draft } from './draft';
@@ -56,7 +57,7 @@ export function useValueDraft(
     record?.draft.replaces !== true &&
     (Boolean(record?.base.content) || (draft === null && canReveal));
   useEffect(
-    () => void session.follow(node, choice, isHidden ? null : record),
+    () => runWithLoadRetry(() => session.follow(node, choice, isHidden ? null : record)),
     [session, node, choice, record, isHidden],
   );
   useEffect(() => {

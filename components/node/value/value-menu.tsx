@@ -7,6 +7,7 @@ import { IconButton } from '@/components/ui/button';
 import { lazyComponent } from '@/components/ui/lazy';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { useToast } from '@/components/ui/toast';
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import { jsonTokens } from '@/lib/data/editing/stored-style';
 import { readOnlyCauseOf, storedTextOf } from './draft';
 import { canFormat, formatText } from './format-text';
@@ -25,9 +26,10 @@ export function useFormat(): (shape: Shape, text: string, onDone: (text: string)
   const t = useTranslations('node.value');
   const toast = useToast();
   return (shape, text, onDone) =>
-    void formatText(shape, text, lineSeparatorOf(text)).then(onDone, ({ message }: Error) =>
-      toast({ tone: 'danger', title: t('formatFailed', { message }) }),
-    );
+    void formatText(shape, text, lineSeparatorOf(text)).then(onDone, (error: Error) => {
+      if (!reportFailedLoad(error))
+        toast({ tone: 'danger', title: t('formatFailed', { message: error.message }) });
+    });
 }
 
 /** The views of a value, its files, and the actions that change how it is stored. */

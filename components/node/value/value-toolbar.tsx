@@ -58,8 +58,8 @@ export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: Val
           icon={PencilLine}
           className={onBegin === null && mayEdit ? 'invisible' : undefined}
           onClick={onBegin ?? undefined}
-          onPointerEnter={codeEditor.request}
-          onFocus={codeEditor.request}
+          onPointerEnter={codeEditor.preload}
+          onFocus={codeEditor.preload}
         >
           {t('edit')}
         </WriteButton>

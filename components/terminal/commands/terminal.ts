@@ -1,3 +1,4 @@
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import { Listeners } from '@/lib/base/store';
 import type { ClusterApi } from '@/lib/queries/api';
 import type { ClusterInfo } from '@/lib/api/clusters';
@@ -97,6 +98,7 @@ export class Terminal {
         if (words.length === 0) context.print({ note: 'connected', values: { cluster: cluster.label } });
         else await this.runLine(context, id, line.isShell ? terminalLines([words]) : line.text, words);
       } catch (error) {
+        reportFailedLoad(error);
         this.print(id, error instanceof TerminalRefusal ? error.notice : { failure: shownFailure(error) });
         const count = lines.length - index - 1;
         if (count > 0) this.print(id, { note: 'skipped', values: { count } });

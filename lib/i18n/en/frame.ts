@@ -309,6 +309,14 @@ export const frame = {
     next: 'Check the address, or return to the console.',
     home: 'Return to the console',
   },
+  loadFailed: {
+    title: 'Part of this page could not be loaded',
+    next: 'Check your connection to the console, then try again.',
+    updated: 'The console was updated',
+    reloadNext: 'Reload the page to continue. Copy any unsaved input first.',
+    reloadWithDrafts: 'Reload the page to continue. Your drafts are kept, but other unsaved input is lost.',
+    reload: 'Reload page',
+  },
   crashed: {
     title: 'This page has crashed',
     next: 'The rest of the console still works.',

@@ -319,6 +319,14 @@ export const frame: Translation<typeof source> = {
     next: '请检查地址，或返回控制台。',
     home: '返回控制台',
   },
+  loadFailed: {
+    title: '页面部分内容加载失败',
+    next: '请检查与控制台的连接，然后重试。',
+    updated: '控制台已更新',
+    reloadNext: '请刷新页面后继续。如有未保存的输入，请先复制。',
+    reloadWithDrafts: '请刷新页面后继续。草稿会保留，其他未保存的输入会丢失。',
+    reload: '刷新页面',
+  },
   crashed: {
     title: '页面出错了',
     next: '控制台的其他功能仍可正常使用。',

@@ -9,6 +9,7 @@ import { SearchInput } from '@/components/ui/input';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { EmptyState } from '@/components/ui/states';
 import { Skeleton } from '@/components/ui/panel';
+import { reportFailedLoad } from '@/lib/base/failed-loads';
 import {
   loadFormat,
   topOf,
@@ -46,7 +47,10 @@ export default function FieldsView(props: FieldsViewProps) {
   useEffect(() => {
     let isStale = false;
     void loadFormat(shape)
-      .catch(() => 'failed' as const)
+      .catch((error: unknown) => {
+        reportFailedLoad(error);
+        return 'failed' as const;
+      })
       .then((loaded) => isStale || setFormat(loaded));
     return () => {
       isStale = true;
