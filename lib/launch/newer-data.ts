@@ -47,10 +47,10 @@ export function refuseNewerData(dataDir: string, release: string, start: string)
       `Zoodeck ${release} cannot start, because a newer release wrote the data folder ${dataDir}. Nothing was changed.`,
       ...files,
       ...(newer.length > filesShown ? [`  In all, ${newer.length} files are newer.`] : []),
-      'To keep all data, install the newer release again. The folder does not record its number.',
+      'To keep all data, install the newer release again. The folder does not record which release that was.',
       `To go back to ${release}, restore a backup from before the upgrade. Changes since that backup are then lost:`,
       `  ${start} restore FILE --force --data "${dataDir}"`,
-      'A copy of the data folder from before the upgrade works too.',
+      'For a scheduled archive, add --key FILE. A copy of the data folder from before the upgrade works too.',
     ].join('\n'),
   );
 }

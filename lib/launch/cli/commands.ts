@@ -12,7 +12,7 @@ import { userCommand } from './user';
 /** The subcommands of `zoodeck`. Without one, it starts the console. */
 
 export async function runCommand(argv: readonly string[], context: CliContext): Promise<void> {
-  const program = new Command(context.start.replace(/ --$/, ''))
+  const program = new Command(context.start)
     .description("Manages the console's users and data.")
     .addCommand(userCommand(context))
     .addCommand(tokenCommand(context))

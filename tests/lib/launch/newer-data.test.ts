@@ -73,10 +73,10 @@ test('names this release, both schema versions and how to go back', () => {
   expect(refusal()?.split('\n')).toEqual([
     `Zoodeck 1.2.3 cannot start, because a newer release wrote the data folder ${dataDir}. Nothing was changed.`,
     `  console/changes.db has schema version ${known + 1}, and 1.2.3 reads up to ${known}.`,
-    'To keep all data, install the newer release again. The folder does not record its number.',
+    'To keep all data, install the newer release again. The folder does not record which release that was.',
     'To go back to 1.2.3, restore a backup from before the upgrade. Changes since that backup are then lost:',
     `  zoodeck restore FILE --force --data "${dataDir}"`,
-    'A copy of the data folder from before the upgrade works too.',
+    'For a scheduled archive, add --key FILE. A copy of the data folder from before the upgrade works too.',
   ]);
 });
 
