@@ -108,9 +108,11 @@ test('a search finds nothing that masks, ACLs or roles hide', async () => {
 test('a search says how far it got, and continues with older or newer changes', async () => {
   const first = await page({ q: 'worker', limit: 200 });
   expect(first).toMatchObject({ more: true, search: { reached: atMs } });
-  const rest = await page({ q: 'worker', limit: 200, before: first.next });
-  expect(rest).toMatchObject({ more: false, search: { reached: null } });
-  expect(new Set([...first.changes, ...rest.changes].map(({ path }) => path)).size).toBe(300);
+  // A page also ends after a second of work, so a busy machine needs more than two.
+  const pages = [first];
+  while (pages.at(-1)!.more) pages.push(await page({ q: 'worker', limit: 200, before: pages.at(-1)!.next }));
+  expect(pages.at(-1)).toMatchObject({ more: false, search: { reached: null } });
+  expect(new Set(pages.flatMap(({ changes }) => changes.map(({ path }) => path))).size).toBe(300);
   await writeOwn('/own', 'worker');
   await writeOwn('/other', 'boss');
   expect((await page({ q: 'worker', after: first.search!.position })).changes).toMatchObject([

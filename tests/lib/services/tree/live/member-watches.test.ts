@@ -1,3 +1,4 @@
+import pMap from 'p-map';
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
@@ -42,7 +43,8 @@ test('concurrent subscriptions stay within the watch limit, and each gets its ev
 
   // The single watches are removed only after the recursive one that replaces them is set.
   await expect.poll(async () => (await mntr(server.port)).get('watch_count')).toBe('1');
-  await Promise.all(paths.map((path) => session.use().create(path, null, openAcl, 'persistent')));
+  // Sent all at once, the last requests would wait longer than their timeout on a busy machine.
+  await pMap(paths, (path) => session.use().create(path, null, openAcl, 'persistent'), { concurrency: 100 });
   await until('each znode is reported', () => paths.every((path) => reported.has(path)) || undefined);
 });
 
