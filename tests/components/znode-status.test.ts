@@ -22,6 +22,11 @@ describe('the access that an ACL gives', () => {
     });
   });
 
+  test('one entry with Admin is enough, beside others without it', () => {
+    const entries = [entry('world', 'anyone', 'READ'), entry('sasl', 'ops', 'ADMIN')];
+    expect(accessOf(entries, false).hasNoAdmin).toBe(false);
+  });
+
   test('an incomplete draft entry grants nothing, and a masked hash counts as complete', () => {
     const entries = [
       entry('digest', '', 'ADMIN'),

@@ -2,6 +2,7 @@ import path from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { root } from '../support/project-files.mjs';
+import { longTest } from '../support/wait';
 
 // docs/develop/extending.md promises that the type check names each table that a new column, chart or value format needs.
 
@@ -57,7 +58,7 @@ function programWithTrials(): ts.Program {
   return ts.createProgram(trials.flatMap(({ tables }) => tables).map(inProject), options, host);
 }
 
-test('the type check names each table that lacks a new name', () => {
+test('the type check names each table that lacks a new name', longTest, () => {
   const program = programWithTrials();
   const errorsIn = (file: string): string[] =>
     program

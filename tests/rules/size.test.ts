@@ -1,6 +1,7 @@
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { sources, type Source } from '../support/sources';
+import { longTest } from '../support/wait';
 
 /**
  * Keeps code small: a file covers one subject, and a function fits on a screen. An exception records its reason and its
@@ -52,7 +53,7 @@ test(`no file is longer than ${fileLinesMax} lines`, () => {
   expect(long).toEqual([]);
 });
 
-test(`no function is longer than ${functionLinesMax} lines`, () => {
+test(`no function is longer than ${functionLinesMax} lines`, longTest, () => {
   const long = sources(code)
     .filter(({ file }) => /\.(ts|tsx|mjs)$/.test(file) && !/\.test\.tsx?$/.test(file))
     .filter(({ text }) => lineCount(text) > functionLinesMax)

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto';
 import { fireEvent } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { all } from '../../support/dom/read-page';
 import {
-  all,
+  contentOf,
+  contentsOf,
   dialog,
-  expectShown,
+  expectExactly,
   fill,
   find,
   partsOf,
   press,
   pressInMenu,
-  textOf,
-  texts,
-} from './screen-text';
+} from '../../support/dom/screen-text';
 import { expectSaved, review, toast, treeRows, treeScene, undo } from './tree-scene';
 
 const { client, show, create, write, statOf, aclOf } = treeScene('acl-entries');
@@ -31,20 +31,20 @@ const local = entry('ip', '127.0.0.1', 'rwcda');
 
 /** Each row's identity, and the headings of the columns in which it has a check mark. */
 function grid(): string[] {
-  const headings = texts('[role=tabpanel] th').slice(1);
+  const headings = contentsOf('[role=tabpanel] th').slice(1);
   return all('[role=tabpanel] tbody tr').map((row) => {
     const checked = headings.filter((_, at) => all('[type=checkbox]', row)[at]!.matches(':checked'));
-    return `${textOf(row.querySelector('[title]'))}: ${checked.join(' ')}`;
+    return `${contentOf(row.querySelector('[title]'))}: ${checked.join(' ')}`;
   });
 }
-const summary = () => texts('[role=tabpanel] p')[0];
-const changes = (selector = '') => texts(`${selector} [aria-label=ACL] li`, dialog());
+const summary = () => contentsOf('[role=tabpanel] p')[0];
+const changes = (selector = '') => contentsOf(`${selector} [aria-label=ACL] li`, dialog());
 
 test('the tab shows each entry’s permissions, and a change from another browser arrives by itself', async () => {
   const others = [user('alice', 'a', 'wd'), entry('ip', '10.0.0.0/8', 'ca'), entry('ip', '10.1.1.1', 'cd')];
   await create({ '/shown': 'x' }, [local, ...others, everyone('r')]);
   show('/shown', 'tab=acl');
-  await expectShown(grid, [
+  await expectExactly(grid, [
     'Address 127.0.0.1: Read Write Create Delete Admin',
     'User alice: Write Delete',
     'Address 10.0.0.0/8: Create Admin',
@@ -56,11 +56,11 @@ test('the tab shows each entry’s permissions, and a change from another browse
       'Address 10.0.0.0/8 can read, create children and change this ACL. ' +
       'Address 10.1.1.1 can read, create children and delete children. Everyone else can read.',
   );
-  await expectShown(() => treeRows()[1], '  shown | protected | 1 B');
+  await expectExactly(() => treeRows()[1], '  shown | protected | 1 B');
   // A page reads its znode again when its watch starts. These writes show that this is over.
   for (const value of ['xx', 'xxx']) {
     await write('/shown', value);
-    await expectShown(() => treeRows()[1], `  shown | protected | ${value.length} B`);
+    await expectExactly(() => treeRows()[1], `  shown | protected | ${value.length} B`);
   }
 
   const setAcl = async (
@@ -78,7 +78,7 @@ test('the tab shows each entry’s permissions, and a change from another browse
     return status;
   };
   expect(await setAcl(0, 'ip', '127.0.0.0/8', ['READ', 'DELETE', 'ADMIN'])).toBe(200);
-  await expectShown(grid, ['Address 127.0.0.0/8: Read Delete Admin']);
+  await expectExactly(grid, ['Address 127.0.0.0/8: Read Delete Admin']);
   expect(summary()).toBe(
     'Address 127.0.0.0/8 can read, delete children and change this ACL. Everyone else is denied access.',
   );
@@ -86,7 +86,7 @@ test('the tab shows each entry’s permissions, and a change from another browse
   expect(await setAcl(1, 'world', 'anyone', ['WRITE'])).toBe(409);
   expect(await aclOf('/shown')).toEqual([entry('ip', '127.0.0.0/8', 'rda')]);
   expect(await setAcl(1, 'world', 'anyone', ['READ', 'WRITE', 'ADMIN'])).toBe(200);
-  await expectShown(() => [grid(), treeRows()[1]], [['Everyone: Read Write Admin'], '  shown | 3 B']);
+  await expectExactly(() => [grid(), treeRows()[1]], [['Everyone: Read Write Admin'], '  shown | 3 B']);
   expect(await setAcl(2, 'world', 'anyone', ['READ'], true)).toBe(200);
   await find('p', 'Nobody has the Admin permission, so only a superuser can change this ACL.');
 });
@@ -107,17 +107,17 @@ test('the review lists what each identity gains and loses, and a save keeps a ch
   const address = all('[aria-label=ID]').at(-1)!;
   fireEvent.change(address, { target: { value: '10.0.0.0/33' } });
   await find('td p', 'The prefix length must be 0 to 32, or up to 128 for IPv6');
-  expect(texts('[data-action-bar] :disabled')).toEqual(['Review and save']);
+  expect(contentsOf('[data-action-bar] :disabled')).toEqual(['Review and save']);
   fireEvent.change(address, { target: { value: '10.0.0.0/32' } });
   await press('Review and save');
-  await expectShown(changes, [
+  await expectExactly(changes, [
     'User alice loses Delete',
     'User alice gains Create',
     'Everyone loses Read',
     'User bob gains Read, Write, Create and Delete',
     'Address 10.0.0.0/32 gains Read',
   ]);
-  expect(texts('p', dialog())).toContain(
+  expect(contentsOf('p', dialog())).toContain(
     'After saving: Address 127.0.0.1 can do everything. User alice can read, change the value and create children. ' +
       'User bob can read, change the value, create children and delete children. ' +
       'Address 10.0.0.0/32 can read. Everyone else is denied access.',
@@ -129,7 +129,7 @@ test('the review lists what each identity gains and loses, and a save keeps a ch
   const carol = user('carol', 'c', 'cd');
   await client().setACL('/edited', [...stored, carol], 1);
   await press('Save', dialog);
-  await expectShown(() => changes('[aria-label="Their changes"]'), ['User carol gains Create and Delete']);
+  await expectExactly(() => changes('[aria-label="Their changes"]'), ['User carol gains Create and Delete']);
   expect(await aclOf('/edited')).toEqual([...stored, carol]);
   await press('Merge and save', dialog);
   await expectSaved();
@@ -141,7 +141,7 @@ test('the review lists what each identity gains and loses, and a save keeps a ch
   await undo('ACL saved');
   await toast('Change undone');
   expect(await aclOf('/edited')).toEqual([...stored, carol]);
-  await expectShown(
+  await expectExactly(
     () => grid().slice(1),
     ['User alice: Read Write Delete', 'Everyone: Read', 'User carol: Create Delete'],
   );
@@ -157,7 +157,7 @@ test('Apply to subtree plans the same change for every znode, or replaces every 
   fireEvent.click(await find('label', 'Apply to subtree', dialog));
   await press('Review changes', dialog);
   const change = ['User alice (hash AIu…) loses Write', 'User alice (hash AIu…) gains Create'];
-  await expectShown(
+  await expectExactly(
     () => review().slice(0, 10),
     [
       'Change permissions in /sub?',
@@ -192,7 +192,7 @@ test('the summary of a subtree counts each ACL, and its form revokes from one id
   const lines = (selector: string) => all(selector).map((line) => partsOf(line).join(' | '));
   const groups = () => lines('section[aria-labelledby] li');
   await find('[role=status] p', 'Anyone can change 3 of 7 znodes.');
-  await expectShown(
+  await expectExactly(
     () => lines('[aria-label=Findings] li'),
     [
       '3 znodes are open to everyone. | Any client can change the value, the children or the ACL. The topmost are: | /all | /all/b/open',
@@ -214,14 +214,14 @@ test('the summary of a subtree counts each ACL, and its form revokes from one id
   fireEvent.click(await find('label, button', 'Revoke', dialog));
   await press('Read', dialog);
   fireEvent.submit(all('form', dialog())[0]!);
-  await expectShown(
+  await expectExactly(
     () => review().slice(1, 4),
     ['4 ACLs to set · 3 znodes unchanged', 'User alice (hash AIu…) loses Write and Create', '4 znodes'],
   );
   await press('Change 4 ACLs', dialog);
-  await expectShown(dialog, null);
+  await expectExactly(dialog, null);
   for (const path of ['/all/b', '/all/b/2', '/all/c'])
     expect(await aclOf(path)).toEqual([local, user('alice', 'a', 'r')]);
   expect(await aclOf('/all')).toEqual([local, everyone('rd')]);
-  await expectShown(() => groups()[0]?.split(' | ').slice(0, 3), ['4 znodes', 'User alice', 'can read.']);
+  await expectExactly(() => groups()[0]?.split(' | ').slice(0, 3), ['4 znodes', 'User alice', 'can read.']);
 });

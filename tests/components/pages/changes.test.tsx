@@ -10,6 +10,7 @@ import { pageScene } from '../../support/dom/page-scene';
 import { renderComponent } from '../../support/dom/render';
 import { imageWith, writeHistory, type Reported } from '../../support/recorded-history';
 import { ephemeralWith, providerPath, springInstance } from '../../support/recorded-instances';
+import { longTest } from '../../support/wait';
 
 const id = 'changes';
 pageScene(id);
@@ -74,7 +75,7 @@ beforeAll(() => {
 const list = async (query: object): Promise<ChangeRow[]> =>
   (await callRoute(changes.GET, 'GET', id, { query: { by: 'all', limit: 200, ...query } })).body.changes;
 
-test('each path, value, address and author that a row shows finds that row', async () => {
+test('each path, value, address and author that a row shows finds that row', longTest, async () => {
   for (const change of await list({ by: 'others' })) {
     const { body } = await callRoute(previews.GET, 'GET', id, { query: { ids: String(change.id) } });
     const { container, unmount } = renderComponent(

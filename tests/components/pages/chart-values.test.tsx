@@ -1,6 +1,7 @@
 import { fireEvent } from '@testing-library/react';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { MetricsPage } from '@/components/metrics/metrics-page';
+import { zoomText } from '@/components/metrics/zoom';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
@@ -246,7 +247,9 @@ test('the legend, the pointer, the tabs and the range choose whose figures are s
 });
 
 test('a longer range begins with the earlier run, and leaves a gap until the present one', async () => {
-  await openCharts(`range=5m&to=${earlier(7)}&members=${addressOf('zk2')}`);
+  // Choosing a range also ends a zoom.
+  const zoom = zoomText({ from: earlier(2), to: earlier(7) });
+  await openCharts(`range=5m&zoom=${zoom}&members=${addressOf('zk2')}`);
   fireEvent.click(all('main button[aria-haspopup=dialog]').find((one) => textOf(one).startsWith('Range'))!);
   await click('Last 6 h');
   await expectShown(

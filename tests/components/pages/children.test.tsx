@@ -1,14 +1,24 @@
 import { fireEvent } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { all, dialog, expectShown, fill, find, partsOf, press, pressInMenu, texts } from './screen-text';
+import { all } from '../../support/dom/read-page';
+import {
+  contentsOf,
+  dialog,
+  expectExactly,
+  fill,
+  find,
+  partsOf,
+  press,
+  pressInMenu,
+} from '../../support/dom/screen-text';
 import { expectSaved, openPath, review, treeScene, valueLines, writtenAt } from './tree-scene';
 
 const { client, show, create, write, valueOf } = treeScene('children');
 
 const grid = () => document.querySelector('[role=grid]');
-const names = () => texts('[data-name]', grid());
-const count = () => texts('[role=tabpanel] span[role=status]')[0];
+const names = () => contentsOf('[data-name]', grid());
+const count = () => contentsOf('[role=tabpanel] span[role=status]')[0];
 /** A phone shows each figure's name before it, and a narrow pane shows the age. */
 const rows = () =>
   all('[role=row][data-index]', grid()).map((row) =>
@@ -42,21 +52,28 @@ async function createFamily(): Promise<void> {
 test('the table shows each child’s value and Stat, and sorts by every column in both directions', async () => {
   await createFamily();
   show('/p');
-  await expectShown(rows, [
+  await expectExactly(rows, [
     'a | nine char | 9 B | 1 | 10 | 2021-05-03 06:07:08',
     'n2 | größe ändern | 15 B | 0 | 1 | 2021-05-01 06:07:08',
     'n10 | one↵two | 7 B | 2 | 3 | 2021-05-04 06:07:08',
     'z | on | 2 B | 3 | 2 | 2021-05-02 06:07:08',
   ]);
-  expect(texts('[role=columnheader]')).toEqual(['Name', 'Value', 'Size', 'Children', 'Version', 'Modified']);
+  expect(contentsOf('[role=columnheader]')).toEqual([
+    'Name',
+    'Value',
+    'Size',
+    'Children',
+    'Version',
+    'Modified',
+  ]);
   expect(count()).toBe('4 of 4 shown');
-  const sorted = () => [texts('[aria-sort]'), all('[aria-sort]')[0]?.getAttribute('aria-sort'), names()];
+  const sorted = () => [contentsOf('[aria-sort]'), all('[aria-sort]')[0]?.getAttribute('aria-sort'), names()];
   const expectSorts = async (orders: Record<string, string[]>) => {
     for (const [column, ascending] of Object.entries(orders)) {
       await press(column, grid);
-      await expectShown(sorted, [[column], 'ascending', ascending]);
+      await expectExactly(sorted, [[column], 'ascending', ascending]);
       await press(column, grid);
-      await expectShown(sorted, [[column], 'descending', ascending.toReversed()]);
+      await expectExactly(sorted, [[column], 'descending', ascending.toReversed()]);
     }
   };
   await expectSorts({
@@ -68,18 +85,18 @@ test('the table shows each child’s value and Stat, and sorts by every column i
   });
 
   await writtenAt('2022-02-02T02:02:02Z', () => write('/p/z', 'changed'));
-  await expectShown(() => rows()[0], 'z | changed | 7 B | 3 | 3 | 2022-02-02 02:02:02');
+  await expectExactly(() => rows()[0], 'z | changed | 7 B | 3 | 3 | 2022-02-02 02:02:02');
 
   await pressInMenu('Subtree sizes', 'Measure subtrees');
   await press('All below', grid);
-  await expectShown(rows, [
+  await expectExactly(rows, [
     'n2 | 1 | 15 B | 0 | 15 B | 0',
     'a | 2 | 9 B | 0 | 9 B | 1',
     'n10 | 3 | 10 B | 0 | 7 B | 2',
     'z | 4 | 7 B | 3 | 7 B | 3',
   ]);
   await press('Total size', grid);
-  await expectShown(names, ['z', 'a', 'n10', 'n2']);
+  await expectExactly(names, ['z', 'a', 'n10', 'n2']);
 });
 
 test('the table names values that it cannot show, filters by name and follows the member', async () => {
@@ -93,20 +110,20 @@ test('the table names values that it cannot show, filters by name and follows th
   await create({ '/q/secret': 'x' }, [{ scheme: 'ip', id: '10.0.0.1', perms: 31 }]);
   await client().create('/q/session', Buffer.from('mine'), openAcl, 'ephemeral');
   show('/q');
-  await expectShown(
-    () => texts('[data-value]'),
+  await expectExactly(
+    () => contentsOf('[data-value]'),
     ['binary', 'empty', 'long value, 3 KiB', 'null', 'no READ', 'mine'],
   );
   expect(all('[role=row]:has([aria-label=ephemeral]) [data-name]').map(partsOf)).toEqual([['session']]);
 
   await fill('Filter children', ' bIN');
-  await expectShown(() => [names(), count()], [['Binary'], '1 of 6 shown']);
+  await expectExactly(() => [names(), count()], [['Binary'], '1 of 6 shown']);
   await create({ '/q/cabin': 'wood' });
-  await expectShown(() => [texts('[data-value]'), count()], [['binary', 'wood'], '2 of 7 shown']);
+  await expectExactly(() => [contentsOf('[data-value]'), count()], [['binary', 'wood'], '2 of 7 shown']);
   await client().delete('/q/Binary', 0);
-  await expectShown(() => [rows()[0], count()], ['Binary | deleted', '1 of 6 shown']);
+  await expectExactly(() => [rows()[0], count()], ['Binary | deleted', '1 of 6 shown']);
   await press('cabin', grid);
-  await expectShown(() => [openPath(), valueLines()], ['/q/cabin', ['wood']]);
+  await expectExactly(() => [openPath(), valueLines()], ['/q/cabin', ['wood']]);
 });
 
 test('values that are typed into the table are reviewed, and saved in one transaction', async () => {
@@ -117,10 +134,10 @@ test('values that are typed into the table are reviewed, and saved in one transa
   fireEvent.keyDown(await fill('Value of host', 'größer'), { key: 'Enter' });
   fireEvent.keyDown(await fill('Value of port', '9090'), { key: 'Enter' });
   fireEvent.keyDown(await fill('Value of user', 'typo'), { key: 'Escape' });
-  await expectShown(() => texts('[data-value]'), ['größer', '9090', 'root']);
-  expect(texts('[data-action-bar] [aria-live]')).toEqual(['2 unsaved values']);
+  await expectExactly(() => contentsOf('[data-value]'), ['größer', '9090', 'root']);
+  expect(contentsOf('[data-action-bar] [aria-live]')).toEqual(['2 unsaved values']);
   await press('Review and save');
-  await expectShown(review, ['Save 2 values?', 'host', 'old', '→', 'größer', 'port', '8080', '→', '9090']);
+  await expectExactly(review, ['Save 2 values?', 'host', 'old', '→', 'größer', 'port', '8080', '→', '9090']);
   await press('Save 2 values', dialog);
   await expectSaved();
   expect(await Promise.all(['/r/host', '/r/port', '/r/user'].map(valueOf))).toEqual([

@@ -2,7 +2,17 @@ import { EditorView } from '@codemirror/view';
 import { act, fireEvent, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { all, choose, dialog, expectShown, fill, find, partsOf, press, texts } from './screen-text';
+import { all } from '../../support/dom/read-page';
+import {
+  choose,
+  contentsOf,
+  dialog,
+  expectExactly,
+  fill,
+  find,
+  partsOf,
+  press,
+} from '../../support/dom/screen-text';
 import {
   expectSaved,
   openPath,
@@ -22,12 +32,12 @@ const editor = () => waitFor(() => EditorView.findFromDOM(all('.cm-editor', dial
 /** jsdom cannot type into CodeMirror, so this sends it the same change. */
 async function replaceText(old: string, insert: string): Promise<void> {
   const view = await editor();
-  await expectShown(() => view.state.doc.toString().includes(old), true);
+  await expectExactly(() => view.state.doc.toString().includes(old), true);
   const from = view.state.doc.toString().indexOf(old);
   act(() => view.dispatch({ changes: { from, to: from + old.length, insert }, userEvent: 'input.type' }));
 }
 
-const changedFields = (selector = '') => texts(`${selector} [aria-label="Changed fields"] li`, dialog());
+const changedFields = (selector = '') => contentsOf(`${selector} [aria-label="Changed fields"] li`, dialog());
 
 test('a save writes the reviewed change and nothing else, and Undo restores the value', async () => {
   const stored = '{"limit":10,"id":12345678901234567890,"name":"größe"}';
@@ -37,13 +47,13 @@ test('a save writes the reviewed change and nothing else, and Undo restores the 
   show('/config');
   await press('Edit');
   await replaceText('10', '2500');
-  await expectShown(() => treeRows()[1], '  config | draft | 55 B');
+  await expectExactly(() => treeRows()[1], '  config | draft | 55 B');
   await press('Review and save');
-  await expectShown(changedFields, ['limit: 10 → 2500']);
+  await expectExactly(changedFields, ['limit: 10 → 2500']);
   await press('Details', dialog);
   await find('p', 'Size: 55 B → 57 B', dialog);
-  await expectShown(
-    () => texts('.cm-content', dialog()).map((side) => /"limit": (\d+)/.exec(side)?.[1]),
+  await expectExactly(
+    () => contentsOf('.cm-content', dialog()).map((side) => /"limit": (\d+)/.exec(side)?.[1]),
     ['10', '2500'],
   );
   expect(review()).toEqual(
@@ -57,7 +67,7 @@ test('a save writes the reviewed change and nothing else, and Undo restores the 
   await press('Save', dialog);
   await expectSaved();
   expect(await valueOf('/config')).toBe(stored.replace('10', '2500'));
-  await expectShown(() => treeRows()[1], '  config | 57 B');
+  await expectExactly(() => treeRows()[1], '  config | 57 B');
   await undo('Saved as version 3');
   await toast('Change undone');
   expect(await valueOf('/config')).toBe(stored);
@@ -79,15 +89,15 @@ test('another client’s change is merged with the draft, and the user decides e
   await find('[role=alert] *', 'The znode changed while you were editing');
   await press('Compare');
   const conflicts = () => all('[role=group]', dialog()).map((card) => partsOf(card).join(' | '));
-  await expectShown(conflicts, [
+  await expectExactly(conflicts, [
     'b | Original | 2 | Theirs | 22 | Use theirs | Mine | 21 | Overwrite with mine',
     'c | Original | 3 | Theirs | 32 | Use theirs | Mine | 31 | Overwrite with mine',
   ]);
-  expect(texts('[data-confirm]:disabled')).toEqual(['Merge and save']);
+  expect(contentsOf('[data-confirm]:disabled')).toEqual(['Merge and save']);
   await press('Use theirs', () => all('[role=group]', dialog())[0]!);
   await find('[role=status]', '1 conflict needs your decision.');
   await press('Overwrite with mine', () => all('[role=group]', dialog())[1]!);
-  await expectShown(() => changedFields('[aria-label="Changes to save"]'), ['a: 1 → 11', 'c: 32 → 31']);
+  await expectExactly(() => changedFields('[aria-label="Changes to save"]'), ['a: 1 → 11', 'c: 32 → 31']);
   expect(changedFields('[aria-label="Their changes"]')).toEqual(['b: 2 → 22', 'c: 3 → 32', 'd: 4 → 42']);
   await press('Merge and save', dialog);
   await expectSaved();
@@ -116,14 +126,14 @@ test('a new znode gets the typed name, value and mode, its missing parents and i
     '[aria-live]',
     'The missing parent /app/db will be created too, with the same ACL and no value.',
   );
-  await expectShown(
-    () => texts('[aria-label=ACL] li', dialog()),
+  await expectExactly(
+    () => contentsOf('[aria-label=ACL] li', dialog()),
     ['Address 127.0.0.1 has all permissions', 'Everyone has Read'],
   );
   await press('Create', dialog);
   const path = '/app/db/url-0000000000';
-  await expectShown(openPath, path);
-  await expectShown(
+  await expectExactly(openPath, path);
+  await expectExactly(
     () => treeRows().slice(2, 4),
     ['    db | 1 | 1 child', '      url-0000000000 | protected | ephemeral | sequential | 7 B'],
   );
@@ -143,7 +153,7 @@ test('a rename keeps the subtree, and a deletion removes the reviewed subtree an
   await treeRow('old');
   pressInTree('F2');
   fireEvent.submit((await fill('New name', 'new')).closest('form')!);
-  await expectShown(() => [dialog(), openPath()], [null, '/d/new']);
+  await expectExactly(() => [dialog(), openPath()], [null, '/d/new']);
   expect(await namesIn('/d')).toEqual(['new', 'newer']);
   expect(await Promise.all(['/d/new', '/d/new/a', '/d/new/a/b'].map(valueOf))).toEqual([
     'größe',
@@ -151,13 +161,13 @@ test('a rename keeps the subtree, and a deletion removes the reviewed subtree an
     null,
   ]);
 
-  await expectShown(() => treeRows()[2], '    new | 7 B | 1 | 1 child');
+  await expectExactly(() => treeRows()[2], '    new | 7 B | 1 | 1 child');
   act(() => all('[role=tree]')[0]!.focus());
   pressInTree('Delete');
-  await expectShown(review, ['Delete /d/new?', 'This deletes 3 znodes (10 B), and you can undo it.']);
+  await expectExactly(review, ['Delete /d/new?', 'This deletes 3 znodes (10 B), and you can undo it.']);
   expect(await namesIn('/d')).toEqual(['new', 'newer']);
   await press('Delete 3 znodes', dialog);
   await toast('Deleted 3 znodes');
   expect(await namesIn('/d')).toEqual(['newer']);
-  await expectShown(openPath, '/d/newer');
+  await expectExactly(openPath, '/d/newer');
 });

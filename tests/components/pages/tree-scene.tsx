@@ -7,7 +7,16 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { systemClock } from '@/server/runtime/clock';
 import { connectTo } from '../../support/connect';
 import { pageScene } from '../../support/dom/page-scene';
-import { all, dialog, expectShown, find, partsOf, press, textOf, texts } from './screen-text';
+import { all } from '../../support/dom/read-page';
+import {
+  contentOf,
+  contentsOf,
+  dialog,
+  expectExactly,
+  find,
+  partsOf,
+  press,
+} from '../../support/dom/screen-text';
 
 /** On a busy machine, loading a lazy part of the page blocks this process, and so the member, for seconds. */
 const sessionTimeoutMs = 40_000;
@@ -77,8 +86,8 @@ export const treeRows = (): string[] =>
     const marks = partsOf(row.lastElementChild).filter((part) => part !== 'changed');
     const name = row.querySelector('bdi');
     // The root has a count only after an event about it.
-    if (textOf(name) === '/') return '/';
-    const parts = name === null ? partsOf(row) : [textOf(name), ...marks];
+    if (contentOf(name) === '/') return '/';
+    const parts = name === null ? partsOf(row) : [contentOf(name), ...marks];
     return '  '.repeat(Number(row.getAttribute('aria-level')) - 1) + parts.join(' | ');
   });
 
@@ -87,9 +96,9 @@ export const openPath = () =>
   document.querySelector('nav[aria-label=Path]')?.closest('section')?.getAttribute('aria-label');
 
 /** Waits until a save has ended, with its review and its draft. */
-export const expectSaved = () => expectShown(() => [dialog(), texts('[data-action-bar]')], [null, []]);
+export const expectSaved = () => expectExactly(() => [dialog(), contentsOf('[data-action-bar]')], [null, []]);
 
-export const valueLines = (): string[] => texts('[role=tabpanel] [data-line]');
+export const valueLines = (): string[] => contentsOf('[role=tabpanel] [data-line]');
 
 export const treeRow = async (name: string): Promise<HTMLElement> =>
   (await find('[role=treeitem] bdi', name)).closest('[role=treeitem]')!;
@@ -98,7 +107,7 @@ export const pressInTree = (key: string): boolean => fireEvent.keyDown(all('[rol
 
 /** The texts of the open review, without its buttons. */
 export const review = (): string[] => [
-  ...texts('h2', dialog()),
+  ...contentsOf('h2', dialog()),
   ...partsOf(dialog()?.querySelector('[data-review]')),
 ];
 

@@ -1,14 +1,15 @@
 import { fireEvent } from '@testing-library/react';
 import { expect, onTestFinished, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { all, expectShown, fill, find, press, texts } from './screen-text';
+import { all } from '../../support/dom/read-page';
+import { contentsOf, expectExactly, fill, find, press } from '../../support/dom/screen-text';
 import { openPath, pressInTree, treeRow, treeRows, treeScene, valueLines } from './tree-scene';
 
 const { client, connect, show, create, write, statOf } = treeScene('tree');
 
 const system = '  zookeeper | system | 2 | 2 children';
-const names = () => texts('[role=treeitem] bdi');
-const status = () => texts('main p[role=status]')[0];
+const names = () => contentsOf('[role=treeitem] bdi');
+const status = () => contentsOf('main p[role=status]')[0];
 const toggle = async (name: string) =>
   fireEvent.click((await treeRow(name)).querySelector('[data-chevron]')!);
 
@@ -26,7 +27,7 @@ test('rows show the sizes, counts and marks of the member’s znodes, and follow
   onTestFinished(() => void owner.close());
   await owner.create('/app/lock-', Buffer.from('me'), openAcl, 'ephemeralSequential');
   show('/app/n10');
-  await expectShown(treeRows, [
+  await expectExactly(treeRows, [
     '/',
     '  app | 7 B | 4 | 4 children',
     '    lock-0000000004 | ephemeral | sequential | 2 B',
@@ -36,23 +37,23 @@ test('rows show the sizes, counts and marks of the member’s znodes, and follow
     system,
   ]);
   expect(status()).toBe('7 znodes shown');
-  expect(texts('[role=treeitem][aria-selected=true] bdi')).toEqual(['n10']);
-  expect(texts('[role=treeitem][aria-expanded=false] bdi')).toEqual(['n9', 'secret', 'zookeeper']);
+  expect(contentsOf('[role=treeitem][aria-selected=true] bdi')).toEqual(['n10']);
+  expect(contentsOf('[role=treeitem][aria-expanded=false] bdi')).toEqual(['n9', 'secret', 'zookeeper']);
   const session = (await statOf('/app/lock-0000000004')).ephemeralOwner.toString(16);
   expect(all(`[title="Ephemeral: deleted when session 0x${session} ends"]`)).toHaveLength(1);
 
   // One change at a time, so that no event makes up for a lost one.
   await write('/app/n9', 'four');
-  await expectShown(() => treeRows()[3], '    n9 | 4 B | 1 | 1 child');
+  await expectExactly(() => treeRows()[3], '    n9 | 4 B | 1 | 1 child');
   await create({ '/app/n9/more': '' });
-  await expectShown(() => treeRows()[3], '    n9 | 4 B | 2 | 2 children');
+  await expectExactly(() => treeRows()[3], '    n9 | 4 B | 2 | 2 children');
   await create({ '/app/n2': 'new' });
-  await expectShown(
+  await expectExactly(
     () => treeRows().slice(1, 4),
     ['  app | 7 B | 5 | 5 children', '    lock-0000000004 | ephemeral | sequential | 2 B', '    n2 | 3 B'],
   );
   owner.close();
-  await expectShown(
+  await expectExactly(
     () => treeRows().slice(1, 3),
     ['  app | 7 B | 4 | 4 children', '    lock-0000000004 | deleted'],
   );
@@ -69,35 +70,35 @@ test('clicks and keys open folders and znodes, and the field finds names in clos
     '/b/url': 'U',
   });
   show('/b');
-  await expectShown(names, ['/', 'a', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'b', 'zookeeper']);
   fireEvent.click(await treeRow('a'));
-  await expectShown(() => [names(), valueLines()], [['/', 'a', 'db', 'web', 'b', 'zookeeper'], ['A']]);
+  await expectExactly(() => [names(), valueLines()], [['/', 'a', 'db', 'web', 'b', 'zookeeper'], ['A']]);
   pressInTree('ArrowDown');
-  await expectShown(() => [openPath(), valueLines()], ['/a/db', ['D']]);
+  await expectExactly(() => [openPath(), valueLines()], ['/a/db', ['D']]);
   pressInTree('ArrowRight');
-  await expectShown(names, ['/', 'a', 'db', 'Primary-Url', 'web', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'db', 'Primary-Url', 'web', 'b', 'zookeeper']);
   await toggle('a');
-  await expectShown(names, ['/', 'a', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'b', 'zookeeper']);
 
   const field = await fill('Find a name or /path', 'URL');
-  await expectShown(() => [names(), status()], [['/', 'a', 'db', 'Primary-Url', 'b', 'url'], '2 matches']);
-  expect(texts('[role=treeitem] mark')).toEqual(['Url', 'url']);
+  await expectExactly(() => [names(), status()], [['/', 'a', 'db', 'Primary-Url', 'b', 'url'], '2 matches']);
+  expect(contentsOf('[role=treeitem] mark')).toEqual(['Url', 'url']);
   fireEvent.keyDown(field, { key: 'Enter' });
-  await expectShown(() => [openPath(), valueLines()], ['/a/db/Primary-Url', ['P']]);
+  await expectExactly(() => [openPath(), valueLines()], ['/a/db/Primary-Url', ['P']]);
   fireEvent.keyDown(field, { key: 'Escape' });
-  await expectShown(names, ['/', 'a', 'db', 'Primary-Url', 'web', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'db', 'Primary-Url', 'web', 'b', 'zookeeper']);
 
   fireEvent.click(await find('nav[aria-label=Path] ol button', 'db'));
-  await expectShown(openPath, '/a/db');
+  await expectExactly(openPath, '/a/db');
   await press('Collapse all');
-  await expectShown(names, ['/', 'a', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'b', 'zookeeper']);
   await fill('Find a name or /path', '/b/u');
-  await expectShown(names, ['/', 'b', 'url']);
+  await expectExactly(names, ['/', 'b', 'url']);
   fireEvent.keyDown(field, { key: 'Escape' });
-  await expectShown(names, ['/', 'a', 'db', 'web', 'b', 'zookeeper']);
+  await expectExactly(names, ['/', 'a', 'db', 'web', 'b', 'zookeeper']);
   fireEvent.click(await treeRow('b'), { shiftKey: true });
   await find('[role=toolbar]', '3 selected');
-  expect(texts('[role=treeitem][aria-selected=true] bdi')).toEqual(['db', 'web', 'b']);
+  expect(contentsOf('[role=treeitem][aria-selected=true] bdi')).toEqual(['db', 'web', 'b']);
 });
 
 test('a list that comes in pages shows its progress, and then each child once', async () => {
@@ -119,9 +120,9 @@ test('a list that comes in pages shows its progress, and then each child once', 
     return fetch(String(url).replace(/limit=\d+/, 'limit=3'), init);
   };
   show('/wide/c1');
-  await expectShown(() => treeRows().slice(2, -1), ['    c1', '    c2', '    c3', '    3 of 7 loaded']);
+  await expectExactly(() => treeRows().slice(2, -1), ['    c1', '    c2', '    c3', '    3 of 7 loaded']);
   release();
-  await expectShown(
+  await expectExactly(
     () => treeRows().slice(2, -1),
     children.map((name) => `    ${name}`),
   );

@@ -169,8 +169,13 @@ test('znodes that came and went share a line, whose path can be ignored and rest
   await user.click(await screen.findByRole('menuitem', { name: 'Ignore paths…' }));
   await user.type(await screen.findByLabelText('Path to ignore'), '/other{Enter}');
   await screen.findByText('Enter a valid path below /busy.');
+  const ignored = async () => (await saved()).watches[0]!.ignored;
+  await user.clear(screen.getByLabelText('Path to ignore'));
+  await user.type(screen.getByLabelText('Path to ignore'), '/busy/tmp{Enter}');
+  await screen.findByLabelText('Stop ignoring /busy/tmp');
+  expect(await ignored()).toEqual(['/busy/locks', '/busy/tmp']);
   await user.click(screen.getByRole('button', { name: 'Stop ignoring /busy/locks' }));
-  await expect.poll(async () => (await saved()).watches[0]!.ignored).toEqual([]);
+  await expect.poll(ignored).toEqual(['/busy/tmp']);
 });
 
 test('the address selects a watch and filters its changes, and the others stay unread', async () => {

@@ -2,14 +2,23 @@ import { gzipSync } from 'node:zlib';
 import { fireEvent } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { all, expectShown, fill, find, partsOf, press, textOf, texts } from './screen-text';
+import { all } from '../../support/dom/read-page';
+import {
+  contentOf,
+  contentsOf,
+  expectExactly,
+  fill,
+  find,
+  partsOf,
+  press,
+} from '../../support/dom/screen-text';
 import { treeScene, valueLines, writtenAt } from './tree-scene';
 
 const { client, show, create, write, statOf } = treeScene('znode');
 
 const hex = (id: bigint): string => `0x${id.toString(16)}`;
 const statFields = () =>
-  Object.fromEntries(all('dl > div').map((line) => [textOf(line.firstChild), partsOf(line.lastChild)[0]]));
+  Object.fromEntries(all('dl > div').map((line) => [contentOf(line.firstChild), partsOf(line.lastChild)[0]]));
 const panel = () => partsOf(document.querySelector('[role=tabpanel]'));
 
 test('the Stat tab shows every field as the member has it, also after a change', async () => {
@@ -37,32 +46,32 @@ test('the Stat tab shows every field as the member has it, also after a change',
     dataLength: '8',
     numChildren: '4',
   };
-  await expectShown(statFields, fields);
-  expect(texts('[role=tab]')).toEqual(['Value', 'Stat', 'ACL', 'Children4', 'History']);
-  await expectShown(() => texts('section time:not(dl *) > :first-child'), ['2021-11-12 13:14:15']);
+  await expectExactly(statFields, fields);
+  expect(contentsOf('[role=tab]')).toEqual(['Value', 'Stat', 'ACL', 'Children4', 'History']);
+  await expectExactly(() => contentsOf('section time:not(dl *) > :first-child'), ['2021-11-12 13:14:15']);
   await user.click(await find('button', 'Copy Stat'));
   expect(await navigator.clipboard.readText()).toContain('\nversion = 3\ncversion = 6\naversion = 1\n');
 
   await client().delete('/s/c', 0);
   const fewer = { ...fields, pzxid: hex((await statOf('/s')).pzxid), cversion: '7', numChildren: '3' };
-  await expectShown(statFields, fewer);
+  await expectExactly(statFields, fewer);
   await writtenAt('2022-02-02T02:02:02.002Z', () => write('/s', 'shorter'));
   const written = { mzxid: hex((await statOf('/s')).mzxid), mtime: '2022-02-02 02:02:02.002' };
-  await expectShown(statFields, { ...fewer, ...written, version: '4', dataLength: '7' });
+  await expectExactly(statFields, { ...fewer, ...written, version: '4', dataLength: '7' });
 
   await press('Edit path as text');
   fireEvent.submit((await fill('Edit path as text', '/s/e/')).closest('form')!);
   const owner = (await statOf('/s/e')).ephemeralOwner;
-  await expectShown(() => statFields()['Kind'], 'Ephemeral');
+  await expectExactly(() => statFields()['Kind'], 'Ephemeral');
   expect(partsOf(all('dl > div')[9]).slice(0, 3)).toEqual(['ephemeralOwner', hex(owner), String(owner)]);
-  expect(texts('header button')).not.toContain('Create child');
+  expect(contentsOf('header button')).not.toContain('Create child');
 });
 
 test('the Value tab shows each kind of value with its stored size, and follows the member', async () => {
   await create({ '/v': '{"größe":12345678901234567890,"on":[true]}' });
   const user = show('/v');
   const facts = () => panel().filter((part) => / stored/.test(part));
-  await expectShown(valueLines, ['{', '"größe": 12345678901234567890,', '"on": [', 'true', ']', '}']);
+  await expectExactly(valueLines, ['{', '"größe": 12345678901234567890,', '"on": [', 'true', ']', '}']);
   expect(facts()).toEqual(['44 B stored']);
   await user.click(await find('[role=tabpanel] button', 'Copy'));
   expect(await navigator.clipboard.readText()).toBe('{"größe":12345678901234567890,"on":[true]}');
@@ -70,24 +79,24 @@ test('the Value tab shows each kind of value with its stored size, and follows t
   const store = (value: Buffer | null) => client().setData('/v', value, -1);
   const packed = gzipSync('packed text');
   await store(packed);
-  await expectShown(
+  await expectExactly(
     () => [valueLines(), facts()],
     [['packed text'], [`${packed.length} B stored, 11 B uncompressed`]],
   );
   await store(null);
-  await expectShown(() => panel()[0], 'This znode has no value (null)');
+  await expectExactly(() => panel()[0], 'This znode has no value (null)');
   await write('/v', '');
-  await expectShown(() => panel()[0], 'This value is empty (0 bytes)');
+  await expectExactly(() => panel()[0], 'This value is empty (0 bytes)');
   await write('/v', 'x'.repeat(300 * 1_024));
-  await expectShown(() => panel()[0], 'This value is large (300 KiB)');
+  await expectExactly(() => panel()[0], 'This value is large (300 KiB)');
   await write('/v', 'last');
-  await expectShown(valueLines, ['last']);
+  await expectExactly(valueLines, ['last']);
 
   await client().delete('/v', -1);
   await find('[role=alert] *', 'This znode no longer exists');
   expect(valueLines()).toEqual(['last']);
   await create({ '/v': 'back again' });
-  await expectShown(() => [valueLines(), texts('main [role=alert]')], [['back again'], []]);
+  await expectExactly(() => [valueLines(), contentsOf('main [role=alert]')], [['back again'], []]);
   await press('Stat');
-  await expectShown(() => statFields()['version'], '0');
+  await expectExactly(() => statFields()['version'], '0');
 });

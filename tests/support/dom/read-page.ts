@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 
 /** Reads a page with selectors, which cost far less in jsdom than queries by role. */
 
-export const all = (selector: string, root: ParentNode = document): HTMLElement[] => [
-  ...root.querySelectorAll<HTMLElement>(selector),
+export const all = (selector: string, root: ParentNode | null = document): HTMLElement[] => [
+  ...(root?.querySelectorAll<HTMLElement>(selector) ?? []),
 ];
 
 function spaced(node: Node): string {

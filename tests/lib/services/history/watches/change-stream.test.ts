@@ -9,6 +9,7 @@ import { plant } from '../../../../support/plant';
 import { watchesOf } from '../../../../support/saved-watches';
 import { serviceScenePerTest } from '../../../../support/service-scene';
 import { installTestClock } from '../../../../support/test-clock.mjs';
+import { longTest } from '../../../../support/wait';
 
 const scene = serviceScenePerTest('change-stream', (port) => [cluster('main', [port])]);
 const me = watchesOf('main');
@@ -47,20 +48,24 @@ test('one request prints each change of its paths with the old and the new value
   expect((await me.list()).watches).toEqual([]);
 });
 
-test('it resumes after the last event, in order, however many changes were made meanwhile', async () => {
-  await me.add({ path: '/a' });
-  const first = await open('path=/a');
-  first.close();
-  const paths = Array.from({ length: 2_500 }, (_, n) => `/a/n${n}`);
-  await plant(scene.client, Object.fromEntries(paths.map((path) => [path, path])));
-  await expect.poll(async () => (await me.page({ limit: 1 })).changes[0]?.path).toBe(paths.at(-1));
-  const second = await open('path=/a', first.ready.id);
-  const events = await second.untilCount('change', paths.length);
-  expect(events.map(({ data }) => data.new.text)).toEqual(paths);
-  const third = await open('path=/a', events.at(-2)!.id);
-  expect((await third.untilCount('change', 1))[0]!.id).toBe(events.at(-1)!.id);
-  expect([...second.all('gap'), ...third.all('gap')]).toEqual([]);
-});
+test(
+  'it resumes after the last event, in order, however many changes were made meanwhile',
+  longTest,
+  async () => {
+    await me.add({ path: '/a' });
+    const first = await open('path=/a');
+    first.close();
+    const paths = Array.from({ length: 2_500 }, (_, n) => `/a/n${n}`);
+    await plant(scene.client, Object.fromEntries(paths.map((path) => [path, path])));
+    await expect.poll(async () => (await me.page({ limit: 1 })).changes[0]?.path).toBe(paths.at(-1));
+    const second = await open('path=/a', first.ready.id);
+    const events = await second.untilCount('change', paths.length);
+    expect(events.map(({ data }) => data.new.text)).toEqual(paths);
+    const third = await open('path=/a', events.at(-2)!.id);
+    expect((await third.untilCount('change', 1))[0]!.id).toBe(events.at(-1)!.id);
+    expect([...second.all('gap'), ...third.all('gap')]).toEqual([]);
+  },
+);
 
 test('its paths are recorded for an hour after it ends, and a later resume reports the gap', async () => {
   const clock = installTestClock();

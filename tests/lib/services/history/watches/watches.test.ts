@@ -10,6 +10,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { callRoute } from '../../../../support/console-host';
 import { client, clock, closedAcl, create, me, proxy, restart, set, start, useScene } from './scene';
+import { longTest } from '../../../../support/wait';
 
 useScene();
 
@@ -140,25 +141,34 @@ describe.each([
   });
 });
 
-test('a subtree above the limit says so, reports every change, and never guesses an old value', async () => {
-  start();
-  const value = Buffer.alloc(1_000_000, 'x');
-  await create('/big');
-  const names = Array.from(
-    { length: Math.ceil(watchLimits.bytes / value.length) + 2 },
-    (_, n) => `/big/${n}`,
-  );
-  for (const name of names) await client.create(name, value, openAcl, 'persistent');
-  const { leavesOut } = await me.add({ path: '/big' });
-  expect(leavesOut).toEqual({ what: 'oldValues', limit: watchLimits.bytes, unit: 'bytes', isShared: false });
-  await Promise.all(names.map((name) => set(name, 'small')));
-  await expect.poll(async () => (await me.rows()).length).toBe(names.length);
-  const rows = await me.rows();
-  expect(new Set(rows.map(({ kind }) => kind))).toEqual(new Set(['set']));
-  expect(rows.filter(({ preview }) => preview?.unknown === 'old')).toHaveLength(3);
-  await restart(() => set(names[0]!, 'again'));
-  await me.untilLine('gap /big');
-});
+test(
+  'a subtree above the limit says so, reports every change, and never guesses an old value',
+  longTest,
+  async () => {
+    start();
+    const value = Buffer.alloc(1_000_000, 'x');
+    await create('/big');
+    const names = Array.from(
+      { length: Math.ceil(watchLimits.bytes / value.length) + 2 },
+      (_, n) => `/big/${n}`,
+    );
+    for (const name of names) await client.create(name, value, openAcl, 'persistent');
+    const { leavesOut } = await me.add({ path: '/big' });
+    expect(leavesOut).toEqual({
+      what: 'oldValues',
+      limit: watchLimits.bytes,
+      unit: 'bytes',
+      isShared: false,
+    });
+    await Promise.all(names.map((name) => set(name, 'small')));
+    await expect.poll(async () => (await me.rows()).length).toBe(names.length);
+    const rows = await me.rows();
+    expect(new Set(rows.map(({ kind }) => kind))).toEqual(new Set(['set']));
+    expect(rows.filter(({ preview }) => preview?.unknown === 'old')).toHaveLength(3);
+    await restart(() => set(names[0]!, 'again'));
+    await me.untilLine('gap /big');
+  },
+);
 
 test('a flood becomes a gap of its own watch, with the net changes', async () => {
   start();

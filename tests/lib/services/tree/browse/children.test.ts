@@ -13,7 +13,7 @@ afterEach(async () => {
   for (const stop of stops.splice(0).reverse()) await stop();
 });
 
-test('throttles fetches of a busy child list, yet each reply has all children that existed when asked', async () => {
+async function startScene() {
   const folder = await tempDir('children');
   stops.push(() => removeDir(folder));
   const server = await startInProcess(folder);
@@ -21,7 +21,21 @@ test('throttles fetches of a busy child list, yet each reply has all children th
   const settings = cluster('busy', [server.port]);
   const host = startServices([settings]);
   stops.push(() => host.stop());
-  const client = clusterSession(settings).use();
+  return { settings, client: clusterSession(settings).use() };
+}
+
+test('a filter ignores case, in the names and in its own text', async () => {
+  const { settings, client } = await startScene();
+  for (const name of ['OrderService', 'reorder', 'stock'])
+    await client.create(`/${name}`, null, openAcl, 'persistent');
+  for (const filter of ['Order', 'order', 'ORDER']) {
+    const { names } = await readChildren(settings, { path: '/', offset: 0, limit: 10, filter });
+    expect(names, filter).toEqual(['OrderService', 'reorder']);
+  }
+});
+
+test('throttles fetches of a busy child list, yet each reply has all children that existed when asked', async () => {
+  const { settings, client } = await startScene();
   await client.create('/busy', null, openAcl, 'persistent');
   let fetches = 0;
   const getChildren = ZooKeeperClient.prototype.getChildren;

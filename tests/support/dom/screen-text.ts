@@ -1,23 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import { fireEvent, waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
+import { defaultWaitMs } from '../wait';
+import { all } from './read-page';
 
 /** Reads and operates a page through selectors. In jsdom, a query by role costs more than the render that it waits for. */
 
-export const all = (selector: string, root: ParentNode | null = document): HTMLElement[] => [
-  ...(root?.querySelectorAll<HTMLElement>(selector) ?? []),
-];
-
-export const textOf = (node: Node | null | undefined): string =>
+export const contentOf = (node: Node | null | undefined): string =>
   (node?.textContent ?? '').replace(/\s+/g, ' ').trim();
 
-export const texts = (selector: string, root?: ParentNode | null): string[] =>
-  all(selector, root).map(textOf);
+export const contentsOf = (selector: string, root?: ParentNode | null): string[] =>
+  all(selector, root).map(contentOf);
 
 /** Returns each text in an element separately, so that neighboring numbers do not run together. */
 export function partsOf(node: Node | null | undefined): string[] {
   if (node === null || node === undefined) return [];
-  return node instanceof Text ? [textOf(node)].filter(Boolean) : [...node.childNodes].flatMap(partsOf);
+  return node instanceof Text ? [contentOf(node)].filter(Boolean) : [...node.childNodes].flatMap(partsOf);
 }
 
 const notYet = new Error('The page differs.');
@@ -27,11 +25,11 @@ async function waitUntil(isShown: () => boolean, explain: () => void): Promise<v
   const check = (): void => {
     if (!isShown()) throw notYet;
   };
-  await waitFor(check, { container: document.head, interval: 80, timeout: 40_000 }).catch(explain);
+  await waitFor(check, { container: document.head, interval: 80, timeout: defaultWaitMs }).catch(explain);
 }
 
 /** Waits until `read` returns exactly this. */
-export const expectShown = <Value>(read: () => Value, expected: NoInfer<Value>): Promise<void> =>
+export const expectExactly = <Value>(read: () => Value, expected: NoInfer<Value>): Promise<void> =>
   waitUntil(
     () => isDeepStrictEqual(read(), expected),
     () => expect(read()).toStrictEqual(expected),
@@ -45,7 +43,7 @@ export async function find(
 ): Promise<HTMLElement> {
   let found: HTMLElement | undefined;
   const isWanted = (one: HTMLElement): boolean =>
-    (one.getAttribute('aria-label') === name || textOf(one) === name) &&
+    (one.getAttribute('aria-label') === name || contentOf(one) === name) &&
     !one.matches(':disabled, [aria-disabled=true]');
   await waitUntil(
     () => (found = all(selector, root()).find(isWanted)) !== undefined,
