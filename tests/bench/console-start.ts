@@ -15,6 +15,7 @@ const rounds = 7;
 const titles = [
   'start until the Overview shows',
   'then the menu to Metrics, until its lines',
+  'the same in a second browser, when the console has loaded its code',
   'the slowest other response meanwhile, and while Tree first opens',
 ];
 
@@ -29,9 +30,11 @@ async function measure(browser: Browser, company: Company, checkout: string): Pr
     });
     const probe = startChild(process.execPath, [`${root}/tests/bench/health-probe.mjs`, `${url}/api/health`]);
     try {
-      const chartMs = await inPage(browser, (page) => menu(page, url, 'Metrics, with its lines'));
+      const openCharts = () => inPage(browser, (page) => menu(page, url, 'Metrics, with its lines'));
+      const firstMs = await openCharts();
+      const secondMs = await openCharts();
       await inPage(browser, (page) => menu(page, url, 'Tree'));
-      return [startMs, chartMs, Number(probe.output().trim().split('\n').at(-1))];
+      return [startMs, firstMs, secondMs, Number(probe.output().trim().split('\n').at(-1))];
     } finally {
       await probe.kill();
     }
