@@ -5,26 +5,28 @@ export const slowFiles = {
   api: '*',
   components: `
     editing/model editing/stored-style pages/add-cluster pages/alerts pages/all-watches pages/audit
-    pages/job-reviews pages/locks pages/metrics pages/registry pages/reviews recovery/advice`,
+    pages/changes pages/job-reviews pages/locks pages/metrics pages/registry pages/reviews
+    pages/unread-lists recovery/advice`,
   fuzz: 'fuzz',
   'lib/access': 'prefix-patterns',
   'lib/archive': 'generation',
   'lib/config': 'live-settings',
   'lib/data': `
-    backup/retention compare/generated-values editing/generated-fields formats/replacements history/block
-    history/history imports/any-bytes imports/text-export parser-process/simple-text subtree/pace-control
-    subtree/usage values/hostile values/messages`,
+    backup/retention compare/generated-values compare/value-relation editing/generated-fields
+    formats/replacements history/block history/history imports/any-bytes imports/text-export
+    parser-process/simple-text subtree/pace-control subtree/usage values/hostile values/messages`,
   'lib/launch': 'dev-restart',
-  'lib/lenses': 'bad-input kafka large-clickhouse large-data-platforms large-registries references',
+  'lib/lenses': `
+    bad-input dubbo-registry kafka large-clickhouse large-data-platforms large-registries references unread`,
   'lib/recipes': 'examples groups locks recipes',
   'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
     backups/backups backups/hold backups/restore backups/s3 backups/subtree compare/comparisons
     compare/large-sides compare/sync jobs/advice jobs/approval jobs/chunks jobs/cleanup jobs/cleanup-run
     jobs/conditional-items jobs/copies jobs/interruptions jobs/jobs jobs/large-plans jobs/low-limit
-    jobs/moves jobs/no-loss jobs/permissions jobs/plan-checks jobs/released-results jobs/replace
-    jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered jobs/wide-parent
-    transfer/exports transfer/from-copy transfer/uploads usage/usage`,
+    jobs/moves jobs/no-loss jobs/own-users jobs/permissions jobs/plan-checks jobs/released-results
+    jobs/replace jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered
+    jobs/wide-parent transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
     access/hidden-names access/name-prefixes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
@@ -35,19 +37,20 @@ export const slowFiles = {
     assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
     snapshots/upload users/users`,
   'lib/services/health': `
-    alerts/unchecked-kinds alerts/unchecked-systems
-    checks/checks diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents diagnosis/impact
-    diagnosis/latency diagnosis/missing-members diagnosis/slow-impact diagnosis/slow-probes lens-sessions
-    diagnosis/checks-off diagnosis/quota-uses
-    lenses lenses-new lenses-recorded lenses-watched overview/clusters registry what-changed/compare`,
+    alerts/unchecked-kinds alerts/unchecked-systems alerts/watch-messages checks/checks diagnosis/checks-off
+    diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents
+    diagnosis/impact diagnosis/latency diagnosis/missing-members diagnosis/quota-uses diagnosis/slow-impact
+    diagnosis/slow-probes dubbo-service lens-sessions lenses lenses-new lenses-recorded lenses-watched
+    overview/clusters registry what-changed/compare`,
   'lib/services/history': `
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
-    watches/beside-recorder watches/differences watches/ignored watches/net-model watches/turns
-    watches/watch-model watches/deployment-model`,
+    watches/beside-recorder watches/deployment-model watches/differences watches/ignored
+    watches/merged-writes watches/net-model watches/turns watches/watch-model`,
   rules: 'extending lint metrics-reference ports query-plans report surface',
   server: `
-    net/client-tls net/fuzz net/limits recorder/protects-leader recorder/spans recover/build
-    recover/out-folder recover/uncertain source/load storage/power-loss storage/recovery storage/snapshot
-    tools/recover-accidents tools/recover-advice tools/recover-inspect tools/recover-verify tools/zk-data
-    transport/socket-transport transport/trust-anchors tree/restore tree/stores`,
+    net/client-tls net/fuzz net/limits processors/replica recorder/protects-leader recorder/spans
+    recover/build recover/out-folder recover/uncertain runtime/rotating-file source/load storage/loader
+    storage/power-loss storage/recovery storage/snapshot tools/compare-contents tools/recover-accidents
+    tools/recover-advice tools/recover-inspect tools/recover-verify tools/zk-data transport/socket-transport
+    transport/trust-anchors tree/restore tree/stores`,
 };
