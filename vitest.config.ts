@@ -142,7 +142,7 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** This limit only ends a system test that hangs. Beside the others, a test can take several times as long as alone. */
+/** This limit only ends a system test or an extended test that hangs. Beside the others, a test can take several times as long as alone. */
 const hangMs = 900_000;
 
 export default defineConfig({
@@ -152,7 +152,7 @@ export default defineConfig({
     projects: projects.map((own) => ({
       resolve: { alias },
       test: {
-        tags: [{ name: 'extended', description: 'See tests/support/extended.ts.' }],
+        tags: [{ name: 'extended', description: 'See tests/support/extended.ts.', timeout: hangMs }],
         testTimeout: hangMs,
         hookTimeout: hangMs,
         expect: { poll: { timeout: 60_000, interval: 100 } },

@@ -2,14 +2,19 @@ import { expect, test } from 'vitest';
 import { testMatrix } from '../support/extended';
 import { bugNames } from './faults';
 import { simulate } from './simulate';
+import { longTest } from '../support/wait';
 
 /** Runs whole ensembles under faults, once per seed (scenario.ts), using the same bundle as `npm run sim`. */
 
-test('25 seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
-  const { code, output } = await simulate(['--seeds', '1..25']);
-  expect(output).toContain('25 seeds, 0 failed');
-  expect(code).toBe(0);
-});
+test(
+  '25 seeds lose no acknowledged write, keep one history, and recover after the faults',
+  longTest,
+  async () => {
+    const { code, output } = await simulate(['--seeds', '1..25']);
+    expect(output).toContain('25 seeds, 0 failed');
+    expect(code).toBe(0);
+  },
+);
 
 test('10 seeds also pass if members stop between any two packets or commits', async () => {
   const { code, output } = await simulate(['--seeds', '100001..100010']);

@@ -1,4 +1,5 @@
 import { describe, test } from 'vitest';
+import { longTest } from './wait';
 
 /**
  * Keeps the suites that CI always runs short: their tests with the tag `extended` belong to the subject of that name. The
@@ -33,10 +34,10 @@ export function describeMatrix<Row>(rows: readonly Row[], split: Split) {
   };
 }
 
-/** Like `test.each`. */
+/** Like `test.each`, for long tests. */
 export function testMatrix<Row>(rows: readonly Row[], split: Split) {
   return (title: string, body: (...cells: Cells<Row>) => Promise<void>): void => {
     for (const [cells, options] of withOptions(rows, split))
-      test.each([cells])(title, options, () => body(...(cells as Cells<Row>)));
+      test.each([cells])(title, { ...longTest, ...options }, () => body(...(cells as Cells<Row>)));
   };
 }

@@ -6,6 +6,7 @@ import { planSave, type Choice, type Conflict } from '@/lib/data/editing/edit';
 import { DraftStore } from '@/lib/queries/draft-store';
 import { memoryStorage } from '../../support/memory-storage';
 import { formats, type Editor, type Format, type Settings } from './model-editors';
+import { longTest } from '../../support/wait';
 
 // A user edits, navigates and saves, while another client writes, deletes and recreates. Nothing may disappear unless the user chose that.
 
@@ -208,6 +209,7 @@ function checkMerge(
 
 test.each(Object.keys(formats))(
   'neither typed text nor another client’s change is lost: %s',
+  longTest,
   async (name) => {
     const seen = new Set<string>();
     await fc.assert(

@@ -14,6 +14,7 @@ import { compare, tree } from '../../support/comparisons';
 import { pageScene } from '../../support/dom/page-scene';
 import { renderedText } from '../../support/dom/render';
 import { plant } from '../../support/plant';
+import { longTest } from '../../support/wait';
 
 const { scene, open } = pageScene('job-reviews');
 
@@ -137,7 +138,7 @@ test('a sync preselects the ACL of the parent, and otherwise names who cannot re
   expect(await aclAt('/prod/db')).toEqual(aclOf('shop-live'));
 });
 
-test('a copy names an empty queue, and keeps its counter on request', async () => {
+test('a copy names an empty queue, and keeps its counter on request', longTest, async () => {
   await plant(scene.client, { '/drained/item': '' });
   await scene.client.delete('/drained/item', -1);
   const from = { cluster: 'job-reviews', paths: ['/drained'] };
@@ -156,30 +157,34 @@ test('a copy names an empty queue, and keeps its counter on request', async () =
   expect((await scene.client.exists('/kept')).value!.cversion).toBe(2);
 });
 
-test('a copy below a protected parent says who loses access, and keeps the entry of its application', async () => {
-  const billing = { scheme: 'digest', id: `billing:${'a'.repeat(27)}=`, perms: 31 };
-  await scene.client.create(
-    '/orders',
-    null,
-    [{ ...openAcl[0]!, perms: 1 }, billing, operators],
-    'persistent',
-  );
-  await scene.client.create('/safe', null, [operators], 'persistent');
-  const from = { cluster: 'job-reviews', paths: ['/orders'] };
-  const { user, dialog } = await review({
-    kind: 'copyTree',
-    from,
-    to: '/safe/orders',
-    into: false,
-    parentAcl: true,
-  });
-  expect((await within(dialog).findByRole('list', { name: 'Access changes' })).textContent).toMatch(
-    /^Everyone loses ReadUser billing keeps all permissions/,
-  );
-  await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
-  await screen.findByText(/^Copied/);
-  expect(await aclAt('/safe/orders')).toEqual([operators, billing]);
-});
+test(
+  'a copy below a protected parent says who loses access, and keeps the entry of its application',
+  longTest,
+  async () => {
+    const billing = { scheme: 'digest', id: `billing:${'a'.repeat(27)}=`, perms: 31 };
+    await scene.client.create(
+      '/orders',
+      null,
+      [{ ...openAcl[0]!, perms: 1 }, billing, operators],
+      'persistent',
+    );
+    await scene.client.create('/safe', null, [operators], 'persistent');
+    const from = { cluster: 'job-reviews', paths: ['/orders'] };
+    const { user, dialog } = await review({
+      kind: 'copyTree',
+      from,
+      to: '/safe/orders',
+      into: false,
+      parentAcl: true,
+    });
+    expect((await within(dialog).findByRole('list', { name: 'Access changes' })).textContent).toMatch(
+      /^Everyone loses ReadUser billing keeps all permissions/,
+    );
+    await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
+    await screen.findByText(/^Copied/);
+    expect(await aclAt('/safe/orders')).toEqual([operators, billing]);
+  },
+);
 
 test('the proposal of an assistant offers the ACL of its protected parent', async () => {
   await scene.client.create('/guarded', null, [operators], 'persistent');

@@ -8,6 +8,7 @@ import { startInProcess, type InProcessServer } from '@/tests/support/in-process
 import { RawConnection } from '@/tests/support/raw-connection';
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
+import { longTest } from '../../support/wait';
 
 /**
  * Sends 100,000 mutated frames, from one seed, over real sockets to a real server. Afterwards the server still serves,
@@ -128,7 +129,7 @@ async function keptIsThere(count: number): Promise<void> {
   connection.socket.destroy();
 }
 
-test('100,000 mutated frames affect only their own connections', async () => {
+test('100,000 mutated frames affect only their own connections', longTest, async () => {
   const random = randomFrom(seed);
   const keeper = await open();
   const create = (path: string, value: string, xid: number) =>

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openStorage, storageSettings, temporaryFolder } from './folders';
 import { appendTxn, MemoryState } from './memory-state';
+import { longTest } from '../../support/wait';
 
 /**
  * Power fails during a log write: any subset of its 512-byte sectors may be on disk. Every acknowledged transaction
@@ -104,29 +105,33 @@ function afterTheBoot(dataDir: string): string {
   return next;
 }
 
-test('recovers every acknowledged write and keeps writing, whichever sectors survive a power loss', async () => {
-  for (let seed = 1; seed <= 25; seed += 1) {
-    const random = randomFrom(seed);
-    let dataDir = temporaryFolder();
-    let last = 0n;
-    for (let boot = 0; boot < 3; boot += 1) {
-      const { acknowledged, sealed } = await writeUntilDark(dataDir, last, random);
-      dataDir = afterTheBoot(dataDir);
-      const { storage } = openStorage(storageSettings(dataDir));
-      const state = new MemoryState();
-      const { zxid } = await storage.recover(state);
-      await storage.close();
-      const where = `seed ${seed}, boot ${boot}`;
-      expect(zxid, where).toBeGreaterThanOrEqual(acknowledged);
-      expect(zxid, where).toBeLessThanOrEqual(sealed);
-      const zxids = state.replayed.map((payload) => payload.readBigInt64BE(12));
-      expect(zxids, where).toEqual(
-        Array.from({ length: Number(zxid) }, (_value, index) => BigInt(index + 1)),
-      );
-      last = zxid;
+test(
+  'recovers every acknowledged write and keeps writing, whichever sectors survive a power loss',
+  longTest,
+  async () => {
+    for (let seed = 1; seed <= 25; seed += 1) {
+      const random = randomFrom(seed);
+      let dataDir = temporaryFolder();
+      let last = 0n;
+      for (let boot = 0; boot < 3; boot += 1) {
+        const { acknowledged, sealed } = await writeUntilDark(dataDir, last, random);
+        dataDir = afterTheBoot(dataDir);
+        const { storage } = openStorage(storageSettings(dataDir));
+        const state = new MemoryState();
+        const { zxid } = await storage.recover(state);
+        await storage.close();
+        const where = `seed ${seed}, boot ${boot}`;
+        expect(zxid, where).toBeGreaterThanOrEqual(acknowledged);
+        expect(zxid, where).toBeLessThanOrEqual(sealed);
+        const zxids = state.replayed.map((payload) => payload.readBigInt64BE(12));
+        expect(zxids, where).toEqual(
+          Array.from({ length: Number(zxid) }, (_value, index) => BigInt(index + 1)),
+        );
+        last = zxid;
+      }
     }
-  }
-});
+  },
+);
 
 test.each([1, 4, 5, 6, 7, 8, 11, 12, 13])(
   'starts if the lost sector held only the first %i bytes of a batch',

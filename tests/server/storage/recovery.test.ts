@@ -8,6 +8,7 @@ import { readLoggedTxns } from '@/server/storage/logged-txns';
 import { truncateAfter } from '@/server/storage/truncation';
 import { dataFiles, openStorage, storageSettings, temporaryFolder } from './folders';
 import { appendTxn, MemoryState } from './memory-state';
+import { longTest } from '../../support/wait';
 
 interface Restarted {
   readonly zxid: bigint;
@@ -73,33 +74,37 @@ test('a restart replays every transaction and continues in a new log file', asyn
 });
 
 // The next two tests wait for the disk hundreds of times.
-test('recovers the complete transactions from every prefix of a log, then writes and restarts', async () => {
-  const source = await written(2);
-  const bytes = fs.readFileSync(logOf(source));
-  const offsets = entryOffsets(bytes);
-  const end = offsets.at(-1)!;
-  for (const padded of [false, true]) {
-    for (let length = 0; length <= end; length += 1) {
-      const whole = offsets.filter((offset) => offset <= length).length - 1;
-      const dataDir = temporaryFolder();
-      fs.cpSync(path.join(source, 'version-2'), path.join(dataDir, 'version-2'), { recursive: true });
-      const prefix = bytes.subarray(0, length);
-      fs.writeFileSync(logOf(dataDir), padded ? Buffer.concat([prefix, Buffer.alloc(5000)]) : prefix);
-      const entries = Math.max(whole, 0);
-      const { storage, warnings } = openStorage(storageSettings(dataDir, { forceSync: false }));
-      const state = new MemoryState();
-      const { zxid } = await storage.recover(state);
-      expect(zxid, `${length} bytes`).toBe(BigInt(entries));
-      expect(warnings.length).toBe(
-        length > fileHeaderBytes && !offsets.includes(length) && hasBytes(bytes, offsets, length) ? 1 : 0,
-      );
-      appendTxn(storage.log, zxid + 1n);
-      await storage.close();
-      expect((await restart(dataDir)).zxids).toEqual(range(1, entries + 1));
-      fs.rmSync(dataDir, { recursive: true });
+test(
+  'recovers the complete transactions from every prefix of a log, then writes and restarts',
+  longTest,
+  async () => {
+    const source = await written(2);
+    const bytes = fs.readFileSync(logOf(source));
+    const offsets = entryOffsets(bytes);
+    const end = offsets.at(-1)!;
+    for (const padded of [false, true]) {
+      for (let length = 0; length <= end; length += 1) {
+        const whole = offsets.filter((offset) => offset <= length).length - 1;
+        const dataDir = temporaryFolder();
+        fs.cpSync(path.join(source, 'version-2'), path.join(dataDir, 'version-2'), { recursive: true });
+        const prefix = bytes.subarray(0, length);
+        fs.writeFileSync(logOf(dataDir), padded ? Buffer.concat([prefix, Buffer.alloc(5000)]) : prefix);
+        const entries = Math.max(whole, 0);
+        const { storage, warnings } = openStorage(storageSettings(dataDir, { forceSync: false }));
+        const state = new MemoryState();
+        const { zxid } = await storage.recover(state);
+        expect(zxid, `${length} bytes`).toBe(BigInt(entries));
+        expect(warnings.length).toBe(
+          length > fileHeaderBytes && !offsets.includes(length) && hasBytes(bytes, offsets, length) ? 1 : 0,
+        );
+        appendTxn(storage.log, zxid + 1n);
+        await storage.close();
+        expect((await restart(dataDir)).zxids).toEqual(range(1, entries + 1));
+        fs.rmSync(dataDir, { recursive: true });
+      }
     }
-  }
-});
+  },
+);
 
 /** Whether a prefix of `length` bytes holds a non-zero byte of its cut entry: the first bytes of a checksum are zeros. */
 function hasBytes(bytes: Buffer, offsets: readonly number[], length: number): boolean {
@@ -107,7 +112,7 @@ function hasBytes(bytes: Buffer, offsets: readonly number[], length: number): bo
   return bytes.subarray(start, length).some((byte) => byte !== 0);
 }
 
-test('detects a flipped bit anywhere in an acknowledged entry', async () => {
+test('detects a flipped bit anywhere in an acknowledged entry', longTest, async () => {
   const source = await written(3);
   const bytes = fs.readFileSync(logOf(source));
   const offsets = entryOffsets(bytes);

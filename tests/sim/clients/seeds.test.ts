@@ -3,17 +3,22 @@ import { expect, test } from 'vitest';
 import { testMatrix } from '../../support/extended';
 import { simulateClients } from '../simulate';
 import { bugs } from './bugs.mjs';
+import { longTest } from '../../support/wait';
 
 /**
  * Runs the client and each recipe under faults against a model of ZooKeeper, using the same bundle as `npm run
  * sim:clients`.
  */
 
-test('20 seeds run without a mutual exclusion violation, a deadlock or leaked znodes and watches', async () => {
-  const { code, output } = await simulateClients(['--seeds', '1..20']);
-  expect(output).toContain('20 seeds, 0 failed');
-  expect(code).toBe(0);
-});
+test(
+  '20 seeds run without a mutual exclusion violation, a deadlock or leaked znodes and watches',
+  longTest,
+  async () => {
+    const { code, output } = await simulateClients(['--seeds', '1..20']);
+    expect(output).toContain('20 seeds, 0 failed');
+    expect(code).toBe(0);
+  },
+);
 
 test('each planted bug replaces text that its source file has exactly once', () => {
   const changes = Object.values(bugs).flatMap((bug) => [bug, bug.also ?? []].flat());

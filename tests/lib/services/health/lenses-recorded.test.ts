@@ -6,10 +6,11 @@ import { factsOf } from '../../../support/lens-tree';
 import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
 import { plant } from '../../../support/plant';
 import { recordedConsole } from '../../../support/recorded-console';
+import { longTest } from '../../../support/wait';
 
 const recorded = recordedConsole('zoodeck');
 
-test('with a recorder, a round reads only what changed, also when a session ends', async () => {
+test('with a recorder, a round reads only what changed, also when a session ends', longTest, async () => {
   const { ensemble, client } = recorded;
   const broker = ensemble.client();
   await plant(

@@ -12,6 +12,7 @@ import { plant } from '../../../support/plant';
 import { askRoute, routes } from '../../../support/routes';
 import { serviceScenePerTest } from '../../../support/service-scene';
 import { installTestClock } from '../../../support/test-clock.mjs';
+import { longTest } from '../../../support/wait';
 
 // A registry that is too large to read in each round, on a real server.
 
@@ -100,23 +101,27 @@ test('changes during a reconnect are found', async () => {
   expect((await dubboFor('operator')).hasFailed).toBe(false);
 });
 
-test('a connection that keeps breaking causes few full readings, and no report looks current meanwhile', async () => {
-  await start();
-  const full = lenses().requests;
-  const states: boolean[] = [];
-  while (states.length < 8) {
-    await reconnect(async () => expect((await dubboFor('operator')).hasFailed).toBe(true));
-    await clock.skip(10_000);
-    states.push((await dubboFor('operator')).hasFailed);
-  }
-  expect(states.slice(0, 4)).not.toContain(true);
-  expect(states).toContain(true);
-  expect(lenses().requests - full).toBeLessThan(6 * full);
-  await clock.skip(5 * minuteMs);
-  expect((await dubboFor('operator')).hasFailed).toBe(false);
-});
+test(
+  'a connection that keeps breaking causes few full readings, and no report looks current meanwhile',
+  longTest,
+  async () => {
+    await start();
+    const full = lenses().requests;
+    const states: boolean[] = [];
+    while (states.length < 8) {
+      await reconnect(async () => expect((await dubboFor('operator')).hasFailed).toBe(true));
+      await clock.skip(10_000);
+      states.push((await dubboFor('operator')).hasFailed);
+    }
+    expect(states.slice(0, 4)).not.toContain(true);
+    expect(states).toContain(true);
+    expect(lenses().requests - full).toBeLessThan(6 * full);
+    await clock.skip(5 * minuteMs);
+    expect((await dubboFor('operator')).hasFailed).toBe(false);
+  },
+);
 
-test('a busy folder of thousands of leaves is listed once, and named as not searched', async () => {
+test('a busy folder of thousands of leaves is listed once, and named as not searched', longTest, async () => {
   await plant(scene.client, merged(times(3_000).map((index) => ({ [`/tasks/task${index}x`]: null }))));
   let lists = 0;
   scene.proxy.onFrame((frame) => {

@@ -30,7 +30,7 @@ import {
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { until } from '../../../../support/wait';
+import { longTest, until } from '../../../../support/wait';
 
 /**
  * Cuts the connection at each request of each kind of change, either before the member receives it or before the
@@ -121,10 +121,14 @@ async function breakAt(of: string, step: number, lost: 'request' | 'answer'): Pr
 }
 
 describe.concurrent.each(names)('%s', (name) => {
-  test('records the true outcome and can undo it, whichever request or response is lost', async () => {
-    let broken = 0;
-    for (const lost of ['request', 'answer'] as const)
-      for (let step = 1; await breakAt(name, step, lost); step += 1) broken += 1;
-    expect(broken).toBeGreaterThanOrEqual(2);
-  });
+  test(
+    'records the true outcome and can undo it, whichever request or response is lost',
+    longTest,
+    async () => {
+      let broken = 0;
+      for (const lost of ['request', 'answer'] as const)
+        for (let step = 1; await breakAt(name, step, lost); step += 1) broken += 1;
+      expect(broken).toBeGreaterThanOrEqual(2);
+    },
+  );
 });

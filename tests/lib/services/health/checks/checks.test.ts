@@ -22,6 +22,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
+import { longTest } from '../../../../support/wait';
 
 const leaders = check.parse({
   name: 'leaders',
@@ -234,14 +235,18 @@ test('each failing check has its own problem, alert and period, visible only wit
   expect(storedChecks('main')).toEqual([]);
 });
 
-test('a check from the file cannot be removed, and passes again once the znodes are fixed', async () => {
-  const first = async (): Promise<CheckView> =>
-    (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0]!;
-  expect(
-    (await callRoute(one.DELETE, 'DELETE', 'main', { headers, params: { id: (await first()).id } })).status,
-  ).toBe(400);
-  await expect.poll(first).toMatchObject({ since: expect.any(Number), result: { state: 'failing' } });
-  await plant(scene.client, { '/app/c/leader': null });
-  onTestFinished(async () => void (await scene.client.delete('/app/c/leader', -1)));
-  await expect.poll(first).toMatchObject({ since: null, result: { state: 'passing', total: 3 } });
-});
+test(
+  'a check from the file cannot be removed, and passes again once the znodes are fixed',
+  longTest,
+  async () => {
+    const first = async (): Promise<CheckView> =>
+      (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0]!;
+    expect(
+      (await callRoute(one.DELETE, 'DELETE', 'main', { headers, params: { id: (await first()).id } })).status,
+    ).toBe(400);
+    await expect.poll(first).toMatchObject({ since: expect.any(Number), result: { state: 'failing' } });
+    await plant(scene.client, { '/app/c/leader': null });
+    onTestFinished(async () => void (await scene.client.delete('/app/c/leader', -1)));
+    await expect.poll(first).toMatchObject({ since: null, result: { state: 'passing', total: 3 } });
+  },
+);

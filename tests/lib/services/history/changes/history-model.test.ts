@@ -9,6 +9,7 @@ import { WatchRecorder } from '@/lib/services/history/recorder/watching/watch-re
 import { Random } from '../../../../sim/random';
 import { extended } from '../../../../support/extended';
 import { runModel, troubles, type Trouble } from './model/run';
+import { longTest } from '../../../../support/wait';
 
 /**
  * Checks every query about the past, and every undo, against a model (docs/develop/testing.md). `HISTORY_SEEDS=100..199` runs
@@ -39,7 +40,7 @@ const range = process.env.HISTORY_SEEDS;
 /** With only these, the history is complete. */
 const harmless: readonly Trouble[] = ['chroot', 'killed', 'leader'];
 
-test.each(range === undefined ? usual : asked(range))('seed %i with %j', async (seed, chosen) => {
+test.each(range === undefined ? usual : asked(range))('seed %i with %j', longTest, async (seed, chosen) => {
   const { faults, right, unsure } = await runModel(seed, chosen);
   expect(faults).toEqual([]);
   // Marking every answer as uncertain must not pass the test.
@@ -120,7 +121,7 @@ describe('the model detects an injected bug', extended, () => {
     ],
   ];
 
-  test.each(bugs)('%s', async (_, [seed, chosen], fault, plant) => {
+  test.each(bugs)('%s', longTest, async (_, [seed, chosen], fault, plant) => {
     plant();
     const { faults } = await runModel(seed, chosen, (found) => found.some((one) => fault.test(one)));
     expect(faults).toContainEqual(expect.stringMatching(fault));

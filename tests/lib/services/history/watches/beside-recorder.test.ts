@@ -13,7 +13,7 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 import { callRoute } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
-import { until } from '../../../../support/wait';
+import { longTest, until } from '../../../../support/wait';
 import { client, clock, closedAcl, create, host, me, restart, set, start, useScene } from './scene';
 
 useScene();
@@ -66,28 +66,32 @@ test('a pause of the recorder leaves its past, and a change of that time is list
   expect([await pastOf('/other', at), await pastOf('/config/a', at)]).toEqual(['x exact', '1 exact']);
 });
 
-test('the values of a znode that was closed stay hidden while a recorder starts and stops', async () => {
-  const close = (of: string) => client.setACL(of, closedAcl, -1);
-  const secrets = async () => (await me.lines()).filter((line) => line.includes('secret'));
-  const losses = async () =>
-    (await me.rows()).filter(({ recorded }) => recorded?.unreadable).map((row) => row.path);
-  start();
-  await record(true);
-  await record(false);
-  await create('/config/d');
-  await me.add({ path: '/config' });
-  for (const of of ['/config/a', '/config/b/c', '/config/d']) await set(of, 'secret');
-  await expect.poll(secrets).toHaveLength(3);
-  await restart(() => close('/config/a'));
-  await expect.poll(secrets).toHaveLength(2);
-  await close('/config/b/c');
-  await record(true);
-  await expect.poll(secrets).toEqual(['set /config/d "" → secret']);
-  await close('/config/d');
-  await record(false);
-  await expect.poll(secrets).toEqual([]);
-  await expect.poll(losses).toEqual(['/config/a', '/config/b/c', '/config/d']);
-});
+test(
+  'the values of a znode that was closed stay hidden while a recorder starts and stops',
+  longTest,
+  async () => {
+    const close = (of: string) => client.setACL(of, closedAcl, -1);
+    const secrets = async () => (await me.lines()).filter((line) => line.includes('secret'));
+    const losses = async () =>
+      (await me.rows()).filter(({ recorded }) => recorded?.unreadable).map((row) => row.path);
+    start();
+    await record(true);
+    await record(false);
+    await create('/config/d');
+    await me.add({ path: '/config' });
+    for (const of of ['/config/a', '/config/b/c', '/config/d']) await set(of, 'secret');
+    await expect.poll(secrets).toHaveLength(3);
+    await restart(() => close('/config/a'));
+    await expect.poll(secrets).toHaveLength(2);
+    await close('/config/b/c');
+    await record(true);
+    await expect.poll(secrets).toEqual(['set /config/d "" → secret']);
+    await close('/config/d');
+    await record(false);
+    await expect.poll(secrets).toEqual([]);
+    await expect.poll(losses).toEqual(['/config/a', '/config/b/c', '/config/d']);
+  },
+);
 
 test('a watch outside the recorder’s subtrees adds nothing to its history', async () => {
   start({ history: { ...defaultHistorySettings, subtrees: ['/other'] } });

@@ -10,6 +10,7 @@ import { Random } from '../../../../sim/random';
 import { startWebhook } from '../../../../support/webhook';
 import { DeploymentWorld, realInstances, root, type Instances } from './deployment-world';
 import { client, clock, create, me, set, start, useScene } from './scene';
+import { longTest } from '../../../../support/wait';
 
 /** The lines of a watch are the difference of the real instances. `DEPLOYMENT_SEEDS=50` runs more seeds. */
 
@@ -51,6 +52,7 @@ const linesOf = async (after?: number) => {
 
 test.each(seeds)(
   'seed %i: the page, the top bar and the message agree with the real instances',
+  longTest,
   async (seed) => {
     const random = new Random(seed);
     const hook = await startWebhook();

@@ -170,7 +170,7 @@ test(
   },
 );
 
-test('a flood becomes a gap of its own watch, with the net changes', async () => {
+test('a flood becomes a gap of its own watch, with the net changes', longTest, async () => {
   start();
   await me.add({ path: '/config' });
   await me.add({ path: '/other' });
