@@ -13,6 +13,12 @@ export interface FileToSend extends ImportOptions {
   readonly file: File;
 }
 
+interface Choice {
+  treatment: ImportOptions;
+  /** Null until it is read and zipped. */
+  file: File | null;
+}
+
 const defaults: ImportOptions = { keepTop: false, asItIs: false };
 
 /** A single file is sent unchanged. Several files or a folder are zipped. */
@@ -26,12 +32,12 @@ async function fileOf({ files, top }: FileSelection): Promise<File | null> {
 /** Holds the selected files and their options. Calls `onChoose` on each change, with null if nothing can be sent. */
 export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
   const [chosen, setChosen] = useState<FileSelection | null>(null);
-  const [file, setFile] = useState<File | null>(null);
   const [treatment, setTreatment] = useState(defaults);
   const [failed, setFailed] = useState(false);
 
   // Reading and zipping are slow. Only the latest selection is sent, with its latest options, and none after unmount.
-  const last = useRef<{ treatment: ImportOptions } | null>(null);
+  // This is not state, because a switch can be clicked after the file is ready and before the next render.
+  const last = useRef<Choice | null>(null);
   useEffect(
     () => () => {
       last.current = null;
@@ -40,19 +46,19 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
   );
 
   const choose = async (reading: ChosenFile[] | Promise<ChosenFile[]>): Promise<void> => {
-    const own = { treatment: defaults };
+    const own: Choice = { treatment: defaults, file: null };
     last.current = own;
     setFailed(false);
-    setFile(null);
     onChoose(null);
     try {
       const next = await fileSelectionOf(await reading);
       if (last.current !== own) return;
       setChosen(next);
+      own.treatment = defaults;
       setTreatment(defaults);
       const sent = next && (await fileOf(next));
       if (last.current !== own || sent === null) return;
-      setFile(sent);
+      own.file = sent;
       onChoose({ file: sent, ...own.treatment });
     } catch (error) {
       if (last.current !== own) return;
@@ -61,10 +67,11 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
     }
   };
   const treat = (more: Partial<ImportOptions>): void => {
-    const next = { ...treatment, ...more };
-    setTreatment(next);
-    if (last.current !== null) last.current.treatment = next;
-    if (file !== null) onChoose({ file, ...next });
+    const own = last.current;
+    if (own === null) return;
+    own.treatment = { ...own.treatment, ...more };
+    setTreatment(own.treatment);
+    if (own.file !== null) onChoose({ file: own.file, ...own.treatment });
   };
   return { chosen, failed, choose, treat, ...treatment };
 }
