@@ -18,6 +18,7 @@ import { isCommand } from './cli/command-names';
 import { ConsoleServer } from './console-server';
 import { AlreadyRunning, holdDataFolder, noteAddress, refuseInterruptedRestore } from './data-folder';
 import { followWatcher, runAndRestart } from './dev-restart';
+import { recordRelease } from './last-release';
 import { type ConsoleLog, createLog } from './log';
 import { refuseNewerData } from './newer-data';
 import { OpenCommand } from './open/command';
@@ -155,6 +156,7 @@ async function run(start: Start, builder: Builder): Promise<void> {
         const folder = open?.sandboxFolder ?? dataDir;
         return runner?.launch() ?? startServers({ ...common, plan: bundled, dataDir: folder });
       });
+      recordRelease(dataDir, version);
       const serving = server.serve(builder.consoleRoot, starting);
       // Await `starting` first, so that the servers are stopped even if `serving` fails.
       serving.catch(() => undefined);

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { restoreMarkOf } from './data-folder';
+import { laterRelease } from './last-release';
 import { StartupError } from './startup-error';
 import { isNewerFormat, storedFormatOf } from './stored-formats';
 
@@ -42,12 +43,14 @@ export function refuseNewerData(dataDir: string, release: string, start: string)
       ({ name, version, known }) =>
         `  ${name} has schema version ${version}, and ${release} reads up to ${known}.`,
     );
+  const later = laterRelease(dataDir, release);
+  const writer = later === null ? 'a newer release' : `Zoodeck ${later}`;
   throw new StartupError(
     [
-      `Zoodeck ${release} cannot start, because a newer release wrote the data folder ${dataDir}. Nothing was changed.`,
+      `Zoodeck ${release} cannot start, because ${writer} wrote the data folder ${dataDir}. Nothing was changed.`,
       ...files,
       ...(newer.length > filesShown ? [`  In all, ${newer.length} files are newer.`] : []),
-      'To keep all data, install the newer release again. The folder does not record which release that was.',
+      `To keep all data, install ${later ?? 'the newer release'} again.`,
       `To go back to ${release}, restore a backup from before the upgrade. Changes since that backup are then lost:`,
       `  ${start} restore FILE --force --data "${dataDir}"`,
       'For a scheduled archive, add --key FILE. A copy of the data folder from before the upgrade works too.',

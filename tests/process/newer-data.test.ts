@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
@@ -25,6 +25,7 @@ function putNewerData(dataDir: string): void {
   const db = connectDatabase(path.join(dataDir, 'console/changes.db'));
   db.exec('PRAGMA user_version = 999');
   db.close();
+  writeFileSync(path.join(dataDir, 'console/release.txt'), '99.0.0\n');
 }
 
 test.each([[[]], [['--single']], [['--rehearsal']], [['open', 'snapshot.0']]])(
@@ -43,13 +44,13 @@ test.each([[[]], [['--single']], [['--rehearsal']], [['open', 'snapshot.0']]])(
     onTestFinished(async () => void (await child.stop()));
     expect(await child.exited).toBe(1);
     expect(child.output()).toContain(
-      `Zoodeck ${version} cannot start, because a newer release wrote the data folder ${dataDir}.`,
+      `Zoodeck ${version} cannot start, because Zoodeck 99.0.0 wrote the data folder ${dataDir}.`,
     );
     expect(checksumsOf(home)).toEqual(before);
   },
 );
 
-test('the restore that the refusal advises lets the console start', async () => {
+test('the restore that the refusal advises lets the console start, which records its release', async () => {
   const running = await startConsole({
     ensemble: true,
     prepare(dataDir) {
@@ -59,6 +60,7 @@ test('the restore that the refusal advises lets the console start', async () => 
   });
   try {
     expect((await fetch(`${running.url}/api/health`)).status).toBe(200);
+    expect(readFileSync(path.join(running.dataDir, 'console/release.txt'), 'utf8')).toBe(`${version}\n`);
   } finally {
     await running.stop();
   }

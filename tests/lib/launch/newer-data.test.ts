@@ -6,6 +6,7 @@ import { Archive } from '@/lib/launch/archive/read';
 import { restoreArchive } from '@/lib/launch/archive/restore';
 import { writeArchive } from '@/lib/launch/archive/write';
 import { restoreMarkOf } from '@/lib/launch/data-folder';
+import { recordRelease } from '@/lib/launch/last-release';
 import { refuseNewerData } from '@/lib/launch/newer-data';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
@@ -68,16 +69,32 @@ function refusal(): string | null {
   }
 }
 
-test('names this release, both schema versions and how to go back', () => {
+test('names both releases, both schema versions and how to go back', () => {
   create(at(journal), known + 1).close();
+  recordRelease(dataDir, '1.10.0');
   expect(refusal()?.split('\n')).toEqual([
-    `Zoodeck 1.2.3 cannot start, because a newer release wrote the data folder ${dataDir}. Nothing was changed.`,
+    `Zoodeck 1.2.3 cannot start, because Zoodeck 1.10.0 wrote the data folder ${dataDir}. Nothing was changed.`,
     `  console/changes.db has schema version ${known + 1}, and 1.2.3 reads up to ${known}.`,
-    'To keep all data, install the newer release again. The folder does not record which release that was.',
+    'To keep all data, install 1.10.0 again.',
     'To go back to 1.2.3, restore a backup from before the upgrade. Changes since that backup are then lost:',
     `  zoodeck restore FILE --force --data "${dataDir}"`,
     'For a scheduled archive, add --key FILE. A copy of the data folder from before the upgrade works too.',
   ]);
+});
+
+test.each(['1.2.3\n', '1.2.2\n', '', '9.9.9 \u001b[2J', undefined])(
+  'names no newer release if the record is %j',
+  (text) => {
+    putNewer(journal);
+    if (text !== undefined) fs.writeFileSync(at('console/release.txt'), text);
+    expect(refusal()).toMatch(/because a newer release wrote .*install the newer release again/s);
+  },
+);
+
+test('starts after a later release that changed no schema', () => {
+  create(at(journal), known).close();
+  recordRelease(dataDir, '1.10.0');
+  expect(refusal()).toBeNull();
 });
 
 test.each([
