@@ -39,17 +39,30 @@ function downtimeOf({ kind }: Condition, { from, to }: Lifetime, recovery: Recov
   return recovery.downtimes().find((one) => one.from <= from + slack && one.to >= to - slack);
 }
 
-function outcomeOf(alert: Condition, wasDown: boolean, recovery: Recovery | undefined): string {
-  // That alert ends after a day or an acknowledgement, which restores no data.
-  if (alert.kind === 'dataLost') return 'Alert ended';
-  if (recovery?.works(alert) !== true) return 'Resolved';
+/** Returns the words before the duration, or null if nothing more than the end was observed. */
+function outcomeOf(alert: Condition, wasDown: boolean, recovery: Recovery | undefined): string | null {
+  if (recovery?.works(alert) !== true) return null;
   const isSilence = silences.includes(alert.kind) || (alert.kind === 'memberDown' && recovery.isStandalone);
   if (isSilence) return wasDown ? 'Works again' : 'Reachable again';
-  return failures.includes(alert.kind) ? 'Works again' : 'Resolved';
+  return failures.includes(alert.kind) ? 'Works again' : null;
 }
 
-function afterText({ from, to, isEndUnknown }: Lifetime): string {
-  return from === null ? '' : ` after ${isEndUnknown ? 'at most ' : ''}${durationText(to - from)}`;
+function lengthOf({ from, to, isEndUnknown }: Lifetime): string | null {
+  return from === null ? null : `${isEndUnknown ? 'at most ' : ''}${durationText(to - from)}`;
+}
+
+function afterText(lifetime: Lifetime): string {
+  const length = lengthOf(lifetime);
+  return length === null ? '' : ` after ${length}`;
+}
+
+/** Mail rules close tickets by "Resolved:", so nothing may come between that word and its colon. */
+function openingOf(alert: Condition, outcome: string | null, lifetime: Lifetime): string {
+  // That alert ends after a day or an acknowledgement, which restores no data.
+  if (alert.kind === 'dataLost') return `Alert ended${afterText(lifetime)}:`;
+  if (outcome !== null) return `Resolved: ${outcome}${afterText(lifetime)}.`;
+  const length = lengthOf(lifetime);
+  return length === null ? 'Resolved:' : `Resolved: Lasted ${length}.`;
 }
 
 /** For an alert that ends although its problem may still exist. `text` says why. */
@@ -66,7 +79,7 @@ export function resolvedText(notice: Notice, text: string, recovery: Recovery | 
   const downtime = recovery && downtimeOf(condition, lifetime, recovery);
   const own = downtime === undefined ? lifetime : { ...downtime, isEndUnknown: false };
   const outcome = outcomeOf(condition, downtime !== undefined, recovery);
-  const line = `${outcome}${afterText(own)}: ${pastSentenceOf(condition) ?? text}`;
+  const line = `${openingOf(condition, outcome, own)} ${pastSentenceOf(condition) ?? text}`;
   if (whole === undefined || whole.from === null || own.from === null) return line;
   const wholeMs = Math.max(whole.to, own.to) - Math.min(whole.from, own.from);
   if (wholeMs - (own.to - own.from) <= 2 * slackMs) return line;

@@ -87,19 +87,19 @@ async function hasChanges(cluster: ClusterSettings, watch: StoredWatch, range: I
   return false;
 }
 
-/** Returns when the first change happened, or null if there are only gaps. It notes the writes that count as sent. */
+/** Returns the number of changes and when the first one happened, or null if there are only gaps. It notes the writes that count as sent. */
 async function noteChanges(
   cluster: ClusterSettings,
   watch: StoredWatch,
   upTo: number,
-): Promise<{ readonly since: number; readonly hasGap: boolean } | null> {
+): Promise<{ readonly changes: number; readonly since: number; readonly hasGap: boolean } | null> {
   const lastWrites = new Map<string, SentWrite>();
   let since = clock.now();
   let hasGap = false;
-  let hasNews = false;
+  let count = 0;
   for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
     for (const change of changes) {
-      hasNews ||= change.kind !== 'gap';
+      if (change.kind !== 'gap') count += 1 + change.thinned;
       for (const write of sentWriteOf(change))
         if (!lastWrites.has(write.path) && lastWrites.size < lastWritesMax) lastWrites.set(write.path, write);
       // A short gap of one watch follows every fast recursive delete on old members.
@@ -108,7 +108,7 @@ async function noteChanges(
       since = Math.min(since, change.atMs);
     }
   noteSent(cluster, [...lastWrites.values()]);
-  return hasNews ? { since, hasGap } : null;
+  return count > 0 ? { changes: count, since, hasGap } : null;
 }
 
 /** Returns the differences since the last message, and the id up to which they are compared. */
@@ -132,7 +132,7 @@ async function send(
   // A restart of the console is not news, unless something changed meanwhile.
   if (noted === null) return position;
   const { count, applications, znodes, groups, more } = lists;
-  const text = watchText(watch.path, lists, noted.hasGap || isCut);
+  const text = watchText(watch.path, lists, { changes: noted.changes, hasGap: noted.hasGap || isCut });
   const facts = {
     cluster: cluster.id,
     kind: 'watch',

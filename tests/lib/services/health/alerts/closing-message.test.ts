@@ -78,7 +78,7 @@ const downtimes: Recovery['downtimes'] = () => [
 test('an outage ends with its recorded downtime, without the wait and without the failure’s text', async () => {
   const alerts = [alert('noLeader', 103, 165), alert('memberDown', 101, 165, zk1)];
   expect(await closing(alerts, { downtimes })).toBe(
-    'orders: Works again after 65 s: The members had no leader',
+    'orders: Resolved: Works again after 65 s. The members had no leader',
   );
   expect(bodies).toHaveLength(2);
 });
@@ -86,49 +86,53 @@ test('an outage ends with its recorded downtime, without the wait and without th
 test('an outage within a longer incident keeps its own duration', async () => {
   const alerts = [alert('memberDown', 0, 600, zk1), alert('noLeader', 103, 165)];
   expect(await closing(alerts, { downtimes })).toBe(
-    'orders: Works again after 65 s: The members had no leader. The whole incident lasted 10 min',
+    'orders: Resolved: Works again after 65 s. The members had no leader. The whole incident lasted 10 min',
   );
 });
 
 test('the duration counts from the earliest start, although `since` moves', async () => {
   const alerts = [alert('memberDown', 0, 95, zk1), alert('memberDown', 100, 180, zk1)];
-  expect(await closing(alerts)).toBe('orders: Works again after 3 min: zk1 did not answer');
+  expect(await closing(alerts)).toBe('orders: Resolved: Works again after 3 min. zk1 did not answer');
 });
 
 test('nothing works again during another outage, even one that the target does not get', async () => {
   const alerts = [alert('noLeader', 0, 60), alert('memberDown', 0, 900, zk1)];
   expect(await closing(alerts, { least: 'danger' })).toBe(
-    'orders: Resolved after 60 s: The members had no leader',
+    'orders: Resolved: Lasted 60 s. The members had no leader',
   );
 });
 
 test('a member that was removed does not work again', async () => {
   expect(await closing([alert('memberDown', 0, 60, zk1)], { members: [] })).toBe(
-    'orders: Resolved after 60 s: zk1 did not answer',
+    'orders: Resolved: Lasted 60 s. zk1 did not answer',
   );
 });
 
 test('a silence was a failure only if it is recorded as downtime', async () => {
   const silent = [alert('noneAnswers', 100, 165)];
-  expect(await closing(silent)).toBe('orders: Reachable again after 60 s: No member answered the console');
-  expect(await closing(silent, { downtimes })).toMatch(/^orders: Works again after 65 s: /);
+  expect(await closing(silent)).toBe(
+    'orders: Resolved: Reachable again after 60 s. No member answered the console',
+  );
+  expect(await closing(silent, { downtimes })).toMatch(/^orders: Resolved: Works again after 65 s\. /);
   const alone = [alert('memberDown', 100, 165, zk1)];
-  expect(await closing(alone, { isStandalone: true })).toMatch(/^orders: Reachable again after 60 s: /);
+  expect(await closing(alone, { isStandalone: true })).toMatch(
+    /^orders: Resolved: Reachable again after 60 s\. /,
+  );
   expect(await closing(alone, { isStandalone: true, downtimes })).toMatch(
-    /^orders: Works again after 65 s: /,
+    /^orders: Resolved: Works again after 65 s\. /,
   );
 });
 
 test.each([
   [
     alert('certificateNearEnd', 0, 180, zk1),
-    'Resolved after 3 min: The TLS certificate of zk1 was near or past its expiry',
+    'Resolved: Lasted 3 min. The TLS certificate of zk1 was near or past its expiry',
   ],
   [
     alert('stuckLock', 0, 180, { from: ['/a', '/b'], text: 'x holds /a' }),
-    'Resolved after 3 min: A lock was stuck (/a)',
+    'Resolved: Lasted 3 min. A lock was stuck (/a)',
   ],
-  [alert('moreZnodes', 0, 180, { since: -86_400_000 }), 'Resolved after 3 min: Znodes had grown'],
+  [alert('moreZnodes', 0, 180, { since: -86_400_000 }), 'Resolved: Lasted 3 min. Znodes had grown'],
   [alert('dataLost', 0, 180), 'Alert ended after 3 min: Data was lost or replaced'],
 ])('another problem does not work again: %#', async (one, expected) => {
   expect(await closing([one])).toBe(`orders: ${expected}`);
@@ -136,7 +140,7 @@ test.each([
 
 test('an end that was not observed gives an upper bound', async () => {
   expect(await closing([alert('check', 0, 60, { check: 'q' })], { uncheckedUntil: 300 })).toBe(
-    'orders: Resolved after at most 5 min: The check “q” did not pass',
+    'orders: Resolved: Lasted at most 5 min. The check “q” did not pass',
   );
 });
 

@@ -308,7 +308,7 @@ test('30 unreachable clusters are one message and one end, despite restarts and 
   const headline = `${sentenceOf(silent)}. Affected: zk1, zk2, zk3`;
   expect(bodies.map(({ text }) => text.split('\n').map((line) => line.replace(/ http\S+$/, '')))).toEqual([
     sites.map(({ id }) => `${id}: ${headline} (since 1970-01-01 00:00:00 UTC)`),
-    sites.map(({ id }) => `${id}: Resolved after at most 6 min 40 s: zk3 did not answer`),
+    sites.map(({ id }) => `${id}: Resolved: Lasted at most 6 min 40 s. zk3 did not answer`),
   ]);
 });
 
