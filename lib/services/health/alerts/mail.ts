@@ -39,8 +39,8 @@ export async function sendMail(
       : { name: name.trim(), address };
   };
   const secure = protocol === 'smtps:';
-  // An unverified connection is no worse than the plain text that the target allows. With smtps, a password never went that way.
-  const rejectUnauthorized = requireTls || (secure && username !== null);
+  // An unverified connection is no worse than the plain text that the target allows. smtps allows none.
+  const rejectUnauthorized = requireTls || secure;
   const transport = nodemailer.createTransport({
     // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),

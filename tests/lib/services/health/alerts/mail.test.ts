@@ -66,7 +66,6 @@ async function mail(scheme: 'smtp' | 'smtps', settings: Partial<MailTarget>) {
 test.each([
   ['smtp', {}],
   ['smtp', login],
-  ['smtps', {}],
 ] as const)('without requireTls, %s sends encrypted to an unverified relay (%#)', async (scheme, more) => {
   expect(await mail(scheme, more)).toEqual({
     failure: null,
@@ -78,6 +77,7 @@ test.each([
   ['smtp', { requireTls: true }],
   ['smtp', { requireTls: true, ...login }],
   ['smtps', { requireTls: true }],
+  ['smtps', { requireTls: false }],
   ['smtps', { requireTls: false, ...login }],
 ] as const)('%s sends nothing to an unverified relay with %j', async (scheme, more) => {
   expect(await mail(scheme, more)).toEqual({
