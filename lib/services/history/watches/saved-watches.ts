@@ -111,7 +111,7 @@ function changedWatch(
   const watch: StoredWatch = {
     ...known,
     mode,
-    ignored: wanted.ignored === undefined ? known.ignored : ignoredBelow(known, wanted.ignored),
+    ignored: wanted.ignored === undefined ? known.ignored : ignoredBelow(known.path, wanted.ignored),
     reader: currentReader(false),
     muted: isMuted ? 1 : 0,
     openedAt: now,

@@ -1,7 +1,8 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
-import { ignoredPatternError, isBelowWatch, widestIgnored } from '@/lib/api/ignored-paths';
-import { watchLimits, type WatchFilter } from '@/lib/api/watch-modes';
+import { isBelowWatch, widestIgnored } from '@/lib/api/ignored-paths';
+import { watchLimits } from '@/lib/api/watch-modes';
+import { isDescendant } from '@/lib/protocol/path';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
 /** Limits the path's length. A member closes the connection on an oversized request, and all watches share one connection. */
@@ -14,26 +15,16 @@ export function requireWatchPath(path: string): void {
   requirePath(path);
 }
 
-/** Validates the new ignored paths of a watch. A stored one may have a literal `*` inside a name, and stays valid. */
-export function ignoredBelow(
-  { path: watched, ignored: stored = [] }: WatchFilter,
-  paths: readonly string[],
-): string[] {
-  for (const path of paths.filter((one) => !stored.includes(one))) {
+/** The page warns of patterns that ignore nothing, such as `*.lock` and the whole watch. Scripts have always been able to send them. */
+export function ignoredBelow(watched: string, paths: readonly string[]): string[] {
+  for (const path of paths) {
     requireWatchPath(path);
-    if (!isBelowWatch(watched, path))
+    if (!isDescendant(path, watched))
       throw new ApiError(
         'BAD_REQUEST',
         `A watch of ${shortened(watched, 300)} can ignore only paths below it, not ${shortened(path, 300)}.`,
         { path },
       );
-    const error = ignoredPatternError(watched, path);
-    if (error !== null)
-      throw new ApiError(
-        'BAD_REQUEST',
-        `The ignored path ${shortened(path, 300)} is not a valid pattern: ${shortened(error, 300)}.`,
-        { path },
-      );
   }
-  return widestIgnored(paths);
+  return widestIgnored(paths.filter((path) => isBelowWatch(watched, path)));
 }

@@ -43,14 +43,19 @@ test('a stored pattern for the whole watch, which 0.8.0 accepted, still ignores 
   expect(storedWatches('main')[0]!.ignored).toEqual(['/config/b']);
 });
 
+test('a request with such a pattern, or with a `*` inside a name, is accepted as in 0.8.0', async () => {
+  start();
+  const { ignored } = await me.add({ path: '/config', ignored: ['/config/**', '/config/*a'] });
+  expect(ignored).toEqual(['/config/*a']);
+  await set('/config/a', '2');
+  await me.untilLine('set /config/a 1 → 2');
+});
+
 test.each([
   [['/other'], /only paths below it, not \/other/],
   [['/config'], /only paths below it/],
   [['/config/'], /path/],
-  [['/config/**'], /only paths below it/],
   [['/*/b'], /only paths below it/],
-  [['/config/*.lock'], /\/config\/\*\.lock is not a valid pattern: \* must be a whole name or its last/],
-  [['/config/**/b'], /not a valid pattern: \*\* is allowed only at the end/],
   [Array.from({ length: 51 }, (_, n) => `/config/n${n}`), /50/],
 ])('refusal %#', async (ignored, message) => {
   start();
