@@ -32,7 +32,7 @@ export interface ParentCounter {
   /** The children without a number that the source has, and the plan leaves out. */
   omitted: number;
   /** The children that the source has, as far as they are known. */
-  sourceChildren: 'none' | 'ephemeral' | 'other';
+  sourceChildren: 'none' | 'registrations' | 'other';
   /** The lowest number in the name of a child of the source, whether or not it is restored. */
   lowestNumber: number;
   hasChildren: boolean;
@@ -53,7 +53,7 @@ function wantedOf(parent: ParentCounter): number {
   return Math.max(neededOf(parent), source > parent.created + parent.omitted ? source : 0);
 }
 
-/** Which parents get their source's counter. A registry is a parent with only ephemeral children without numbers. */
+/** Which parents get their source's counter. A registry is a parent with only ephemeral children whose names are URLs, as in Dubbo. */
 export type KeptCounters = 'all' | 'notRegistries' | 'numbered';
 
 /** Returns the parent without its source's counter, if no child shows that it is used. Numbers that the counter has not reached are ids or times. */
@@ -61,7 +61,7 @@ export function withKeptCounter(parent: ParentCounter, kept: KeptCounters): Pare
   const { source, sourceChildren, lowestNumber } = parent;
   if (kept === 'all' || source === null || lowestNumber < source) return parent;
   // Unnumbered children then explain the whole counter.
-  return kept === 'numbered' || sourceChildren === 'ephemeral' ? { ...parent, omitted: source } : parent;
+  return kept === 'numbered' || sourceChildren === 'registrations' ? { ...parent, omitted: source } : parent;
 }
 
 /** Members delete an empty container as soon as its counter is above 0. */
@@ -101,7 +101,8 @@ export class ParentCounters {
   /** Records a child that the source has, and returns its parent. Repeating this changes nothing. */
   noteSourceChild(path: string, isEphemeral = false): ParentCounter {
     const parent = this.at(parentPath(path));
-    parent.sourceChildren = isEphemeral && parent.sourceChildren !== 'other' ? 'ephemeral' : 'other';
+    const isRegistration = isEphemeral && /%3A%2F%2F[^/]*$/i.test(path);
+    parent.sourceChildren = isRegistration && parent.sourceChildren !== 'other' ? 'registrations' : 'other';
     parent.lowestNumber = Math.min(parent.lowestNumber, sequenceNumberOf(path) ?? Infinity);
     return parent;
   }

@@ -12,6 +12,7 @@ const scene = superuserScene('unnumbered-counters');
 const provider = encodeURIComponent('dubbo://10.0.0.1:20880/Orders?timestamp=1800000000123');
 const folders = {
   registry: [provider, 'ephemeral'],
+  workers: ['host-a', 'ephemeral'],
   settings: ['timeout', 'persistent'],
   drained: null,
   lock: ['lock-', 'ephemeralSequential'],
@@ -39,8 +40,8 @@ async function advancedIn(root: string): Promise<string[]> {
 }
 
 test.each([
-  ['numbered', ['lock', 'queue'], { count: 3, empty: 1, numbers: 61 }],
-  [undefined, ['settings', 'drained', 'lock', 'queue'], { count: 1, empty: 0, numbers: 21 }],
+  ['numbered', ['lock', 'queue'], { count: 4, empty: 1, numbers: 82 }],
+  [undefined, ['workers', 'settings', 'drained', 'lock', 'queue'], { count: 1, empty: 0, numbers: 21 }],
   ['all', Object.keys(folders), undefined],
 ] as const)('a copy with the counters %s advances %j', async (counters, names, unnumbered) => {
   const to = `/copy-${counters}`;
