@@ -38,7 +38,7 @@ export function clusterStateOf(
   if (tone === 'danger' || tone === 'warn') return tone;
   if (isOutdated || health.isStale) return 'unknown';
   if (restart !== null) return 'restarting';
-  if (tone === 'good') return line.calm === 'working' ? 'working' : 'healthy';
+  if (line.calm) return line.calm;
   return title === 'partly' || title === 'unchecked' || title === 'deserted' ? 'partly' : 'unknown';
 }
 

@@ -83,7 +83,7 @@ export const clusterHealth = z.object({
         .enum(calmStates)
         .nullable()
         .optional()
-        .describe('Set if the tone is good. `working`: some voters cannot be verified.'),
+        .describe('Set if pages show the cluster in green. `working`: some voters cannot be verified.'),
     }),
   }),
   /** Several probes in a row are overdue, so the other fields may be outdated. */

@@ -325,3 +325,7 @@ export function verdictOf(health: Subject): HealthVerdict {
   const line = lineOf(health, finding);
   return { title, tone, line, detail: line.observed === 'unknown' ? null : detail };
 }
+
+/** Scripts wait for the tone `good` before they restart the next member, so they get it only if all is verified. Pages go by `line.calm`. */
+export const toneForPrograms = ({ title, tone }: HealthVerdict): HealthVerdict['tone'] =>
+  tone === 'good' && (title === 'unchecked' || title === 'partly') ? 'neutral' : tone;

@@ -6,7 +6,7 @@ import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
-import { affectsVerdict, verdictOf } from '@/lib/api/verdict';
+import { affectsVerdict, toneForPrograms, verdictOf } from '@/lib/api/verdict';
 import { ensemble, member, unknown, type Quorum } from './member-views';
 
 const allUp: MemberRole[] = ['leader', 'follower', 'follower'];
@@ -14,12 +14,12 @@ const oneDown: MemberRole[] = ['leader', 'follower', 'down'];
 
 function healthOf(roles: MemberRole[], quorum: Quorum, problems: Problem[] = []): Partial<ClusterHealth> {
   const members = roles.map((role, index) => member(`zk${index}`, role));
-  const { title, tone, line } = verdictOf({ members, quorum, problems, restart: null });
+  const verdict = verdictOf({ members, quorum, problems, restart: null });
   return {
     problem: problems[0] ?? null,
     problemCount: problems.length,
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
-    verdict: { title, tone, line, votersDown: 0, growth: null },
+    verdict: { ...verdict, tone: toneForPrograms(verdict), votersDown: 0, growth: null },
   };
 }
 const healthy = { ...healthOf(allUp, ensemble(3, 3)), isStale: false, versions: ['3.9.2'] };
@@ -58,10 +58,12 @@ test('a cluster without recent evidence is never shown as healthy', () => {
     view('mute', healthOf(['unknown'], unknown)),
   ];
   expect(worstFirst(unproven, false).map(({ state }) => state)).toEqual(['unknown', 'unknown', 'unknown']);
+  const well = healthOf(allUp, ensemble(3, 3)).verdict!;
   const verdict = {
-    ...healthOf(allUp, ensemble(3, 3)).verdict!,
+    ...well,
     title: 'unchecked',
     tone: 'neutral',
+    line: { ...well.line, calm: null },
   } as const;
   expect(worstFirst([view('unchecked', { verdict })], false)[0]!.state).toBe('partly');
   const whileOffline = worstFirst([view('well', {}), view('slow', having('slowDisk', 'warn'))], true);
@@ -90,6 +92,14 @@ test('a cluster’s state is the verdict of its Overview, and other problems sta
     'safe healthy',
   ]);
   expect(filtered(rows, { text: '', labels: [], state: 'problems' }).at(-1)?.id).toBe('dubbo');
+});
+
+test('programs get the tone good only if the voters are verified, although both clusters are green', () => {
+  const partly = ensemble(5, 2, { writes: 'yes', canLose: null, votersUnknown: 3 });
+  expect([healthOf(allUp, ensemble(3, 3)), healthOf(['leader', 'follower'], partly)]).toMatchObject([
+    { verdict: { title: 'safe', tone: 'good', line: { calm: 'healthy' } } },
+    { verdict: { title: 'partly', tone: 'neutral', line: { calm: 'working' } } },
+  ]);
 });
 
 const fleet = worstFirst(

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Problem } from '@/lib/api/problems';
 import { criterionNames, type Criteria } from '@/lib/api/health-criteria';
 import { overviewResponse } from '@/lib/api/overview';
-import { verdictOf } from '@/lib/api/verdict';
+import { toneForPrograms, verdictOf } from '@/lib/api/verdict';
 import { overview as texts } from '@/lib/i18n/en/overview';
 import { nextStepOf, sentenceOf, uncheckedSentenceOf } from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
@@ -34,7 +34,7 @@ const withReasons = (criteria: Criteria): object[] =>
   }));
 
 const aboutVerdict =
-  'A cluster works only if the tone of its "verdict" is "good". The titles "unchecked" and "partly" mean that no fault was found, but some criteria or voters could not be verified.';
+  'A cluster is healthy only if the tone of its "verdict" is "good". The titles "unchecked" and "partly" mean that no fault was found, but some criteria or voters could not be verified.';
 
 /** An assistant would otherwise take the figure with the plainest name for the current one. */
 const aboutLatency =
@@ -77,10 +77,10 @@ const health = clusterTool(
   async (cluster) => {
     const overview = overviewResponse.parse(await visibleOverview(cluster));
     const { criteria, problems, notes, quorum, members, events, backups, refreshedAt } = overview;
-    const { title, tone } = verdictOf(overview);
+    const verdict = verdictOf(overview);
     return {
       data: {
-        verdict: { title, tone },
+        verdict: { title: verdict.title, tone: toneForPrograms(verdict) },
         criteria: criteria && withReasons(criteria),
         problems: problems.map(explained),
         notes: notes.map(explained),

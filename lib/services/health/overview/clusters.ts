@@ -11,7 +11,7 @@ import { withoutReasoning } from '@/lib/api/causes';
 import { criteriaIn } from '@/lib/api/health-criteria';
 import { membersUpOf } from '@/lib/api/members-up';
 import { redundancyOf } from '@/lib/api/redundancy';
-import { affectsVerdict, ensembleStatusOf, growthOf, verdictOf } from '@/lib/api/verdict';
+import { affectsVerdict, ensembleStatusOf, growthOf, toneForPrograms, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';
@@ -41,7 +41,9 @@ import { isStaleReading } from './stale-reading';
 const problemsMax = 5;
 
 function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['verdict'] {
-  const { title, tone, line } = verdictOf(health);
+  const verdict = verdictOf(health);
+  const { title, line } = verdict;
+  const tone = toneForPrograms(verdict);
   const { voters, votersUp } = ensembleStatusOf(health);
   const unchecked = criteriaIn('unchecked', health.criteria);
   return { title, tone, votersDown: voters - votersUp, growth: growthOf(health), unchecked, line };
