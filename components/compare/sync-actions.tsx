@@ -77,6 +77,7 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
       comparison: view.id,
       lists: [],
       paths: [],
+      skipDoubtful: true,
       counters: isRestore(view) ? 'all' : 'numbered',
       ...(includedBy(view.rules).includeAcls
         ? { parentAcl: !isRestore(view) }

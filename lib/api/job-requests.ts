@@ -150,6 +150,12 @@ export const jobRequest = z.discriminatedUnion('kind', [
     inheritAcl,
     counters,
     keyValueFormat: textWriting.shape.keyValueFormat,
+    skipDoubtful: z
+      .boolean()
+      .optional()
+      .describe(
+        'Leaves out binary values that may contain the text of a substitution, such as those that cannot be unpacked',
+      ),
     keepAcls: z.boolean().optional().describe('Existing znodes keep their ACLs'),
     comparison: z.string().max(100),
     lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),

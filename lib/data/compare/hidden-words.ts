@@ -10,6 +10,9 @@ import type { ValueText } from './value-text';
 
 /** Finds the text of a substitution rule where the rule cannot replace it. A sync must not copy such a value. Pure. */
 
+/** Binary data contains a shorter word by chance. */
+const certainBytesMin = 4;
+
 function isInAnyEncoding(data: Uint8Array, word: string): boolean {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   return encodings.some((encoding) => {
@@ -27,7 +30,10 @@ function rulesFor(text: string, { everywhere, inFields }: ValueRules): Replaceme
 function isInBinary(bytes: Uint8Array, rules: ValueRules): boolean {
   const { path = '' } = rules;
   const shown = textAs(bytes, guessForm(bytes, path) ?? 'utf-8', path) ?? '';
-  const wanted = rulesFor(shown, rules);
+  const wanted = rulesFor(shown, rules).filter(
+    ({ from }) => rules.skipDoubtful === true || Buffer.byteLength(from) >= certainBytesMin,
+  );
+  if (wanted.length === 0) return false;
   return (
     wanted.some(({ from }) => isInAnyEncoding(bytes, from)) ||
     new StoredText(shown.replace(/^\ufeff/, ''), { path }).has(patternFor(wanted))
@@ -41,12 +47,13 @@ function isInOtherEncoding(data: Uint8Array, { text }: ValueText, rules: ValueRu
   );
 }
 
-/** `source` is null if the value is not plain text. Also true if the value cannot be unpacked to search it. */
+/** `source` is null if the value is not plain text. */
 export function hidesWords(data: Uint8Array, source: ValueText | null, rules: ValueRules): boolean {
   if (rules.everywhere.length + rules.inFields.length === 0) return false;
   if (source !== null && source.encoding !== null) return isInOtherEncoding(data, source, rules);
   const unpacked = unpackSync(data, unpackedBytesMax);
   // A Java object can start like a Java string.
-  if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java')) return true;
+  if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java'))
+    return rules.skipDoubtful === true;
   return (source === null || unpacked.layers.length > 0) && isInBinary(unpacked.inner, rules);
 }

@@ -16,7 +16,12 @@ export interface Replacement {
 
 export type FieldReplacement = FieldRule & Replacement;
 
-export interface ValueRules extends WriteOptions {
+export interface RuleOptions extends WriteOptions {
+  /** Also leaves out a value in which the text of a rule can be neither found nor ruled out. */
+  readonly skipDoubtful?: boolean;
+}
+
+export interface ValueRules extends RuleOptions {
   /** Its name can decide the format of the value. */
   readonly path?: string;
   readonly ignored: readonly FieldRule[];
@@ -78,7 +83,7 @@ function substitutionOf(text: string): { readonly scope: Scope | null; readonly 
 export function compareRules(
   ignore: readonly string[],
   substitute: readonly string[],
-  { escapes, keyValueFormat }: WriteOptions = {},
+  { escapes, keyValueFormat, skipDoubtful }: RuleOptions = {},
 ): CompareRules {
   const ignored = ignore.map(scopeOf);
   const substitutions = substitute.map(substitutionOf);
@@ -94,6 +99,7 @@ export function compareRules(
       path,
       escapes,
       keyValueFormat,
+      skipDoubtful,
     }),
   };
 }

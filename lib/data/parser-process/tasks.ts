@@ -1,7 +1,7 @@
 import type { ExpectedValue } from '@/lib/api/checks';
 import type { ComparisonRules } from '@/lib/api/comparisons';
 import type { planZnodeSync } from '@/lib/data/compare/plan';
-import { compareRules } from '@/lib/data/compare/rules';
+import { compareRules, type RuleOptions } from '@/lib/data/compare/rules';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
@@ -57,7 +57,7 @@ export const tasks = {
     return ({ path, left, right }: ValuePair) => fieldDifferences(path, left, right, rules.forValue(path));
   },
 
-  async sync({ ignore, substitute, ...writing }: ComparisonRules) {
+  async sync({ ignore, substitute, ...writing }: ComparisonRules & RuleOptions) {
     const { planZnodeSync: planSync } = await import('@/lib/data/compare/plan');
     const rules = compareRules(ignore, substitute, writing);
     return (input: { left: Sync[0]; right: Sync[1]; parts: Sync[2] }) =>

@@ -80,11 +80,18 @@ test.each(packings)('a value with %s is left out only if it contains the text of
   }
 });
 
-test('a value is left out if it cannot be unpacked, or has the text of a rule in a second encoding', () => {
-  const damaged = gzipSync('db-staging db-staging').subarray(0, -9);
+test('a value is left out if it has the text of a rule in a second encoding', () => {
   const mixed = Buffer.concat([gbk('# 数据源配置数据源配置\nenv: '), utf8('测试')]);
-  const rules = compareRules([], [host, '测试=生产']).forValue('/a');
-  for (const data of [damaged, mixed]) expect(syncedValue(data, null, rules)).toBe('undecodable');
+  expect(syncedValue(mixed, null, compareRules([], ['测试=生产']).forValue('/a'))).toBe('undecodable');
+});
+
+test.each([
+  ['cannot be unpacked', gzipSync('db-staging db-staging').subarray(0, -9), host],
+  ['has a short word by chance', raw('\0\x01\xff 5 \xfe\0'), '5=20'],
+])('a binary value that %s is left out only on request', (_, data, rule) => {
+  const synced = (skipDoubtful?: boolean) =>
+    syncedValue(data, null, compareRules([], [rule], { skipDoubtful }).forValue('/a'));
+  expect([synced(), synced(true)]).toMatchObject([{ data }, 'undecodable']);
 });
 
 test('the same text in two encodings differs, and the list says why', () => {

@@ -128,6 +128,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const rules = {
     ...run.view.rules,
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
+    skipDoubtful: request.skipDoubtful,
   };
   plan.access.expectForeignAcls(request.inheritAcl ?? (rules.includeAcls === false || undefined));
   plan.keptCounters = request.counters ?? 'all';

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as itemRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/[seq]/route';
 import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
@@ -112,6 +113,17 @@ test('syncing selected rows includes needed parents and children, and keeps igno
     substitute: ['dev-db=prod-db'],
   });
   expect(linesOf(await listed(after))).toEqual(['left /other', 'different /xml: value']);
+});
+
+test('a value that cannot be searched for the text of a rule is left out only with skipDoubtful', async () => {
+  await make({ '/packed': '', '/unpacked': '' });
+  await client.create('/packed/cut', gzipSync('db-other').subarray(0, -9), openAcl, 'persistent');
+  const sides = { left: tree('a', '/packed'), right: tree('a', '/unpacked') };
+  const { id: comparison } = await compare({ ...sides, substitute: ['dev-db=prod-db'] });
+  const planned = (skipDoubtful?: boolean) =>
+    plan({ kind: 'bringOver', path: '/unpacked', comparison, lists: ['left'], skipDoubtful }, 'a');
+  expect(await planned()).toMatchObject({ ops: { create: 1 }, left: [] });
+  expect(await planned(true)).toMatchObject({ left: [{ path: '/unpacked/cut', why: 'undecodable' }] });
 });
 
 test('a rule for a field changes that field, and the plan shows each substitution', async () => {
