@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { isatty } from 'node:tty';
 import { StartupError } from '../startup-error';
 import { print } from './accounts';
@@ -8,26 +9,41 @@ const explanation = `This console saves archives. After the restore, it can star
   takeover  It becomes the current console. Any other one becomes read-only, and makes no more backups.
 To skip this question, add --trial or --takeover.`;
 const question = 'Is this a trial or a takeover? Type the word: ';
+const patienceSeconds = 60;
+const unanswered = `No answer came in ${patienceSeconds} s, so this is a takeover, as in a script.
+It takes effect when the console starts. For a trial, restore again first, with --trial --force.`;
 
 /** Scripts and pipelines get no question. */
 export const canAsk = (): boolean => isatty(0) && isatty(1);
 
-/** Returns whether the restore is a trial. There is no default, because either mistake leaves no console that makes backups. */
-export async function askIsTrial(signal: AbortSignal): Promise<boolean> {
+/**
+ * Returns whether the restore is a trial. Enter chooses nothing, because either mistake leaves no console that makes
+ * backups. But a script can have a terminal too, as with `ssh -t` or Ansible, and must not hang in an emergency.
+ */
+export async function askIsTrial(signal: AbortSignal, input: Readable = process.stdin): Promise<boolean> {
   signal.throwIfAborted();
   print(explanation);
   process.stdout.write(question);
   // The terminal stays in its normal mode, so that Ctrl-C remains a signal.
-  const lines = createInterface({ input: process.stdin, terminal: false, signal });
+  const lines = createInterface({ input, terminal: false, signal });
+  let isUnattended = false;
+  const timer = setTimeout(() => {
+    isUnattended = true;
+    lines.close();
+  }, patienceSeconds * 1_000);
   try {
     for await (const line of lines) {
+      clearTimeout(timer);
       const answer = line.trim().toLowerCase();
       if (answer === 'trial' || answer === 'takeover') return answer === 'trial';
       process.stdout.write(question);
     }
   } finally {
+    clearTimeout(timer);
     lines.close();
   }
   print('');
-  throw new StartupError('The restore was cancelled. Nothing was changed.');
+  if (!isUnattended) throw new StartupError('The restore was cancelled. Nothing was changed.');
+  print(unanswered);
+  return false;
 }
