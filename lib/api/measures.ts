@@ -1,6 +1,11 @@
 /**
  * Defines how each member metric is read and stored. Add a row here for a new metric. The type check then asks for
  * its chart (components/metrics/chart-specs.ts) and its name in each language.
+ *
+ * The type check does not ask for the following. If all members report the same value, list the series in
+ * components/metrics/shared-series.ts and in `commonNames` (lib/services/ensemble/metrics/fields.ts), so that an
+ * address that leads to several members keeps it. A row of `findings` needs code that computes it, as in findings.ts
+ * beside that file. key-kinds.ts there lists which keys are counters, for the charts that users add.
  */
 
 export interface Gauge {

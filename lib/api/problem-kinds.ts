@@ -70,7 +70,11 @@ interface ProblemDescriptor {
   readonly offersRecovery?: true;
   /** Its text already names the unreachable members. */
   readonly namesAbsent?: true;
-  /** It is about the console itself. Such a problem exists once, and every cluster's pages show it. */
+  /**
+   * It is about the console itself. Such a problem exists once, and every cluster's pages show it.
+   *
+   * Its detector is in lib/services/health/alerts/console-problems.ts.
+   */
   readonly isOfConsole?: true;
   /** The console's background work for one cluster fails, so it also degrades the console's health. */
   readonly isOfTask?: true;

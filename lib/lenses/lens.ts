@@ -8,6 +8,15 @@ import type { Sources } from './unread';
 /**
  * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
  * `LensReader`, so tests can pass it an in-memory tree. docs/develop/extending.md shows how to write one.
+ *
+ * - Report a missing znode only if all releases of the system write it.
+ * - Give facts and findings their sources in `from`, and call `noteSkipped` where the lens stops at a limit of its own.
+ * - Recognise the system without its containers, because members remove them when it is down.
+ * - Resolve each name in a znode before you count it as a leader or owner (references.ts).
+ * - Say that a znode will expire only if its Stat shows a session.
+ * - Build commands with the tag `shell`, and check them against the system's manual. Wrap them in `harmless` or
+ *   `destructive`, with their preconditions, so that no check is forgotten. Suggest none whose safety depends on settings
+ *   that the znodes do not show.
  */
 
 export type { LocalizedText };

@@ -3,7 +3,11 @@ import path from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { agedConfig, unusedAddresses, writeAgedFolder } from './folder';
 
-/** `npm run aged -- FOLDER`: writes an aged data folder, and a zoodeck.yaml in it. */
+/**
+ * `npm run aged -- FOLDER`: writes an aged data folder, and a zoodeck.yaml in it.
+ *
+ * Its API tokens are in aged.json.
+ */
 
 function share(text: string): number {
   if (Number(text) > 0 && Number(text) <= 1) return Number(text);

@@ -9,7 +9,12 @@ import { loadMs } from '../support/page-timing';
 import { cluster, inPage, menu, overviewSign } from './feel-steps';
 import { median } from './median';
 
-/** Measures what a console does only once: its start, and the first use of a page's code. */
+/**
+ * Measures what a console does only once: its start, and the first use of a page's code.
+ *
+ * A start and a first link spend most of their time on running code for the first time. `--figure start` measures seven
+ * starts, each with its first chart.
+ */
 
 const rounds = 7;
 const titles = [

@@ -16,6 +16,7 @@ import {
 } from './throughput';
 
 /** The groups of measurements, in the order they run. */
+// With `multi`, about one transaction in 150 waits for a garbage collection in our server, which shows in its p99.
 export const serverLoads = [...workloads, ...rarerWorkloads, 'fan-out'] as const;
 export type ServerLoad = (typeof serverLoads)[number];
 

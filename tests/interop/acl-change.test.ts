@@ -25,6 +25,7 @@ import { until } from '../support/wait';
 
 /** After a grant, a revocation or a rotation, and after its undo, real operations show what the plan claimed. */
 
+/** `ACL_SEEDS=100` runs more seeds. */
 const seeds = Array.from({ length: Number(process.env.ACL_SEEDS ?? 2) }, (_, index) => index + 1);
 const anonymous = '';
 const newAlice = 'alice:new';

@@ -14,6 +14,7 @@ import { until } from '../support/wait';
 
 /** The summary of a subtree's ACLs says what real operations on Apache's members then show. */
 
+/** `ACL_SEEDS=100` runs more seeds. */
 const seeds = Array.from({ length: Number(process.env.ACL_SEEDS ?? 4) }, (_, index) => index + 1);
 const config = { forceSync: 'no' };
 

@@ -2,7 +2,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { failures, runModel, type ModelMembers } from './watch-model/run';
 
-/** Compares watches with an independent client's writes (docs/develop/testing.md). `WATCH_SEEDS=2..20` runs other seeds. */
+/**
+ * Compares watches with an independent client's writes (docs/develop/testing.md). `WATCH_SEEDS=2..20` runs other seeds.
+ *
+ * A watch must show, merge or mark each change, and no old value may be wrong. A seed fixes the writes and the
+ * failures, but not their timing.
+ */
 
 const [first = 1, last = first] = (process.env.WATCH_SEEDS ?? '1').split('..').map(Number);
 const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);

@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 
-/** The `Disk` of a server has no blocking method. This rule covers the calls that do not go through it. */
+/**
+ * The `Disk` of a server has no blocking method. This rule covers the calls that do not go through it.
+ *
+ * A stalled disk would block reads and pings, and waiting does not make a single write cheaper.
+ */
 
 const blockingCall =
   /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\b|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile)\(|\/blocking'/;

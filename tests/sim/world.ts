@@ -22,7 +22,11 @@ export class Violation extends Error {
 /** A hundred times as many events as a normal run needs. */
 const eventsMax = 3_000_000;
 
-/** Only higher seeds interrupt events, so that the lower ones keep finding their planted bugs. */
+/**
+ * Only higher seeds interrupt events, so that the lower ones keep finding their planted bugs.
+ *
+ * With those, members run out of their time budget at random points.
+ */
 const uninterruptedSeedMax = 100_000;
 
 export class World {

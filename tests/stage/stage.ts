@@ -16,7 +16,14 @@ export interface StageOptions {
   readonly allowsAllWords?: boolean;
 }
 
-/** A company's ensemble at production's size, with its clients. `startStageConsole` adds a console. */
+/**
+ * A company's ensemble at production's size, with its clients. `startStageConsole` adds a console.
+ *
+ * Dubbo has 5,000 interfaces of 300 applications, with 30,000 URLs. A third of the applications use 2.7, and another
+ * third register only by application. Spring Cloud has 800 services, Kafka has 3,000 topics with 20,000 partitions, and
+ * a job takes a lock every few seconds. The stage starts healthy, and the same seed writes the same znodes. Several
+ * instances share each session, and the clients set no watches on the registry.
+ */
 export interface ProductionStage {
   readonly model: Model;
   readonly ensemble: MixedEnsemble;

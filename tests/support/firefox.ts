@@ -1,6 +1,11 @@
 import { firefox, type Browser } from 'playwright-core';
 
-/** Launches the system's Firefox over WebDriver BiDi. It resolves no host names, and exits rather than connect to another machine. */
+/**
+ * Launches the system's Firefox over WebDriver BiDi. It resolves no host names, and exits rather than connect to another machine.
+ *
+ * Type with `pressSequentially`, because React does not notice `fill` here. Playwright's screenshots violate the page's
+ * Content Security Policy.
+ */
 export function launchFirefox(): Promise<Browser> {
   return firefox.launch({
     channel: 'moz-firefox',

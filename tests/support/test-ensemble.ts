@@ -12,7 +12,12 @@ export function untilTestEnds(ensemble: MixedEnsemble): MixedEnsemble {
   return ensemble;
 }
 
-/** Starts an ensemble for the current test and waits until it serves. */
+/**
+ * Starts an ensemble for the current test and waits until it serves.
+ *
+ * Keep `forceSync` on for Apache 3.8.0. Without it, elections often fail if the only follower lacks writes
+ * (ZOOKEEPER-4685).
+ */
 export async function startEnsemble(options: EnsembleOptions): Promise<MixedEnsemble> {
   return untilTestEnds(await MixedEnsemble.start(options));
 }

@@ -5,6 +5,9 @@ import { UsualLatency, type Burst } from './usual-latency';
  * Decides how bulk work reads and writes. Bulk work sends one burst at a time, so a request of another client waits
  * for at most the rest of one burst. Its p99 therefore stays within the allowance if bursts are short, or if long ones
  * are rare. The sizes keep bursts short, and the rate keeps long ones rare. Pure: the caller passes the time.
+ *
+ * A scan or job measures the members' load between its batches, so that it can subtract its own requests exactly. It
+ * ignores delays while the console itself was busy.
  */
 
 export interface Pace {

@@ -7,6 +7,7 @@ import { Random } from '../../sim/random';
 import { Ensemble, ModelConsole, voteOf, type Server } from './election-model';
 
 const consoles = ['saw everything', 'started late', 'restarted', 'missed some probes'] as const;
+/** The guided recovery loses no write that was on a disk. `ADVICE_SEEDS=2000` runs more seeds. */
 const seedCount = Number(process.env['ADVICE_SEEDS'] ?? 200);
 type ConsoleKind = (typeof consoles)[number];
 

@@ -4,7 +4,14 @@ import { discover, fuzzRoutes } from './routes';
 import { heapMiB, Scene } from './scene';
 import { parseHostileFiles, parseHostileValues } from './work';
 
-/** The target `api` of `npm run fuzz`. */
+/**
+ * The target `api` of `npm run fuzz`.
+ *
+ * It tests the limits of every route and MCP tool on a real console. Fields for addresses, commands and folders only
+ * get those of the test's own servers. It fails if the console ends, fails internally or sends a refusal above 16 KiB,
+ * or if /api/health takes more than 250 ms. On a busy machine, compare each wait with the processor time printed beside
+ * it.
+ */
 
 const waitMsMax = 250;
 const casesPerSeed = 10;

@@ -9,6 +9,10 @@ import { twoProtocols } from './dubbo/protocols';
 import { rules } from './dubbo/rules';
 import type { Setup } from './dubbo/scene';
 
+// Real consumers of Dubbo 2.7 and 3 decide whether an interface has a provider. Each scene in ./dubbo has its own
+// interface, and states the outcome for each consumer. `RECORD_TREES=1` saves the trees and the calls, which `npm test`
+// compares with the console's answers without Java.
+
 function isExpected({ scenes }: Setup, { scene, cause, error }: Call): boolean {
   if (cause === null || error === null) return cause === error;
   const { otherError } = scenes.find(({ name }) => name === scene)!;

@@ -15,6 +15,10 @@ import * as services from '../../support/lens-trees/generated/services';
 
 // Each lens reads healthy and broken trees in full, and again with a low limit, a mask, an ACL or a role.
 
+/**
+ * Each finding stays, or the report says what it did not read, and none is invented. `UNREAD_SEEDS=100` runs more
+ * seeds.
+ */
 const seeds = Number(process.env.UNREAD_SEEDS ?? 2);
 const placesPerTree = 6;
 

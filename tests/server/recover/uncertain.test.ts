@@ -47,6 +47,7 @@ async function doneInConsole(files: ServerFiles): Promise<bigint[]> {
   );
 }
 
+/** No transaction that the ensemble dropped counts as certain. `END_SEEDS=200` runs more seeds. */
 const seeds = Array.from({ length: Number(process.env['END_SEEDS'] ?? 4) }, (_, index) => index + 1);
 
 test.each(seeds)(

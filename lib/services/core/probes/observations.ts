@@ -10,7 +10,11 @@ import type { Silence } from './silence';
 
 type None = Record<never, never>;
 
-/** The values of each kind. Its text is in lib/i18n/en/server/evidence.ts. */
+/**
+ * The values of each kind. Its text is in lib/i18n/en/server/evidence.ts.
+ *
+ * A new kind also needs its permission in lib/services/health/diagnosis/evidence/evidence.ts.
+ */
 interface ObservationValues {
   serves: { role: 'leader' | 'follower' | 'observer' | 'standalone' };
   readOnly: None;

@@ -32,6 +32,8 @@ import {
 /**
  * Concludes from observations whether the ensemble can commit, how many voters may fail, and which members take part.
  * Every statement about the quorum, or that a member is down, comes from here. What does not follow is unknown. Pure.
+ *
+ * The voters in sync have a lower and an upper bound, and a figure is stated only if both agree.
  */
 
 export type QuorumView = OverviewResponse['quorum'];

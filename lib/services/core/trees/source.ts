@@ -15,7 +15,11 @@ export const copyProviders = singleton('copyProviders', () => new Map<string, Co
 export const hasTreeCopy = (cluster: ClusterSettings): boolean =>
   [...copyProviders().values()].some((provider) => provider(cluster) !== null);
 
-/** Opens a cluster's tree for bulk reads: the recorder's copy if it is up to date, and otherwise the members. */
+/**
+ * Opens a cluster's tree for bulk reads: the recorder's copy if it is up to date, and otherwise the members.
+ *
+ * A scan fails if it loses the copy, because continuing on the members would mix two states.
+ */
 export async function openTree(cluster: ClusterSettings, cancelled: () => boolean): Promise<TreeSource> {
   const reader = treeReader(cluster, cancelled);
   for (const provider of copyProviders().values()) {

@@ -7,6 +7,9 @@ import { routineMessages } from './routine-messages';
 /**
  * The well-known messages of ZooKeeper 3.4 to 3.9 and of our server. Each pattern is anchored at the start of a message
  * or an exception, because clients choose some of the text that follows, such as paths.
+ *
+ * Messages that another program prints are in process-messages.ts. A fatal message needs a cause, and an example in
+ * tests/lib/services/ensemble/logs/failures.ts.
  */
 
 const betweenMembers =

@@ -12,7 +12,11 @@ import {
 import { checkExample, exampleOf, type Input, type Outcome, type Subject } from './generated/check-sync';
 import { formats } from './generated/writers';
 
-/** Comparison and sync of generated values. `SYNC_SEEDS=1..100000` runs other seeds. */
+/**
+ * Comparison and sync of generated values. `SYNC_SEEDS=1..100000` runs other seeds.
+ *
+ * Independent parsers must agree with the results.
+ */
 
 const [first = 1, last = first] = (process.env.SYNC_SEEDS ?? '1..1000').split('..').map(Number);
 

@@ -98,6 +98,10 @@ function failedLoginOf(cluster: ClusterSettings): FailedLogin | null {
   return { since, reason: fault, method: cluster.kerberos === null ? 'other' : 'kerberos' };
 }
 
+/**
+ * A row says how to `read` a fact, and which part is `within` a viewer's permissions. Keep the reader and the detector
+ * in separate files, to avoid an import cycle.
+ */
 const sources = {
   baselines: fact({ read: baselinesOf, within: everybody, isDerived: true }),
   /** Queues that grew recently. */

@@ -15,6 +15,9 @@ import type { Root, Roots } from './roots';
 /**
  * Finds the znodes that no recursive watch covers, by lists with one-time watches. A child that comes and goes between two
  * lists shows only in its parent's `cversion`.
+ *
+ * A user's watch of a value or of children always uses one-time watches. A recursive one would report every write below
+ * the znode, whereas a busy znode sends no event until it is read again.
  */
 
 const batchSize = 32;

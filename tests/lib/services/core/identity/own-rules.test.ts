@@ -11,6 +11,7 @@ import { World, type ModelEnsemble } from './world';
 
 /** Which entries have the mask of "prod", through upgrades and outages. Staging is a copy of its data. */
 
+/** `IDENTITY_SEEDS=2000` runs more seeds, also in assignment.test.ts. */
 const seeds = Number(process.env['IDENTITY_SEEDS'] ?? 100);
 const mask: RuleScope = { clusters: ['prod'], paths: [pathPattern('/app/secret')] };
 

@@ -13,7 +13,11 @@ import { storedSample, storedText } from '@/lib/services/ensemble/metrics/stored
 import { Random } from '../../../../sim/random';
 import { AddressWorld } from './address-world';
 
-/** The real probe, row and charts watch a model of one address. `ADDRESS_SEEDS=3000` runs more seeds. */
+/**
+ * The real probe, row and charts watch a model of one address. `ADDRESS_SEEDS=3000` runs more seeds.
+ *
+ * Nothing may be derived from two members' answers, and one member must never look like several.
+ */
 
 const seeds = Array.from({ length: Number(process.env.ADDRESS_SEEDS ?? 24) }, (_, index) => index);
 const everyMs = 10_000;

@@ -5,6 +5,7 @@ import { compareMembers, pauseAfter } from '@/lib/services/ensemble/agreement/ro
 import { Random } from '../../../../sim/random';
 import { type Damage, releases, Replicas, type Setup, workloads } from './replicas';
 
+/** Equal trees never differ, and only the damaged member is named. `AGREEMENT_SEEDS=600` runs more seeds. */
 const seeds = Number(process.env['AGREEMENT_SEEDS'] ?? 24);
 
 function setupOf(random: Random, fixed: Partial<Setup> = {}): Setup {

@@ -14,6 +14,8 @@ import { longTest } from '../../../../support/wait';
 /**
  * Checks every query about the past, and every undo, against a model (docs/develop/testing.md). `HISTORY_SEEDS=100..199` runs
  * other seeds, each with its own injected failures.
+ *
+ * Each answer must be right, refused or marked.
  */
 
 type Scene = readonly [seed: number, troubles: readonly Trouble[]];

@@ -12,7 +12,11 @@ import { DeploymentWorld, realInstances, root, type Instances } from './deployme
 import { client, clock, create, me, set, start, useScene } from './scene';
 import { longTest } from '../../../../support/wait';
 
-/** The lines of a watch are the difference of the real instances. `DEPLOYMENT_SEEDS=50` runs more seeds. */
+/**
+ * The lines of a watch are the difference of the real instances. `DEPLOYMENT_SEEDS=50` runs more seeds.
+ *
+ * The page, the top bar and the message must agree.
+ */
 
 useScene();
 

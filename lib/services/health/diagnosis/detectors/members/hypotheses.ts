@@ -5,7 +5,13 @@ import type { Silence } from '@/lib/services/core/probes/silence';
 import type { Cause, Hypothesis } from '../../evidence/candidates';
 import { electionMs } from './missing-members';
 
-/** For each symptom, all causes that can produce it, in a fixed order. Pure. */
+/**
+ * For each symptom, all causes that can produce it, in a fixed order. Pure.
+ *
+ * List a new cause under each symptom that it produces, and add its text to lib/i18n/en/server/evidence.ts. A
+ * recognized log line supports its cause, and confirms it if `proves` is set. The cause of a fatal line is a candidate
+ * of every outage.
+ */
 
 /** The share of its limit from which a member's open files count as nearly used up. */
 const filesShare = 0.85;

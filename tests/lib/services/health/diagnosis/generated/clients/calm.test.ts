@@ -4,7 +4,11 @@ import type { Balancing } from '../balancer';
 import { calmDay, type Day, type Site } from './calm';
 import { faultlessEvents } from './events';
 
-/** `CALM_SEEDS=50` runs each event more often. */
+/**
+ * `CALM_SEEDS=50` runs each event more often.
+ *
+ * An ensemble without a fault must never be amber or red, on any installation of the manual.
+ */
 const seeds = Number(process.env.CALM_SEEDS ?? 1);
 
 const products = {
