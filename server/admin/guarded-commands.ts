@@ -114,6 +114,7 @@ export class GuardedCommands {
       const { size } = await file.stat();
       response.setHeader('last_zxid', `0x${BigInt.asUintN(64, zxid).toString(16)}`);
       response.setHeader('snapshot_size', size);
+      // As in Apache's server, `?streaming=false` only writes the file.
       if (query.get('streaming')?.toLowerCase() === 'false') {
         await file.close();
         return await answer('snapshot', { status: 200, fields: [] }, response);

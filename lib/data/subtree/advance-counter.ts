@@ -10,6 +10,8 @@ import type { Pacer } from './pace';
 /**
  * Advances a sequence counter. ZooKeeper has no request for that, so each transaction creates and deletes one child many
  * times. No client can read that child, and an interruption leaves nothing behind.
+ *
+ * Each number adds about 150 bytes to the transaction log.
  */
 
 /** It has no number, so that no recipe takes its watch events for those of a queue item. */

@@ -45,7 +45,11 @@ export class Ensemble {
   readonly voters: readonly MemberReport[];
   /** From zoo.cfg or /zookeeper/config. Empty if no report has them. */
   readonly configured: MemberReport['voters'];
-  /** The number of voters, or a guess if `configured` is empty. */
+  /**
+   * The number of voters, or a guess if `configured` is empty.
+   *
+   * The guess is that the reports are of all voters, or of one or two out of three.
+   */
   readonly size: number;
   readonly isStandalone: boolean;
   /** The members that must get their data from a leader. */

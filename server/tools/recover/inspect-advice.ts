@@ -19,7 +19,13 @@ import { hasFault, labelOf, type MemberReport } from './inspect-report';
 /** Plans the next steps, so that no member with writes that must be kept joins a leader without them. */
 
 export interface Advice {
-  /** `check` means that the operator must choose the data. `restore` means that no folder has any. */
+  /**
+   * `check` means that the operator must choose the data. `restore` means that no folder has any.
+   *
+   * `start` and `resync` start the members, in the given order if there is one. `build` means that no order keeps all
+   * writes. With `resyncOrBuild`, voters are missing from the report: inspect them, or compare with those that serve,
+   * before any member starts.
+   */
   readonly action: 'start' | 'resync' | 'resyncOrBuild' | 'build' | 'restore' | 'check';
   readonly warnings: readonly string[];
   readonly steps: readonly AdviceStep[];

@@ -7,7 +7,11 @@ import type { HistoryFacts, Witness } from './history-facts';
 import { hasData, type MemberReport } from './inspect-report';
 import type { TreeReader } from './verify-trees';
 
-/** Checks whether serving members have the data of a stopped one, by the Stats of the znodes that it changed last. */
+/**
+ * Checks whether serving members have the data of a stopped one, by the Stats of the znodes that it changed last.
+ *
+ * It cannot see a lost write if later writes have raised the znode's counters past it.
+ */
 
 export interface Inclusion {
   /** `unknown`: nothing is missing, but nothing shows the same history either. */
