@@ -13,6 +13,8 @@ import { ConfirmButton } from './confirm-button';
 import { cx } from './cx';
 import { submitOnKey, useInputTracker } from './dialog-input';
 
+// Dialogs, menus, tabs and selects use Base UI, because it is accessible, unstyled and supports CSP nonces.
+
 type DialogCluster = ClusterNameProps['cluster'];
 
 export interface DialogProps {

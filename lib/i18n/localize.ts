@@ -7,6 +7,8 @@ import type { Locale } from './locale';
 import type { Translation } from './shape';
 import { zhCN } from './zh-CN/server';
 
+// use-intl gives typed catalogues without a build step.
+
 /** Formats ICU messages on the server, also outside Next. `{n}` prints plain digits; `{n, number}` groups them. */
 
 export type ServerTexts = typeof en;

@@ -14,6 +14,9 @@ import { Violation, World } from './world';
 /**
  * One seed's run: an ensemble with clients, a phase of faults, and then a fault-free phase in which everything must
  * recover.
+ *
+ * Add a new fault to `Scenario.fault`, and an invariant to `Checker` in checker.ts. The simulation must still find the
+ * bugs planted in bugs.ts and storage-bugs.ts.
  */
 
 export interface Outcome {

@@ -1,5 +1,11 @@
 /**
- * Apache ZooKeeper's releases, CVEs and upgrade traps. docs/develop/extending.md#a-release-or-cve says how to update this file.
+ * Apache ZooKeeper's releases, CVEs and upgrade traps. To update this file:
+ *
+ * 1. Compare it with Apache's security and releases pages, and with the notes of each new release.
+ * 2. Add releases, CVEs and traps. Set `tableDate`, and name the sources below.
+ * 3. Add each CVE's condition, texts and test, as the type checker asks. Check defaults in Apache's source, because they
+ *    differ between release lines.
+ * 4. If a condition needs another setting, add it to `securitySettings` in lib/services/ensemble/members/member-facts.ts.
  *
  * Checked on 2026-12-27, against stored copies of Apache's pages:
  * - zookeeper.apache.org/security.html, as in apache/zookeeper at 53a78e36f (2026-07-17): CVE-2016-5017 to CVE-2026-24308.

@@ -14,6 +14,9 @@ import { useEditorTexts } from './editor-texts';
 import { lineEndings, type LineEndings } from './line-separator';
 import type { Shape } from './open-value';
 
+// The editor and the diff use CodeMirror, which keeps bytes exact with a fixed line separator, and takes a CSP nonce.
+// We found no maintained hex editor, so that one is ours.
+
 export interface DiffViewProps {
   readonly before: string;
   readonly after: string;

@@ -2,6 +2,9 @@ import { layOutJson } from '@/lib/data/values/layout';
 import { formatXml } from './format-xml';
 import { isJson, type Shape } from './open-value';
 
+// jsonc-parser and yaml format and validate values without changing numbers. Libraries for XML trim texts, so that
+// formatter is ours.
+
 export function canFormat(shape: Shape): boolean {
   return shape === 'json' || shape === 'xml';
 }

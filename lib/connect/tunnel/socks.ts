@@ -6,6 +6,8 @@ import type { SocksSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from './abortable';
 import { hopError, type NamedHop, toHopError, targetError } from './hop-error';
 
+// The packages socks and ssh2 need no compiler and no `ssh` program.
+
 /** Connects through a SOCKS5 proxy, which also resolves the members' names. */
 export function throughSocks({ proxy, login }: SocksSettings): Transport {
   const hop: NamedHop = { kind: 'proxy', label: memberName(proxy) };

@@ -3,6 +3,8 @@ import { groupBy } from '@/lib/base/group-by';
 import { mapSides, type Choice, type Sides } from './edit';
 import { hunksOf, type Hunk } from './hunks';
 
+// node-diff3 merges any list, and has no dependencies.
+
 /**
  * Merges lists with diff3. Pure.
  *

@@ -1,5 +1,8 @@
 import protobuf from 'protobufjs';
 
+// Only the parser of .proto text comes from protobufjs, on the server. The rest uses @bufbuild/protobuf, which needs no
+// `eval`.
+
 /** Parses `.proto` text with protobufjs. Its code generation, which it uses to decode values, is never run. */
 
 /** The parser's documented JSON output. Enums have `values`, messages have `fields`, and extensions have `extend`. */

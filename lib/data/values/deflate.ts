@@ -2,6 +2,8 @@ import { Deflate, Inflate, deflate, gzip, type DeflateOptions, type ZStream } fr
 import { joinByteArrays, startsWith, uint32LeAt } from './bytes';
 import { ValueFormatError } from './decoded-value';
 
+// pako returns the same bytes again, which the browsers' own streams do not.
+
 /**
  * gzip and zlib. pako is a port of zlib, so the original settings reproduce the original bytes. The browsers'
  * compression streams cannot do that.

@@ -1,6 +1,8 @@
 import { startsWith } from './bytes';
 import { ValueFormatError } from './decoded-value';
 
+// zstddec is the makers' decoder as WebAssembly. It runs on the server, because the page's policy forbids it.
+
 /** Zstandard uses the reference decoder as WebAssembly, which respects the output limit. */
 
 export function isZstd(bytes: Uint8Array): boolean {

@@ -5,6 +5,9 @@ import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from
 import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
+// Zip files need three libraries. yauzl reads foreign ones without trusting their sizes, yazl writes those above 4 GB,
+// and fflate packs both in the browser and on the server.
+
 /** Imports a zip, such as a Solr configuration set: each file becomes a znode with a value, and each folder a parent. */
 
 const unpackedBytesMax = 128 * 1_048_576;

@@ -26,6 +26,8 @@ import {
   valuesOf,
 } from './ldap-names';
 
+// ldapts has almost no dependencies, and escapes what people type.
+
 /**
  * LDAP login: finds the user's entry, and verifies the password by binding as that entry. Referrals are not followed,
  * because the other server would receive the password.

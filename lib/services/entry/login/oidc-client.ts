@@ -17,6 +17,8 @@ import type { OidcLogin } from '@/lib/config/access-settings';
 import { fetchOutbound } from '@/lib/services/core/http/outbound';
 import { possibleProxyRefusal } from '@/lib/connect/http/outbound-client';
 
+// openid-client is certified by the OpenID Foundation.
+
 /**
  * Runs OIDC discovery for each login. Nothing is cached, so new keys and endpoints apply immediately, and the console
  * can start while the provider is down.

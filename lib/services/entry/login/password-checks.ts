@@ -5,6 +5,11 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import type { AuthenticatedUser } from './begin';
 import { authenticateByLdap, type OnFound } from './ldap';
 
+// A new login method needs its settings in lib/config (access-schema.ts, access-settings.ts and resolve-access.ts), and
+// its name in lib/api/login.ts and lib/access/accounts/logins.ts. person.ts and stored-actor.ts in
+// lib/services/core/access need its name too, and the stable id of its users, which approval compares. List it here if
+// it checks passwords, and in me.ts for the login page.
+
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
   readonly atOnceMax: number;

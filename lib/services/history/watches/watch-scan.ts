@@ -14,7 +14,12 @@ import { reports, rootOf } from './matching';
 import { countedAfter } from './sent-writes';
 import type { StoredWatch } from './watch-store';
 
-/** Filters the history by watches, and by the caller's present roles. */
+/**
+ * Filters the history by watches, and by the caller's present roles.
+ *
+ * A watch has no rows of its own, so a removed role also hides earlier rows, and a slow reader needs no queue. Its
+ * stream event carries no data, so that one route applies roles and masks.
+ */
 
 export type ScannedWatch = WatchFilter & Pick<StoredWatch, 'added' | 'started'>;
 
