@@ -16,7 +16,11 @@ export interface ConditionResult {
 }
 
 export interface ClusterFacts {
-  /** The ACL of the ensemble's real root, or null if it is not known. */
+  /**
+   * The ACL of the ensemble's real root, or null if it is not known.
+   *
+   * It is known only without a chroot, and for users who may read it.
+   */
   readonly rootAcl: readonly AclEntry[] | null;
   readonly usesDigest: boolean;
   readonly usesKerberos: boolean;

@@ -4,7 +4,11 @@ import type { InstanceLayout } from './instance-columns';
 
 /** The table's columns. A column appears as soon as any row has content for it, and then stays. */
 
-/** Add a new column here. The type check then asks for its layout, cell, order and heading. */
+/**
+ * Add a new column here. The type check then asks for its layout, cell, order and heading.
+ *
+ * The browser sorts, because the server lists children only by name.
+ */
 export type ChildColumn = 'znodes' | 'bytes' | 'added' | 'size' | 'children' | 'version' | 'modified';
 
 export interface Columns {

@@ -9,6 +9,9 @@ import { diskFailureCode, isDiskFailure, tryWrite } from '@/lib/store/sqlite/dis
 import type { Db } from '@/lib/store/sqlite/driver';
 import { accessOf } from '@/lib/store/sqlite/open-or-wait';
 
+// On a full disk, databases open for reading and become writable in place. An empty database in memory would drop users
+// and protections, and accept changes whose journal is then lost.
+
 /**
  * Whether the console's disk accepts writes. It counts as full from the first failed probe until the reserve fits again,
  * so that the room of the released reserve is left to the writes that cannot wait.
