@@ -1,9 +1,4 @@
-/**
- * Collects what a script gets, and replaces the parts that differ between two runs of one release.
- *
- * Statuses, codes, values, ACLs, versions, list items and output for programs must be exact. Equal ids, zxids and
- * session ids must stay equal. Of times, addresses and folders, only the format is compared.
- */
+/** Collects what a script gets, and replaces the parts that differ between two runs of one release. */
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 

@@ -13,7 +13,6 @@ export interface Difference {
 }
 
 /** A difference that is allowed, because the old result was wrong. */
-/** An entry of corrections.json: the `script`, `step`, `path`, `old` and `new` of a failure, and a `reason`. */
 export interface Correction extends Difference {
   readonly reason: string;
 }

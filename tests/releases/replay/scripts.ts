@@ -16,10 +16,6 @@ import { zkData } from './scripts/zk-data';
 import { zkServer } from './scripts/zk-server';
 import { zoodeck } from './scripts/zoodeck';
 
-// List each new script here. Each kind of job needs one. Scripts import nothing from the product, and wait for each
-// result before they read it. If the last release lacks a script's feature, give it `newerThan` with that version. It
-// must then run without an error, and the next release records its first answers.
-
 /** By the name of their file. */
 export const scripts: Readonly<Record<string, Script>> = {
   access,

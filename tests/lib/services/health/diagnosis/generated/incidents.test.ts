@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { balancings } from './balancer';
 import { type Outcome, runIncident } from './incident';
 
+// The models of the diagnosis leave out its known limits (docs/operate/diagnosis.md), and are compared with recordings
+// of Apache's members. record.ts says how to renew those.
+
 /** `INCIDENT_SEEDS=5000` runs more seeds, and `INCIDENT_FIRST=n` begins with another one. */
 const seeds = Number(process.env.INCIDENT_SEEDS ?? 200);
 const first = Number(process.env.INCIDENT_FIRST ?? 1);
