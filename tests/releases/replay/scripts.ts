@@ -2,6 +2,7 @@ import type { Script } from './scene';
 import { access } from './scripts/access';
 import { alerts } from './scripts/alerts';
 import { audit } from './scripts/audit';
+import { compare } from './scripts/compare';
 import { editor } from './scripts/editor';
 import { failingJobs } from './scripts/failing-jobs';
 import { history } from './scripts/history';
@@ -21,6 +22,7 @@ export const scripts: Readonly<Record<string, Script>> = {
   access,
   alerts,
   audit,
+  compare,
   editor,
   'failing-jobs': failingJobs,
   history,
