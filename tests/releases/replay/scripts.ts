@@ -10,6 +10,7 @@ import { jobs } from './scripts/jobs';
 import { metrics } from './scripts/metrics';
 import { outages } from './scripts/outages';
 import { substitutions } from './scripts/substitutions';
+import { takeover } from './scripts/takeover';
 import { tree } from './scripts/tree';
 import { watches } from './scripts/watches';
 import { zkCli } from './scripts/zk-cli';
@@ -30,6 +31,7 @@ export const scripts: Readonly<Record<string, Script>> = {
   metrics,
   outages,
   substitutions,
+  takeover,
   tree,
   watches,
   'zk-cli': zkCli,
