@@ -12,6 +12,7 @@ import { outages } from './scripts/outages';
 import { substitutions } from './scripts/substitutions';
 import { takeover } from './scripts/takeover';
 import { tree } from './scripts/tree';
+import { watchWebhook } from './scripts/watch-webhook';
 import { watches } from './scripts/watches';
 import { zkCli } from './scripts/zk-cli';
 import { zkData } from './scripts/zk-data';
@@ -33,6 +34,7 @@ export const scripts: Readonly<Record<string, Script>> = {
   substitutions,
   takeover,
   tree,
+  'watch-webhook': watchWebhook,
   watches,
   'zk-cli': zkCli,
   'zk-data': zkData,
