@@ -8,10 +8,10 @@ import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { ErrorNote } from '@/components/ui/states';
-import { ignoredPatternError, isBelowWatch } from '@/lib/api/ignored-paths';
+import { ignoredPatternError, isLiteralStar } from '@/lib/api/ignored-paths';
 import type { SavedWatch } from '@/lib/api/saved-watches';
 import { watchLimits } from '@/lib/api/watch-modes';
-import { joinPath, pathError } from '@/lib/protocol/path';
+import { isDescendant, joinPath, pathError } from '@/lib/protocol/path';
 import { useWatchRequests } from '@/lib/queries/saved-watches';
 
 export interface IgnoredPathsProps {
@@ -40,7 +40,8 @@ export function IgnoredPathsDialog({ cluster, watch: { path: root, ignored }, on
     event.preventDefault();
     const typed = text.trimStart().replace(/\/$/, '');
     const path = typed.startsWith('/') ? typed : joinPath(root, typed);
-    if (typed === '' || pathError(path) !== null || !isBelowWatch(root, path)) return setInvalid('invalid');
+    const isBelow = pathError(path) === null && isDescendant(path, root) && !isLiteralStar(root, path);
+    if (typed === '' || !isBelow) return setInvalid('invalid');
     if (ignoredPatternError(root, path) !== null) return setInvalid('pattern');
     if (ignored.length >= watchLimits.ignored) return setInvalid('full');
     if (!isBusy) void put([...ignored, path], () => setText(''));

@@ -7,11 +7,28 @@ import {
   patternOfNames,
   type PathPattern,
 } from '@/lib/access/path-pattern';
-import { isDescendant, joinPath } from '@/lib/protocol/path';
+import { joinPath } from '@/lib/protocol/path';
 
 /** The ignored paths of a watch. They are patterns like those of roles, but each always covers whole subtrees. Pure. */
 
-const subtreePattern = (text: string): PathPattern => patternOfNames(accessPattern(text).names, true);
+/** A final slash, which no path has, marks a literal path. */
+const subtreePattern = (text: string): PathPattern =>
+  patternOfNames(text.endsWith('/') ? text.slice(1, -1).split('/') : accessPattern(text).names, true);
+
+/** As a pattern, `*` or `**` directly after the watched path would hide the whole watch. So it is a name, as in Dubbo's `/dubbo/*`. */
+export const isLiteralStar = (watched: string, text: string): boolean =>
+  text === joinPath(watched, '*') || text === joinPath(watched, '**');
+
+const markedLists = new WeakMap<readonly string[], readonly string[]>();
+
+/** Turns the ignored paths of a watch into a list that has the same meaning without that watch. */
+export function ignoredPatterns(watched: string, ignored: readonly string[] = []): readonly string[] {
+  if (ignored.length === 0) return ignored;
+  const marked =
+    markedLists.get(ignored) ?? ignored.map((text) => (isLiteralStar(watched, text) ? `${text}/` : text));
+  markedLists.set(ignored, marked);
+  return marked;
+}
 
 /** Scans test every znode and every change against the same list. */
 const parsedLists = new WeakMap<readonly string[], readonly PathPattern[]>();
@@ -26,10 +43,6 @@ export function isIgnored(ignored: readonly string[] | undefined, path: string):
 /** Returns those that can match a descendant of this znode. */
 export const ignoredWithin = (ignored: readonly string[], path: string): string[] =>
   ignored.filter((text) => mayMatchDescendant(subtreePattern(text), path));
-
-/** A final `/**` includes the znode before it, so directly after the watched path it would ignore the whole watch. */
-export const isBelowWatch = (watched: string, text: string): boolean =>
-  isDescendant(text, watched) && text !== joinPath(watched, '**');
 
 /** Returns why a path below the watched one is not a valid pattern, or null. The watched path is literal, and so is a `*` within an encoded URL. */
 export const ignoredPatternError = (watched: string, text: string): string | null =>

@@ -96,7 +96,7 @@ export const savedWatchesRequest = z.strictObject({
           .max(watchLimits.ignored)
           .optional()
           .describe(
-            'Subtrees below the path that are neither read nor reported. A name can be `*` or end with `*`. Any other `*` is literal',
+            'Subtrees below the path that are neither read nor reported. A name can be `*` or end with `*`. Any other `*` is literal, and so is one that would ignore the whole watch',
           ),
         isMuted: z.boolean().optional(),
         target: z.string().max(200).nullable().optional().describe('Needs the permission `settings`'),

@@ -1,5 +1,5 @@
 import { isDescendant, parentPath } from '@/lib/protocol/path';
-import { isIgnored } from './ignored-paths';
+import { ignoredPatterns, isIgnored } from './ignored-paths';
 
 /** Which changes a user's watch reports. Every page loads this file, so it has no schemas. */
 
@@ -47,7 +47,7 @@ export function watchCovers(
   { kind, path }: { readonly kind: string; readonly path: string },
 ): boolean {
   const { mode, ignored } = watch;
-  if (isIgnored(ignored, path)) return false;
+  if (isIgnored(ignoredPatterns(watch.path, ignored), path)) return false;
   if (mode === 'subtree' && isDescendant(path, watch.path)) return true;
   if (kind === 'gap') return path === watch.path || isDescendant(watch.path, path);
   if (kind === 'set' || kind === 'acl') return path === watch.path && mode !== 'children';

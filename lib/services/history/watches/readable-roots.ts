@@ -1,5 +1,5 @@
 import { exactChildren, type Visibility } from '@/lib/access/visibility';
-import { ignoredWithin, isIgnored } from '@/lib/api/ignored-paths';
+import { ignoredPatterns, ignoredWithin, isIgnored } from '@/lib/api/ignored-paths';
 import type { HistoryRoot } from '@/lib/data/history/reader';
 import { joinPath } from '@/lib/protocol/path';
 import { plainStatus, type WatchStatus } from '../recorder/watching/watch-status';
@@ -35,12 +35,13 @@ export function readableParts(
   watch: Pick<StoredWatch, 'path' | 'mode' | 'ignored' | 'listed'>,
 ): WatchParts {
   const parts = { roots: [] as HistoryRoot[], lists: [] as string[], visibility, isCut: false };
+  const ignored = ignoredPatterns(watch.path, watch.ignored);
   const hasRoom = (): boolean => !(parts.isCut ||= parts.roots.length + parts.lists.length >= partsMax);
   const add = (path: string, depth: number): void => {
-    if (hasRoom()) parts.roots.push({ path, depth, ignored: ignoredWithin(watch.ignored, path) });
+    if (hasRoom()) parts.roots.push({ path, depth, ignored: ignoredWithin(ignored, path) });
   };
   const visit = (path: string, depth: number, isCovered: boolean): void => {
-    if (parts.isCut || isIgnored(watch.ignored, path)) return;
+    if (parts.isCut || isIgnored(ignored, path)) return;
     // No role can name a child `*` literally, so this path tests the permission for an arbitrary child.
     const anyChild = joinPath(path, '*');
     if (depth > 1 && visibility.seesBelow(anyChild)) return add(path, depth);

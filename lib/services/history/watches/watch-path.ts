@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
-import { isBelowWatch, widestIgnored } from '@/lib/api/ignored-paths';
+import { isLiteralStar, widestIgnored } from '@/lib/api/ignored-paths';
 import { watchLimits } from '@/lib/api/watch-modes';
 import { isDescendant } from '@/lib/protocol/path';
 import { requirePath } from '@/lib/services/core/clusters/views';
@@ -15,7 +15,7 @@ export function requireWatchPath(path: string): void {
   requirePath(path);
 }
 
-/** The page warns of patterns that ignore nothing, such as `*.lock` and the whole watch. Scripts have always been able to send them. */
+/** The page rejects what looks like a pattern but is a name, such as `*.lock`. Scripts have always been able to send that. */
 export function ignoredBelow(watched: string, paths: readonly string[]): string[] {
   for (const path of paths) {
     requireWatchPath(path);
@@ -26,5 +26,6 @@ export function ignoredBelow(watched: string, paths: readonly string[]): string[
         { path },
       );
   }
-  return widestIgnored(paths.filter((path) => isBelowWatch(watched, path)));
+  const stars = new Set(paths.filter((path) => isLiteralStar(watched, path)));
+  return [...stars, ...widestIgnored(paths.filter((path) => !stars.has(path)))].sort();
 }

@@ -1,6 +1,5 @@
 import 'server-only';
 import { z } from 'zod';
-import { isBelowWatch } from '@/lib/api/ignored-paths';
 import type { WatchFilter } from '@/lib/api/watch-modes';
 import { parseStored } from '@/lib/base/stored-json';
 import { awaitsItsRows } from '@/lib/services/core/databases/ensembles';
@@ -97,10 +96,7 @@ export function storedWatches(cluster: string): StoredWatch[] {
     .sort((one, other) => one.seq - other.seq)
     .map((row) => ({
       ...row,
-      // 0.8.0 accepted `PATH/**`, which ignored nothing there.
-      ignored: parseStored(paths, row.ignored, 'list of ignored paths').filter((one) =>
-        isBelowWatch(row.path, one),
-      ),
+      ignored: parseStored(paths, row.ignored, 'list of ignored paths'),
       listed: parseStored(lists, row.listed, 'list of watched children'),
     }));
 }

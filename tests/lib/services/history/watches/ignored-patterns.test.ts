@@ -45,10 +45,10 @@ test('a watch reports and reads exactly the znodes that no typed pattern covers,
     const visibility = visibilityOf(
       permissionsOfRoles(loginWith([{ name: 'r', who: ['*'], on: { paths }, can: ['read'] }]).roles),
     );
-    const watch = { ...filter, ignored: ignoredBelow(filter, typed), listed };
+    const watch = { ...filter, ignored: ignoredBelow(filter.path, typed), listed };
     const { roots: parts, isCut } = readableParts(visibility, watch);
     const roots = parts.map((part) => new Root({ ...part, isUnlimited: false }));
-    const isLeftOut = modelOf(typed);
+    const isLeftOut = modelOf(typed.filter((text) => text !== joinPath(filter.path, '*')));
     const wrong = tree.filter((path) => {
       const isWanted = isWithin(path, watch.path) && !isLeftOut(path);
       const isRead = roots.some((root) => root.covers(path));
@@ -67,16 +67,20 @@ test.each([
   [['/d/com.a.*', '/d/com.*', '/d/com.b/x'], ['/d/com.*']],
   [['/d/a/**', '/d/a', '/d/a'], ['/d/a']],
   [
+    ['/d/a', '/d/*', '/d/*/b'],
+    ['/d/*', '/d/*/b', '/d/a'],
+  ],
+  [
     ['/d/a/*', '/d/*/a'],
     ['/d/*/a', '/d/a/*'],
   ],
 ])('%j is stored as %j', (typed, stored) => {
-  expect(ignoredBelow({ path: '/d', mode: 'subtree' }, typed)).toEqual(stored);
+  expect(ignoredBelow('/d', typed)).toEqual(stored);
 });
 
-test('a `*` stays literal in the watched path, and inside a name that is already stored', () => {
-  const watch = { path: '/x*y', mode: 'subtree', ignored: ['/x*y/a*b'] } as const;
-  const ignored = ignoredBelow(watch, ['/x*y/a*b', '/x*y/c*']);
+test('a `*` stays literal in the watched path, and inside a name', () => {
+  const watch = { path: '/x*y', mode: 'subtree' } as const;
+  const ignored = ignoredBelow(watch.path, ['/x*y/a*b', '/x*y/c*']);
   const covers = (name: string) => watchCovers({ ...watch, ignored }, { kind: 'set', path: `/x*y/${name}` });
   expect(['a*b', 'axb', 'c1'].filter(covers)).toEqual(['axb']);
 });

@@ -1,10 +1,9 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { newWatch, storedWatches, writeWatches } from '@/lib/services/history/watches/watch-store';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/store/sqlite/open';
-import { dir, me, restart, set, start, useScene } from './scene';
+import { create, dir, me, restart, set, start, useScene } from './scene';
 
 useScene();
 
@@ -36,20 +35,21 @@ test('patterns apply in a chroot and across a restart, also to the changes in be
   expect((await me.lines()).filter((line) => line.includes('/b/c'))).toEqual([]);
 });
 
-test('a stored pattern for the whole watch, which 0.8.0 accepted, still ignores nothing', () => {
-  start();
-  const watch = newWatch('', { path: '/config', mode: 'subtree' }, 0, 1);
-  writeWatches('main', [{ ...watch, ignored: ['/config/**', '/config/b'] }], []);
-  expect(storedWatches('main')[0]!.ignored).toEqual(['/config/b']);
-});
-
-test('a request with such a pattern, or with a `*` inside a name, is accepted as in 0.8.0', async () => {
-  start();
-  const { ignored } = await me.add({ path: '/config', ignored: ['/config/**', '/config/*a'] });
-  expect(ignored).toEqual(['/config/*a']);
-  await set('/config/a', '2');
-  await me.untilLine('set /config/a 1 → 2');
-});
+test.each([undefined, '/config'])(
+  'stars that are no pattern are names, as in 0.8.0 (chroot %s)',
+  async (chroot) => {
+    const root = chroot === undefined ? '/config' : '';
+    const names = ['*', '**', '*a'];
+    const paths = names.map((name) => `${root}/${name}`);
+    for (const name of names) await create(`/config/${name}`);
+    start({ chroot });
+    expect((await me.add({ path: root || '/', ignored: paths })).ignored).toEqual(paths);
+    await restart(() => Promise.all(names.map((name) => set(`/config/${name}`, '2'))), { chroot });
+    await set('/config/a', '2');
+    await me.untilLine(`set ${root}/a 1 → 2`);
+    expect((await me.lines()).filter((line) => line.includes('*'))).toEqual([]);
+  },
+);
 
 test.each([
   [['/other'], /only paths below it, not \/other/],
