@@ -1,6 +1,8 @@
 import { afterAll, afterEach, beforeAll } from 'vitest';
 import type { Clock } from '@/lib/config/clock';
 import { clusterApi } from '@/lib/queries/api';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { flushWrites } from '@/lib/services/core/databases/write-batch';
 import { sampledAt, startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { cluster } from '../console-host';
 import { mntr } from '../four-letter';
@@ -118,8 +120,9 @@ export function ensembleScene(id: string, script: (name: Name, minute: number) =
         minute += 1;
         await sample();
       }
-      // Samples are stored some seconds after they were taken.
-      jumpTo(timeOf(minute) + 1_000);
+      // Samples are stored a moment after they were taken. Moving the clock there would let the readings age, and
+      // an early probe, which runs in real time, could then see what the test does next before the next minute.
+      flushWrites(metricsDatabase());
     },
   };
 }
