@@ -4,12 +4,12 @@ import { isatty } from 'node:tty';
 import { StartupError } from '../startup-error';
 import { print } from './accounts';
 
+const patienceSeconds = 60;
 const explanation = `This console saves archives. After the restore, it can start in two modes:
   trial     It is always a read-only rehearsal. The current console is not affected.
   takeover  It becomes the current console. Any other one becomes read-only, and makes no more backups.
-To skip this question, add --trial or --takeover.`;
+Without an answer in ${patienceSeconds} s, this is a takeover. To skip this question, add --trial or --takeover.`;
 const question = 'Is this a trial or a takeover? Type the word: ';
-const patienceSeconds = 60;
 const unanswered = `No answer came in ${patienceSeconds} s, so this is a takeover, as in a script.
 It takes effect when the console starts. For a trial, restore again first, with --trial --force.`;
 

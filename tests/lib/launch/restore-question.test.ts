@@ -18,6 +18,7 @@ afterEach(() => {
 
 test('a script with a terminal takes over after a minute, and says so', async () => {
   const isTrial = askIsTrial(new AbortController().signal, new PassThrough());
+  expect(output).toContain('Without an answer in 60 s, this is a takeover.');
   await vi.advanceTimersByTimeAsync(59_999);
   expect(output).not.toContain('No answer');
   await vi.advanceTimersByTimeAsync(1);
