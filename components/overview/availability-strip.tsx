@@ -61,7 +61,7 @@ export function AvailabilityStrip({ cluster, availability }: StripProps) {
           )}
           {unknownMs > 0 && <span>{t('unknownFor', { length: formatDuration(unknownMs, locale) })}</span>}
         </span>
-        <span>{t('end')}</span>
+        <span className="whitespace-nowrap">{t('end')}</span>
       </div>
     </section>
   );
