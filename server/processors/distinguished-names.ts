@@ -19,8 +19,8 @@ const shownTypes: Readonly<Record<string, string>> = {
 const tags = { oid: 0x06, sequence: 0x30, set: 0x31, version: 0xa0 } as const;
 
 /**
- * The tags (UTF8String to BMPString) of values that are shown as text. Others are shown in hex. Java decodes all of
- * them as UTF-8, which garbles some, and the result here must match Java's.
+ * The tags (UTF8String to BMPString) of values that are shown as text. Others are shown in hex. Java 17 decodes all of
+ * them as UTF-8, which garbles some. Java 25 no longer does, but existing ACLs have the garbled names.
  */
 const textTags = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e]);
 

@@ -12,10 +12,10 @@ const one = <Item>(items: readonly Item[]): Item => random.pick(items);
 const many = <Item>(most: number, make: () => Item): Item[] =>
   Array.from({ length: random.int(0, most) }, make);
 
-function java(mode: 'der' | 'text', cases: readonly Buffer[]): string[] {
+function java(mode: 'der' | 'text', cases: readonly Buffer[], program = 'java'): string[] {
   const input = cases.map((bytes) => `${bytes.toString('base64')}\n`).join('');
   const source = path.join(root, 'tests/interop/java/Names.java');
-  const output = execFileSync('java', [source, mode], { input, maxBuffer: 64 << 20 });
+  const output = execFileSync(program, [source, mode], { input, maxBuffer: 64 << 20 });
   return output.toString().split('\n').slice(0, cases.length);
 }
 
@@ -70,9 +70,9 @@ const characters = [
   '😀',
 ];
 /** UTF8String, PrintableString, T61String, IA5String, BMPString, OctetString, Integer. */
-const tags = [0x0c, 0x0c, 0x13, 0x14, 0x16, 0x1e, 0x04, 0x02];
+const allTags = [0x0c, 0x0c, 0x13, 0x14, 0x16, 0x1e, 0x04, 0x02];
 
-function attribute(): Buffer {
+function attribute(tags: readonly number[]): Buffer {
   const tag = one(tags);
   const text = many(5, () => one(characters)).join('');
   const isNarrow = tag === 0x13 || tag === 0x16;
@@ -91,10 +91,14 @@ function certificate(subject: Buffer): Buffer {
   return der(0x30, der(0x30, der(0xa0, number(2)), number(1), empty, empty, empty, subject));
 }
 
-test('formats a certificate’s subject as Java does', () => {
+test.each([
+  ['Debian’s Java 17', '/usr/bin/java', allTags],
+  // It decodes T61String and BMPString differently (docs/server/differences/configuration.md).
+  ['Java 25', 'java', allTags.filter((tag) => tag !== 0x14 && tag !== 0x1e)],
+])('formats a certificate’s subject as %s does', (_name, program, tags) => {
   const names = Array.from({ length: 5_000 }, () =>
-    der(0x30, ...many(3, () => der(0x31, attribute(), ...(random.chance(0.2) ? [attribute()] : [])))),
+    der(0x30, ...many(3, () => der(0x31, attribute(tags), ...(random.chance(0.2) ? [attribute(tags)] : [])))),
   );
-  const reported = java('der', names).map((line) => Buffer.from(line, 'base64').toString());
+  const reported = java('der', names, program).map((line) => Buffer.from(line, 'base64').toString());
   expect(names.map((name) => subjectName(certificate(name)))).toEqual(reported);
 });

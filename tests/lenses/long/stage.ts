@@ -15,6 +15,8 @@ import { classPathOf } from './archives.mjs';
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
+/** Debian's Java 17. These releases of Hadoop, HBase and Dubbo do not start on Java 25. */
+const javaProgram = '/usr/bin/java';
 const opened = [
   'java.lang',
   'java.io',
@@ -125,7 +127,7 @@ export class Stage {
   }
 
   start(...args: string[]): Child {
-    const child = startChild('java', this.java(args), this.options);
+    const child = startChild(javaProgram, this.java(args), this.options);
     this.children.push(child);
     // Java exits with code 143 after SIGTERM.
     void child.exited.then((code) => (this.hasCrashed ||= typeof code === 'number' && code !== 143));
@@ -133,7 +135,7 @@ export class Stage {
   }
 
   run(...args: string[]): Promise<string> {
-    return runToEnd('java', this.java(args), this.options);
+    return runToEnd(javaProgram, this.java(args), this.options);
   }
 
   /** Waits until a newly started console would show exactly these findings and at least these facts. */
