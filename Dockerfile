@@ -1,6 +1,6 @@
 # The console, and a ZooKeeper member that works like the official image (docs/deploy/containers.md):
 #   docker build -t zoodeck .
-ARG BASE=node:24-bookworm-slim
+ARG BASE=node:26-bookworm-slim
 
 # The first two stages run on the builder's own architecture, so they need no emulation.
 FROM --platform=$BUILDPLATFORM ${BASE} AS package

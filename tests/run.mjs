@@ -3,7 +3,7 @@ import { readCommandLine, refuse } from './runner/command-line.mjs';
 import { install, missingFor, needs } from './runner/needs.mjs';
 import { Report } from './runner/report.mjs';
 import { checks, currentShare, select, shareCount, subjects } from './runner/selection.mjs';
-import { runCommands, runFiles, runOnImageNode } from './runner/steps.mjs';
+import { runCommands, runFiles } from './runner/steps.mjs';
 import { suiteNamed, suites } from './suites.mjs';
 
 /** @import { Selection, TestFile } from './runner/selection.mjs' */
@@ -102,8 +102,6 @@ function available(chosen) {
 function list(chosen) {
   for (const name of chosen.checks) console.log(name);
   for (const one of chosen.files) console.log(`${one.file}: ${suiteFor(one)}`);
-  if (chosen.suites.includes('node-24'))
-    for (const { file } of select(['core']).files) console.log(`${file}: node-24`);
   for (const note of notes) console.log(note);
 }
 
@@ -134,7 +132,6 @@ async function run(wanted, report) {
     runCommands(isBuilt && hasManyJvms ? ['class archives'] : [], report),
   ]);
   if (isBuilt && chosen.files.length > 0) await runFiles(chosen.files, report);
-  if (isBuilt && chosen.suites.includes('node-24')) await runOnImageNode(report);
 }
 
 const wanted = choose();
@@ -145,8 +142,6 @@ else {
   const report = new Report();
   await run(flags.install ? wanted : available(wanted), report);
   const { passed, failures } = report;
-  // The runner that started this one on another Node prints the summary.
-  if (process.send === undefined) report.finish(notes);
-  else process.send({ passed, failures }, () => process.disconnect());
+  report.finish(notes);
   process.exitCode = failures.length === 0 && passed > 0 ? 0 : 1;
 }

@@ -255,7 +255,7 @@ export const suites = {
   portable: {
     about: 'The portable builds, and Windows’s commands under Wine',
     share: 1,
-    needs: ['wine', 'node24', 'root'],
+    needs: ['wine', 'nodeBinary', 'root'],
     files: { portable: '*' },
   },
   kubernetes: {
@@ -278,16 +278,11 @@ export const suites = {
     },
   },
   seeds: { about: 'More seeds of the simulations', share: 5, files: { sim: 'more-seeds' } },
-  // These two run files of other suites (tests/runner/selection.mjs).
+  // This one runs files of other suites (tests/runner/selection.mjs).
   extended: {
     about: 'The tests with the tag `extended` in `fast`, `slow` and `core`',
     share: 2,
     needs: ['ssh', 'root'],
-  },
-  'node-24': {
-    about: 'The core on Node 24, which the image ships',
-    share: 1,
-    needs: ['node24', 'ssh', 'root'],
   },
 };
 

@@ -1,4 +1,4 @@
-/** Like `Map.groupBy`, which Node 20 lacks. */
+/** Like `Map.groupBy`, which the oldest supported browsers lack. */
 export function groupBy<Key, Item>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import tls from 'node:tls';
 
 /**
- * The system's CA bundles, trusted in addition to Node's own. Node 20 does not read them (`--use-system-ca` came
- * later), so they are read from the paths that Linux distributions and macOS use.
+ * The system's CA bundles, trusted in addition to Node's own. They are read from the paths that Linux distributions and
+ * macOS use.
  */
 
 const bundles = [

@@ -32,8 +32,8 @@ function filesBelow(root: string, folder: string): string[] {
 }
 
 /**
- * Maps each source to a text that changes with it. Polling is used because Node 20's recursive watcher on Linux loses
- * files that an editor replaces.
+ * Maps each source to a text that changes with it. Polling is used because a file watcher can lose files that an
+ * editor replaces.
  */
 export function sourceVersions(root: string): Map<string, string> {
   const versions = new Map<string, string>();

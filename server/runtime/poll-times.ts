@@ -16,8 +16,7 @@ export interface EventLoop {
 const { nodeTiming } = performance;
 
 export const nodeLoop: EventLoop = {
-  // Node 21 and 22.0 to 22.7 do not count turns. NaN makes each read count as one that woke the loop.
-  turns: nodeTiming.uvMetricsInfo === undefined ? () => NaN : () => nodeTiming.uvMetricsInfo.loopCount,
+  turns: () => nodeTiming.uvMetricsInfo.loopCount,
   idleMs: () => nodeTiming.idleTime,
 };
 

@@ -59,7 +59,7 @@ export class LoadConnection {
       socket.once('close', () => reject(new Error('the server closed the connection')));
     });
     const connection = new LoadConnection(socket);
-    socket.on('data', (chunk) => connection.take(chunk));
+    socket.on('data', (chunk: Buffer) => connection.take(chunk));
     socket.on('error', (error) => connection.breakOff(error));
     socket.on('close', () => connection.breakOff(new Error('the server closed the connection')));
     return connection;

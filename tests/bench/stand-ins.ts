@@ -116,7 +116,7 @@ export async function startStandIns(options: StandInOptions): Promise<StandIns> 
   function countReplies(real: Socket, client: Socket): void {
     const frames = new FrameReader(100_000_000, 0);
     traffic.connects += 1;
-    real.on('data', (chunk) =>
+    real.on('data', (chunk: Buffer) =>
       frames.push(chunk, ({ bytes }) => {
         if (sessions.has(client)) traffic.replies += 1;
         // The timeout is 0 if the session has expired.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { changeRate, watchAllRateMax } from '@/components/changes/change-rate';
 import { exactFilterOf } from '@/components/changes/exact-filter';
@@ -103,9 +103,9 @@ describe('the list of changes', () => {
     expect(keys({ kinds: 'delete', path: '/app' })).toEqual(['made 1', 'seen 2']);
   });
 
-  test('keeps time order and loses no item for any input', () => {
+  test('keeps time order and loses no item for any input', async () => {
     const times = fc.array(fc.integer({ min: 0, max: 50 }), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(times, times, (made, watched) => {
         const newest = (values: number[]) => [...values].sort((one, other) => other - one);
         const changes = newest(made).map((at, index) => change(100 - index, at));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   drawnRange,
@@ -36,10 +36,10 @@ describe('the value axis', () => {
     expect(labels(50_000, 'bytes')).toEqual(['0', '20 KiB', '40 KiB', '60 KiB']);
   });
 
-  test('every value has the unit of its axis', () => {
+  test('every value has the unit of its axis', async () => {
     const unitIn = (text: string) => /(ms|\/s|\w*B)$/.exec(text)![0];
     const units = fc.constantFrom<Unit>('ms', 'perSecond', 'bytes');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat()), units, fc.constantFrom('en', 'zh-CN'), (values, unit, locale) => {
         const axis = valueAxis(values, unit, 4);
         const texts = [
@@ -51,10 +51,10 @@ describe('the value axis', () => {
     );
   });
 
-  test('covers zero and every value with a few round steps', () => {
+  test('covers zero and every value with a few round steps', async () => {
     const value = fc.tuple(fc.integer({ min: -999, max: 9_999 }), fc.integer({ min: -9, max: 15 }));
     const units = fc.constantFrom<Unit>('ms', 'count', 'bytes', 'number');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value), units, fc.integer({ min: 2, max: 8 }), (pairs, unit, intervalsMax) => {
         const values = pairs.map(([digits, exponent]) => Number(`${digits}e${exponent}`));
         const { ticks, scale } = valueAxis(values, unit, intervalsMax);
@@ -94,9 +94,9 @@ describe('the time axis', () => {
 });
 
 describe('chart state in the URL', () => {
-  test('every zoom survives a round trip, and the API accepts it', () => {
+  test('every zoom survives a round trip, and the API accepts it', async () => {
     const time = fc.double({ min: noon - 90 * dayMs, max: noon + 90 * dayMs, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(time, time, (one, other) => {
         const zoom = zoomBetween(one, other, noon);
         expect(parseZoom(zoomText(zoom))).toEqual(zoom);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { firstLatencySpec, mainValues } from '@/components/metrics/chart-specs';
 import { withOutages } from '@/components/metrics/outages';
@@ -56,8 +56,8 @@ function chartOf({
   return { times: timesOf(grid), stepMs: grid.stepMs, sampleEveryMs, members: [{ name: 'zk1', series }] };
 }
 
-test('every stall is in a band with a peak or a gap, at every resolution, and nothing else is', () => {
-  fc.assert(
+test('every stall is in a band with a peak or a gap, at every resolution, and nothing else is', async () => {
+  await fc.assert(
     fc.property(story, (given) => {
       const chart = chartOf(given);
       const { times, stepMs, members } = chart;

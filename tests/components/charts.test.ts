@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   bandKey,
@@ -89,8 +89,8 @@ describe('values', () => {
     expect(latestValue([9, null, null, null])).toBeNull();
     expect(latestValue(undefined)).toBeNull();
   });
-  test('nearestIndex finds the point closest in time', () => {
-    fc.assert(
+  test('nearestIndex finds the point closest in time', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 0, max: 10_000 }), { minLength: 1, maxLength: 60 }),
         fc.integer({ min: -100, max: 10_100 }),

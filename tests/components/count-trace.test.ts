@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { figureOf } from '@/components/metrics/chart-data';
 import { countTrace } from '@/components/metrics/count-trace';
@@ -23,11 +23,11 @@ const statesOf = (probedAt: number, ...counts: (number | null)[]): LiveMemberSta
     ...(count === null ? { role: 'down', source: 'none' } : { role: 'follower', source: 'srvr' }),
   }));
 
-test('the figure is the last point of its line', () => {
+test('the figure is the last point of its line', async () => {
   const count = fc.option(fc.nat(50), { freq: 3 });
   const line = fc.array(count, { minLength: 4, maxLength: 4 });
   const name = fc.constantFrom('connections', 'receivedPerSecond', 'znodes');
-  fc.assert(
+  await fc.assert(
     fc.property(line, line, count, count, fc.nat(70_000), name, (one, other, first, second, at, series) => {
       const trace = countTrace(samplesOf(one, other), statesOf(at, first, second), series);
       expect([null, trace.values.findLast((value) => value !== null)]).toContain(trace.figure);

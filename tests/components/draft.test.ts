@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '@/components/editing/use-save';
 import { encodeText, sameBytes } from '@/lib/data/values/bytes';
@@ -27,24 +27,20 @@ async function draftOf(stored: Uint8Array | null, raw = false): Promise<Draft> {
 describe('an edited value', () => {
   test('is not dirty and stores its original bytes if untouched, in any view', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.uint8Array({ maxLength: 200 }),
-        fc.constantFrom(...shapes),
-        async (bytes, shape) => {
-          const draft = await draftOf(bytes);
-          const shown = withShape(draft, shape);
-          if (shown === null) return;
-          expect(isDirty(shown)).toBe(false);
-          const stored = await storedOf(shown);
-          expect(!isDraftError(stored) && sameBytes(stored, bytes)).toBe(true);
-        },
-      ),
+      fc.property(fc.uint8Array({ maxLength: 200 }), fc.constantFrom(...shapes), async (bytes, shape) => {
+        const draft = await draftOf(bytes);
+        const shown = withShape(draft, shape);
+        if (shown === null) return;
+        expect(isDirty(shown)).toBe(false);
+        const stored = await storedOf(shown);
+        expect(!isDraftError(stored) && sameBytes(stored, bytes)).toBe(true);
+      }),
     );
   });
 
   test('stores exactly the text typed, whatever its line endings', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'grapheme' }), async (text) => {
+      fc.property(fc.string({ unit: 'grapheme' }), async (text) => {
         const draft = { ...(await draftOf(encodeText('before'))), text: `${text}\r\nx\ry` };
         const stored = await storedOf(draft);
         expect(!isDraftError(stored) && sameBytes(stored, encodeText(`${text}\r\nx\ry`))).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   durationParts,
@@ -47,8 +47,8 @@ describe('durations', () => {
     [-5, '0 s'],
   ])('formats %d ms as %s', (ms, text) => expect(formatDuration(ms, 'en')).toBe(text));
 
-  test('a duration always has one or two units', () => {
-    fc.assert(
+  test('a duration always has one or two units', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 ** 12 }), (ms) => {
         const parts = durationParts(ms);
         expect(parts.length).toBeGreaterThanOrEqual(1);

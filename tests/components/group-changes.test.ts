@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { madeItem, type ChangeItem } from '@/components/change-row/change-item';
 import { changeCountOf, groupChanges, shareHeading } from '@/components/change-row/group-changes';
@@ -178,7 +178,7 @@ describe('for any changes', () => {
     maxLength: 80,
     size: 'max',
   });
-  const check = (holds: (items: ChangeItem[]) => void): void =>
+  const check = (holds: (items: ChangeItem[]) => void): Promise<void> =>
     fc.assert(
       fc.property(drafts, (some) => holds(itemsOf(some))),
       { seed: 26, numRuns: 300 },
@@ -192,9 +192,9 @@ describe('for any changes', () => {
       expect(new Set(groups.map(({ key }) => key)).size).toBe(groups.length);
     }));
 
-  test('a row’s summary is true of every change in it', () => {
+  test('a row’s summary is true of every change in it', async () => {
     const seen = new Set<string>();
-    check((items) => {
+    await check((items) => {
       for (const { kind, subject, items: members } of groupChanges(items)) {
         seen.add(kind);
         const [first, ...others] = members.map(rowOf) as [ChangeRow, ...ChangeRow[]];

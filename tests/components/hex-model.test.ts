@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stepFor } from '@/components/node/value/hex/hex-keys';
 import {
@@ -90,7 +90,7 @@ describe('editing bytes', () => {
     expect(at('End')).toMatchObject({ state: { cursor: 47 } });
   });
 
-  test('undo restores the original bytes, and redo reapplies every edit', () => {
+  test('undo restores the original bytes, and redo reapplies every edit', async () => {
     const press = fc.constantFrom<KeyPress>(
       ...['a', '0', 'Delete', 'Backspace', 'Insert', 'F2', 'ArrowLeft', 'ArrowRight', 'End'].map((key) => ({
         key,
@@ -98,7 +98,7 @@ describe('editing bytes', () => {
       { key: 'ArrowRight', shiftKey: true },
       { key: 'a', ctrlKey: true },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.array(press, { maxLength: 60 }), (bytes, presses) => {
         const end = keys(hexState(bytes), ...presses);
         let back = end;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reachOf } from '@/components/metrics/chart-data';
 import { latencyTrace } from '@/components/metrics/latency-trace';
@@ -32,14 +32,14 @@ function trace(
   return latencyTrace(samples, { ...none, ...current });
 }
 
-test('the figure is the last point of its line, and every point was measured', () => {
+test('the figure is the last point of its line, and every point was measured', async () => {
   const values = fc.array(fc.option(fc.nat(50)), { minLength: 4, maxLength: 4 });
   const figure = fc.option(
     fc
       .tuple(fc.nat(30_000), fc.nat(70_000), fc.boolean())
       .map(([periodMs, to, atLeast]) => probe(100 + periodMs, to, { atLeast })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.record({ updateMean: values, readProbeMs: values, syncProbeMs: values }),
       fc.record({ write: figure, read: figure, sync: figure }),

@@ -1,5 +1,5 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { liveStatusOf, type LiveFacts } from '@/components/layout/live/live-state';
 import { sessionState } from '@/lib/api/clusters';
@@ -35,7 +35,7 @@ test.each<[Partial<LiveFacts>, string]>([
   expect(`${kind} ${tone}`).toBe(expected);
 });
 
-test('no combination of reasons is shown as live, and stale data is always loud', () => {
+test('no combination of reasons is shown as live, and stale data is always loud', async () => {
   const yes = fc.constant(true);
   const reasons = fc.record(
     {
@@ -51,7 +51,7 @@ test('no combination of reasons is shown as live, and stale data is always loud'
     },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(reasons, (facts) => {
       const { kind, tone, at } = liveStatusOf({ ...live, ...facts }, now);
       expect(kind === 'live').toBe(Object.keys(facts).length === 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bestMatch, matcherOf } from '@/components/tree/tree-filter';
 import { longestWordOf } from '@/lib/base/matches-words';
@@ -61,7 +61,7 @@ test('each word is marked as the name spells it, and only in a name that has all
   expect(matchedWords(['member'], 'member address')).toEqual([]);
 });
 
-test('any parts of a name find it, and their marks do not overlap', () => {
+test('any parts of a name find it, and their marks do not overlap', async () => {
   const part = fc.tuple(fc.nat(service.length - 1), fc.integer({ min: 1, max: 9 }));
   const property = fc.property(fc.array(part, { minLength: 1 }), (parts) => {
     const words = parts.map(([at, length]) => service.slice(at, at + length));
@@ -73,5 +73,5 @@ test('any parts of a name find it, and their marks do not overlap', () => {
     for (const word of words)
       expect(ranges.some((range) => service.slice(...range).includes(word))).toBe(true);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

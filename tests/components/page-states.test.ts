@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   parseStates,
@@ -57,11 +57,11 @@ test('an entry returns to its last tab, each tab to its own state, and the curre
   expect(returnAddress('c', { page: 'sessions', view: 'watches' }, states, locks)).toMatch(/\?view=watches$/);
 });
 
-test('an address lists at most 50 open folders, with the newest and with the ancestors of each', () => {
+test('an address lists at most 50 open folders, with the newest and with the ancestors of each', async () => {
   const path = fc
     .array(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 1, maxLength: 5 })
     .map((names) => `/${names.join('/')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(path, { minLength: 1, maxLength: 80, size: 'max' }), (paths) => {
       const opened = [...new Set(paths.flatMap((one) => [...ancestorPaths(one), one]))].filter(
         (one) => one !== '/',

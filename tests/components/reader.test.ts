@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shapes, type Shape } from '@/components/node/value/open-value';
 import { isPlain } from '@/components/node/value/reader/plain';
@@ -65,7 +65,7 @@ describe('read-only syntax highlighting', () => {
     ]);
   });
 
-  test('the highlighted lines join back into the original text for any input', () => {
+  test('the highlighted lines join back into the original text for any input', async () => {
     const text = fc.oneof(
       fc.string(),
       fc
@@ -74,7 +74,7 @@ describe('read-only syntax highlighting', () => {
         )
         .map((parts) => parts.join('')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.constantFrom(...shapes), fc.constantFrom('\n', '\r\n'), (some, shape, end) => {
         const whole = some.replace(/\r\n|\r|\n/g, end);
         const lines = tokenLinesOf(whole, shape).map((runs) => runs.map((run) => run.text).join(''));

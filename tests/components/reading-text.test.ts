@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { prettyPrintValue } from '@/components/node/value/pretty-print';
 import { foldsOf } from '@/components/node/value/reader/folds';
@@ -32,8 +32,8 @@ test('does not reformat invalid JSON', () => {
   for (const text of ['hello big world', '{"a": tru e}']) expect(prettyPrintValue('json', text)).toBeNull();
 });
 
-test('pretty-printing any JSON preserves its value', () => {
-  fc.assert(
+test('pretty-printing any JSON preserves its value', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       expect(JSON.parse(layOutJson(text)!)).toEqual(JSON.parse(text));
     }),

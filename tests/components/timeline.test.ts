@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { spanOf } from '@/components/metrics/timeline/lanes';
 import { escapeMarkdown, markdownLink, markdownTable } from '@/components/metrics/timeline/markdown';
@@ -14,9 +14,9 @@ describe('a timeline as Markdown', () => {
     expect(escapeMarkdown('/a\u202eb')).toBe('/aU+202Eb');
   });
 
-  test('every table line has the same number of columns, for any cell content', () => {
+  test('every table line has the same number of columns, for any cell content', async () => {
     const cell = fc.string({ unit: 'binary', maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(cell, cell), { maxLength: 5 }), (rows) => {
         const lines = markdownTable(['a', 'b'], rows).split('\n');
         expect(lines).toHaveLength(rows.length + 2);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { foundZnodesOf } from '@/components/tree/found-znodes';
 import { filteredTree } from '@/components/tree/tree-filter';
@@ -59,8 +59,8 @@ function allPaths(tree: Shape, at = '/'): string[] {
 }
 
 describe('visible rows', () => {
-  test('with everything expanded and no filter, each node shows exactly once, below its parent', () => {
-    fc.assert(
+  test('with everything expanded and no filter, each node shows exactly once, below its parent', async () => {
+    await fc.assert(
       fc.property(shape, (tree) => {
         const paths = ['/', ...allPaths(tree)];
         const rows = visibleRows(input(tree, paths));
@@ -70,8 +70,8 @@ describe('visible rows', () => {
     );
   });
 
-  test('positions count from 1 to the set size among siblings, whatever the filter hides', () => {
-    fc.assert(
+  test('positions count from 1 to the set size among siblings, whatever the filter hides', async () => {
+    await fc.assert(
       fc.property(shape, fc.constantFrom('', 'a', 'b', 'z', 'nothing'), (tree, filter) => {
         const rows = nodes(rowsOf(input(tree, ['/', ...allPaths(tree)]), filter));
         const bySet = new Map<string, NodeRow[]>();
@@ -87,9 +87,9 @@ describe('visible rows', () => {
     );
   });
 
-  test('a word shows the outermost matches with their ancestors, and all children of an expanded match', () => {
+  test('a word shows the outermost matches with their ancestors, and all children of an expanded match', async () => {
     const word = fc.constantFrom('a', 'b', 'LOCK', 'z');
-    fc.assert(
+    await fc.assert(
       fc.property(shape, word, fc.func(fc.boolean()), (tree, text, isOpen) => {
         const paths = allPaths(tree);
         const whole = input(tree, ['/', ...paths.filter((path) => isOpen(path))]);
@@ -196,8 +196,8 @@ describe('keys', () => {
     expect(press('ArrowRight', '/c', true)).toBeNull();
   });
 
-  test('moves stay within the list from any row', () => {
-    fc.assert(
+  test('moves stay within the list from any row', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(rows.length - 1),
         fc.constantFrom('ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Home', 'End'),

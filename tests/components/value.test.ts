@@ -1,5 +1,5 @@
 import { EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import {
@@ -30,8 +30,8 @@ const awkwardText = fc
   .map((parts) => parts.join(''));
 
 describe('bytes stay exact', () => {
-  test('base64 and hex round trips return the same bytes', () => {
-    fc.assert(
+  test('base64 and hex round trips return the same bytes', async () => {
+    await fc.assert(
       fc.property(bytes, (value) => {
         expect(sameBytes(fromBase64(toBase64(value)), value)).toBe(true);
         expect(parseHex(hexText(value))).toEqual({ bytes: value });
@@ -41,8 +41,8 @@ describe('bytes stay exact', () => {
     );
   });
 
-  test('bytes are offered as text only if the text encodes back to the same bytes', () => {
-    fc.assert(
+  test('bytes are offered as text only if the text encodes back to the same bytes', async () => {
+    await fc.assert(
       fc.property(bytes, (value) => {
         const text = decodeText(value);
         if (text !== null) expect(sameBytes(encodeText(text), value)).toBe(true);
@@ -52,8 +52,8 @@ describe('bytes stay exact', () => {
     expect(decodeText(new Uint8Array([0xef, 0xbb, 0xbf, 0x61]))).toBe('\uFEFFa');
   });
 
-  test('the editor state preserves CRLF, lone CR, mixed endings, BOM and control characters', () => {
-    fc.assert(
+  test('the editor state preserves CRLF, lone CR, mixed endings, BOM and control characters', async () => {
+    await fc.assert(
       fc.property(awkwardText, (text) => {
         const state = EditorState.create({
           doc: text,
@@ -83,7 +83,7 @@ describe('bytes stay exact', () => {
 
   test('a compressed value decodes, and encodes back to its original bytes', async () => {
     await fc.assert(
-      fc.asyncProperty(bytes, async (value) => {
+      fc.property(bytes, async (value) => {
         const packed = new Uint8Array(gzipSync(value));
         const { layers, inner, pack } = await openValue(packed);
         expect(layers[0]).toBe('gzip');
@@ -93,8 +93,8 @@ describe('bytes stay exact', () => {
     );
   });
 
-  test('the differing span covers exactly the bytes to replace', () => {
-    fc.assert(
+  test('the differing span covers exactly the bytes to replace', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (before, after) => {
         const { prefix, suffix } = differingSpan(before, after);
         const rebuilt = [
@@ -203,7 +203,7 @@ describe('formatting and checking', () => {
           ]),
       ),
     }));
-    const property = fc.asyncProperty(element, async ([source, dense]) => {
+    const property = fc.property(element, async ([source, dense]) => {
       const formatted = await formatText('xml', source, '\r\n');
       expect(formatted.replace(/\r\n */g, '')).toBe(dense);
       expect(await formatText('xml', formatted, '\r\n')).toBe(formatted);

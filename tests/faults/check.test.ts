@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { check } from './check';
 import { checkRegisters } from './check-registers';
@@ -66,7 +66,7 @@ describe('registers', () => {
     expect(checkRegisters(history, initialValue, always)).toHaveLength(1);
   });
 
-  test('the checker agrees with a brute-force search of all orders', () => {
+  test('the checker agrees with a brute-force search of all orders', async () => {
     const value = fc.integer({ min: 0, max: 3 }).map(String);
     const operation = fc.record({
       op: fc.constantFrom<EntryOp>('write', 'quorumRead'),
@@ -77,7 +77,7 @@ describe('registers', () => {
     });
     let good = 0;
     let bad = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (operations) => {
         const written = new Set<string>(['0']);
         const history = operations.flatMap(({ op, value: wanted, outcome, from, lasts }, index) => {

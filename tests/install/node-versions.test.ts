@@ -3,13 +3,13 @@ import { oldestNode } from '@/lib/launch/node-version.mjs';
 import { pageUrl } from '../e2e/pages';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { root } from '../support/member';
-import { newestNode, nodeOfVersion } from '../support/node-versions.mjs';
+import { nodeOfVersion } from '../support/node-versions.mjs';
 import { userEnv } from '../support/packed';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-// Tests that this machine's build runs on the oldest and the newest supported Node.
+// Tests that this machine's build runs on the oldest supported Node.
 let folder: string;
 let zoodeck: Child | undefined;
 beforeEach(async () => {
@@ -45,10 +45,9 @@ async function expectItServes(here: {
   expect(await runToEnd('server/bin/zkCli', [...member, 'get', '/kept'], here)).toBe('yes\n');
 }
 
-const versions = [`${oldestNode.join('.')}.0`, newestNode];
-
-test.each(versions)('`npm start` on Node %s', async (version) => {
+test('`npm start` on the oldest supported Node', async () => {
+  const version = `${oldestNode}.0.0`;
   const env = { ...userEnv, PATH: `${await nodeOfVersion(version)}:${process.env.PATH}` };
-  expect(await runToEnd('node', ['--version'], { cwd: root, env })).toMatch(new RegExp(`^v${version}\\.?`));
+  expect(await runToEnd('node', ['--version'], { cwd: root, env })).toBe(`v${version}\n`);
   await expectItServes({ cwd: root, env });
 });

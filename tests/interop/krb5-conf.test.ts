@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { application, field, integer, sequence, text, time } from '@/lib/sasl/kerberos/der';
 import { keytabBytes } from '@/lib/sasl/kerberos/keytab';
@@ -105,7 +105,7 @@ function writeForm(form: typeof forms extends fc.Arbitrary<infer Form> ? Form : 
 
 test('generated krb5.conf files give the same ticket as kinit', async () => {
   await fc.assert(
-    fc.asyncProperty(forms, async (form) => {
+    fc.property(forms, async (form) => {
       const KRB5_CONFIG = writeForm(form);
       vi.stubEnv('KRB5_CONFIG', KRB5_CONFIG);
       await kinit('ann', { KRB5_CONFIG });

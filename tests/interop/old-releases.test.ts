@@ -42,7 +42,7 @@ async function observe({ port }: Member, codes: readonly number[]) {
     const frames = new FrameReader(100_000_000, 0);
     let isWord: boolean | undefined;
     let isHandshake = true;
-    client.on('data', (chunk) => {
+    client.on('data', (chunk: Buffer) => {
       if ((isWord ??= /^[a-z]{4}/.test(chunk.toString('latin1', 0, 4)))) return;
       frames.push(chunk, ({ bytes }) => {
         if (isHandshake) seen.connections += 1;

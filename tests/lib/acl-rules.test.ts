@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   aclEntryErrors,
@@ -71,8 +71,8 @@ describe('ACL comparison', () => {
     { selector: (item) => `${item.scheme}:${item.id}` },
   );
 
-  test('compares ACLs as equal regardless of the order of their permissions', () => {
-    fc.assert(
+  test('compares ACLs as equal regardless of the order of their permissions', async () => {
+    await fc.assert(
       fc.property(acls, (acl) => {
         expect(
           sameAcl(
@@ -84,8 +84,8 @@ describe('ACL comparison', () => {
     );
   });
 
-  test('a diff accounts for every entry of both ACLs', () => {
-    fc.assert(
+  test('a diff accounts for every entry of both ACLs', async () => {
+    await fc.assert(
       fc.property(acls, acls, (before, after) => {
         const changes = diffAcl(before, after);
         const count = (...kinds: string[]): number =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shellLine } from '@/lib/base/shell-line';
 import { terminal } from '@/lib/i18n/en/terminal';
@@ -18,8 +18,8 @@ const awkward = fc.string({ unit: fc.constantFrom(...'\'"\\ \n-a#$`;*~中\u00a0\
 const command = fc.array(awkward).map((words) => ['set', ...words]);
 const wordsIn = (text: string) => readRunbook(text).lines.map(({ words }) => words);
 
-test('commands round-trip through terminal lines, unless they cannot be quoted', () => {
-  fc.assert(
+test('commands round-trip through terminal lines, unless they cannot be quoted', async () => {
+  await fc.assert(
     fc.property(fc.array(command), (all) => {
       const text = terminalLines(all);
       if (text === null) expect(all.flat()).toContainEqual(expect.stringMatching(/'[^]*\\$/));
@@ -35,7 +35,7 @@ test('never parses a value as an option', () => {
 });
 
 test('a POSIX shell passes each word on unchanged', async () => {
-  const words = fc.sample(awkward, 300);
+  const words = await fc.sample(awkward, { numRuns: 300 });
   expect((await runToEnd('sh', ['-c', shellLine(['printf', '%s|', ...words])])).split('|')).toEqual([
     ...words,
     '',
@@ -43,8 +43,8 @@ test('a POSIX shell passes each word on unchanged', async () => {
   expect(netcatLine('srvr', '[::1]:2181')).toBe('echo srvr | nc ::1 2181');
 });
 
-test('any line parses as a command or throws a CommandError', () => {
-  fc.assert(
+test('any line parses as a command or throws a CommandError', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...usages.keys(), 'constructor', '__proto__'), awkward, (name, rest) => {
       try {
         return readCommand(splitWords(`${name} ${rest}`)).name === name;
@@ -72,9 +72,9 @@ test('the browser stores no line that may contain a secret, and ignores a corrup
   for (const text of ['{', '7', 'null', '[1]']) expect(parseHistory(text)).toEqual([]);
 });
 
-test('copied zkCli.sh lines parse back to the same words and server', () => {
+test('copied zkCli.sh lines parse back to the same words and server', async () => {
   const cluster = { members: ['zk1:2181', '[::1]:2182'], chroot: '/my app' };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command), (all) => {
       expect(readRunbook(zkCliLines(cluster, all)).lines.map(({ words, server }) => [words, server])).toEqual(
         all.map((words) => [words, 'zk1:2181,[::1]:2182/my app']),

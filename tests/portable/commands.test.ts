@@ -5,7 +5,6 @@ import manifest from '@/package.json';
 import { runToEnd, startChild, type Child } from '../support/child';
 import { fourLetter } from '../support/four-letter';
 import { root, zooCfg } from '../support/member';
-import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -35,13 +34,10 @@ test('npm can start every command on Windows, and each has a batch file', () => 
   }
 });
 
-describe.each([
-  ['this Node', () => Promise.resolve(path.dirname(process.execPath)), 'execve' in process],
-  [`Node ${imageNode}`, () => nodeOfVersion(imageNode), true],
-])('on %s', (_name, nodeFolder, replacesItself) => {
+describe('on Linux', () => {
   let env: Record<string, string>;
-  beforeEach(async () => {
-    env = { PATH: `${home}/bin:${await nodeFolder()}:${process.env.PATH}` };
+  beforeEach(() => {
+    env = { PATH: `${home}/bin:${process.env.PATH}` };
   });
 
   async function serving(): Promise<{ command: Child; pid: number }> {
@@ -55,7 +51,7 @@ describe.each([
   test('java.env beside the link’s folder sets the flags and the limits of the server', async () => {
     fs.writeFileSync(path.join(home, 'conf/java.env'), 'JVMFLAGS=-Xmx3g\nulimit -n 777\n');
     const { command, pid } = await serving();
-    expect(pid === command.pid).toBe(replacesItself);
+    expect(pid).toBe(command.pid);
     expect(fs.readFileSync(`/proc/${pid}/cmdline`, 'utf8')).toContain('--max-old-space-size=3072');
     expect(fs.readFileSync(`/proc/${pid}/limits`, 'utf8')).toMatch(/Max open files +777 /);
   });

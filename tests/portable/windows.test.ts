@@ -230,8 +230,9 @@ test('the launcher says what is missing: the rest of the zip file, or the runtim
     output: expect.stringContaining('Extract the whole zip file first'),
   });
   // This turns off Wine's own copy.
-  wine.env.WINEDLLOVERRIDES = 'vcruntime140=native';
-  onTestFinished(() => void (wine.env.WINEDLLOVERRIDES = wine.env.JAVA_HOME = undefined));
+  const usual = wine.env.WINEDLLOVERRIDES;
+  wine.env.WINEDLLOVERRIDES = `${usual};vcruntime140=native`;
+  onTestFinished(() => void Object.assign(wine.env, { WINEDLLOVERRIDES: usual, JAVA_HOME: undefined }));
   expect(await wine.cmd('zoodeck.cmd --version', unpacked)).toEqual({
     code: 1,
     output: expect.stringContaining('Zoodeck needs vcruntime140.dll.'),

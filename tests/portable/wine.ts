@@ -11,7 +11,8 @@ import { windowsPowerShell } from '../support/windows-programs.mjs';
 
 /**
  * A new Windows under Wine, whose user has a Chinese name with a space. The workarounds here are for Wine 8 itself:
- * Node cannot write to a Unix pipe, PowerShell needs a terminal, and a library for random numbers is missing.
+ * Node cannot write to a Unix pipe, PowerShell needs a terminal, a library for random numbers is missing, and
+ * `VirtualAlloc2` is incomplete.
  */
 
 export interface Terminal {
@@ -67,6 +68,20 @@ export class Wine {
     fs.writeFileSync(path.join(this.folder, 'random.def'), exports);
     const library = 'prefix/drive_c/windows/system32/bcryptprimitives.dll';
     await runToEnd('x86_64-w64-mingw32-ld', ['-shared', '-e', '0', '-o', library, 'random.def'], options);
+    await this.hideVirtualAlloc2();
+  }
+
+  /** Where this function exists, V8 reserves memory with placeholders, which Wine 8 lacks. Node then crashes at its start. */
+  private async hideVirtualAlloc2(): Promise<void> {
+    const file = path.join(this.folder, 'prefix/drive_c/windows/system32/kernelbase.dll');
+    // The new name keeps the exports sorted. Wine would load its own file instead of one that has its mark.
+    const changed = fs
+      .readFileSync(file, 'latin1')
+      .replaceAll('\0VirtualAlloc2\0', '\0VirtualAlloc1\0')
+      .replace('Wine builtin DLL', 'Wine changed DLL');
+    fs.writeFileSync(`${file}.new`, changed, 'latin1');
+    fs.renameSync(`${file}.new`, file);
+    this.env.WINEDLLOVERRIDES = 'kernelbase=native';
   }
 
   async shutDown(): Promise<void> {

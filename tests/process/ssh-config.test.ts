@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configFiles, proxyOf, readOptions } from '@/lib/connect/tunnel/config-reader';
 import { localUser } from '@/lib/connect/tunnel/ssh-files';
@@ -144,7 +144,7 @@ test('generated configurations give the same options as ssh -G', async () => {
     'teams/.hidden/config': fileOf(),
   });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       files,
       pick('zk1', 'ZK1', 'zk2.prod', 'gate'),
       pick(null, null, 'bob'),

@@ -407,7 +407,6 @@ test('with ZOO_DATADIR_AUTOCREATE_DISABLE, does not start if the data folders ar
 test('every script reports an outdated Node.js version in one line', async () => {
   const bin = path.join(home, 'bin');
   fs.mkdirSync(bin);
-  const [major, minor] = oldestNode as [number, number];
   const runWith = async (name: string, version: string) => {
     fs.writeFileSync(path.join(bin, 'node'), `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
     const env = { PATH: `${bin}:${process.env.PATH}` };
@@ -415,12 +414,12 @@ test('every script reports an outdated Node.js version in one line', async () =>
     return { code: await child.exited, output: child.output() };
   };
   for (const name of ['zkServer', 'zkCli', 'zkRolling']) {
-    for (const version of ['v9.0.0', 'v16.20.2', `v${major}.9.0`, `v${major}.${minor - 1}.9`])
+    for (const version of ['v9.0.0', 'v16.20.2', 'v20.20.2', `v${oldestNode - 1}.9.0`])
       expect(await runWith(name, version)).toEqual({
         code: 1,
-        output: `${name}: Node.js ${oldestNode.join('.')} or later is needed; this is ${version}.\n`,
+        output: `${name}: Node.js ${oldestNode} or later is needed; this is ${version}.\n`,
       });
-    for (const version of [`v${major}.${minor}.0`, 'v22.0.0', 'v100.1.0'])
+    for (const version of [`v${oldestNode}.0.0`, 'v30.0.0', 'v100.1.0'])
       expect(await runWith(name, version)).toMatchObject({ code: 0 });
   }
 });

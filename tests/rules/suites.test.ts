@@ -11,7 +11,6 @@ import {
   select,
   shareCount,
   shareFor,
-  subjects,
   testFiles as allFiles,
 } from '../runner/selection.mjs';
 import { suites } from '../suites.mjs';
@@ -164,7 +163,6 @@ test('only the subject `samples` reads ../shared', () => {
   expect(running.map(({ file }) => file)).toEqual([]);
 });
 
-test('the subject node-24 has the Node of the image', () => {
+test('the tests have the Node of the image', () => {
   expect(read('Dockerfile')).toMatch(new RegExp(`^ARG BASE=.*node:${imageNode}\\b`, 'm'));
-  expect(subjects).toContain(`node-${imageNode}`);
 });

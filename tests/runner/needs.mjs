@@ -114,7 +114,7 @@ export const needs = {
   actionlint: { conda: { actionlint: cached('actionlint/bin/actionlint') } },
   systemd: { debian: { systemd: '/usr/bin/systemd-analyze' } },
   libreOffice: { debian: { 'libreoffice-calc-nogui': '/usr/lib/libreoffice/program/libsclo.so' } },
-  node24: {
+  nodeBinary: {
     download: {
       name: `Node ${imageNode} from npm`,
       isDone: () => hasNode(imageNode),
@@ -129,7 +129,7 @@ export const needs = {
       unzip: '/usr/bin/unzip',
     },
     download: {
-      name: 'Node and PowerShell for Windows from conda-forge',
+      name: 'Node for Windows from npm, and PowerShell from conda-forge',
       isDone: hasWindowsPrograms,
       run: fetchWindowsPrograms,
     },

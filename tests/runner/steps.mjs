@@ -1,18 +1,12 @@
 // The steps of a run: commands, and Vitest with some files. Each adds its results to the report.
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
 import { root } from '../support/project-files.mjs';
 
 /** @import { Report } from './report.mjs' */
 /** @import { TestFile } from './selection.mjs' */
 /** @typedef {[program: string, ...args: string[]]} Command */
-
-/** Vitest changes `process.env`. */
-const startEnv = { ...process.env };
 
 /** What the tests' processes compile. Each run has its own folder, so that nothing in it is out of date. */
 const runFolder = path.join(root, `tests/.tmp/run-${process.pid}`);
@@ -83,7 +77,7 @@ export async function runFiles(files, report) {
     watch: false,
     allowOnly: false,
     reporters: [report.reporter(tagFilters)],
-    experimental: { fsModuleCache: true, fsModuleCachePath: path.join(runFolder, 'modules') },
+    fsModuleCachePath: path.join(runFolder, 'modules'),
   });
   await vitest.standalone();
   const specifications = (await vitest.globTestSpecifications())
@@ -94,27 +88,4 @@ export async function runFiles(files, report) {
     });
   await vitest.runTestSpecifications(specifications);
   await vitest.close();
-}
-
-/**
- * Runs the core again in a runner on the image's Node, which the consoles and members of its tests inherit.
- * @param {Report} report
- */
-export async function runOnImageNode(report) {
-  // Some tests run Node as another user, who cannot read this user's cache.
-  const folder = mkdtempSync(path.join(tmpdir(), 'zoodeck-node-'));
-  process.on('exit', () => rmSync(folder, { recursive: true }));
-  chmodSync(folder, 0o755);
-  copyFileSync(path.join(await nodeOfVersion(imageNode), 'node'), path.join(folder, 'node'));
-  const child = spawn(path.join(folder, 'node'), ['tests/run.mjs', '--all', 'core'], {
-    cwd: root,
-    env: { ...startEnv, PATH: `${folder}${path.delimiter}${startEnv.PATH}` },
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-  });
-  let results = { passed: 0, failures: [{ name: 'the runner', lines: ['It ended without a report.'] }] };
-  child.once('message', (message) => (results = /** @type {typeof results} */ (message)));
-  await once(child, 'close');
-  report.passed += results.passed;
-  for (const { name, lines } of results.failures)
-    report.failures.push({ name: `Node ${imageNode}: ${name}`, lines });
 }

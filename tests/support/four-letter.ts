@@ -11,7 +11,7 @@ export function fourLetter(
     const chunks: Buffer[] = [];
     const socket = connect({ host, port }, () => socket.write(word));
     socket.setTimeout(timeoutMs, () => socket.destroy(new Error(`${word}: no answer in ${timeoutMs} ms`)));
-    socket.on('data', (chunk) => chunks.push(chunk));
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk));
     socket.once('error', reject);
     socket.once('close', (failed) => {
       if (!failed) resolve(Buffer.concat(chunks).toString('utf8'));

@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdirSync, realpathSync, rmSync, symlinkSync, wri
 import path from 'node:path';
 import { runToEnd } from './child';
 import { root } from './member';
-import { newestNode, nodeOfVersion } from './node-versions.mjs';
+import { imageNode, nodeOfVersion } from './node-versions.mjs';
 
 /** The Dockerfile's image, built with buildah, which needs no daemon and no privileges beyond root's. */
 export interface Image {
@@ -54,7 +54,7 @@ export class ImageBuilder {
     const local = path.join(files, 'usr/local');
     for (const folder of ['bin', 'lib/node_modules'])
       mkdirSync(path.join(local, folder), { recursive: true });
-    copyFileSync(path.join(await nodeOfVersion(newestNode), 'node'), path.join(local, 'bin/node'));
+    copyFileSync(path.join(await nodeOfVersion(imageNode), 'node'), path.join(local, 'bin/node'));
     const npm = path.resolve(realpathSync((await runToEnd('which', ['npm'])).trim()), '../..');
     cpSync(npm, path.join(local, 'lib/node_modules/npm'), { recursive: true });
     symlinkSync('../lib/node_modules/npm/bin/npm-cli.js', path.join(local, 'bin/npm'));

@@ -43,13 +43,13 @@ export async function startInterceptor(targetPort: number): Promise<Interceptor>
       length.writeInt32BE(frame.length);
       member.write(Buffer.concat([length, frame]));
     };
-    client.on('data', (chunk) =>
+    client.on('data', (chunk: Buffer) =>
       frames.push(chunk, ({ bytes }) => {
         const frame = Buffer.from(bytes);
         queue = queue.then(() => forward(frame));
       }),
     );
-    member.on('data', (chunk) => void (losesReply ? client.destroy() : client.write(chunk)));
+    member.on('data', (chunk: Buffer) => void (losesReply ? client.destroy() : client.write(chunk)));
   });
   const interceptor: Interceptor = { ...relay, before: null };
   return interceptor;

@@ -1,6 +1,6 @@
 import type { DraftStorage } from '@/lib/queries/draft-store';
 
-/** The browser's storage, which Node 20 lacks. `onChange` is the storage event of other tabs. */
+/** The browser's storage, in memory. `onChange` is the storage event of other tabs. */
 export function memoryStorage(onChange = (_name: string): void => undefined) {
   const items = new Map<string, string>();
   const storage: DraftStorage = {

@@ -1,4 +1,4 @@
-// Other Node versions. npm fetches each once for all runs on this machine.
+// Node's own binaries. npm fetches each once for all runs on this machine.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
@@ -6,13 +6,12 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder } from './releases.mjs';
 
-export const newestNode = '26';
 /** The version of the Dockerfile's base image. */
-export const imageNode = '24';
+export const imageNode = '26';
 
-const name = `node-${process.platform}-${process.arch}`;
+const thisSystem = `${process.platform}-${process.arch}`;
 /** @param {string} version */
-const folderFor = (version) => path.join(cacheFolder, `${name}-${version}`);
+const folderFor = (version, system = thisSystem) => path.join(cacheFolder, `node-${system}-${version}`);
 
 /** @param {string} version */
 export const hasNode = (version) => existsSync(folderFor(version));
@@ -21,14 +20,16 @@ export const hasNode = (version) => existsSync(folderFor(version));
  * The folder with the binary.
  * @param {string} version
  */
-export async function nodeOfVersion(version) {
-  const folder = folderFor(version);
-  if (!hasNode(version)) {
+export async function nodeOfVersion(version, system = thisSystem) {
+  const name = `node-${system}`;
+  const folder = folderFor(version, system);
+  if (!existsSync(folder)) {
     await mkdir(cacheFolder, { recursive: true });
     // The folder is renamed only when it is complete.
     const draft = await mkdtemp(`${folder}.`);
     const env = { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS, ...process.env };
-    await promisify(execFile)('npm', ['install', '--prefix', draft, `${name}@${version}`], {
+    // Without --force, npm refuses a package for another system.
+    await promisify(execFile)('npm', ['install', '--force', '--prefix', draft, `${name}@${version}`], {
       cwd: draft,
       env,
     });

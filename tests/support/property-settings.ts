@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Every run tries the same inputs, so that a failure can be attributed to the change that caused it. `PROPERTY_SEED`

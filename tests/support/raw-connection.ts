@@ -13,7 +13,7 @@ export class RawConnection {
   framesReceived = 0;
 
   private constructor(readonly socket: Socket) {
-    socket.on('data', (chunk) => this.take(chunk));
+    socket.on('data', (chunk: Buffer) => this.take(chunk));
     socket.on('error', () => this.end());
     socket.on('close', () => this.end());
   }

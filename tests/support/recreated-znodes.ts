@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { isApiError } from '@/lib/api/errors';
 import type { JobView } from '@/lib/api/jobs';
@@ -232,7 +232,7 @@ export async function checkAgainstModel(scene: Scene): Promise<void> {
     'writeOutside',
   );
   const steps = fc.array(fc.tuple(action, fc.constantFrom('data', 'acl')), { maxLength: 30, size: 'max' });
-  const property = fc.asyncProperty(steps, async (chosen) => {
+  const property = fc.property(steps, async (chosen) => {
     await model.recreate();
     await model.open();
     for (const [step, part] of chosen) {

@@ -59,7 +59,7 @@ async function bundle(entry, outfile, plugins) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     sourcemap: 'inline',
     plugins: [serverOnly, ...plugins],

@@ -87,7 +87,7 @@ export async function startSeaweedFs(iam?: object): Promise<S3Server> {
     ...s3Keys.admin,
     endpoint: `http://127.0.0.1:${port}/backups`,
     region: 'us-east-1',
-    // Once undici is loaded, Node 20's own fetch rejects requests that set their Content-Length.
+    // Once undici is loaded, Node's own fetch can reject requests that set their Content-Length.
     fetch: fetch as unknown as typeof globalThis.fetch,
   });
   const isReady = async () => {

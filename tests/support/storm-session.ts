@@ -143,7 +143,7 @@ export class StormSession {
         ? connect(address)
         : connectTls({ ...address, rejectUnauthorized: false });
     this.socket = socket.setNoDelay();
-    socket.on('data', (chunk) => this.receive(socket, chunk));
+    socket.on('data', (chunk: Buffer) => this.receive(socket, chunk));
     // A close event follows every error.
     socket.on('error', () => {});
     socket.on('close', () => this.socket === socket && this.lose());

@@ -7,7 +7,7 @@ export class Stranger {
   isClosed = false;
 
   private constructor(readonly socket: Socket) {
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.received = Buffer.concat([this.received, chunk]).subarray(-1_000_000);
     });
     socket.on('error', () => (this.isClosed = true));

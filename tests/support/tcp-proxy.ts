@@ -71,7 +71,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
       const member = open();
       let delayed: Promise<unknown> | null = null;
       for (const socket of [client, member]) socket.setNoDelay(true);
-      client.on('data', (chunk) => {
+      client.on('data', (chunk: Buffer) => {
         const reply = refusal(chunk, refused);
         if (reply !== null) return void client.end(reply);
         if (cutOp !== null && requestOf(chunk, [cutOp]) >= 0) {
@@ -88,7 +88,7 @@ export async function startTcpProxy(targetPort: number, host?: string): Promise<
         if (report !== null) frames.push(chunk, ({ bytes }) => report?.(bytes));
         if (!state.hang) member.write(chunk);
       });
-      member.on('data', (chunk) => {
+      member.on('data', (chunk: Buffer) => {
         if (cutsAtReply) return relay.cut();
         burst = performance.now() - burstAt > 100 ? chunk.length : burst + chunk.length;
         burstAt = performance.now();

@@ -11,15 +11,19 @@ export { fetch } from 'undici';
 /** Each caller limits its request with a signal. That does not end a CONNECT, which keeps the default limits. */
 const timeouts = { headersTimeout: 0, bodyTimeout: 0 };
 
+/** Undici would also offer HTTP/2, in which a proxy cannot be given a whole URL as the path. */
+const http1 = { allowH2: false };
+
 function loginHeaders({ username, password }: URL): Record<string, string> {
   const login = Buffer.from(`${unescape(username)}:${unescape(password)}`).toString('base64');
   return username === '' ? {} : { 'proxy-authorization': `Basic ${login}` };
 }
 
 function connectionsTo(proxy: URL, limits: Pool.Options = {}): Pool {
-  const connect = buildConnector(trustOptions());
+  const connect = buildConnector({ ...trustOptions(), ...http1 });
   return new Pool(proxy.origin, {
     ...limits,
+    ...http1,
     // The certificate must name the proxy, and not the server in the Host header.
     connect: (options, done) =>
       connect({ ...options, servername: undefined }, (error, socket) => {
@@ -54,11 +58,11 @@ function forwarderTo(proxy: URL): Dispatcher {
 
 /** `authorities` replace those of the system for the server, but not for the proxy. */
 export function dispatcherFor(target: URL, proxy: URL | null, authorities?: readonly string[]): Dispatcher {
-  const trust = trustOptions(authorities);
-  if (proxy === null) return new Agent({ ...timeouts, connect: trust });
+  const trust = { ...trustOptions(authorities), ...http1 };
+  if (proxy === null) return new Agent({ ...timeouts, ...http1, connect: trust });
   if (forwards(proxy, target)) return forwarderTo(proxy);
   const route = isSocks(proxy)
     ? { uri: proxy.href }
     : { uri: proxy.origin, headers: loginHeaders(proxy), clientFactory: () => connectionsTo(proxy) };
-  return new ProxyAgent({ ...timeouts, ...route, requestTls: trust });
+  return new ProxyAgent({ ...timeouts, ...http1, ...route, requestTls: trust });
 }

@@ -5,7 +5,7 @@ import { discardKeys, keysOf } from './credentials';
 import { isTransient, notLikeS3, refusalError, storageError, TransientError } from './errors';
 import { exchange, type ByteRange, type HttpRequest, type Reply } from './http';
 
-// aws4fetch signs requests in 7 kB. Amazon's SDK adds 480 kB to each of four bundles, and is dropping Node 20.
+// aws4fetch signs requests in 7 kB. Amazon's SDK adds 480 kB to each of four bundles.
 
 /** Sends signed requests to a bucket. They survive transient errors, and fail with an ApiError that has no secrets. */
 

@@ -78,7 +78,7 @@ function keysOfAddress(hop: Hop, stream: Duplex): KnownKey[] {
 
 const withHint = (message: string): string =>
   message.includes('no matching key exchange')
-    ? `${message}; the console does not support the post-quantum sntrup761, and mlkem768 needs Node 24.7 or later`
+    ? `${message}; the console does not support the post-quantum sntrup761`
     : message;
 
 export interface SshLogin {

@@ -1,4 +1,4 @@
-import { createPublicKey, type JsonWebKey, type KeyObject, sign, verify } from 'node:crypto';
+import { createPublicKey, type KeyObject, sign, verify, type webcrypto } from 'node:crypto';
 import { keyTypeOf, mpint, SshReader, sshStrings } from './ssh-encoding';
 
 /** Converts between SSH's keys and signatures, and those of Node (RFC 4253, 5656, 8332 and 8709). */
@@ -31,7 +31,7 @@ export function nodePublicKeyOf(key: Buffer): KeyObject {
   const reader = new SshReader(key);
   const type = reader.text();
   const text = (bytes: Buffer): string => bytes.toString('base64url');
-  let jwk: JsonWebKey;
+  let jwk: webcrypto.JsonWebKey;
   if (type === 'ssh-rsa') jwk = { kty: 'RSA', e: text(reader.string()), n: text(reader.string()) };
   else if (type === 'ssh-ed25519') jwk = { kty: 'OKP', crv: 'Ed25519', x: text(reader.string()) };
   else if (type.startsWith('ecdsa-')) {

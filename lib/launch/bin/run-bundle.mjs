@@ -19,7 +19,7 @@ function fail(message) {
 export function runBundle(command, bundle) {
   const url = new URL('../../../dist/server/' + bundle, import.meta.url);
   if (nodeFault(process.versions.node))
-    fail(`${command}: Node.js ${oldestNode.join('.')} or later is needed; this is ${process.version}.`);
+    fail(`${command}: Node.js ${oldestNode} or later is needed; this is ${process.version}.`);
   if (!existsSync(url)) fail(command + ': it is not built; run npm run build first.');
   import(url.href).catch((error) => fail(error.stack));
 }

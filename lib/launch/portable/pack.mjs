@@ -98,9 +98,7 @@ async function writeArchive(folder, executables, file) {
       prefix: folderName,
       gzip: true,
       portable: true,
-      onWriteEntry: ({ path: name, stat }) => {
-        if (stat !== undefined) stat.mode = modeOf(name);
-      },
+      onWriteEntry: (entry) => (entry.mode = modeOf(entry.path) & 0o777),
     },
     names,
   );

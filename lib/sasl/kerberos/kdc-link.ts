@@ -59,7 +59,7 @@ function overTcp({ host, port }: KdcAddress, request: Buffer): Promise<Buffer> {
     const timer = setTimeout(() => end(() => reject(new Error('no answer'))), tcpWaitMs);
     socket.on('error', (error) => end(() => reject(error)));
     socket.on('close', () => end(() => reject(new Error('it closed the connection'))));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       chunks.push(chunk);
       bytes += chunk.length;
       if (bytes < 4) return;

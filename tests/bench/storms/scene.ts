@@ -123,7 +123,7 @@ export class StormScene {
       config: { initLimit: 10, syncLimit: 5, ...tls },
       ...(usesTls && { configOf: (id: number) => ({ secureClientPort: securePorts[id - 1]! }) }),
     });
-    // With X25519, a handshake can take Node 20 three times as long, and the generator cannot keep up.
+    // With X25519, a handshake can take three times as long, and the generator cannot keep up.
     const secureContext = createSecureContext({ ca: [], ecdhCurve: 'P-256' });
     const addresses = ensemble.members.map(({ host, port }, index) =>
       usesTls ? { host, port: securePorts[index]!, secureContext } : { host, port },

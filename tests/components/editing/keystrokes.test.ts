@@ -1,6 +1,6 @@
 import { foldable } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changedText } from '@/components/node/value/changed-text';
 import { folds } from '@/components/node/value/editor-folds';
@@ -13,8 +13,8 @@ function changeIn({ doc }: EditorState, [at, length, insert]: [number, number, s
   return { from, to: Math.min(doc.length, from + length), insert };
 }
 
-test('the incrementally updated text equals the document, with any line endings', () => {
-  fc.assert(
+test('the incrementally updated text equals the document, with any line endings', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom('\n', '\r\n', '\r'), fc.array(edits), (separator, transactions) => {
       let text = 'one\r\ntwo\nthree\r\nfour\rfive';
       let state = EditorState.create({ doc: text, extensions: EditorState.lineSeparator.of(separator) });
@@ -28,13 +28,13 @@ test('the incrementally updated text equals the document, with any line endings'
   );
 });
 
-test('cached folds equal those of a new editor', () => {
+test('cached folds equal those of a new editor', async () => {
   const open = (doc: string) => EditorState.create({ doc, extensions: folds('json') });
   const foldsIn = (state: EditorState) =>
     [1, 2, 3].map((line) => foldable(state, state.doc.line(line).from, state.doc.line(line).to));
   const text = JSON.stringify({ list: Array.from({ length: 100 }, () => ({ a: 'x [y]', b: [] })) }, null, 2);
   expect(foldsIn(open(text))[0]).toEqual({ from: 1, to: text.length - 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, (all) => {
       let state = open(text);
       for (const edit of all) {

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { valueMerger } from '@/components/node/save/value-merger';
 import { mapSides, planSave, type Choice, type Overlap } from '@/lib/data/editing/edit';
@@ -95,7 +95,7 @@ test('two additions at the same position can both be kept', () => {
   expect(merged('[1]', '[1, 2]', '[1, 3]', 'both').text).toBe('[1, 3, 2]');
 });
 
-test('merged JSON is valid, and has each new value unless the user chose against it', () => {
+test('merged JSON is valid, and has each new value unless the user chose against it', async () => {
   const mutate = (value: unknown, random: Iterator<number>, mark: () => string): unknown => {
     const roll = () => random.next().value as number;
     if (typeof value !== 'object' || value === null) return roll() < 2 ? mark() : value;
@@ -105,28 +105,32 @@ test('merged JSON is valid, and has each new value unless the user chose against
     ]);
     return Array.isArray(value) ? entries.map(([, child]) => child) : Object.fromEntries(entries);
   };
-  fc.assert(
-    fc.property(fc.array(fc.jsonValue()), fc.infiniteStream(fc.noBias(fc.nat(9))), (value, random) => {
-      let count = 0;
-      const print = (side: unknown) => JSON.stringify(side, null, (random.next().value as number) % 3);
-      const side = () => print(mutate(value, random, () => `<new ${(count += 1)}>`));
-      const sides = { base: print(value), mine: side(), theirs: side() };
-      let dropped = '';
-      const text = mergeText(sides, (overlap) => {
-        const isMine = (random.next().value as number) < 5;
-        dropped += isMine ? overlap.theirs : overlap.mine;
-        return isMine ? 'mine' : 'theirs';
-      });
-      const marks = (all: string) => all.match(/<new \d+>/g)?.sort();
-      expect(marks(JSON.stringify(JSON.parse(text)) + dropped)).toEqual(marks(sides.mine + sides.theirs));
-    }),
+  await fc.assert(
+    fc.property(
+      fc.array(fc.jsonValue()),
+      fc.iterator(fc.noBias(fc.nat(9)), { minLength: Infinity }),
+      (value, random) => {
+        let count = 0;
+        const print = (side: unknown) => JSON.stringify(side, null, (random.next().value as number) % 3);
+        const side = () => print(mutate(value, random, () => `<new ${(count += 1)}>`));
+        const sides = { base: print(value), mine: side(), theirs: side() };
+        let dropped = '';
+        const text = mergeText(sides, (overlap) => {
+          const isMine = (random.next().value as number) < 5;
+          dropped += isMine ? overlap.theirs : overlap.mine;
+          return isMine ? 'mine' : 'theirs';
+        });
+        const marks = (all: string) => all.match(/<new \d+>/g)?.sort();
+        expect(marks(JSON.stringify(JSON.parse(text)) + dropped)).toEqual(marks(sides.mine + sides.theirs));
+      },
+    ),
     { numRuns: 1_000 },
   );
 });
 
-test('hunks turn one list into the other, also in long lists with repeated items', () => {
+test('hunks turn one list into the other, also in long lists with repeated items', async () => {
   const splice = fc.tuple(fc.noBias(fc.nat(5_000)), fc.nat(5), fc.array(fc.constantFrom('0', '1', 'x')));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(20, 5_000), fc.boolean(), fc.array(splice), (length, hasUnique, splices) => {
       const before = Array.from({ length }, (_, at) => String(hasUnique && at % 9 === 0 ? at : at % 2));
       const after = splices.reduce(

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { planSave, type Choice, type Conflict } from '@/lib/data/editing/edit';
@@ -213,7 +213,7 @@ test.each(Object.keys(formats))(
   async (name) => {
     const seen = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(steps, async (all) => {
+      fc.property(steps, async (all) => {
         const world = new World(formats[name]!);
         await world.run(all);
         for (const fact of world.seen) seen.add(fact);
@@ -227,6 +227,6 @@ test.each(Object.keys(formats))(
 );
 
 test.each(bugs)('the model detects an editor that %s', async (bug) => {
-  const property = fc.asyncProperty(steps, (all) => new World(formats['compact JSON']!, bug).run(all));
-  expect((await fc.check(property, { endOnFailure: true })).failed).toBe(true);
+  const property = fc.property(steps, (all) => new World(formats['compact JSON']!, bug).run(all));
+  await expect(fc.assert(property, { endOnFailure: true })).rejects.toThrow('Property failed');
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Shape } from '@/components/node/value/open-value';
 import { inStoredStyle, prettyPrintValue } from '@/components/node/value/pretty-print';
@@ -51,8 +51,8 @@ const { irregular } = fc.letrec<{ irregular: string; value: string }>((tie) => (
     ),
 }));
 
-test('changing some strings of irregular JSON alters only their bytes', () => {
-  fc.assert(
+test('changing some strings of irregular JSON alters only their bytes', async () => {
+  await fc.assert(
     fc.property(irregular, (stored) => {
       expect(edited('json', stored, (shown) => shown.replaceAll('OLD', 'new text'))).toBe(
         stored.replaceAll('OLD', 'new text'),
@@ -62,8 +62,8 @@ test('changing some strings of irregular JSON alters only their bytes', () => {
   );
 });
 
-test('saves any typed JSON on one line without changing its meaning', () => {
-  fc.assert(
+test('saves any typed JSON on one line without changing its meaning', async () => {
+  await fc.assert(
     fc.property(irregular, fc.array(fc.jsonValue({ stringUnit: 'binary' })), (stored, value) => {
       const saved = inStoredStyle('json', stored, JSON.stringify(value, null, 2));
       expect(JSON.stringify(JSON.parse(saved))).toBe(JSON.stringify(value));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import * as previews from '@/app/api/clusters/[cluster]/changes/previews/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
@@ -62,8 +62,8 @@ const anyChange = fc.oneof(
     .map(([how, name, at]) => moved(how, `/hbase/rs/${name},${at.split(':')[1]},1790000000000`, '')),
 );
 
-beforeAll(() => {
-  const seeded = fc.sample(anyChange, { seed: 118, numRuns: 60 });
+beforeAll(async () => {
+  const seeded = await fc.sample(anyChange, { seed: 118, numRuns: 60 });
   writeHistory(
     id,
     atMs - 60_000,

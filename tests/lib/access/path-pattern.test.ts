@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   patternMatchesPath,
@@ -40,11 +40,11 @@ describe('path pattern matching', () => {
     ).toBe(false);
   });
 
-  test('mayMatchDescendant is true for every ancestor of any matching path', () => {
+  test('mayMatchDescendant is true for every ancestor of any matching path', async () => {
     const name = fc.constantFrom('a', 'b', 'ab');
     const names = fc.array(name, { maxLength: 4 });
     const patterns = fc.tuple(fc.array(fc.oneof(name, fc.constant('*')), { maxLength: 4 }), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(patterns, names, ([parts, isDeep], path) => {
         const pattern = pathPattern(
           `/${parts.join('/')}${isDeep ? (parts.length === 0 ? '**' : '/**') : ''}`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   patternMatchesPath,
@@ -14,8 +14,8 @@ const pattern = fc.tuple(names(['a', 'b', '*']), fc.boolean()).map(([parts, isDe
   return pathPattern(isDeep ? `${text}/**` : text || '/');
 });
 
-test('the intersection of two patterns matches exactly the paths that both match', () => {
-  fc.assert(
+test('the intersection of two patterns matches exactly the paths that both match', async () => {
+  await fc.assert(
     fc.property(pattern, pattern, path, (left, right, at) => {
       const both = intersectPatterns(left, right);
       const again = both && pathPattern(both.text);

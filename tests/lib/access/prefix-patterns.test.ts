@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   accessPattern,
@@ -56,7 +56,7 @@ function shownChildren(readable: readonly string[], path: string): string[] {
 }
 
 describe('patterns with prefixes agree with the model', () => {
-  test('in matches, covered subtrees, ancestors and the hints for the recorder’s copy', () => {
+  test('in matches, covered subtrees, ancestors and the hints for the recorder’s copy', async () => {
     const property = fc.property(patternText, (text) => {
       const pattern = accessPattern(text);
       const matched = matchedBy([text]);
@@ -75,10 +75,10 @@ describe('patterns with prefixes agree with the model', () => {
         allPaths.filter((path) => matched.some((one) => isWithin(path, one))),
       );
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test('in intersections, also after their text is parsed again', () => {
+  test('in intersections, also after their text is parsed again', async () => {
     const property = fc.property(patternText, patternText, (left, right) => {
       const both = intersectPatterns(accessPattern(left), accessPattern(right));
       const expected = matchedBy([left]).filter((path) => matches(right, path));
@@ -87,10 +87,10 @@ describe('patterns with prefixes agree with the model', () => {
       expect(accessPattern(both.text)).toEqual(both);
       expect(matchedBy([both.text])).toEqual(expected);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test('in the visible children, the roots of walks and the start page', () => {
+  test('in the visible children, the roots of walks and the start page', async () => {
     const property = fc.property(roleTexts, (texts) => {
       const visibility = visibilityOf(permissionsOf(texts));
       const readable = matchedBy(texts);
@@ -105,10 +105,10 @@ describe('patterns with prefixes agree with the model', () => {
       expect(readable.filter((path) => !roots.some((root) => isWithin(path, root)))).toEqual([]);
       expect(readable.filter((path) => !isWithin(path, home))).toEqual([]);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test('in the children that a token sees within its owner’s roles', () => {
+  test('in the children that a token sees within its owner’s roles', async () => {
     const property = fc.property(roleTexts, roleTexts, (owner, limits) => {
       const both = visibilityOf(intersectPermissions(permissionsOf(owner), permissionsOf(limits)));
       const ofOwner = matchedBy(owner);
@@ -122,7 +122,7 @@ describe('patterns with prefixes agree with the model', () => {
         ),
       );
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
 import { grantedPermissions } from '@/lib/access/permissions';
@@ -65,8 +65,8 @@ const pattern = fc
   );
 const patterns = fc.array(pattern, { minLength: 1, maxLength: 4 });
 
-test('visible znodes are reachable from the root, and only they and their ancestors are listed', () => {
-  fc.assert(
+test('visible znodes are reachable from the root, and only they and their ancestors are listed', async () => {
+  await fc.assert(
     fc.property(patterns, path, (granted, at) => {
       const seen = visibility(...granted);
       const parts = at === '/' ? [] : at.slice(1).split('/');
@@ -81,8 +81,8 @@ test('visible znodes are reachable from the root, and only they and their ancest
   );
 });
 
-test('a token shows no more than either its owner or its own paths', () => {
-  fc.assert(
+test('a token shows no more than either its owner or its own paths', async () => {
+  await fc.assert(
     fc.property(patterns, patterns, path, (owner, limits, at) => {
       const both = visibilityOf(intersectPermissions(reach(...owner), reach(...limits)));
       if (both.showsName(at))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interfaceIn, requestIn } from '@/lib/base/dubbo-errors';
 import { keyTextOf, providersPathOf, serviceOfProviders } from '@/lib/base/dubbo-keys';
@@ -57,7 +57,7 @@ test.each([
 
 const settings = { seed: 116, numRuns: 500 };
 
-test('a key and its path survive the round trip', () => {
+test('a key and its path survive the round trip', async () => {
   const part = fc
     .stringMatching(/^[\w.,*-]{0,12}$/)
     .filter((text) => !text.endsWith('.') && !text.endsWith(','));
@@ -66,7 +66,7 @@ test('a key and its path survive the round trip', () => {
     version: part,
     group: part,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(key, fc.constantFrom('/', '/a/dubbo'), (one, root) => {
       expect(requestIn(`No provider available for the service ${keyTextOf(one)} from`)).toMatchObject(one);
       expect(serviceOfProviders(providersPathOf(root, one.name))).toEqual({ root, name: one.name });
@@ -75,12 +75,12 @@ test('a key and its path survive the round trip', () => {
   );
 });
 
-test('any text gives a name that can be a znode, or nothing', () => {
+test('any text gives a name that can be a znode, or nothing', async () => {
   const pieces = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom(error.slice(0, 38), '/', ':', 'a.B', '..'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces), (parts) => {
       expect(requestIn(parts.join(''))?.name ?? 'none').toMatch(/^[^/.\s][^/\s]*$/);
     }),

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseDuration } from '@/lib/base/duration';
 
 const unitMs = { ms: 1, s: 1e3, m: 6e4, h: 36e5, d: 864e5, w: 6048e5, y: 31_536e6 };
 const units = Object.keys(unitMs) as (keyof typeof unitMs)[];
 
-test('a duration is the sum of its terms, in any case and spacing', () => {
+test('a duration is the sum of its terms, in any case and spacing', async () => {
   const terms = fc.array(fc.tuple(fc.nat(9_999), fc.constantFrom(...units)), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(terms, fc.constantFrom('', ' '), fc.boolean(), (all, gap, isUpper) => {
       const text = all.flat().join(gap);
       const sum = all.reduce((total, [count, unit]) => total + count * unitMs[unit], 0);

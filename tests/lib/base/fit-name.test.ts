@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitName } from '@/lib/base/fit-name';
 
@@ -80,7 +80,7 @@ const rows = fc.uniqueArray(fc.tuple(fc.oneof(dotted, dotted, other, url), colum
   size: 'max',
 });
 
-test('siblings fit, have at most one ellipsis, and never look alike', () => {
+test('siblings fit, have at most one ellipsis, and never look alike', async () => {
   const property = fc.property(rows, fc.boolean(), (list, isCompact) => {
     const names = list.map(([name]) => name);
     const shown = list.map(([name, room]) => {
@@ -91,10 +91,10 @@ test('siblings fit, have at most one ellipsis, and never look alike', () => {
     });
     expect(shown.filter((text, at) => shown.indexOf(text) !== at)).toEqual([]);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
-test('a dotted name keeps its last part whole, and is cut only at its dots', () => {
+test('a dotted name keeps its last part whole, and is cut only at its dots', async () => {
   const property = fc.property(fc.uniqueArray(dotted, { minLength: 1 }), columns, (names, room) => {
     for (const name of names) {
       const parts = name.split('.');
@@ -108,5 +108,5 @@ test('a dotted name keeps its last part whole, and is cut only at its dots', () 
       shown.forEach((text, at) => expect([parts.at(-1 - at), parts.at(-1 - at)![0]]).toContain(text));
     }
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitPath, type Names } from '@/lib/base/fit-path';
 
@@ -45,7 +45,7 @@ const paths = fc.uniqueArray(fc.array(name, { minLength: 1, maxLength: 8 }), {
 });
 const columns = fc.integer({ min: 10, max: 80 });
 
-test('a path is whole if it fits, and otherwise has its own names in order', () => {
+test('a path is whole if it fits, and otherwise has its own names in order', async () => {
   const property = fc.property(paths, columns, (list, room) => {
     for (const names of list) {
       const whole = `/${names.join('/')}`;
@@ -56,26 +56,26 @@ test('a path is whole if it fits, and otherwise has its own names in order', () 
       if (shown.length > room) expect(shown).not.toMatch(/[^/]{5}/);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test('paths that keep whole names never look the same', () => {
+test('paths that keep whole names never look the same', async () => {
   const property = fc.property(paths, columns, (list, room) => {
     const shown = list.map((names) => fitted(names, list, room)).filter((text) => !/\w…|…\w/.test(text));
     expect(new Set(shown).size).toBe(shown.length);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
-test('no omitted name would have fitted', () => {
+test('no omitted name would have fitted', async () => {
   const property = fc.property(paths, columns, (list, room) => {
     for (const shown of list.map((names) => fitted(names, list, room)))
       if (shown.includes('…')) expect(room - shown.length).toBeLessThanOrEqual('providers'.length);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test('two long names that differ in one place stay different', () => {
+test('two long names that differ in one place stay different', async () => {
   const part = fc.string({ unit: fc.constantFrom('a', 'b', '.', '😀'), maxLength: 60, size: 'max' });
   const property = fc.property(part, part, columns, (start, end, room) => {
     const list = [[`${start}1${end}`], [`${start}2${end}`]];
@@ -83,5 +83,5 @@ test('two long names that differ in one place stay different', () => {
     expect(one).not.toBe(other);
     expect(one).not.toMatch(/\p{Surrogate}/u);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

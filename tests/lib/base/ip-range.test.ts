@@ -1,5 +1,5 @@
 import { BlockList } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clientHost } from '@/lib/base/client-host';
 import { formatIpRange, narrowestMatch, parseIp, parseIpRange } from '@/lib/base/ip-range';
@@ -30,7 +30,7 @@ const range = address.chain((one) =>
   fc.nat(one.family === 'ipv4' ? 32 : 128).map((bits) => ({ ...one, bits })),
 );
 
-test('an address matches the range with the longest prefix, in any notation', () => {
+test('an address matches the range with the longest prefix, in any notation', async () => {
   const matches = fc.property(
     fc.array(range, { maxLength: 12 }),
     fc.array(address, { maxLength: 8 }),
@@ -50,12 +50,12 @@ test('an address matches the range with the longest prefix, in any notation', ()
       }
     },
   );
-  fc.assert(matches, { seed: 1, numRuns: 150 });
+  await fc.assert(matches, { seed: 1, numRuns: 150 });
 });
 
-test('writes an IPv6 address in its canonical form', () => {
+test('writes an IPv6 address in its canonical form', async () => {
   const isCanonical = fc.property(v6, (text) => formatIpRange(parseIp(text)!) === compressed(text));
-  fc.assert(isCanonical, { seed: 2, numRuns: 1_000 });
+  await fc.assert(isCanonical, { seed: 2, numRuns: 1_000 });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memberName } from '@/lib/base/connection-string';
 import { shortMemberNames } from '@/lib/base/member-names';
@@ -33,7 +33,7 @@ test.each([
   expect(namesOf(members)).toBe(names);
 });
 
-test('names are distinct, and do not depend on the order of the connection string', () => {
+test('names are distinct, and do not depend on the order of the connection string', async () => {
   const label = fc.constantFrom(
     'zk',
     'zk1',
@@ -51,7 +51,7 @@ test('names are distinct, and do not depend on the order of the connection strin
     port: fc.constantFrom(2181, 2182),
     serverId: fc.constantFrom(null, '1', '2', '3'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(member, { selector: memberName, maxLength: 5 }), (members) => {
       const names = shortMemberNames(members);
       expect(Object.keys(names)).toEqual(members.map(memberName));

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { oneAtATime } from '@/lib/base/one-at-a-time';
 
 test('tasks never overlap, keep their order, and fail only for their own caller', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.scheduler(), fc.array(fc.boolean()), async (scheduler, failing) => {
+    fc.property(fc.scheduler(), fc.array(fc.boolean()), async (scheduler, failing) => {
       const enqueue = oneAtATime();
       const steps: string[] = [];
       const results = failing.map((fails, at) =>

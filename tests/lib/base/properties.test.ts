@@ -1,5 +1,5 @@
 import { parseLines } from 'dot-properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entryOffsets, propertyPairs, writtenKey } from '@/lib/base/properties';
 
@@ -18,8 +18,8 @@ const file = fc
   .map(([lines, end]) => lines.join(end));
 const seeded = { seed: 1, numRuns: 2000 };
 
-test('reads generated files like an independent parser', () => {
-  fc.assert(
+test('reads generated files like an independent parser', async () => {
+  await fc.assert(
     fc.property(file, (text) => {
       expect(propertyPairs(text)).toEqual(parseLines(text).filter((one) => Array.isArray(one)));
     }),
@@ -27,8 +27,8 @@ test('reads generated files like an independent parser', () => {
   );
 });
 
-test('finds the key and the value of a line as they are written', () => {
-  fc.assert(
+test('finds the key and the value of a line as they are written', async () => {
+  await fc.assert(
     fc.property(spaces, key, separator, key, (indent, name, gap, text) => {
       const written = indent + name + gap + text;
       expect(writtenKey(written)).toBe(name);

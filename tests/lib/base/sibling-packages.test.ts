@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { groupBy } from '@/lib/base/group-by';
 import { packageShortener } from '@/lib/base/sibling-packages';
@@ -46,7 +46,7 @@ const className = fc
   .map((name) => name.flat().join('.'));
 const packageOf = (name: string): string => name.replace(/[A-Z].*/, '');
 
-test('a package has one form, and the names fit and never look alike', () => {
+test('a package has one form, and the names fit and never look alike', async () => {
   const names = fc.uniqueArray(className, { maxLength: 60, size: 'max' });
   const property = fc.property(names, fc.integer({ min: 10, max: 50 }), (list, columns) => {
     const pairs = shown(list, columns).flatMap((short, at) =>
@@ -57,5 +57,5 @@ test('a package has one form, and the names fit and never look alike', () => {
     expect(pairs.filter(({ short }) => short.length > columns)).toEqual([]);
     expect(new Set(pairs.map(({ short }) => short)).size).toBe(pairs.length);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distinctNames } from '@/lib/base/neighbours';
 import { summaryName } from '@/lib/base/readable-names';
@@ -39,8 +39,8 @@ const shownOf = (name: string) => ({ path: name, stored: [name], shown: [summary
 const distinctName = (name: string, siblings: readonly string[]) =>
   distinctNames(shownOf(name), siblings.map(shownOf))[0]!;
 
-test('no two siblings look the same', () => {
-  fc.assert(
+test('no two siblings look the same', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(names, { minLength: 2, maxLength: 40 }), (siblings) => {
       const shown = siblings.map((name) => seen(visibleName(distinctName(name, siblings))));
       expect(new Set(shown).size).toBe(siblings.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { FrameReader, type Frame } from '@/lib/client/framing';
 
@@ -24,9 +24,9 @@ function cut(bytes: Buffer, places: readonly number[]): Buffer[] {
   return at.slice(1).map((end, index) => bytes.subarray(at[index], end));
 }
 
-test('reassembles frames in order from any chunks, and truncates oversized ones to their header', () => {
+test('reassembles frames in order from any chunks, and truncates oversized ones to their header', async () => {
   const bodies = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, fc.array(fc.nat(), { maxLength: 30 }), (all, places) => {
       const frames = read(cut(Buffer.concat(all.map(framed)), places), 20);
       expect(frames.map((frame) => [...frame.bytes])).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatConnectionString, memberName, parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
@@ -45,7 +45,7 @@ describe('connection strings', () => {
     expect(parseConnectionString(text)).toBe(reason);
   });
 
-  test('formatting and parsing round-trip', () => {
+  test('formatting and parsing round-trip', async () => {
     const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6());
     const member = fc.record({
       host: host.map((name) => name.toLowerCase()),
@@ -55,7 +55,7 @@ describe('connection strings', () => {
     const chroot = fc
       .array(fc.stringMatching(/^[a-z0-9]+$/), { maxLength: 3 })
       .map((names) => names.map((name) => `/${name}`).join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(members, chroot, (named, below) => {
         const connection = { members: named, chroot: below };
         expect(parseConnectionString(formatConnectionString(connection))).toEqual(connection);

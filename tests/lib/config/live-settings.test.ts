@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { consoleHost } from '@/lib/config/host';
 import { forEachCluster, setConfiguredSettings, setFormClusters } from '@/lib/config/live-settings';
@@ -61,5 +61,5 @@ test('the file wins an ID conflict, and a cluster keeps its state until its addr
     }
     await host.stop();
   };
-  await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 8 }), run), { seed: 46, numRuns: 150 });
+  await fc.assert(fc.property(fc.array(step, { maxLength: 8 }), run), { seed: 46, numRuns: 150 });
 });

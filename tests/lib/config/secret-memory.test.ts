@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig } from '@/lib/config/resolve';
@@ -25,7 +25,7 @@ const step = fc.record({
   files: fc.record({ one: fileState, two: fileState, word: fileState }),
 });
 
-test('a secret is kept only by a running cluster with the same addresses and reference', () => {
+test('a secret is kept only by a running cluster with the same addresses and reference', async () => {
   let keptCount = 0;
   const property = fc.property(fc.array(step, { minLength: 2, maxLength: 8 }), (steps) => {
     let memory = new SecretMemory();
@@ -75,6 +75,6 @@ test('a secret is kept only by a running cluster with the same addresses and ref
       expect(new Set(memory.missing.map((one) => one.file))).toEqual(kept);
     });
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
   expect(keptCount).toBeGreaterThan(10);
 });

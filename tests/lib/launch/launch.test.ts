@@ -18,13 +18,13 @@ afterEach(async () => {
 });
 
 describe('the version of Node', () => {
-  test.each(['20.19.0', '20.20.2', '22.0.0', '24.1.0'])('%s is accepted', (version) => {
+  test.each(['26.0.0', '26.15.1', '100.1.0'])('%s is accepted', (version) => {
     expect(nodeFault(version)).toBeNull();
   });
 
-  test.each(['8.17.0', '18.20.4', '20.18.3'])('%s is rejected with a one-line message', (version) => {
+  test.each(['8.17.0', '20.20.2', '25.9.0'])('%s is rejected with a one-line message', (version) => {
     const fault = nodeFault(version)!;
-    expect(fault).toContain(`needs Node 20.19 or newer; this is Node ${version}`);
+    expect(fault).toContain(`needs Node 26 or newer; this is Node ${version}`);
     expect(fault).not.toContain('\n');
   });
 
@@ -42,7 +42,7 @@ describe('the version of Node', () => {
 
   test('the minimum matches engines in package.json', () => {
     const { engines } = JSON.parse(readFileSync('package.json', 'utf8')) as { engines: { node: string } };
-    expect(engines.node).toBe(`>=${oldestNode.join('.')}.0`);
+    expect(engines.node).toBe(`>=${oldestNode}.0.0`);
   });
 });
 

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeNode } from '@/lib/launch/portable/node-binary.mjs';
 
 /** tests/portable packs real binaries for Windows and Linux. These are the headers of the others. */
 
-function binary(header: string, text = 'node.js/v24.1.0'): Buffer {
+function binary(header: string, text = 'node.js/v26.1.0'): Buffer {
   const bytes = Buffer.alloc(8192);
   bytes.write(header, 'hex');
   bytes.write(text, 512);
@@ -18,12 +18,12 @@ test.each([
   [binary('cffaedfe07000001'), 'macos-x64', '@libsql/darwin-x64'],
   [binary(elf('b700')), 'linux-arm64', '@libsql/linux-arm64-gnu'],
   [
-    binary(elf('3e00'), '/lib/ld-musl-x86_64.so.1 node.js/v24.1.0'),
+    binary(elf('3e00'), '/lib/ld-musl-x86_64.so.1 node.js/v26.1.0'),
     'linux-musl-x64',
     '@libsql/linux-x64-musl',
   ],
 ])('recognizes the system of binary %#', (bytes, label, libsql) => {
-  expect(describeNode('node', bytes)).toMatchObject({ label, libsql, version: '24.1.0' });
+  expect(describeNode('node', bytes)).toMatchObject({ label, libsql, version: '26.1.0' });
 });
 
 test('refuses an old Node, and a universal binary for macOS', () => {
@@ -33,9 +33,9 @@ test('refuses an old Node, and a universal binary for macOS', () => {
   expect(() => describeNode('both', binary('cafebabe00000002'))).toThrow('both is not a program for');
 });
 
-test('any other bytes get an error that names the file', () => {
+test('any other bytes get an error that names the file', async () => {
   const start = fc.constantFrom('4d5a', '7f454c46', 'cffaedfe', '');
-  fc.assert(
+  await fc.assert(
     fc.property(
       start,
       fc.uint8Array({ minLength: 64, maxLength: 100 }),

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shell } from '@/lib/lenses/command';
 import { below, factsOf, onlySeen, seenIn, sentences, TreeLook, type Tree } from '../../support/lens-tree';
@@ -101,7 +101,7 @@ test('handles mixed releases during a Flink upgrade', async () => {
 });
 
 test('quotes a name from a value as a single shell argument', async () => {
-  const texts = fc.sample(fc.string(), { numRuns: 200, seed: 1 });
+  const texts = await fc.sample(fc.string(), { numRuns: 200, seed: 1 });
   const script = texts.map((text) => shell`printf '%s\\n' ${text}`).join('\n');
   expect(execFileSync('sh', ['-c', script], { encoding: 'utf8' })).toBe(`${texts.join('\n')}\n`);
   const topic = topicOf('a;b', { partitions: [[2, 1]], states: { 0: { leader: -1, isr: [2] } } });

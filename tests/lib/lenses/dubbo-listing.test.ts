@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exactFilter, type RegistryView } from '@/lib/base/registry-filter';
 import { dubbo } from '@/lib/lenses/dubbo';
@@ -93,7 +93,7 @@ test('each group counts, and leads to, exactly the registrations that were writt
     side: fc.constantFrom('providers' as const, 'consumers' as const),
   });
   const lists = fc.uniqueArray(written, { minLength: 1, selector: (one) => JSON.stringify(one) });
-  const property = fc.asyncProperty(lists, async (all) => {
+  const property = fc.property(lists, async (all) => {
     const directory = await directoryIn(
       ...all.map(({ service, host, application, side }) =>
         side === 'providers'

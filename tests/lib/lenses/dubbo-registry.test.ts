@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dubbo } from '@/lib/lenses/dubbo';
 import { instanceOfValue } from '@/lib/lenses/value-instance';
@@ -120,7 +120,7 @@ test.for(recordedCalls())(
         maxLength: 40,
       },
     );
-    for (const hidden of fc.sample(hiding, { seed: 116, numRuns: 30 })) {
+    for (const hidden of await fc.sample(hiding, { seed: 116, numRuns: 30 })) {
       const changed = hidden.map(([path, how]) => [path, { ...(tree[path] as Planted), [how]: true }]);
       const after = await unservedIn({ ...tree, ...Object.fromEntries(changed) });
       expect(

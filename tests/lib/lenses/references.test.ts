@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { factsOf, onlySeen, type Seen } from '../../support/lens-tree';
 import { hadoop, hbase, patroni, solr } from '../../support/lens-trees/generated/databases';
@@ -21,7 +21,7 @@ const generators = {
   druid,
   flink,
 };
-const draws = fc.sample(fc.array(fc.nat(), { minLength: 16, maxLength: 16 }), { seed: 1, numRuns: 25 });
+const draws = await fc.sample(fc.array(fc.nat(), { minLength: 16, maxLength: 16 }), { seed: 1, numRuns: 25 });
 
 function pickerOf(numbers: readonly number[]): Picker {
   let next = 0;

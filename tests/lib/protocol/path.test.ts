@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   absolutePath,
@@ -43,8 +43,8 @@ test.each([
   expect(pathError(path)).toContain(word);
 });
 
-test('joining the parent and the name of any valid path gives that path', () => {
-  fc.assert(
+test('joining the parent and the name of any valid path gives that path', async () => {
+  await fc.assert(
     fc.property(fc.string({ maxLength: 20 }), (text) => {
       const path = `/${text}`;
       if (pathError(path) !== null || path === '/') return;
@@ -60,8 +60,8 @@ const nameLists = fc.array(fc.constantFrom('a', 'ab', 'a b', 'b', '日'), { maxL
 const pathOf = (names: readonly string[]): string => `/${names.join('/')}`;
 const seeded = { seed: 1, numRuns: 2000 };
 
-test('the parts of a path agree with its list of names', () => {
-  fc.assert(
+test('the parts of a path agree with its list of names', async () => {
+  await fc.assert(
     fc.property(nameLists, (names) => {
       const path = pathOf(names);
       expect(pathNames(path)).toEqual(names);
@@ -75,8 +75,8 @@ test('the parts of a path agree with its list of names', () => {
   );
 });
 
-test('isWithin and isDescendant compare whole names from the left', () => {
-  fc.assert(
+test('isWithin and isDescendant compare whole names from the left', async () => {
+  await fc.assert(
     fc.property(nameLists, nameLists, (names, rootNames) => {
       const path = pathOf(names);
       const root = pathOf(rootNames);
@@ -89,8 +89,8 @@ test('isWithin and isDescendant compare whole names from the left', () => {
   );
 });
 
-test('relative and absolute paths convert in both directions', () => {
-  fc.assert(
+test('relative and absolute paths convert in both directions', async () => {
+  await fc.assert(
     fc.property(nameLists, nameLists, (rootNames, names) => {
       const root = pathOf(rootNames);
       const path = pathOf([...rootNames, ...names]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Codec, RecordCodec } from '@/lib/jute/codec';
 import { JuteError } from '@/lib/jute/error';
@@ -75,8 +75,8 @@ describe.each(records.map((codec) => [codec.name, codec] as const))('%s', (name,
     expect(codec.decode(Buffer.from(goldenRecords[name]!, 'hex'))).toEqual(value);
   });
 
-  test('round-trips any values', () => {
-    fc.assert(
+  test('round-trips any values', async () => {
+    await fc.assert(
       fc.property(arbitraryOf(codec), (value) => {
         expect(codec.decode(codec.encode(value as Record<string, unknown>))).toEqual(value);
       }),
@@ -92,8 +92,8 @@ describe.each(records.map((codec) => [codec.name, codec] as const))('%s', (name,
     }
   });
 
-  test('random bytes give a value or a JuteError, nothing else', () => {
-    fc.assert(
+  test('random bytes give a value or a JuteError, nothing else', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => {
         try {
           codec.decode(Buffer.from(bytes));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import type { SearchView } from '@/lib/api/searches';
 import { api, apiKey, apiQuery, apiUrl, clusterApi, invalidate } from '@/lib/queries/api';
@@ -62,10 +62,10 @@ describe('types', () => {
   });
 });
 
-test('any text arrives unchanged in a parameter or a query', () => {
+test('any text arrives unchanged in a parameter or a query', async () => {
   // A URL cannot hold a segment that consists only of dots.
   const text = fc.oneof(fc.string({ unit: 'grapheme' }), fc.string()).filter((one) => !/^\.{0,2}$/.test(one));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, (name, id, node) => {
       const url = apiUrl('GET clusters/[cluster]/comparisons/[id]/difference', {
         cluster: name,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { DoubleBarrier } from '@/lib/recipes/barrier';
@@ -12,8 +12,8 @@ import { expectLinear } from '../../support/work';
 const lockName = (counter: number, isShared: boolean): string =>
   `token-${isShared ? 'shared' : 'exclusive'}-lock-${String(counter).padStart(10, '0')}`;
 
-test('the holders of a lock are the znodes without a blocker', () => {
-  fc.assert(
+test('the holders of a lock are the znodes without a blocker', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(8), fc.boolean())), (places) => {
       const names = places.map((place) => lockName(...place));
       expect(holdersOf(names)).toEqual(lineOf(names).filter((name) => !blockerOf(name, names)));

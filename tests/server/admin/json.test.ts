@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseJsonExactly } from '@/lib/services/core/probes/json';
 import { JavaDouble, JsonList, JsonObject, jsonText, type Json } from '@/server/admin/json';
@@ -22,11 +22,11 @@ test('formats JSON like Jackson', () => {
   );
 });
 
-test('a 64-bit number keeps every digit, and is signed as in Java', () => {
+test('a 64-bit number keeps every digit, and is signed as in Java', async () => {
   expect(written(72057759383289857n)).toBe('72057759383289857');
   expect(written(2n ** 63n - 1n)).toBe('9223372036854775807');
   expect(written(0xff00_0000_0000_0001n)).toBe('-72057594037927935');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (number) => {
       const read = parseJsonExactly(written(new JsonList([number]))) as (string | number)[];
       expect(BigInt(read[0]!)).toBe(number);
@@ -34,9 +34,9 @@ test('a 64-bit number keeps every digit, and is signed as in Java', () => {
   );
 });
 
-test('any string round-trips unchanged', () => {
+test('any string round-trips unchanged', async () => {
   expect(written('"\\\n\u0001\u001f<é>')).toBe('"\\"\\\\\\n\\u0001\\u001F<é>"');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' }), (name, text) => {
       fc.pre(name !== '__proto__');
       expect(JSON.parse(written(new JsonObject([[name, text]])))).toEqual({ [name]: text });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseProperties } from '@/lib/base/properties';
 import { windowsPathFaults } from '@/server/config/windows-paths';
@@ -55,9 +55,9 @@ test('asks for UTF-8 if a Chinese path was saved in GBK', () => {
   ]);
 });
 
-test('any path that Explorer shows is refused, and its correction is read as that path', () => {
+test('any path that Explorer shows is refused, and its correction is read as that path', async () => {
   const name = fc.stringMatching(/^[a-zA-Z0-9张三._-]{1,4}( [a-z]{1,3})?$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name, { minLength: 1, maxLength: 4 }), (names) => {
       const [fault] = faultsIn(`dataDir=D:\\${names.join('\\')}\r\n`);
       const corrected = /Write (.*)$/.exec(fault!)![1]!;

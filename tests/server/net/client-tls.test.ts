@@ -190,7 +190,7 @@ test('a unified port accepts plaintext and TLS, even a handshake split into sing
       .on('error', () => {});
     socket
       .on('error', () => {})
-      .on('data', (chunk) => {
+      .on('data', (chunk: Buffer) => {
         for (const byte of chunk) out.write(Buffer.of(byte));
       });
     out.pipe(socket);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FrameReader } from '@/server/net/frame-reader';
 
@@ -44,7 +44,7 @@ test('byte by byte gives the same frames', () => {
   expect(framesOf([...stream].map((byte) => Buffer.from([byte]))).frames).toEqual(expected);
 });
 
-test('random frames survive random chunking', () => {
+test('random frames survive random chunking', async () => {
   const property = fc.property(
     fc.array(fc.uint8Array({ maxLength: 60 }), { maxLength: 12 }),
     fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),
@@ -59,7 +59,7 @@ test('random frames survive random chunking', () => {
       expect(framesOf(chunks).frames).toEqual(parts.map((part) => Buffer.from(part).toString('hex')));
     },
   );
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test('keeps chunks in order when they arrive before earlier frames are consumed', () => {
@@ -101,10 +101,10 @@ test('peeks at the first four bytes without consuming them', () => {
   expect(reader.rest().toString()).toBe('ruok\n');
 });
 
-test('counts the waiting frames and dates each by its last byte, however the stream is cut', () => {
+test('counts the waiting frames and dates each by its last byte, however the stream is cut', async () => {
   const ends = payloads.map((_, at) => Buffer.concat(payloads.slice(0, at + 1).map(frame)).length);
   const steps = fc.array(fc.record({ bytes: fc.oneof(fc.nat(6), fc.nat(900)), reads: fc.nat(2) }));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.boolean(), (all, putsBack) => {
       const reader = new FrameReader(limit);
       const cuts: number[] = [];

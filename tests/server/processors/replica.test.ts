@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
@@ -151,7 +151,7 @@ interface SnapshotInTheMaking {
 }
 
 describe('for any requests and any batching of disk syncs', () => {
-  test('digests agree, and log and fuzzy snapshots rebuild the same tree', () => {
+  test('digests agree, and log and fuzzy snapshots rebuild the same tree', async () => {
     const property = fc.property(fc.array(step, { minLength: 5, maxLength: 60 }), fc.nat(), (steps, when) => {
       const stage = new Stage();
       const mismatches: bigint[] = [];
@@ -184,7 +184,7 @@ describe('for any requests and any batching of disk syncs', () => {
       expect(again.tree.ephemeralsCount).toBe(tree.ephemeralsCount);
       expect(describeTree(restored(making!, stage.log.entries).tree)).toEqual(expected);
     });
-    fc.assert(property, { numRuns: 400 });
+    await fc.assert(property, { numRuns: 400 });
   });
 });
 
@@ -208,7 +208,7 @@ function beginApacheSnapshot(database: Database): SnapshotInTheMaking {
   };
 }
 
-test("the log rebuilds the tree from Apache's snapshots, which can have later znodes of the same name", () => {
+test("the log rebuilds the tree from Apache's snapshots, which can have later znodes of the same name", async () => {
   const writes = fc.array(fc.tuple(fc.constantFrom('create', 'create', 'delete', 'set', 'clear'), path), {
     maxLength: 12,
     size: 'max',
@@ -240,7 +240,7 @@ test("the log rebuilds the tree from Apache's snapshots, which can have later zn
       expect(tree.digest.value).toBe(digestFromScratch(tree));
     },
   );
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
 test('digests are compared only from the end of a snapshot that is ahead of the log', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressConflicts } from '@/server/quorum/addresses';
 import type { QuorumConfig } from '@/server/quorum/contract';
@@ -156,8 +156,8 @@ function voters(count: number): string {
   return Array.from({ length: count }, (_, index) => `server.${index + 1}=h${index + 1}:1:2`).join('@');
 }
 
-test('a majority is more than half of the voters; observers and unknown ids do not count', () => {
-  fc.assert(
+test('a majority is more than half of the voters; observers and unknown ids do not count', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 9 }),
       fc.uniqueArray(fc.integer({ min: 1, max: 30 })),
@@ -172,7 +172,7 @@ test('a majority is more than half of the voters; observers and unknown ids do n
   );
 });
 
-test('any two quorums of one config intersect, also with groups and weights', () => {
+test('any two quorums of one config intersect, also with groups and weights', async () => {
   const config = fc
     .tuple(
       fc.array(fc.integer({ min: 0, max: 2 }), { minLength: 3, maxLength: 7 }),
@@ -188,7 +188,7 @@ test('any two quorums of one config intersect, also with groups and weights', ()
       return parse([voters(groupOf.length), ...groups, ...lines].join('@'));
     });
   const ids = fc.uniqueArray(fc.integer({ min: 1, max: 7 }));
-  fc.assert(
+  await fc.assert(
     fc.property(config, ids, ids, (quorums, one, other) => {
       fc.pre(quorums.hasQuorum(new Set(one)) && quorums.hasQuorum(new Set(other)));
       expect(one.some((id) => other.includes(id))).toBe(true);

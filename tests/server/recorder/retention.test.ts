@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { retainedBases, type SizedBase, type SizedSpan } from '@/server/recorder/retention';
 
@@ -16,7 +16,7 @@ const drawnSpans = fc.array(
 const bytesOf = (bases: readonly SizedBase[]): number =>
   bases.reduce((sum, { snapshotBytes, logBytes }) => sum + snapshotBytes + logBytes, 0);
 
-test('retention covers the time if it fits, meets the size if it can, and keeps the largest sole copies', () => {
+test('retention covers the time if it fits, meets the size if it can, and keeps the largest sole copies', async () => {
   const property = fc.property(
     drawnSpans,
     size,
@@ -49,5 +49,5 @@ test('retention covers the time if it fits, meets the size if it can, and keeps 
       if (bytesOf(kept.flat()) > bytes) expect(kept.flat().length).toBeLessThanOrEqual(4);
     },
   );
-  fc.assert(property, { seed: 50, numRuns: 300 });
+  await fc.assert(property, { seed: 50, numRuns: 300 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ops } from '@/lib/protocol/ops';
 import { JuteReader } from '@/lib/jute/reader';
@@ -133,8 +133,8 @@ const facts = (random: Random): TxnFacts => {
   ]);
 };
 
-test('replay on a fuzzy snapshot reports the same changes, and never a wrong previous value', () => {
-  fc.assert(
+test('replay on a fuzzy snapshot reports the same changes, and never a wrong previous value', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1e9 }), (seed) => {
       const random = new Random(seed);
       const stage = new Stage();

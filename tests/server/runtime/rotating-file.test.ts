@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { RotatingFile, type RotatingFileOptions } from '@/server/runtime/rotating-file';
 import { removeDir, tempDir } from '@/tests/support/temp';
@@ -40,7 +40,7 @@ function parts(): string[] {
 test('writes whole lines in order, within the file size limit, and appends across restarts', async () => {
   const lines = fc.array(fc.string({ unit: 'grapheme', maxLength: 60 }), { maxLength: 25 });
   await fc.assert(
-    fc.asyncProperty(fc.array(lines, { maxLength: 4 }), async (runs) => {
+    fc.property(fc.array(lines, { maxLength: 4 }), async (runs) => {
       const folder = fs.mkdtempSync(path.join(home, 'run-'));
       const before = file;
       file = path.join(folder, 'log');

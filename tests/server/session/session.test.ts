@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SessionIds } from '@/server/session/session-ids';
 import { sessionPassword } from '@/server/session/session-password';
@@ -35,7 +35,7 @@ describe('session ids', () => {
 describe('expiry', () => {
   const tick = 1_000;
 
-  test('happens between the timeout and one tick later, counted from the last touch', () => {
+  test('happens between the timeout and one tick later, counted from the last touch', async () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 3_999 }), { maxLength: 20 }), (gaps) => {
       const tracker = new SessionTracker(tick, 0);
       const session = tracker.add(1n, 4_000, 0);
@@ -50,7 +50,7 @@ describe('expiry', () => {
       expect(session.closing).toBe(true);
       expect([...tracker.takeExpired(now + 60_000)]).toEqual([]);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   test('follows a shorter timeout negotiated later', () => {

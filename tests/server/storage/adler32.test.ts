@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adler32 } from '@/server/storage/adler32';
 
@@ -8,8 +8,8 @@ function zlibAdler(bytes: Uint8Array): number {
   return deflateSync(bytes, { level: 1 }).subarray(-4).readUInt32BE();
 }
 
-test('matches zlib’s checksum for any bytes, computed at once or in parts', () => {
-  fc.assert(
+test('matches zlib’s checksum for any bytes, computed at once or in parts', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 20_000, size: 'max' }), fc.nat(20_000), (bytes, cut) => {
       const at = Math.min(cut, bytes.length);
       expect(adler32(bytes)).toBe(zlibAdler(bytes));

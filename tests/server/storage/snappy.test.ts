@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { snappyChunks, snappyCompress, snappyUncompress, SnappyWriter } from '@/server/storage/snappy';
 
@@ -17,7 +17,7 @@ const blocks = fc
 
 test('any data round-trips, as a block and as a stream split anywhere', async () => {
   await fc.assert(
-    fc.asyncProperty(blocks, fc.integer({ min: 1, max: 5000 }), async (bytes, step) => {
+    fc.property(blocks, fc.integer({ min: 1, max: 5000 }), async (bytes, step) => {
       expect(snappyUncompress(snappyCompress(bytes)).equals(bytes)).toBe(true);
       const writer = new SnappyWriter();
       const whole = Buffer.concat([bytes, bytes, bytes]);

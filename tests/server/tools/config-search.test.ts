@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { beginSearch, resumeSearch, type Caller, type Pause } from '@/server/tools/launch/config-search';
 import { nodeCommand } from '@/server/tools/launch/node-command';
@@ -72,7 +72,7 @@ test('zkEnv.sh, which the other scripts source, chooses the same folder', async 
   const script = `. '${root}/server/bin/zkEnv.sh'; printf %s "$ZOOCFG"`;
   const files = fc.subarray(['conf/zoo.cfg', 'conf/one.cfg', 'conf/java.env', 'conf/zookeeper-env.sh']);
   await fc.assert(
-    fc.asyncProperty(files, fc.constantFrom('zoo.cfg', 'one.cfg'), async (names, ZOOCFG) => {
+    fc.property(files, fc.constantFrom('zoo.cfg', 'one.cfg'), async (names, ZOOCFG) => {
       fs.rmSync(at('conf'), { recursive: true, force: true });
       touch(...names);
       const step = search(['version'], { ZOOCFG });

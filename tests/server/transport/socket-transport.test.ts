@@ -68,7 +68,7 @@ async function serve(settings: Partial<QuorumTlsConfig>): Promise<Server> {
   const port = await freePort();
   const accepted = (socket: Socket): void => {
     socket.on('error', () => {});
-    socket.on('data', (chunk) => socket.write(chunk));
+    socket.on('data', (chunk: Buffer) => socket.write(chunk));
     open.push(socket);
   };
   const listening = transport.listen([{ host: '127.0.0.1', port }], accepted, (error) => {
@@ -208,7 +208,7 @@ test('handles a TLS handshake that arrives byte by byte', async () => {
   const { port } = await serve(tlsOf('member'));
   const proxy = net.createServer((socket) => {
     const out = net.connect(port, '127.0.0.1', () => {
-      socket.on('data', (chunk) => {
+      socket.on('data', (chunk: Buffer) => {
         for (const byte of chunk) out.write(Buffer.of(byte));
       });
     });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
@@ -28,7 +28,7 @@ const childrenAtFirst = 15;
 
 type Step = readonly ['add' | 'remove' | 'list' | 'clear', parent: number, pick: number];
 
-test('a child list is always current, whatever was read or changed before', () => {
+test('a child list is always current, whatever was read or changed before', async () => {
   const act = fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom('add' as const, 'remove' as const) },
     { weight: 8, arbitrary: fc.constant('list' as const) },
@@ -65,10 +65,10 @@ test('a child list is always current, whatever was read or changed before', () =
       expect(listed(nodes, nodes.find(parent))).toEqual(walked(nodes, nodes.find(parent)));
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
-test('the cache returns lists unchanged, stays within its limit, and keeps the last one read', () => {
+test('the cache returns lists unchanged, stays within its limit, and keeps the last one read', async () => {
   const bytesMax = 100;
   const steps = fc.array(fc.tuple(fc.constantFrom('keep', 'drop', 'read'), fc.nat(7), fc.nat(120)), {
     maxLength: 80,
@@ -104,5 +104,5 @@ test('the cache returns lists unchanged, stays within its limit, and keeps the l
     for (const [list, put] of kept) if (list !== null) expect(list).toEqual(put);
     expect(kept.reduce((sum, [list]) => sum + (list?.length ?? 0), 0)).toBeLessThanOrEqual(bytesMax);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PathIndex } from '@/server/tree/path-index';
 
@@ -43,7 +43,7 @@ const crowded = (path: string): number => [-1, -2, 0x0fff_ffff | 0xf000_0000, -3
 test.each([
   ['as they are', undefined],
   ['that collide', crowded],
-])('finds exactly the paths that are present, with hashes %s', (_, hashOf) => {
+])('finds exactly the paths that are present, with hashes %s', async (_, hashOf) => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(60)), { maxLength: 300, size: 'max' });
   const property = fc.property(fc.integer(), steps, (seed, all) => {
     const indexed = new Indexed(seed, hashOf);
@@ -66,7 +66,7 @@ test.each([
       expect(slot < 0 ? undefined : indexed.paths[slot]).toBe(model.has(path) ? path : undefined);
     }
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test('finds the remaining paths after growing to 100,000 and removing half of them', () => {

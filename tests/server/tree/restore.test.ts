@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
@@ -8,9 +8,9 @@ import { DataTree } from '@/server/tree/data-tree';
 import { chunkSlots, column } from '@/server/tree/node-store';
 import { NodeCrcs, TreeRestore } from '@/server/tree/tree-snapshot';
 
-test('the CRC matches zlib’s for any text, bytes and int', () => {
+test('the CRC matches zlib’s for any text, bytes and int', async () => {
   const texts = fc.oneof(fc.string({ maxLength: 300, size: 'max' }), fc.string({ unit: 'binary' }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       texts,
       fc.uint8Array({ minLength: 3, maxLength: 400, size: 'max' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { JuteWriter } from '@/lib/jute/writer';
 import { openAcl, type Acl } from '@/lib/protocol/data';
@@ -57,7 +57,7 @@ describe('values', () => {
     fc.nat(6_000),
   );
 
-  test('are returned unchanged after any sequence of replacing and freeing', () => {
+  test('are returned unchanged after any sequence of replacing and freeing', async () => {
     const steps = fc.array(fc.tuple(fc.nat(9), lengths, fc.constantFrom('put', 'free')), {
       maxLength: 80,
     });
@@ -83,7 +83,7 @@ describe('values', () => {
         expect(writer.copy().equals(value)).toBe(true);
       }
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 });
 
@@ -96,7 +96,7 @@ function expectWalk(nodes: NodeStore, model: ReadonlySet<string>): void {
 }
 
 describe('nodes', () => {
-  test('that remain are walked once and after their parents, despite concurrent changes', () => {
+  test('that remain are walked once and after their parents, despite concurrent changes', async () => {
     const paths = fc.uniqueArray(fc.array(fc.nat(3), { minLength: 1, maxLength: 5 }), { maxLength: 60 });
     const steps = fc.array(fc.tuple(fc.nat(3), fc.nat(99)), { maxLength: 60 });
     const property = fc.property(paths, steps, (deep, changes) => {
@@ -144,7 +144,7 @@ describe('nodes', () => {
         if (path !== '') expect(walked.indexOf(parentOf(path))).toBeLessThan(walked.indexOf(path));
       }
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   test('are not returned by a walk after the store is cleared', () => {
@@ -157,7 +157,7 @@ describe('nodes', () => {
     expect([...walk]).toEqual([]);
   });
 
-  test('stay linked to their parents after any sequence of adding and removing', () => {
+  test('stay linked to their parents after any sequence of adding and removing', async () => {
     const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(30)), { maxLength: 120 });
     const property = fc.property(steps, (all) => {
       const nodes = new NodeStore();
@@ -190,7 +190,7 @@ describe('nodes', () => {
       const bytes = [...model].reduce((sum, path) => sum + path.length, 1);
       expect(nodes.approximateBytes).toBe(bytes);
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JuteError } from '@/lib/jute/error';
 import { Outbox } from '@/server/zab/outbox';
@@ -97,7 +97,7 @@ test('waits for the rest of an incomplete packet, up to the size limit', () => {
   expect(reader.next()?.data).toHaveLength(1024);
 });
 
-test('packets of any size round-trip through an outbox and chunks of any size', () => {
+test('packets of any size round-trip through an outbox and chunks of any size', async () => {
   const packet = fc.record({
     type: fc.constant(packetTypes.REQUEST),
     zxid: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
@@ -108,7 +108,7 @@ test('packets of any size round-trip through an outbox and chunks of any size', 
   });
   const sizes = fc.array(fc.integer({ min: 1, max: 9_000 }), { minLength: 1 });
   const shown = (one: QuorumPacket): unknown => ({ ...one, data: one.data?.toString() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(packet, { maxLength: 60, size: 'max' }), sizes, (sent, chunkSizes) => {
       const out = new Outbox();
       const pieces = sent.flatMap(({ type, zxid, data, authInfo }, index) => {

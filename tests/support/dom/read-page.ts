@@ -40,7 +40,7 @@ export async function controlOf(name: string): Promise<HTMLElement> {
 
 /** Waits until `read` returns this. A failure shows the difference. */
 export const expectShown = (read: () => unknown, expected: unknown): Promise<void> =>
-  expect.poll(read).toEqual(expected);
+  expect.poll(() => read()).toEqual(expected);
 
 /** The terms of the description lists, with their values. */
 export const factsOf = (root?: ParentNode): Record<string, string> =>

@@ -1,6 +1,6 @@
 import dns from 'node:dns';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import ssh2 from 'ssh2';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { parseSshTarget } from '@/lib/base/ssh-target';
@@ -184,9 +184,9 @@ test('known_hosts supports negated patterns, and @cert-authority lines are not h
   ]);
 });
 
-test('a damaged line in known_hosts does not affect other lines', () => {
+test('a damaged line in known_hosts does not affect other lines', async () => {
   const unit = fc.constantFrom(...'|1|,!*?[]()\\@# \n=+a', '|1|', '@revoked ');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 60 }), (noise) => {
       expect(knownKeys('f', `${noise}\ngate last AAAA`, 'gate').at(-1)?.type).toBe('last');
     }),

@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { backupNode, type BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
@@ -232,7 +232,7 @@ describe('a backup', () => {
     const text = await written([node('/kafka/é'), node('/kafka/b')]);
     const plain = Buffer.from(text.replaceAll('\n', '\r\n'));
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.integer({ min: 1, max: plain.length }), { maxLength: 8 }),
         fc.boolean(),
         async (cuts, packed) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkOf, invalidCheckFieldsOf, checkFormOf } from '@/components/checks/check-form';
 import { counterpart, parseAge, parseCount, parseValuePath } from '@/lib/api/check-grammar';
@@ -74,13 +74,13 @@ test('a check that is opened and saved stays the same', () => {
   expect(checkOf(checkFormOf(before), before)).toEqual(before);
 });
 
-test('the form and the server agree on any text', () => {
+test('the form and the server agree on any text', async () => {
   const text = fc.string({
     unit: fc.constantFrom(...`/*$.[]'<=>15ma: `, 'a:/', '..'),
     minLength: 1,
     maxLength: 5,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('path', 'children', 'ageBelow', 'json', 'sameAs'), text, (field, typed) => {
       const made = checkOf({ ...checkFormOf(null), name: 'a', path: '/a/*', [field]: typed }, null);
       expect(check.safeParse(made).success).toBe(made.path !== '' && invalidCheckFieldsOf(made).length === 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSameApartFromIgnored, selectedIn } from '@/lib/data/compare/keep-ignored';
 import { isPlainlyDifferent, isPlainlyDifferentText } from '@/lib/data/compare/plainly-different';
@@ -32,7 +32,7 @@ test('detects different URLs and encoded names without a parser', () => {
     expect(isPlainlyDifferent(Buffer.from(text), Buffer.from(text.replace('1', '2'))), text).toBe(true);
 });
 
-test('the parser confirms every difference that the fast check finds', () => {
+test('the parser confirms every difference that the fast check finds', async () => {
   let decided = 0;
   for (let seed = 1; seed <= 400; seed += 1) {
     const { left, right } = exampleOf(seed);
@@ -52,7 +52,7 @@ test('the parser confirms every difference that the fast check finds', () => {
     '- a\n- b: |\n  c\n',
     '<a b="c">d</a>',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.nat(20), noise, (text, at, added) => {
       const other = text.slice(0, at) + added + text.slice(at);
       return !isPlainlyDifferentText(text, other) || !isSameForParsers(text, other);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { encodeText } from '@/lib/data/values/bytes';
@@ -77,7 +77,7 @@ test('binary data is shown in hex, from just before the first difference', () =>
   expect(valuePreview(null, encodeText('x'))).toEqual({ before: 'null', after: 'x' });
 });
 
-test('the one changed field of any JSON document is found', () => {
+test('the one changed field of any JSON document is found', async () => {
   const property = fc.property(fc.jsonValue(), fc.jsonValue(), fc.nat(1_000), (first, last, number) => {
     const text = (value: number, indent: number) =>
       JSON.stringify({ first, in: [{ value }], last }, null, indent);
@@ -87,10 +87,10 @@ test('the one changed field of any JSON document is found', () => {
       after: String(number + 1),
     });
   });
-  fc.assert(property, { seed: 26 });
+  await fc.assert(property, { seed: 26 });
 });
 
-test('the one changed field of any block-style YAML document is found', () => {
+test('the one changed field of any block-style YAML document is found', async () => {
   const line = fc.string({ unit: fc.constantFrom(...'ab :#-"\'\\[{|&'), maxLength: 12 });
   const scalar = fc.oneof(
     line,
@@ -110,10 +110,10 @@ test('the one changed field of any block-style YAML document is found', () => {
       after: String(number + 1),
     });
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
-test('a preview is short and well-formed, also of deep JSON', () => {
+test('a preview is short and well-formed, also of deep JSON', async () => {
   const deep = (leaf: number) => `${'['.repeat(5_000)}${leaf}${']'.repeat(5_000)}`;
   expect(preview(deep(1), deep(2)).after).toMatch(/^…\[{24}2\]{24}…$/);
   const text = fc.string({ unit: 'grapheme', maxLength: 200, size: 'max' });
@@ -123,5 +123,5 @@ test('a preview is short and well-formed, also of deep JSON', () => {
       expect(side).not.toMatch(/\p{Surrogate}/u);
     }
   });
-  fc.assert(property, { seed: 26 });
+  await fc.assert(property, { seed: 26 });
 });

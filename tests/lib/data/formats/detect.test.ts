@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkSyntax } from '@/lib/data/editing/syntax/check';
 import { valuePreview } from '@/lib/data/formats/change-preview';
@@ -63,9 +63,9 @@ test('comments are an error only in JSON that had none', async () => {
   expect(await problem('{"a":1} // b', '{"a":2 // b')).toBe('missing');
 });
 
-test('any text is detected and read without an error, and JSON as JSON.parse reads it', () => {
+test('any text is detected and read without an error, and JSON as JSON.parse reads it', async () => {
   const pieces = fc.constantFrom(...'{}[]",:=\\/*#\n \'a1<>-', 'export ', '//', '"a"', '\r\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
       const text = parts.join('');
       structureOf(text);
@@ -80,7 +80,7 @@ test('any text is detected and read without an error, and JSON as JSON.parse rea
       : kind === 'list'
         ? children.map(plain)
         : Object.fromEntries(children.map((one) => [one.name, plain(one)]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.nat(2), (value, indent) => {
       const text = JSON.stringify([value], null, indent);
       for (const source of [text, `/* " */${text.slice(0, -1)}, // ]\n]`])

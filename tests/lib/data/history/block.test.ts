@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DamagedBlockError, imageOf, readBody, readHead, writeBlock } from '@/lib/data/history/block';
 import { nextChangeId } from '@/lib/data/history/change-ids';
@@ -25,8 +25,8 @@ const keptOf = (random: Random, count: number): DraftWithId[] => {
 const seeds = fc.integer({ min: 0, max: 1e9 });
 
 describe('a block', () => {
-  test('round-trips its changes, compressed or not', () => {
-    fc.assert(
+  test('round-trips its changes, compressed or not', async () => {
+    await fc.assert(
       fc.property(seeds, fc.boolean(), fc.integer({ min: 1, max: 60 }), (seed, packed, count) => {
         const changes = keptOf(new Random(seed), count);
         const { head, body } = writeBlock(changes, packed);
@@ -60,10 +60,10 @@ describe('a block', () => {
     expect(readBody(empty.body, true).values).toEqual([Buffer.alloc(0), null]);
   });
 
-  test('with random damage is either read or rejected with DamagedBlockError', () => {
+  test('with random damage is either read or rejected with DamagedBlockError', async () => {
     const written = writeBlock(keptOf(new Random(1), 30), false);
     const packed = writeBlock(keptOf(new Random(1), 30), true);
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, fc.boolean(), fc.boolean(), (seed, isPacked, isCut) => {
         const random = new Random(seed);
         const damage = (bytes: Buffer): Buffer => {
@@ -85,10 +85,10 @@ describe('a block', () => {
   });
 });
 
-test('the Bloom filter has no false negatives and under 1% false positives', () => {
+test('the Bloom filter has no false negatives and under 1% false positives', async () => {
   let wrong = 0;
   let asked = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(seeds, fc.integer({ min: 1, max: 300 }), (seed, count) => {
       const changes = keptOf(new Random(seed), count);
       const filter = bloomFilterOf(lookupKeysOf(changes));
@@ -113,8 +113,8 @@ test('the Bloom filter has no false negatives and under 1% false positives', () 
 });
 
 describe('change IDs', () => {
-  test('always increase, whatever the clock does, and encode who assigned them', () => {
-    fc.assert(
+  test('always increase, whatever the clock does, and encode who assigned them', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(50), fc.boolean())), (steps) => {
         let last = 0;
         for (const [atMs, isConsole] of steps) {
@@ -146,8 +146,8 @@ describe('thinning', () => {
     expect(thinned(kept)).toEqual(kept);
   });
 
-  test('drops only value updates, and counts each one that it drops', () => {
-    fc.assert(
+  test('drops only value updates, and counts each one that it drops', async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 400 }), (seed, count) => {
         const changes = keptOf(new Random(seed), count);
         const kept = thinned(thinned(changes));

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeDraft } from '@/lib/data/history/changes';
 import { HistoryReader, type HistoryQuery } from '@/lib/data/history/reader';
@@ -44,7 +44,7 @@ test('finds every change by path, subtree, session, kind and time, newest first'
   withTempDir('history', async (folder) => {
     let runs = 0;
     await fc.assert(
-      fc.asyncProperty(seeds, async (seed) => {
+      fc.property(seeds, async (seed) => {
         const random = new Random(seed);
         const home = path.join(folder, String((runs += 1)));
         const clock = new Clock();
@@ -98,7 +98,7 @@ test('after a kill at any point, the history resumes from the last completed flu
   withTempDir('history', async (folder) => {
     let runs = 0;
     await fc.assert(
-      fc.asyncProperty(seeds, async (seed) => {
+      fc.property(seeds, async (seed) => {
         const random = new Random(seed);
         let home = path.join(folder, String((runs += 1)));
         const clock = new Clock();

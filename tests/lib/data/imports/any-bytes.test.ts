@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -56,7 +56,7 @@ async function isClear(file: Buffer, name: string): Promise<void> {
 
 test('parses damaged files and random bytes, or rejects them with a clear message', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.oneof(
         damaged,
         bytes.map((some) => Buffer.from(some)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { csvEnd, csvHead, csvRows } from '@/lib/services/bulk/transfer/export-csv';
 import { parseImport } from '@/lib/data/imports/parse';
@@ -83,7 +83,7 @@ const options = { seed: 16, numRuns: 200 };
 
 test('values survive a CSV export and import byte for byte', async () => {
   await fc.assert(
-    fc.asyncProperty(nodes, async (values) => {
+    fc.property(nodes, async (values) => {
       expect(await valuesOf(exported(values))).toEqual(plain(values));
     }),
     options,
@@ -92,19 +92,14 @@ test('values survive a CSV export and import byte for byte', async () => {
 
 test('values survive being saved by a spreadsheet with its own separator, quotes and encoding', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      nodes,
-      fc.constantFrom(',', ';', '\t'),
-      fc.boolean(),
-      async (values, separator, wide) => {
-        const rows = tableOf(exported(values)).map((cells) =>
-          cells.map((cell) => quoted(shown(cell).replaceAll('\r\n', '\n'))).join(separator),
-        );
-        const text = rows.join('\r\n');
-        const file = wide ? Buffer.from(`\ufeff${text}`, 'utf16le') : Buffer.from(text);
-        expect(await valuesOf(file)).toEqual(plain(values));
-      },
-    ),
+    fc.property(nodes, fc.constantFrom(',', ';', '\t'), fc.boolean(), async (values, separator, wide) => {
+      const rows = tableOf(exported(values)).map((cells) =>
+        cells.map((cell) => quoted(shown(cell).replaceAll('\r\n', '\n'))).join(separator),
+      );
+      const text = rows.join('\r\n');
+      const file = wide ? Buffer.from(`\ufeff${text}`, 'utf16le') : Buffer.from(text);
+      expect(await valuesOf(file)).toEqual(plain(values));
+    }),
     options,
   );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseImport } from '@/lib/data/imports/parse';
 import { legacyEncodings, legacyWords, toLegacy } from '../../../support/legacy-encodings';
@@ -82,7 +82,7 @@ test('any JSON settings give the same result in a .json and a .yaml file', async
     fc.array(value, { minLength: 1, maxLength: 3 }).map((some) => `[${some.join(', ')}]`);
   const settings = mapOf(fc.oneof(leaf, mapOf(leaf), listOf(fc.oneof(leaf, mapOf(leaf)))));
   await fc.assert(
-    fc.asyncProperty(settings, async (file) => {
+    fc.property(settings, async (file) => {
       expect(await faultOf(file, 'a.json')).toBe(await faultOf(file, 'a.yaml'));
     }),
     { seed: 5, numRuns: 100 },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
 import { permissionsOfRoles } from '@/lib/access/roles';
@@ -47,7 +47,7 @@ const pattern = fc
 
 test('a restricted walk returns each visible znode once and counts only visible children', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
+    fc.property(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
       const role = { name: '', who: [], clusters: null, paths, can: new Set(['read'] as const) };
       const visibility = visibilityOf(permissionsOfRoles([role]));
       const asked = new Set<string>();

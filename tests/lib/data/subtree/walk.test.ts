@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { FrameReader } from '@/lib/client/framing';
@@ -29,14 +29,14 @@ beforeAll(async () => {
     const member = open();
     const requests = new FrameReader(1e8, 0);
     const replies = new FrameReader(1e8, 0);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       requests.push(chunk, ({ bytes }) => {
         seen.largest = Math.max(seen.largest, bytes.length);
         if (seen.codes.push(bytes.readInt32BE(4)) === seen.cutsAt) relay.cut();
       });
       member.write(chunk);
     });
-    member.on('data', (chunk) => {
+    member.on('data', (chunk: Buffer) => {
       seen.replyBytes += chunk.length;
       replies.push(chunk, ({ bytes }) => (seen.largest = Math.max(seen.largest, bytes.length)));
       socket.write(chunk);
@@ -133,7 +133,7 @@ const wishes = fc.record(
 test('a batched walk returns the same results as single reads, within jute.maxbuffer', async () => {
   let trees = 0;
   await fc.assert(
-    fc.asyncProperty(znodes, fc.array(wishes, { minLength: 3, maxLength: 3 }), async (planned, all) => {
+    fc.property(znodes, fc.array(wishes, { minLength: 3, maxLength: 3 }), async (planned, all) => {
       const paths = [`/random${(trees += 1)}`];
       for (const { parent } of planned)
         paths.push(`${paths[parent % Math.ceil(paths.length / 4)]}/名${paths.length}`);

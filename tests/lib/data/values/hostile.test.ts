@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, gzipSync } from 'node:zlib';
@@ -87,7 +87,7 @@ test('reads random bytes and corrupted samples of every format within the size l
     });
   const bytes = fc.oneof(fc.uint8Array({ maxLength: 400 }), broken);
   const at = fc.constantFrom('', ...places);
-  await fc.assert(fc.asyncProperty(bytes, at, withinBounds), { numRuns: 1_500, seed: 21 });
+  await fc.assert(fc.property(bytes, at, withinBounds), { numRuns: 1_500, seed: 21 });
 });
 
 test('never mistakes text for a product’s binary format, at any path', async () => {
@@ -99,7 +99,7 @@ test('never mistakes text for a product’s binary format, at any path', async (
     .map((letters) => `名称=${letters.join('')}\n`);
   const plain = fc.string({ unit: 'binary', minLength: 1, maxLength: 80 }).filter(isReadable);
   await fc.assert(
-    fc.asyncProperty(plain, names, fc.constantFrom('', ...places), async (text, name, at) => {
+    fc.property(plain, names, fc.constantFrom('', ...places), async (text, name, at) => {
       expect(await readValue(encodeText(text), { path: at })).toMatchObject({
         form: 'utf-8',
         text,
@@ -115,7 +115,7 @@ test('never mistakes text for a product’s binary format, at any path', async (
 test('never mistakes random bytes for a binary format', async () => {
   const bytes = fc.uint8Array({ minLength: 9, maxLength: 400 });
   await fc.assert(
-    fc.asyncProperty(bytes, fc.constantFrom('', ...places), async (value, at) => {
+    fc.property(bytes, fc.constantFrom('', ...places), async (value, at) => {
       const { form } = await readValue(value, { path: at });
       expect(form === null || form === 'escaped' || isEncoding(form)).toBe(true);
     }),
@@ -123,8 +123,8 @@ test('never mistakes random bytes for a binary format', async () => {
   );
 });
 
-test('decoding random bytes terminates in every format', () => {
-  fc.assert(
+test('decoding random bytes terminates in every format', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.constantFrom(...forms), (bytes, form) => {
       const text = textAs(bytes, form);
       expect(text === null || typeof text === 'string').toBe(true);

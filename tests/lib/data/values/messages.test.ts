@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { makePool } from '@/lib/data/protobuf/pool';
 import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
@@ -82,7 +82,7 @@ test('the rule with the most specific path wins', () => {
   expect(ruleFor(rules.slice(1), '/other')).toBeNull();
 });
 
-test('the reader never hangs or throws on a malformed value', () => {
+test('the reader never hangs or throws on a malformed value', async () => {
   const broken = fc
     .record({
       sample: fc.constantFrom(orderBytes, nodeBytes),
@@ -94,7 +94,7 @@ test('the reader never hangs or throws on a malformed value', () => {
       const from = at % (sample.length + 1);
       return joinByteArrays([sample.subarray(0, from), added, sample.subarray(from + removed)]);
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), broken), (bytes) => {
       for (const schema of [order, node]) {
         const text = schema.read(bytes);

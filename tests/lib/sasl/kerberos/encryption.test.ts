@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   checksum,
@@ -172,10 +172,10 @@ describe.each(sha2)('type $type (RFC 8009, A)', ({ type, ofPassword, key: value,
   });
 });
 
-test('decryption succeeds only with the same key and usage and unchanged bytes', () => {
+test('decryption succeeds only with the same key and usage and unchanged bytes', async () => {
   const text = fc.uint8Array({ maxLength: 100 }).map((bytes) => Buffer.from(bytes));
   const type = fc.constantFrom(...encryptionTypes.map(({ id }) => id));
-  fc.assert(
+  await fc.assert(
     fc.property(type, text, fc.nat(1023), fc.nat(), (id, plain, usage, at) => {
       const key = randomKey(id);
       const sealed = seal(key, usage, plain);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { identityOf, NameRuleError, parseNameRules, shortNameOf } from '@/lib/sasl/kerberos/auth-to-local';
 import {
@@ -15,7 +15,7 @@ import { Krb5ConfError } from '@/lib/sasl/kerberos/profile';
 
 const principal = (text: string) => parsePrincipal(text, 'HOME')!;
 
-test('principals round-trip through formatting and parsing', () => {
+test('principals round-trip through formatting and parsing', async () => {
   expect(parsePrincipal('zookeeper/zk1.example.com@EXAMPLE.COM', 'HOME')).toEqual({
     names: ['zookeeper', 'zk1.example.com'],
     realm: 'EXAMPLE.COM',
@@ -23,7 +23,7 @@ test('principals round-trip through formatting and parsing', () => {
   expect(formatPrincipal(principal('ann'))).toBe('ann@HOME');
   for (const text of ['', 'a@b@c', '/host@R', 'ann@', 'a\\']) expect(parsePrincipal(text, 'HOME')).toBeNull();
   const name = fc.string({ minLength: 1, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name, { minLength: 1, maxLength: 3 }), name, (names, realm) => {
       expect(parsePrincipal(formatPrincipal({ names, realm }), '')).toEqual({ names, realm });
     }),
@@ -159,7 +159,7 @@ includedir /more/
     expect(kdcAddressOf('udp/10.0.0.1')).toEqual({ host: '10.0.0.1', port: 88, isTcpOnly: false });
   });
 
-  test('any text is either parsed or rejected with Krb5ConfError', () => {
+  test('any text is either parsed or rejected with Krb5ConfError', async () => {
     const piece = fc.constantFrom(
       '[a]',
       '{',
@@ -174,7 +174,7 @@ includedir /more/
       'include main',
       '*',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 30 }), (pieces) => {
         files.any = pieces.join('');
         try {

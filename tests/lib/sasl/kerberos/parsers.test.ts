@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DerError, DerReader, flags, integer, octets, text, time } from '@/lib/sasl/kerberos/der';
 import { randomKey } from '@/lib/sasl/kerberos/encryption';
@@ -13,10 +13,10 @@ import { entryOf, principal, ticketOf } from '../../../support/kerberos-tickets'
 
 const seed = 4120;
 
-test('DER values round-trip', () => {
+test('DER values round-trip', async () => {
   const whole = fc.integer({ min: -(2 ** 31), max: 2 ** 32 - 1 });
   const bytes = fc.uint8Array({ maxLength: 300 }).map((value) => Buffer.from(value));
-  fc.assert(
+  await fc.assert(
     fc.property(whole, bytes, fc.string(), fc.nat(2 ** 32 - 1), (number, data, words, seconds) => {
       expect(new DerReader(integer(number)).integer()).toBe(number);
       expect(new DerReader(octets(data)).octets()).toEqual(data);
@@ -64,9 +64,9 @@ const readers: readonly [Buffer, (bytes: Buffer) => unknown][] = [
   [ask, (bytes) => records.readKeyHints(bytes)],
 ];
 
-test('corrupted messages are either parsed or rejected with DerError or GssError', () => {
+test('corrupted messages are either parsed or rejected with DerError or GssError', async () => {
   const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...readers),
       fc.array(change, { maxLength: 4 }),
@@ -85,12 +85,12 @@ test('corrupted messages are either parsed or rejected with DerError or GssError
   );
 });
 
-test('reading a corrupted keytab or ticket cache never throws', () => {
+test('reading a corrupted keytab or ticket cache never throws', async () => {
   const files = fc.constantFrom(
     keytabBytes(entries),
     Buffer.concat([Buffer.from('05040000', 'hex'), Buffer.alloc(200, 1)]),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(files, fc.nat(), fc.nat(255), (file, at, to) => {
       const bytes = Buffer.from(file);
       bytes[at % bytes.length] = to;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { asActor, currentActor, backgroundActor, type Actor } from '@/lib/services/core/access/actor';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
@@ -19,7 +19,7 @@ const lasting = (ms: number) => new Promise<void>((resolve) => setTimeout(resolv
 test('each run begins one interval after the last one ended, however long runs take', async () => {
   const durations = fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 200 }), durations, async (interval, runs) => {
+    fc.property(fc.integer({ min: 1, max: 200 }), durations, async (interval, runs) => {
       const start = Date.now();
       const began = [] as number[];
       const loop = every('test', interval, () => lasting(runs[began.push(Date.now() - start) - 1]!));

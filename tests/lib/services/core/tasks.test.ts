@@ -1,5 +1,5 @@
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
@@ -31,12 +31,12 @@ afterEach(async () => {
 
 const states = (): string[] => taskTroubles().map(({ state }) => state);
 
-test('a task is failing if the failures since its last success are several and span a minute', () => {
+test('a task is failing if the failures since its last success are several and span a minute', async () => {
   const run = fc.record({
     afterMs: fc.constantFrom(1_000, 20_000, minuteMs, 30 * minuteMs),
     outcome: fc.constantFrom('success', 'failure', 'failure', 'unreachable'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 20 }), (runs) => {
       const task = new Task('model');
       const before = taskStates()[0]!.failures;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hourMs } from '@/lib/base/duration';
 import { kafka } from '@/lib/lenses/kafka';
@@ -86,7 +86,7 @@ test('a finding ends exactly when each partition that it named was seen with a l
     masked: fc.subarray(names),
     isCutOff: fc.integer({ min: 0, max: 5 }).map((draw) => draw === 0),
   });
-  const property = fc.asyncProperty(fc.array(world, { maxLength: 12 }), async (worlds) => {
+  const property = fc.property(fc.array(world, { maxLength: 12 }), async (worlds) => {
     const read = reader();
     /** The partitions that were offline when they were last read. */
     let suspects = new Set<string>();

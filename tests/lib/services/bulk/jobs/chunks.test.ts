@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
@@ -76,7 +76,7 @@ async function send(items: readonly PreparedItem[]): Promise<AppliedItem[]> {
 
 test('finds every znode that is in the way of a create, whatever other clients did between the chunks', async () => {
   const chunks = fc.array(fc.tuple(fc.integer({ min: 1, max: 9 }), otherWrites), { minLength: 4 });
-  const property = fc.asyncProperty(chunks, async (steps) => {
+  const property = fc.property(chunks, async (steps) => {
     const root = await newRoot();
     const reader = new StateReader(findCluster('c'));
     const left = paths.map((path) => root + path);
@@ -91,7 +91,7 @@ test('finds every znode that is in the way of a create, whatever other clients d
 });
 
 test('uses the ACL of the plan only while the znode still has it', async () => {
-  const property = fc.asyncProperty(otherWrites, async (others) => {
+  const property = fc.property(otherWrites, async (others) => {
     const root = await newRoot(paths);
     const all = paths.map((path) => root + path);
     const items = (await oneByOne(all)).map((seen, at) =>
@@ -165,7 +165,7 @@ test.each(['create', 'delete'] as const)(
   'a chunk with failures changes the same znodes as one %s after the other',
   async (op) => {
     const ordered = op === 'create' ? paths : paths.toReversed();
-    const property = fc.asyncProperty(otherWrites, fc.nat(400), async (others, bytes) => {
+    const property = fc.property(otherWrites, fc.nat(400), async (others, bytes) => {
       const root = await newRoot(op === 'create' ? [] : paths);
       const twin = await newRoot(op === 'create' ? [] : paths);
       for (const [other, path] of others) for (const top of [root, twin]) await write(other, top + path);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { JobRequest } from '@/lib/api/jobs';
 import { dayMs } from '@/lib/base/duration';
@@ -42,7 +42,7 @@ const znodes = fc.array(
 test('a child is deleted with its whole subtree, and only if it is old and has no ephemeral', async () => {
   let trees = 0;
   await fc.assert(
-    fc.asyncProperty(znodes, fc.constantFrom('subtree', 'creation'), async (planned, ageOf) => {
+    fc.property(znodes, fc.constantFrom('subtree', 'creation'), async (planned, ageOf) => {
       const { client } = scene;
       const root = `/random${(trees += 1)}`;
       const parents = [root];

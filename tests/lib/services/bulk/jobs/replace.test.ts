@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
@@ -86,7 +86,9 @@ const cases: readonly (readonly [SearchPattern, string, (text: string) => string
 test.each(cases)('replacing %o changes what a model changes, and undo restores it', async (...row) => {
   const [pattern, replacement, model] = row;
   const root = `/${pattern.syntax}`;
-  const plain = Object.fromEntries(fc.sample(texts, { seed: 69, numRuns: 40 }).map((text, n) => [n, text]));
+  const plain = Object.fromEntries(
+    (await fc.sample(texts, { seed: 69, numRuns: 40 })).map((text, n) => [n, text]),
+  );
   const host = 'url=db-1.shop';
   const kept = {
     secret: host,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { textOfHeader } from '@/lib/services/core/access/header-text';
 
@@ -39,8 +39,10 @@ test.each([
   expect(textOfHeader(name)).toBe(name);
 });
 
-test('any non-ASCII name round-trips as UTF-8 or percent-encoded UTF-8', () => {
+test('any non-ASCII name round-trips as UTF-8 or percent-encoded UTF-8', async () => {
   const name = fc.string({ unit: 'grapheme', minLength: 1 }).filter((text) => /[^\x20-\x7e]/.test(text));
-  fc.assert(fc.property(name, (text) => void expect(textOfHeader(raw(text))).toBe(text)));
-  fc.assert(fc.property(name, (text) => void expect(textOfHeader(encodeURIComponent(text))).toBe(text)));
+  await fc.assert(fc.property(name, (text) => void expect(textOfHeader(raw(text))).toBe(text)));
+  await fc.assert(
+    fc.property(name, (text) => void expect(textOfHeader(encodeURIComponent(text))).toBe(text)),
+  );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeImage } from '@/lib/api/changes';
 import { outcomeOf, type CreateContext, type SentChange } from '@/lib/services/core/journal/outcome-of';
@@ -139,9 +139,9 @@ function nowOf({ children, births }: Parent, { path }: SentChange, most: number)
   return { nodes: nodes.map(([at, child]) => ({ path: `/p/${at}`, image: imageOf(child) })), births };
 }
 
-test('never reports a wrong outcome, and always decides if no other client wrote', () => {
+test('never reports a wrong outcome, and always decides if no other client wrote', async () => {
   const reported = new Map<string, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...kinds),
       others,

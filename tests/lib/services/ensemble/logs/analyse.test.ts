@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 
@@ -87,7 +87,7 @@ function logOf(all: readonly Written[], layout = layouts[0]!, wrap = wrappers[0]
   return lines.join(end) + end;
 }
 
-test('each message is counted and dated in every layout, and other lines are not', () => {
+test('each message is counted and dated in every layout, and other lines are not', async () => {
   const written = fc.array(fc.constantFrom(...Object.values(faults), ...noise), { maxLength: 12 });
   const property = fc.property(
     written,
@@ -107,7 +107,7 @@ test('each message is counted and dated in every layout, and other lines are not
       );
     },
   );
-  fc.assert(property, { seed: 47, numRuns: 600 });
+  await fc.assert(property, { seed: 47, numRuns: 600 });
 });
 
 test('parses JSON log lines', () => {
@@ -160,7 +160,7 @@ test('marks a failure from before the member joined a quorum as past', () => {
   ]);
 });
 
-test('any text is analysed without an error', () => {
+test('any text is analysed without an error', async () => {
   const part = fc.constantFrom(
     '{',
     '{"log":',
@@ -180,7 +180,7 @@ test('any text is analysed without an error', () => {
     for (const { lines } of analyseLog(parts.join(''), start).messages)
       expect(lines.length).toBeGreaterThan(0);
   });
-  fc.assert(property, { seed: 47, numRuns: 500 });
+  await fc.assert(property, { seed: 47, numRuns: 500 });
 });
 
 test('counts the events that Zoodeck’s server left out, and finds its id and its invalid setting', () => {

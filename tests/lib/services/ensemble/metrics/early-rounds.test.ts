@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEarlyRounds, type EarlyRound } from '@/lib/services/ensemble/metrics/early-rounds';
 import { mergeRows, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
@@ -13,14 +13,14 @@ function chartOf(stored: readonly SampleRow[], early: readonly EarlyRound[], to:
   return { times: points.times, ...seriesOf(rows, points, 2.5 * everyMs) };
 }
 
-test('each point is a reading, no line has a gap, and rates and means are those of the member', () => {
+test('each point is a reading, no line has a gap, and rates and means are those of the member', async () => {
   const scenes = fc.record({
     secondAt: fc.integer({ min: 50, max: everyMs }),
     openedAt: fc.integer({ min: 0, max: 50_000 }),
     pauses: fc.array(fc.integer({ min: 1_000, max: 1_800 }), { minLength: 1, maxLength: 60 }),
     writesAt: fc.array(fc.integer({ min: 0, max: 170_000 }), { maxLength: 40 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(scenes, ({ secondAt, openedAt, pauses, writesAt }) => {
       // The member has 40 requests per second. A write takes as many milliseconds as its time has seconds.
       const writesIn = (from: number, to: number) =>

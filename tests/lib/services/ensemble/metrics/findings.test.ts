@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { minuteMs } from '@/lib/base/duration';
 import { mergeMinutes, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
@@ -89,13 +89,13 @@ describe('on the charts', () => {
     expect(minutes.updateWorst?.[0]).toBe(700);
   });
 
-  test('latencies stay between zero and the slowest request across any restarts', () => {
+  test('latencies stay between zero and the slowest request across any restarts', async () => {
     const step = fc.record({
       ms: fc.integer({ min: 0, max: 5_000 }),
       times: fc.nat(50),
       restarts: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 2, maxLength: 40 }), (steps) => {
         let sum = 0;
         let count = 0;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pointsMax } from '@/lib/api/metrics';
 import { hourMs, minuteMs } from '@/lib/base/duration';
@@ -65,12 +65,12 @@ describe('keys', () => {
 });
 
 describe('the history', () => {
-  test('a rate is the increase per second, and a gap across a restart, a reset or an outage', () => {
+  test('a rate is the increase per second, and a gap across a restart, a reset or an outage', async () => {
     const step = fc.record({
       increase: fc.nat(1_000),
       event: fc.constantFrom('none', 'none', 'restart', 'reset', 'down'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const history = new KeyHistory(() => plenty);
         let count = 0;

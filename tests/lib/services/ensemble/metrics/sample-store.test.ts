@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 import { openDatabase } from '@/lib/services/core/databases/database';
@@ -24,8 +24,8 @@ const entries = fc.uniqueArray(
   { selector: ({ at }) => at, maxLength: 16, size: 'max' },
 );
 
-test('migrated, stored and queued samples are read as one list, before and after rolling up', () => {
-  fc.assert(
+test('migrated, stored and queued samples are read as one list, before and after rolling up', async () => {
+  await fc.assert(
     fc.property(entries, time, time, (all, from, to) => {
       const rowOf = ({ at, member, znodes }: (typeof all)[number]): SampleRow => ({
         at,

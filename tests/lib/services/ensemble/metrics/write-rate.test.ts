@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openDatabase } from '@/lib/services/core/databases/database';
 import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
@@ -29,14 +29,14 @@ function ratesOf(zxids: readonly (readonly [epoch: number, counter: number])[]):
   );
 }
 
-test('whichever member answers, a rate is the true one but for their lag, and no write counts twice', () => {
+test('whichever member answers, a rate is the true one but for their lag, and no write counts twice', async () => {
   const lagMax = 30;
   const round = fc.record({
     writes: fc.oneof(fc.constant(0), fc.nat(20), fc.nat(50_000)),
     lag: fc.oneof(fc.constant(0), fc.nat(lagMax)),
     isElected: fc.nat(15).map((number) => number === 0),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(round, { maxLength: 60, size: 'max' }), (rounds) => {
       let epoch = wide;
       let counter = 1_000_000;

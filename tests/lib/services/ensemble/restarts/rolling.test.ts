@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { openStep } from '@/lib/services/ensemble/restarts/plan';
@@ -35,7 +35,7 @@ test('members that answer only srvr are restarted too', async () => {
 test('with a grace period, a command may restart its member late or not at all', async () => {
   const delays = fc.array(fc.option(fc.integer({ min: 0, max: 19 })), { minLength: 4, maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(delays, fc.boolean(), async (seconds, hasOnlySrvr) => {
+    fc.property(delays, fc.boolean(), async (seconds, hasOnlySrvr) => {
       sim = new Simulated();
       if (hasOnlySrvr)
         for (const member of Object.values(sim.members))
@@ -172,7 +172,7 @@ test('whatever fails, no command runs while a member is down or within a minute 
     fc.constantFrom(0.2, 3, 40, 200),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(fault, { maxLength: 8 }), async (faults) => {
+    fc.property(fc.array(fault, { maxLength: 8 }), async (faults) => {
       sim = new Simulated();
       const began = sim.now;
       sim.eachSecond = () => {
@@ -199,7 +199,7 @@ test('digest mismatches stop the plan only if the data differs, not if counted d
     seconds: fc.constantFrom(0.2, 5),
   });
   await fc.assert(
-    fc.asyncProperty(world, async ({ loaded, differs, isBusy, seconds }) => {
+    fc.property(world, async ({ loaded, differs, isBusy, seconds }) => {
       sim = new Simulated();
       let count: number | null = null;
       const report = () => (sim.members['b']!.reports = { digestMismatches: count ?? 0 });

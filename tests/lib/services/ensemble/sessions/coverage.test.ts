@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
 import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
@@ -82,7 +82,7 @@ function judge({ ids, voters, hasConfig, allowsMntr, ownLearners, addresses }: W
   return coverageOf(lists, availabilityOf(sources, config), ownLearners);
 }
 
-test('lists are complete only if every member sent all of its own, and always if that is evident', () => {
+test('lists are complete only if every member sent all of its own, and always if that is evident', async () => {
   const seen = new Set<string>();
   const property = fc.property(worlds, (world) => {
     const { ids, addresses, hasConfig, allowsMntr } = world;
@@ -98,6 +98,6 @@ test('lists are complete only if every member sent all of its own, and always if
     else if (isEvident) expect(coverage).toBe('complete');
     expect(coverage === 'none').toBe(addresses.every(({ state }) => state === 'failed'));
   });
-  fc.assert(property, { numRuns: 600, seed: 71 });
+  await fc.assert(property, { numRuns: 600, seed: 71 });
   expect([...seen].sort()).toEqual(['complete', 'failed', 'none', 'unlisted', 'unverified']);
 });

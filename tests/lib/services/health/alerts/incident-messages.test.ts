@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { digestForPeople } from '@/lib/services/health/alerts/incident-messages';
 import { AlertRounds, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
@@ -106,7 +106,7 @@ function run(phases: readonly Phase[], onlyCritical = false): Person {
 const lasting = (...problems: string[]): Phase => ({ problems, rounds: 10 });
 const briefly = (...problems: string[]): Phase => ({ problems, rounds: 1 });
 
-test('an incident has one start, an update only when it gets worse, and one end, and hides no other problem', () => {
+test('an incident has one start, an update only when it gets worse, and one end, and hides no other problem', async () => {
   const phase = fc.record({
     problems: fc.uniqueArray(fc.constantFrom(...Object.keys(levels), ...unrelated), {
       maxLength: 4,
@@ -117,7 +117,7 @@ test('an incident has one start, an update only when it gets worse, and one end,
     accepts: fc.constantFrom(Infinity, Infinity, 0, 1),
     silenced: fc.constantFrom(null, null, null, 'memberDown zk3', 'noLeader', 'kafka'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(phase, { maxLength: 25, size: 'max' }), fc.boolean(), (phases, onlyCritical) => {
       const { told, others } = run([...phases, lasting()], onlyCritical);
       expect([told, others.size]).toEqual([null, 0]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   ongoingConsoleOutage,
@@ -126,7 +126,7 @@ function run(phases: readonly Phase[], onlyCritical = false): Receiver {
 const lasting = (...states: State[]): Phase => ({ states, rounds: 10 });
 const recovered = lasting('well', 'well', 'well');
 
-test('no alert is lost, repeated, resolved during its outage or left open', () => {
+test('no alert is lost, repeated, resolved during its outage or left open', async () => {
   const state = fc.oneof(fc.constant<State>('well'), fc.constantFrom(...(Object.keys(contacts) as State[])));
   const phase = fc.record({
     states: fc.tuple(state, state, state),
@@ -135,7 +135,7 @@ test('no alert is lost, repeated, resolved during its outage or left open', () =
     accepts: fc.constantFrom(Infinity, Infinity, 0, 1),
     silenced: fc.constantFrom(null, null, 'memberDown', 'noLeader', 'slowDisk'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(phase, { maxLength: 25, size: 'max' }), fc.boolean(), (phases, onlyCritical) => {
       expect(run([...phases, recovered], onlyCritical).open.size).toBe(0);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AlertRounds, type Condition } from '@/lib/services/health/alerts/rounds';
 
@@ -82,9 +82,9 @@ test('sends a silenced problem when its silence ends', () => {
   expect(look(rounds, 50, [slow])).toEqual(['firing']);
 });
 
-test('firing and resolved notices always alternate at the target', () => {
+test('firing and resolved notices always alternate at the target', async () => {
   const moments = fc.array(fc.record({ holds: fc.boolean(), refuses: fc.boolean(), later: fc.nat(90) }));
-  fc.assert(
+  await fc.assert(
     fc.property(moments, (rows) => {
       const rounds = new AlertRounds([], 0);
       let seconds = 0;
@@ -148,10 +148,10 @@ test.each([
   expect(noticesFor(letters, tone)).toEqual(notices);
 });
 
-test('each lasting failure of a check is sent once, and a check that cannot run is never resolved', () => {
+test('each lasting failure of a check is sent once, and a check that cannot run is never resolved', async () => {
   const spell = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 4, max: 9 }), fc.boolean());
   const target = fc.constantFrom(['warn', 'warn'], ['danger', 'warn'], ['danger', 'danger']);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(spell, { minLength: 1 }), target, (spells, [tone, least]) => {
       const letters = spells.map(([u, f, restarts]) => 'u'.repeat(u) + (restarts ? '!' : '') + 'f'.repeat(f));
       const notices = noticesFor(`uuuu${letters.join('')}`, tone, least);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs, hourMs } from '@/lib/base/duration';
 import { digestForPeople } from '@/lib/services/health/alerts/incident-messages';
@@ -189,7 +189,7 @@ class Diagnosis {
   }
 }
 
-test('an alert ends only after a reading that shows it, or with the reason after a day without any', () => {
+test('an alert ends only after a reading that shows it, or with the reason after a day without any', async () => {
   const ends = new Set<string>();
   const run = (steps: readonly Step[], remembers: boolean): void => {
     const receiver = new Receiver();
@@ -231,7 +231,7 @@ test('an alert ends only after a reading that shows it, or with the reason after
     }
     expect(isOpen).toBe(false);
   };
-  fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.boolean(), run), {
+  await fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.boolean(), run), {
     numRuns: 1_000,
   });
   expect([...ends].sort()).toEqual(['expired', 'resolved']);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
@@ -75,7 +75,7 @@ function judged(known: Partial<Facts>, readings = readingsOf([{}, {}, {}, {}], t
   return { problems, because: judgeCriteria(facts, problems).admission.because };
 }
 
-test('the counters never show more refusals than there were', () => {
+test('the counters never show more refusals than there were', async () => {
   const some = (max: number) => fc.oneof(fc.constant(0), fc.nat(max));
   const step = fc.record({
     refused: some(30),
@@ -93,7 +93,7 @@ test('the counters never show more refusals than there were', () => {
     const counted = countedRefusals(readingsOf(steps, true, 'follower'), 0)?.count ?? 0;
     expect(counted).toBeLessThanOrEqual(steps.reduce((sum, { refused }) => sum + refused, 0));
   });
-  fc.assert(property, { seed: 71, numRuns: 300 });
+  await fc.assert(property, { seed: 71, numRuns: 300 });
 });
 
 test('refusals are a doubt at first, then a problem, and end with the last one', () => {

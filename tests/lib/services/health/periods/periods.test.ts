@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
 import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/services/health/periods/periods';
@@ -94,8 +94,8 @@ test('does not reuse the start time of a problem for a problem with another znod
   expect(sinceOf(at('/own', later), tracked, later, 0)).toBe(later);
 });
 
-test('periods of one problem never overlap, and cover every check that found it', () => {
-  fc.assert(
+test('periods of one problem never overlap, and cover every check that found it', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 60 }), (found) => {
       const all = follow(found);
       all.forEach(({ began }, index) => {

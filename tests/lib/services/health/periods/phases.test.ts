@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -148,9 +148,9 @@ test('after a restart, a problem keeps the start of its first phase', () => {
   expect(sinceOf({ ...lost, since: at(131) }, [later!], at(135), at(130))).toBe(start);
 });
 
-test('rows never overlap, and each has the text of the diagnosis at its start', () => {
+test('rows never overlap, and each has the text of the diagnosis at its start', async () => {
   const step = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.constantFrom(electing, lost, null));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 10 }), (steps) => {
       const found = [electing, ...steps.flatMap(([count, one]) => times(count, one))];
       const rows = recorded(found);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allocate, budgetOf, shareOut, type Consumer } from '@/lib/services/health/storage/allocation';
 import { fillingOf } from '@/lib/services/health/storage/filling';
@@ -21,8 +21,8 @@ const consumers = fc.record({
 const budget = fc.tuple(bytes, fc.integer({ min: 1, max: 8 })).map(([one, factor]) => one * factor);
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-test('the allocation fits the budget, respects limits and floors, and deletes nothing while the total fits', () => {
-  fc.assert(
+test('the allocation fits the budget, respects limits and floors, and deletes nothing while the total fits', async () => {
+  await fc.assert(
     fc.property(budget, consumers, (total, given) => {
       const shares = allocate(total, given);
       const all = [given.metrics, given.history, ...given.recorders];
@@ -40,8 +40,8 @@ test('the allocation fits the budget, respects limits and floors, and deletes no
   );
 });
 
-test('a cut takes no more than it must, takes from the largest, and is not repeated', () => {
-  fc.assert(
+test('a cut takes no more than it must, takes from the largest, and is not repeated', async () => {
+  await fc.assert(
     fc.property(budget, fc.array(bytes, { minLength: 1, maxLength: 8 }), (total, sizes) => {
       const cut = (used: readonly number[]): number[] =>
         shareOut(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DeletedSubtrees, deletionSpanMs } from '@/lib/services/health/timeline/deleted-subtrees';
 
@@ -14,25 +14,29 @@ function largeIn(oldestFirst: readonly Deletion[]): [string, number][] {
     .sort(([left], [right]) => left.localeCompare(right));
 }
 
-test('each subtree of ten or more znodes is found once with its size, however the sessions interleave', () => {
+test('each subtree of ten or more znodes is found once with its size, however the sessions interleave', async () => {
   const parentsOf = fc.array(fc.nat(), { maxLength: 25 });
-  fc.assert(
-    fc.property(fc.array(parentsOf, { maxLength: 5 }), fc.infiniteStream(fc.nat()), (shapes, turns) => {
-      const trees = shapes.map((parents, tree) => {
-        // Each root's name begins with the previous one's.
-        const paths = [`/app/${'a'.repeat(tree + 1)}`];
-        parents.forEach((parent, index) => paths.push(`${paths[parent % paths.length]}/n${index}`));
-        return paths;
-      });
-      const expected = trees.flatMap((paths) => (paths.length < 10 ? [] : [[paths[0], paths.length]]));
-      const all: Deletion[] = [];
-      while (trees.some((paths) => paths.length > 0)) {
-        const left = trees.filter((paths) => paths.length > 0);
-        const paths = left[turns.next().value % left.length]!;
-        all.push(deletion(paths.pop()!, BigInt(trees.indexOf(paths) + 1)));
-      }
-      expect(largeIn(all)).toEqual(expected);
-    }),
+  await fc.assert(
+    fc.property(
+      fc.array(parentsOf, { maxLength: 5 }),
+      fc.iterator(fc.nat(), { minLength: Infinity }),
+      (shapes, turns) => {
+        const trees = shapes.map((parents, tree) => {
+          // Each root's name begins with the previous one's.
+          const paths = [`/app/${'a'.repeat(tree + 1)}`];
+          parents.forEach((parent, index) => paths.push(`${paths[parent % paths.length]}/n${index}`));
+          return paths;
+        });
+        const expected = trees.flatMap((paths) => (paths.length < 10 ? [] : [[paths[0], paths.length]]));
+        const all: Deletion[] = [];
+        while (trees.some((paths) => paths.length > 0)) {
+          const left = trees.filter((paths) => paths.length > 0);
+          const paths = left[turns.next().value! % left.length]!;
+          all.push(deletion(paths.pop()!, BigInt(trees.indexOf(paths) + 1)));
+        }
+        expect(largeIn(all)).toEqual(expected);
+      },
+    ),
     { seed: 29 },
   );
 });

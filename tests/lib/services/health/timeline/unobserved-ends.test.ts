@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { timelineResponse } from '@/lib/api/timeline';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -19,11 +19,11 @@ import { removeDir, tempDir } from '../../../../support/temp';
 
 const everything = { from: 0, to: Number.MAX_SAFE_INTEGER, limit: 1_000 };
 
-test('an outage is ongoing only until the member is seen up, and has an end only if one console saw both states', () => {
+test('an outage is ongoing only until the member is seen up, and has an end only if one console saw both states', async () => {
   const store = new EventStore(openDatabase(':memory:'));
   let runs = 0;
   const consoles = fc.array(fc.array(fc.boolean(), { maxLength: 4 }), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(consoles, (lives) => {
       const id = `cluster-${(runs += 1)}`;
       const seen: { at: number; up: boolean; isFirst: boolean }[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MergedWrites } from '@/lib/api/merged-writes';
 import { watchCovers, watchScopes } from '@/lib/api/watch-modes';
@@ -44,10 +44,10 @@ test('a reader that follows the history from its last id gets each watched chang
       reader.close();
       expect(found).toEqual(written);
     };
-    fc.assert(fc.property(seeds, follows), { numRuns: 15 });
+    await fc.assert(fc.property(seeds, follows), { numRuns: 15 });
   }));
 
-test('merging keeps the number of changes of each znode, and every change that is not a write', () => {
+test('merging keeps the number of changes of each znode, and every change that is not a write', async () => {
   const keepsCounts = (seed: number, writesMax: number): void => {
     const drafts = someDrafts(new Random(seed), 400, startMs).reverse();
     const changes = drafts.map((draft, index) => ({
@@ -70,7 +70,7 @@ test('merging keeps the number of changes of each znode, and every change that i
     expect(others(merged.kept)).toEqual(others(changes));
     expect(merged.kept.length).toBeLessThan(changes.length - 50);
   };
-  fc.assert(fc.property(seeds, fc.integer({ min: 1, max: 10 }), keepsCounts), { numRuns: 30 });
+  await fc.assert(fc.property(seeds, fc.integer({ min: 1, max: 10 }), keepsCounts), { numRuns: 30 });
 });
 
 test('an ignored path hides its subtree, but not a sibling whose name begins the same', () => {

@@ -58,14 +58,14 @@ function serve(client: Socket, member: Socket, listener: WriteListener): void {
     held = null;
   };
   member.on('close', () => awaited?.resolve());
-  member.on('data', (chunk) =>
+  member.on('data', (chunk: Buffer) =>
     replies.push(chunk, ({ bytes }) => {
       if (held === null) client.write(framed(bytes));
       else held.push(framed(bytes));
       if (bytes.readInt32BE(0) === awaited?.xid) awaited.resolve();
     }),
   );
-  client.on('data', (chunk) =>
+  client.on('data', (chunk: Buffer) =>
     requests.push(chunk, ({ bytes }) => void (turn = turn.then(() => pass(bytes)))),
   );
 }
