@@ -87,7 +87,9 @@ function parsed(text: string): Record<string, unknown> {
 
 /** Properties of the JVM and of its command line. */
 const isJavas = (name: string): boolean =>
-  /^(java|jdk|sun|jetty|native|file\.encoding|user\.(language|timezone)|user\.country)/.test(name);
+  /^(java|jdk|sun|jetty|native|(file|std(in|out|err))\.encoding|user\.(language|timezone)|user\.country)/.test(
+    name,
+  );
 
 const newerFigures = /^(op_count|ttl_node|restore|snapshot_(error|rate_limited))_|_restore_time$/;
 
