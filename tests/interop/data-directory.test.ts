@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { isDamage } from '@/lib/api/snapshots';
@@ -43,12 +44,19 @@ async function newFolder(): Promise<string> {
   return folder;
 }
 
+/** Only Debian's own Java finds Debian's native library for Snappy by itself. */
+const flags = [`-Djava.library.path=/usr/lib/${os.machine()}-linux-gnu/jni`];
+
 async function start(
   kind: MemberKind,
   dataDir: string,
   config: MemberOptions['config'] = {},
 ): Promise<Member> {
-  const member = await startMember(kind, { dataDir, config: { extendedTypesEnabled: true, ...config } });
+  const member = await startMember(kind, {
+    dataDir,
+    config: { extendedTypesEnabled: true, ...config },
+    ...(kind === 'apache' && { flags }),
+  });
   members.push(member);
   return member;
 }
@@ -254,6 +262,7 @@ test('SnapshotFormatter and TxnLogToolkit read our files, and zkData prints the 
     expect(listed).toMatch(/EOF reached after \d+ txns\./);
     expect(listed).not.toMatch(/CRC ERROR/);
     const ours = await zkData('log', path.join(folder, log));
-    expect(withoutMultis(ours)).toEqual(withoutMultis(listed));
+    // Java 25 puts a narrow space before AM and PM. zkData keeps the plain one of Java 17, which scripts split at.
+    expect(withoutMultis(ours)).toEqual(withoutMultis(listed.replace(/\u202f(?=[AP]M )/g, ' ')));
   }
 });
