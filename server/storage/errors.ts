@@ -1,3 +1,5 @@
+import { systemCodeOf } from '@/lib/base/system-code';
+
 /** A fatal problem with a data folder or its disk. The message names the file, the position and the remedy. */
 export class StorageError extends Error {
   override readonly name = 'StorageError';
@@ -36,12 +38,11 @@ const systemTexts: Readonly<Record<string, string>> = {
 
 /** Returns Java's exception for an error of the file system, if it is a common one. */
 export function ioException(error: unknown): string | undefined {
-  const text = systemTexts[(error as NodeJS.ErrnoException | undefined)?.code ?? ''];
+  const text = systemTexts[systemCodeOf(error)];
   return text === undefined ? undefined : `IOException: ${text}`;
 }
 
 export function diskError(doing: string, file: string, cause: unknown): StorageError {
-  const code = (cause as NodeJS.ErrnoException | undefined)?.code;
   const known: Record<string, string> = {
     ENOSPC: 'the disk is full; free space on it and start the server again',
     EDQUOT: 'the disk quota is used up; raise it and start the server again',
@@ -53,8 +54,6 @@ export function diskError(doing: string, file: string, cause: unknown): StorageE
     ENOTDIR: 'a part of the path is not a directory',
     EMFILE: 'the process has no file descriptor left; raise its limit (ulimit -n)',
   };
-  const reason =
-    (code === undefined ? undefined : known[code]) ??
-    (cause instanceof Error ? cause.message : String(cause));
+  const reason = known[systemCodeOf(cause)] ?? (cause instanceof Error ? cause.message : String(cause));
   return new StorageError(`${doing} ${file} failed: ${reason}.`, { cause, exception: ioException(cause) });
 }

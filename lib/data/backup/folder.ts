@@ -1,5 +1,6 @@
 import { open, readdir, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
+import { systemCodeOf } from '@/lib/base/system-code';
 import { BackupError } from './error';
 import { backupExtension } from './format';
 import { isInFuture } from '@/lib/base/clock-history';
@@ -73,7 +74,7 @@ const reasons: Readonly<Record<string, (folder: string) => string>> = {
 
 /** Converts a disk error to a readable BackupError. Returns other errors unchanged. */
 export function toFolderError(error: unknown, folder: string): unknown {
-  const reason = reasons[(error as NodeJS.ErrnoException | null)?.code ?? ''];
+  const reason = reasons[systemCodeOf(error)];
   return reason === undefined ? error : new BackupError(reason(folder));
 }
 

@@ -1,4 +1,5 @@
 import { causeChain } from '@/lib/base/cause-chain';
+import { systemCodeOf } from '@/lib/base/system-code';
 
 /** SQLite reports an exceeded quota, and a volume that turned read-only, as an I/O error. */
 const codes =
@@ -6,9 +7,11 @@ const codes =
 
 /** Returns the code of the error, or of one of its causes, if the disk did not accept a write. Otherwise null. */
 export function diskFailureCode(error: unknown): string | null {
-  for (const { code } of causeChain(error) as NodeJS.ErrnoException[])
-    if (typeof code === 'string' && codes.test(code)) return code;
-  return null;
+  return (
+    causeChain(error)
+      .map(systemCodeOf)
+      .find((code) => codes.test(code)) ?? null
+  );
 }
 
 export const isDiskFailure = (error: unknown): boolean => diskFailureCode(error) !== null;
