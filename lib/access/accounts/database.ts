@@ -1,4 +1,3 @@
-import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
@@ -39,15 +38,8 @@ export const accountMigrations: readonly string[] = [
 export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');
 
 export function openAccounts(dataDir: string): Db {
-  const file = accountsFile(dataDir);
-  const create = (): void => {
-    mkdirSync(path.dirname(file), { recursive: true });
-    // SQLite gives the WAL and shared-memory files the same mode. Closing an existing file would release its locks.
-    if (!existsSync(file)) closeSync(openSync(file, 'a', 0o600));
-  };
-  return openOrWait(file, {
+  return openOrWait(accountsFile(dataDir), {
     migrations: accountMigrations,
-    create,
     setUp: disableAutoCheckpoints,
     largeTables: ['audit'],
   });

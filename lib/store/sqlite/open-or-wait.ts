@@ -8,8 +8,6 @@ import { openReadOnly, type ReadOnly, type Schema } from './read-only';
 /** Opens a database even if its disk is full or read-only. It then only reads, and becomes writable when the disk does. */
 
 export interface OpenOptions extends Schema {
-  /** Runs before each attempt to open the file for writing. */
-  readonly create?: () => void;
   /** Runs on the connection that can write. */
   readonly setUp?: (db: Db) => void;
   readonly canShrink?: boolean;
@@ -42,11 +40,10 @@ function isCausedByDisk(error: unknown, file: string): boolean {
 }
 
 /** Returns null if the disk is the obstacle. */
-function openForWriting(file: string, { migrations, setUp, create, canShrink }: OpenOptions): Db | null {
+function openForWriting(file: string, { migrations, setUp, canShrink }: OpenOptions): Db | null {
   let db: Db | undefined;
   try {
     requireWritableVolume(file);
-    create?.();
     db = openDatabase(file, migrations, canShrink);
     setUp?.(db);
     return db;

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import { connectDatabase, type Db } from './driver';
 
@@ -6,11 +6,20 @@ import { connectDatabase, type Db } from './driver';
 const logBytesKept = 8 * 2 ** 20;
 
 /**
+ * Only the owner may read a new database, because it holds values that masks and ACLs hide. SQLite gives the log and the
+ * shared-memory file the same mode. An existing file keeps its mode, and closing it would release its locks.
+ */
+function createIfMissing(file: string): void {
+  mkdirSync(path.dirname(file), { recursive: true });
+  if (!existsSync(file)) closeSync(openSync(file, 'a', 0o600));
+}
+
+/**
  * Opens a database, or `:memory:`, and applies pending migrations. Each raises SQLite's `user_version` by one, so the
  * list must be append-only. A new file that `canShrink` can return its free pages to the file system.
  */
 export function openDatabase(file: string, migrations: readonly string[], canShrink = false): Db {
-  if (file !== ':memory:') mkdirSync(path.dirname(file), { recursive: true });
+  if (file !== ':memory:') createIfMissing(file);
   const db = connectDatabase(file, { timeout: 2_000 });
   try {
     if (canShrink && versionOf(db) === 0) db.exec('PRAGMA auto_vacuum = INCREMENTAL');
