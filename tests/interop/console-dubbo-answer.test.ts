@@ -19,8 +19,9 @@ test.each(['apache', 'apache 3.4'] as const)(
     onTestFinished(() => client.close());
     const all = merged(times(instances).map((index) => instanceIn('/services', 'stock', `10.0.0.${index}`)));
     await plant(client, { ...consumerOf('a.Stock', ''), '/dubbo/mapping/a.Stock': 'stock', ...all });
+    // The probe's session would raise the zxid. On 3.4, the lenses' next round then sets its watches, which the member counts too.
     const running = await startConsole({
-      config: JSON.stringify({ clusters: [{ id: 'main', connect: member.address }] }),
+      config: JSON.stringify({ clusters: [{ id: 'main', connect: member.address, latencyProbe: false }] }),
     });
     onTestFinished(() => running.stop());
     const ask = apiCallerOf(running, 'main');
