@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
  */
 export const zookeeperVersion = '3.9.7';
 /** A test checks that this equals the version in package.json. */
-export const zoodeckVersion = '0.8.0';
+export const zoodeckVersion = '1.0.0';
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
