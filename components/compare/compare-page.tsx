@@ -17,7 +17,7 @@ import { useComparison } from '@/lib/queries/comparisons';
 import type { CompareChoice } from './compare-form';
 import { CompareSetup } from './compare-setup';
 import type { NewRule } from './difference-view';
-import { includedBy, type Included } from './included';
+import type { Included } from './included';
 import { Result } from './result';
 import { ruleFaultOf, type TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
@@ -89,7 +89,6 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const open = (saved: SavedView): void =>
     compare({
       ...saved,
-      ...includedBy(saved),
       ignore: saved.ignore.join('\n'),
       substitute: saved.substitute.join('\n'),
     });

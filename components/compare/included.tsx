@@ -3,19 +3,13 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Switch } from '@/components/ui/switch';
-import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
+import type { ComparisonCounts, ComparisonView } from '@/lib/api/comparisons';
 
 /** The kinds of difference that are always counted, but listed and synced only on request. */
 export interface Included {
   readonly includeAcls: boolean;
   readonly includeLayout: boolean;
 }
-
-/** Applies the defaults of the API, which saved comparisons of earlier releases have too. */
-export const includedBy = ({ includeAcls = true, includeLayout = false }: ComparisonRules): Included => ({
-  includeAcls,
-  includeLayout,
-});
 
 export interface IncludedSwitchesProps {
   readonly view: ComparisonView;
@@ -29,7 +23,7 @@ export function IncludedSwitches({
   onInclude,
 }: IncludedSwitchesProps) {
   const t = useTranslations('compare.included');
-  const { includeAcls, includeLayout } = includedBy(view.rules);
+  const { includeAcls, includeLayout } = view.rules;
   return (
     <div className="empty:hidden">
       {view.left.hasAcls && view.right.hasAcls && (

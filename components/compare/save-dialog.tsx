@@ -9,14 +9,14 @@ import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { useToast } from '@/components/ui/toast';
-import type { ComparisonRequest } from '@/lib/api/comparisons';
+import type { ComparisonBody } from '@/lib/api/comparisons';
 import { comparisonNameMax } from '@/lib/api/limits';
 import { scheduleZoneOf } from '@/lib/base/backup-times';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 
 export interface SaveDialogProps {
   readonly cluster: string;
-  readonly comparison: ComparisonRequest;
+  readonly comparison: ComparisonBody;
   readonly onClose: () => void;
 }
 

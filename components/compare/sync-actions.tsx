@@ -11,7 +11,6 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { useCluster } from '@/lib/queries/clusters';
 import { usePermissions } from '@/lib/queries/permissions';
 import { isLive } from './direction';
-import { includedBy } from './included';
 
 export interface SyncTarget {
   readonly cluster: string;
@@ -37,16 +36,6 @@ export interface SyncActionsProps {
   readonly marked: ReadonlySet<string>;
   readonly onSync: (cluster: string, request: JobRequest) => void;
   readonly onSwap: () => void;
-}
-
-/** Whether the left side is an earlier state of the same cluster, so that its users are the right ones. */
-function isRestore({ left: { side: from }, right: { side: to } }: ComparisonView): boolean {
-  return (
-    isLive(to) &&
-    from.kind !== 'upload' &&
-    from.cluster === to.cluster &&
-    (from.kind === 'backup' || from.at !== undefined)
-  );
 }
 
 const barClass = 'flex flex-wrap items-center gap-2 border-t border-line bg-surface px-3 py-2';
@@ -77,11 +66,6 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
       comparison: view.id,
       lists: [],
       paths: [],
-      skipDoubtful: true,
-      counters: isRestore(view) ? 'all' : 'numbered',
-      ...(includedBy(view.rules).includeAcls
-        ? { parentAcl: !isRestore(view) }
-        : { inheritAcl: !isRestore(view) }),
       ...change,
     });
   return (

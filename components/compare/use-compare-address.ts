@@ -1,5 +1,6 @@
 import { parseAsBoolean, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
-import type { ComparedSide, ComparisonRequest } from '@/lib/api/comparisons';
+import { comparisonDefaults } from '@/lib/api/comparison-defaults';
+import type { ComparedSide, ComparisonBody } from '@/lib/api/comparisons';
 import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import { useClusters } from '@/lib/queries/clusters';
 import type { CompareChoice } from './compare-form';
@@ -16,9 +17,9 @@ export function useCompareParams(cluster: string) {
     substitute: parseAsString.withDefault(''),
     escapes: parseAsStringLiteral(escapeChoices),
     keyValueFormat: parseAsStringLiteral(keyValueFormats),
-    all: parseAsBoolean.withDefault(false),
-    acls: parseAsBoolean.withDefault(false),
-    layout: parseAsBoolean.withDefault(false),
+    all: parseAsBoolean.withDefault(comparisonDefaults.all),
+    acls: parseAsBoolean.withDefault(comparisonDefaults.includeAcls),
+    layout: parseAsBoolean.withDefault(comparisonDefaults.includeLayout),
     /** Fills in the form, and does not start the comparison. */
     form: parseAsBoolean.withDefault(false),
     run: parseAsString,
@@ -50,16 +51,19 @@ export function useCompareParams(cluster: string) {
   return { address, setAddress, choice, isAsked };
 }
 
-export const comparisonRequestOf = (choice: CompareChoice): ComparisonRequest => ({
+const ifChanged = (choice: CompareChoice, option: keyof typeof comparisonDefaults): boolean | undefined =>
+  choice[option] === comparisonDefaults[option] ? undefined : choice[option];
+
+export const comparisonRequestOf = (choice: CompareChoice): ComparisonBody => ({
   left: choice.left,
   right: choice.right,
   ignore: nonBlankLines(choice.ignore),
   substitute: nonBlankLines(choice.substitute),
   escapes: choice.escapes,
   keyValueFormat: choice.keyValueFormat,
-  all: choice.all,
-  includeAcls: choice.includeAcls,
-  includeLayout: choice.includeLayout,
+  all: ifChanged(choice, 'all'),
+  includeAcls: ifChanged(choice, 'includeAcls'),
+  includeLayout: ifChanged(choice, 'includeLayout'),
 });
 
 export const paramsOf = (choice: CompareChoice) => ({
@@ -69,8 +73,8 @@ export const paramsOf = (choice: CompareChoice) => ({
   substitute: choice.substitute.trim() === '' ? null : choice.substitute,
   escapes: choice.escapes ?? null,
   keyValueFormat: choice.keyValueFormat ?? null,
-  all: choice.all || null,
-  acls: choice.includeAcls || null,
-  layout: choice.includeLayout || null,
+  all: ifChanged(choice, 'all') ?? null,
+  acls: ifChanged(choice, 'includeAcls') ?? null,
+  layout: ifChanged(choice, 'includeLayout') ?? null,
   form: null,
 });

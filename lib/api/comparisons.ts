@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
+import { comparisonDefaults } from './comparison-defaults';
 import { comparisonRulesMax } from './limits';
 import { moreInText, unchangedEnds } from './marked-change';
 import { workSpeed } from './speed';
@@ -47,22 +48,22 @@ export const comparisonRules = z.strictObject({
   substitute: z.array(rule).max(comparisonRulesMax).default([]),
   ...textWriting.shape,
   /** Also compares ephemerals, sequential names and /zookeeper. */
-  all: z.boolean().default(false),
+  all: z.boolean().default(comparisonDefaults.all),
   includeAcls: z
     .boolean()
-    .optional()
-    .describe(
-      'With `false`, ACLs are neither compared nor synced, and a sync defaults to `inheritAcl: true`',
-    ),
+    .default(comparisonDefaults.includeAcls)
+    .describe('Also lists and syncs ACLs that differ. Otherwise they are only counted'),
   includeLayout: z
     .boolean()
-    .optional()
+    .default(comparisonDefaults.includeLayout)
     .describe('Also lists and syncs values that differ only in comments, layout or the order of keys'),
 });
 export type ComparisonRules = z.output<typeof comparisonRules>;
 
 export const comparisonRequest = comparisonRules.extend({ left: comparedSide, right: comparedSide });
 export type ComparisonRequest = z.output<typeof comparisonRequest>;
+/** A request as it is sent, in which options with their default are left out. */
+export type ComparisonBody = z.input<typeof comparisonRequest>;
 
 /** `unread`: the znode could not be read on one side, or the caller may not see it. */
 export const comparisonLists = ['left', 'right', 'different', 'unread'] as const;

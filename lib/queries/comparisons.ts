@@ -1,5 +1,5 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ComparisonList, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
+import type { ComparisonBody, ComparisonList, ComparisonView } from '@/lib/api/comparisons';
 import type { SavedComparison } from '@/lib/api/saved-comparisons';
 import { api, apiQuery } from './api';
 import { useRun } from './run';
@@ -12,7 +12,7 @@ const startTimeoutMs = 60_000;
 export function useComparison(cluster: string, id: string | null) {
   const { show, ...run } = useRun('clusters/[cluster]/comparisons', cluster, id, { startTimeoutMs });
   const setRules = useMutation({
-    mutationFn: (change: { readonly id: string; readonly body: ComparisonRules }) =>
+    mutationFn: (change: { readonly id: string; readonly body: Omit<ComparisonBody, 'left' | 'right'> }) =>
       api('PUT clusters/[cluster]/comparisons/[id]', { cluster, ...change }),
     onSuccess: show,
   });
@@ -82,7 +82,11 @@ export function useSavedComparisons(cluster: string) {
 }
 
 export type SavedStep =
-  | { readonly step: 'save'; readonly id: string | null; readonly settings: SavedComparison }
+  | {
+      readonly step: 'save';
+      readonly id: string | null;
+      readonly settings: ComparisonBody & Pick<SavedComparison, 'name' | 'when' | 'timeZone'>;
+    }
   | { readonly step: 'run' | 'remove'; readonly id: string };
 
 export function useSavedStep(cluster: string) {

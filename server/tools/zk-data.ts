@@ -1,29 +1,25 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
-import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
-import type { TextWriting } from '@/lib/api/text-writing';
+import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { pathError } from '@/lib/protocol/path';
-import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { listSegments } from '@/lib/data/history/segments';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { addBackupCommands } from './data/backup-commands';
 import { parseCredential, type Credential } from './data/cluster-client';
+import { addCompareCommand } from './data/compare-command';
 import { printHistory } from './data/history-print';
 import { chopLog, repairLog, type CopyOptions } from './data/log-copy';
 import { printLog } from './data/log-print';
 import { LineOutput, OutputClosedError } from './data/output';
 import { dataLocationOf, logFiles, snapshotFile } from './data/data-location';
-import { ComparePlan } from './data/plan-commands';
-import { runCompare } from './data/run-compare';
-import { compareContents, isPart } from './data/compare-contents';
-import { compareRules } from '@/lib/data/compare/rules';
 import type { PrintRecorded } from './data/recorded-history';
 import { runPurge } from './data/run-purge';
 import { printSnapshot } from './data/snapshot-print';
 import { verify, type VerifyFinding } from './data/verify';
+import { zxidMax, zxidOf } from './data/zxid-option';
 import { addRecoverCommands } from './recover/command';
 import { toolkits } from './toolkits/toolkits';
 
@@ -37,7 +33,6 @@ const exitError = 2;
 /** A side of a comparison could be read only partially. */
 const exitPartial = 3;
 const retainCountMin = 3;
-const zxidMax = (1n << 63n) - 1n;
 
 const out = new LineOutput(1);
 const errors = new LineOutput(2);
@@ -47,12 +42,6 @@ function printError(sentence: string): void {
   out.flush();
   errors.line(sentence);
   errors.flush();
-}
-
-function zxidOf(text: string): bigint {
-  const zxid = parseZxid(text.startsWith('0x') ? text : `0x${text}`);
-  if (zxid === null) throw new InvalidArgumentError('It must be a zxid in hexadecimal, such as 0x5000001a3.');
-  return zxid;
 }
 
 function countOf(text: string): number {
@@ -125,7 +114,8 @@ function program(): Command {
     .option('--checksums-only', 'keep no tree in memory: digests are not checked')
     .option('--json', 'one JSON object per line')
     .action(runVerify);
-  addCompare(zkData);
+  const shell = { out, printError, markFailed: () => (process.exitCode = exitFailed) };
+  addCompareCommand(zkData, authOf, { ...shell, markPartial: () => (process.exitCode = exitPartial) });
   zkData
     .command('purge')
     .description("remove old snapshots and the logs that only they need, as Apache's zkCleanup does")
@@ -143,103 +133,9 @@ function program(): Command {
       );
     });
   addLogCopies(zkData);
-  const shell = { out, printError, markFailed: () => (process.exitCode = exitFailed) };
   addBackupCommands(zkData, authOf, shell);
   addRecoverCommands(zkData, authOf, shell, crcThread(new URL(import.meta.url)));
   return zkData;
-}
-
-interface CompareGiven extends TextWriting {
-  readonly at?: bigint;
-  readonly auth: ReturnType<typeof authOf>;
-  readonly json?: boolean;
-  readonly all?: boolean;
-  readonly ignore: readonly string[];
-  readonly substitute: readonly string[];
-  readonly plan?: string;
-  readonly new?: boolean;
-  readonly keepAcls?: boolean;
-  readonly acls: boolean;
-  readonly layout?: boolean;
-}
-
-const collect = (text: string, before: readonly string[]): string[] => [...before, text];
-
-function addCompare(zkData: Command): void {
-  const sideHelp =
-    'host:port/path of a running cluster, a data folder, a backup or an export; FOLDER:/path and FILE:/path for a part';
-  zkData
-    .command('compare')
-    .description(
-      'list differences: all data and Stats for two whole members, otherwise only the contents of znodes',
-    )
-    .argument('<a>', sideHelp)
-    .argument('<b>', 'the same')
-    .option(
-      '--ignore <pattern>',
-      '/app/*/host, /app/**, or a field in a value: /app/x#$.server.host',
-      collect,
-      [],
-    )
-    .option(
-      '--substitute <left=right>',
-      "text to replace in all values (dev-db=prod-db) or in one field ('/db#$.pool: 5=20')",
-      collect,
-      [],
-    )
-    .addOption(
-      new Option(
-        '--escapes <when>',
-        'whether substitutions get quotes and escapes; auto adds them unless they have their own',
-      ).choices(escapeChoices),
-    )
-    .addOption(
-      new Option('--key-value-format <format>', 'of values that could be Java properties or .env').choices(
-        keyValueFormats,
-      ),
-    )
-    .option('--all', 'ephemerals, sequential names and /zookeeper too')
-    .option('--no-acls', 'neither compare nor sync ACLs; new znodes get the ACL of a protected parent')
-    .option('--layout', 'values that differ only in comments, layout or the order of keys too')
-    .option('--at <zxid>', 'data folders as they were after this transaction', zxidOf)
-    .option('--auth <scheme:auth>', 'for running servers; may be repeated', authOf, [])
-    .option('--json', 'one JSON object per line')
-    .option(
-      '--plan <file>',
-      'write a plan that syncs the second side with the first, to review and then run with zkData apply',
-    )
-    .option('--new', 'with --plan: only what the second side lacks')
-    .option('--keep-acls', 'with --plan: existing znodes keep their ACLs')
-    .action(runCompareCommand);
-}
-
-async function runCompareCommand(a: string, b: string, given: CompareGiven): Promise<void> {
-  const { all = false, ignore, substitute, auth, json = false, at = zxidMax } = given;
-  const common = { isJson: json, upTo: at, credentials: auth, printError };
-  const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
-  const { acls: hasAcls, layout: hasLayout = false } = given;
-  const hasOptions = all || !hasAcls || hasLayout || ignore.length + substitute.length > 0;
-  if (![a, b].some(isPart) && !hasOptions && file === undefined) {
-    if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitFailed;
-    return;
-  }
-  const rules = compareRules(ignore, substitute, given);
-  const plan =
-    file === undefined
-      ? null
-      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, printError);
-  const options = {
-    ...common,
-    hasAll: all,
-    hasAcls,
-    hasLayout,
-    rules,
-    ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
-  };
-  const { differences, isPartial } = await compareContents([a, b], options, out);
-  await plan?.write(out);
-  if (isPartial) process.exitCode = exitPartial;
-  else if (differences > 0) process.exitCode = exitFailed;
 }
 
 interface CopyGiven {

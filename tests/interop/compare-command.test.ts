@@ -41,12 +41,13 @@ const zkData = (...args: string[]): Promise<Ended> =>
   });
 const side = (index: 0 | 1): string => `127.0.0.1:${members[index]!.port}/config`;
 const allowed = [
+  '--acls',
   ...rules.ignore.flatMap((rule) => ['--ignore', rule]),
   ...rules.substitute.flatMap((rule) => ['--substitute', rule]),
 ];
 
 test('a comparison’s plan syncs the differences that no rule ignores, and changes nothing else', async () => {
-  const plain = await zkData('compare', side(0), side(1));
+  const plain = await zkData('compare', side(0), side(1), '--acls');
   expect([plain.code, plain.out.trimEnd().split('\n').at(-1)]).toEqual([
     1,
     'only left 4, only right 4, different 12, equal 7',
@@ -127,7 +128,7 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
   const compare = ['compare', `${left}/acls`, `${right}/acls`, '--plan'];
   await zkData('backup', '--server', left, '/acls', '--file', backup);
   for (const args of [
-    [...compare, all],
+    [...compare, all, '--acls'],
     ['apply', all, '--server', right, '--dry-run'],
     ['restore', backup, '--server', right, '--overwrite', '--dry-run'],
   ]) {
@@ -147,7 +148,7 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
   expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
 });
 
-test('--no-acls gives new znodes the ACL of their parent, and --layout syncs comments', async () => {
+test('a sync without --acls gives new znodes the ACL of their parent, and --layout syncs comments', async () => {
   const aclOf = (user: string) => [
     { scheme: 'digest', id: `${user}:${'a'.repeat(27)}=`, perms: 31 },
     { scheme: 'ip', id: '127.0.0.1', perms: 31 },
@@ -156,7 +157,8 @@ test('--no-acls gives new znodes the ACL of their parent, and --layout syncs com
     await clients[0]!.create(at, Buffer.from('# new\na=1\n'), aclOf('test'), 'persistent');
   await clients[1]!.create('/users', Buffer.from('# old\na=1\n'), aclOf('live'), 'persistent');
   const [left, right] = members.map(({ port }) => `127.0.0.1:${port}`);
-  const compare = ['compare', `${left}/users`, `${right}/users`, '--no-acls'];
+  const compare = ['compare', `${left}/users`, `${right}/users`];
+  expect(await zkData(...compare, '--no-acls')).toEqual(await zkData(...compare));
   const { out, errors } = await zkData(...compare);
   expect(out).toContain('only left 2, only right 0, different 0, equal 1');
   expect(errors).toMatch(/ACLs that differ, and are not listed: 1\.[^]*order of keys: 1\./);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { comparisonDefaults } from '@/lib/api/comparison-defaults';
 import { openAcl } from '@/lib/protocol/data';
 import { openComparison } from '@/lib/services/bulk/compare/comparisons';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -76,7 +77,7 @@ test('the present side is the recorder’s copy, without changes recorded during
     ...sides,
     ignore: [],
     substitute: [],
-    all: false,
+    ...comparisonDefaults,
   });
   await scene.client.setData('/top/busy', Buffer.from('later'), -1);
   await make('/top/busy/later', '');

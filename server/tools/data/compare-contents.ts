@@ -316,7 +316,7 @@ export async function compareContents(
   if (sequential > 0)
     printError(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
   if (!options.hasAcls && optional.acls > 0)
-    printError(`ACLs that differ, and are not listed: ${optional.acls}.`);
+    printError(`ACLs that differ, and are not listed: ${optional.acls}. Add --acls to include them.`);
   if (!options.hasLayout && optional.layout > 0)
     printError(
       `Values that differ only in comments, layout or the order of keys: ${optional.layout}. Add --layout to include them.`,

@@ -170,9 +170,7 @@ class Verdicts {
   private withValues(verdict: Classification, relation: ValueRelation): Classification {
     if (relation !== 'layout') return relation === 'same' ? verdict : withOtherValue(verdict);
     this.counts.layout += 1;
-    return this.rules.includeLayout === true
-      ? { is: 'different', in: ['value', ...verdict.in, 'layout'] }
-      : verdict;
+    return this.rules.includeLayout ? { is: 'different', in: ['value', ...verdict.in, 'layout'] } : verdict;
   }
 }
 
@@ -202,7 +200,7 @@ export async function classifyPairs(
     if (left !== null && right !== null) {
       const isPlainlySame = left.hasIdenticalAcl(right) && !left.mayHideAcl;
       const hasOtherAcl = !isPlainlySame && countAcls(left.acl, right.acl, tally.counts);
-      const rest = classifyRest(left, right, hasOtherAcl && rules.includeAcls !== false ? ['acl'] : []);
+      const rest = classifyRest(left, right, hasOtherAcl && rules.includeAcls ? ['acl'] : []);
       return classifyBoth(path, left, right, rest, compiled);
     }
     const has = left !== null ? 'left' : 'right';

@@ -1,4 +1,5 @@
 import 'server-only';
+import { z } from 'zod';
 import type { ReadSource } from '@/lib/access/viewer';
 import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '@/lib/api/saved-comparisons';
 import { parseStored, parseStoredOrNull, usableRows } from '@/lib/base/stored-json';
@@ -15,7 +16,8 @@ export interface StoredComparison {
 }
 
 export const comparisonRunsKept = 60;
-const storedSettings = savedComparison.loose();
+/** Up to release 1.0.0, a comparison included ACLs unless it had `includeAcls: false`. Later ones always store the field. */
+const storedSettings = savedComparison.extend({ includeAcls: z.boolean().default(true) }).loose();
 
 interface Row {
   readonly id: string;

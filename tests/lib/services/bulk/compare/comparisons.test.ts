@@ -62,7 +62,9 @@ test('lists the differences of subtrees with different roots, and applies new ru
   await clients[0]!.create('/dev/live', null, openAcl, 'ephemeral');
   await clients[0]!.create('/dev/seq-', null, openAcl, 'persistentSequential');
 
-  const run = await compare({ left: tree('a', '/dev'), right: tree('b', '/app/prod') });
+  const plain = await compare({ left: tree('a', '/dev'), right: tree('b', '/app/prod') });
+  expect(plain.counts).toMatchObject({ different: 1, equal: 4, acls: 1 });
+  const run = await withRules(plain, { includeAcls: true });
   expect(run).toMatchObject({
     state: 'done',
     error: null,

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { comparisonDefaults } from '@/lib/api/comparison-defaults';
 import type { ComparisonRules, ComparisonView, DifferenceRow } from '@/lib/api/comparisons';
 import { ScratchFile } from '@/lib/data/backup/scratch-file';
 import { compareRules } from '@/lib/data/compare/rules';
@@ -206,7 +207,7 @@ test('a stopped comparison keeps its partial results, pageable both ways, until 
   await store.left.add(paths.map((at) => ({ path: at, data: null, acl: null, kind: null })));
   await store.left.finish();
   const tally = new Tally();
-  const rules: ComparisonRules = { ignore: [], substitute: [], all: false };
+  const rules: ComparisonRules = { ignore: [], substitute: [], ...comparisonDefaults };
   const sees = { left: () => true, right: () => true };
   await classifyPairs(store, tally, { rules, sees, cancelled: () => tally.compared >= 2_500 });
   const { found } = store;

@@ -4,6 +4,7 @@ import * as all from '@/app/api/clusters/[cluster]/saved-comparisons/route';
 import type { SavedView } from '@/lib/api/saved-comparisons';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { compare, linesOf, listed, shown, tree } from '../../../../support/comparisons';
 import { connectTo } from '../../../../support/connect';
@@ -121,4 +122,22 @@ test('a saved comparison runs at once and on request, and alerts on drift and fa
   expect(await list('bob')).toHaveLength(1);
   await callRoute(one.DELETE, 'DELETE', 'a', { params: { id }, headers: as('ann') });
   expect(await list()).toEqual([]);
+});
+
+test('a new saved comparison leaves out ACLs, and one of release 1.0.0 keeps including them', async () => {
+  const sides = { left: tree('a', '/l'), right: tree('a', '/r') };
+  const insert = journalDatabase().prepare(
+    "INSERT INTO comparisons (cluster, id, settings, actor, changed) VALUES ('a', ?, ?, NULL, 0)",
+  );
+  insert.run('1', JSON.stringify({ ...sides, name: 'earlier' }));
+  insert.run('2', JSON.stringify({ ...sides, name: 'earlier, off', includeAcls: false }));
+  const { body } = await callRoute(all.POST, 'POST', 'a', {
+    body: { ...sides, name: 'new' },
+    headers: as('ann'),
+  });
+  expect(body.comparisons).toMatchObject([
+    { name: 'earlier', includeAcls: true },
+    { name: 'earlier, off', includeAcls: false },
+    { name: 'new', includeAcls: false },
+  ]);
 });

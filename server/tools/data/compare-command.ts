@@ -1,0 +1,118 @@
+import { type Command, Option } from 'commander';
+import { comparisonDefaults } from '@/lib/api/comparison-defaults';
+import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
+import type { TextWriting } from '@/lib/api/text-writing';
+import { compareRules } from '@/lib/data/compare/rules';
+import type { AuthParser, CommandShell } from './backup-commands';
+import type { Credential } from './cluster-client';
+import { compareContents, isPart } from './compare-contents';
+import { ComparePlan } from './plan-commands';
+import { runCompare } from './run-compare';
+import { zxidMax, zxidOf } from './zxid-option';
+
+interface CompareShell extends CommandShell {
+  /** Sets the exit code for a side that could be read only partially. */
+  readonly markPartial: () => void;
+}
+
+interface CompareGiven extends TextWriting {
+  readonly at?: bigint;
+  readonly auth: readonly Credential[];
+  readonly json?: boolean;
+  readonly all?: boolean;
+  readonly ignore: readonly string[];
+  readonly substitute: readonly string[];
+  readonly plan?: string;
+  readonly new?: boolean;
+  readonly keepAcls?: boolean;
+  /** Undefined without --acls and --no-acls. */
+  readonly acls?: boolean;
+  readonly layout?: boolean;
+}
+
+const collect = (text: string, before: readonly string[]): string[] => [...before, text];
+
+export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: CompareShell): void {
+  const sideHelp =
+    'host:port/path of a running cluster, a data folder, a backup or an export; FOLDER:/path and FILE:/path for a part';
+  zkData
+    .command('compare')
+    .description(
+      'list differences: all data and Stats for two whole members, otherwise only the contents of znodes',
+    )
+    .argument('<a>', sideHelp)
+    .argument('<b>', 'the same')
+    .option(
+      '--ignore <pattern>',
+      '/app/*/host, /app/**, or a field in a value: /app/x#$.server.host',
+      collect,
+      [],
+    )
+    .option(
+      '--substitute <left=right>',
+      "text to replace in all values (dev-db=prod-db) or in one field ('/db#$.pool: 5=20')",
+      collect,
+      [],
+    )
+    .addOption(
+      new Option(
+        '--escapes <when>',
+        'whether substitutions get quotes and escapes; auto adds them unless they have their own',
+      ).choices(escapeChoices),
+    )
+    .addOption(
+      new Option('--key-value-format <format>', 'of values that could be Java properties or .env').choices(
+        keyValueFormats,
+      ),
+    )
+    .option('--all', 'ephemerals and /zookeeper too')
+    .option('--acls', 'list and sync ACLs too')
+    .option('--no-acls', 'only count ACLs that differ; the default, except for two whole members')
+    .option('--layout', 'values that differ only in comments, layout or the order of keys too')
+    .option('--at <zxid>', 'data folders as they were after this transaction', zxidOf)
+    .option('--auth <scheme:auth>', 'for running servers; may be repeated', authOf, [])
+    .option('--json', 'one JSON object per line')
+    .option(
+      '--plan <file>',
+      'write a plan that syncs the second side with the first, to review and then run with zkData apply',
+    )
+    .option('--new', 'with --plan: only what the second side lacks')
+    .option('--keep-acls', 'compare ACLs, but keep those of existing znodes')
+    .action((a: string, b: string, given: CompareGiven) => runCompareCommand(a, b, given, shell));
+}
+
+async function runCompareCommand(
+  a: string,
+  b: string,
+  given: CompareGiven,
+  shell: CompareShell,
+): Promise<void> {
+  const { out, printError } = shell;
+  const { all = comparisonDefaults.all, ignore, substitute, auth, json = false, at = zxidMax } = given;
+  const common = { isJson: json, upTo: at, credentials: auth, printError };
+  const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
+  const hasAcls = given.acls ?? (keepsAcls || comparisonDefaults.includeAcls);
+  const hasLayout = given.layout ?? comparisonDefaults.includeLayout;
+  const hasOptions = all || given.acls === false || hasLayout || ignore.length + substitute.length > 0;
+  if (![a, b].some(isPart) && !hasOptions && file === undefined) {
+    if ((await runCompare([a, b], common, out)) > 0) shell.markFailed();
+    return;
+  }
+  const rules = compareRules(ignore, substitute, given);
+  const plan =
+    file === undefined
+      ? null
+      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, printError);
+  const options = {
+    ...common,
+    hasAll: all,
+    hasAcls,
+    hasLayout,
+    rules,
+    ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
+  };
+  const { differences, isPartial } = await compareContents([a, b], options, out);
+  await plan?.write(out);
+  if (isPartial) shell.markPartial();
+  else if (differences > 0) shell.markFailed();
+}
