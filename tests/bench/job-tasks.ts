@@ -63,7 +63,14 @@ export async function writeBackup(file: string, nodes: number): Promise<void> {
       yield [znode(at, null, perParent), ...children];
     }
   }
-  const source = { cluster: 'bench', root: '/m', hasKinds: false, quotas: null, nodes: tree() };
+  const source = {
+    cluster: 'bench',
+    root: '/m',
+    paths: ['/m'],
+    hasKinds: false,
+    quotas: null,
+    nodes: tree(),
+  };
   await pipeline(
     backupText(source, { nodes: 0, unread: 0, bytes: 0 }),
     createGzip(),

@@ -207,6 +207,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
       const source = {
         cluster: of.id,
         root: top || '/',
+        paths: [`${top}/ttl`, `${top}/box-${name}`],
         ...(await readBackupExtras(of, copy, top || '/')),
         nodes,
       };

@@ -1,14 +1,15 @@
 import { z } from 'zod';
 import { backupPart, backupParts, type BackupPart } from '@/lib/api/backups';
 import { aclEntry, base64, hexId } from '@/lib/api/common';
+import { pathError } from '@/lib/protocol/path';
 import { isLimitsText } from '@/lib/protocol/quota';
 
 /**
  * The backup format: gzipped JSON lines. docs/operate/backups.md describes it for other programs.
  *
- *   {"format":"zoodeck","version":2,"cluster":"prod","root":"/kafka","at":"2026-01-31T12:00:00.000Z"}
+ *   {"format":"zoodeck","version":2,"cluster":"prod","root":"/kafka","paths":["/kafka"],"at":"2026-01-31T12:00:00.000Z"}
  *   {"path":"/a","data":"aGk=","acl":[…],"version":3,"cversion":7,"mtime":1769860800000}     parents first
- *   {"path":"/b","unread":true}                        a subtree that could not be read
+ *   {"path":"/b","unread":true}                        a subtree that could not be read, or was excluded
  *   {"end":true,"nodes":1,"unread":1,"sha256":"…"}     the hash of all lines above, each with one newline
  *   {"end":false,"nodes":1,"unread":1,"why":"…"}       the last line of a backup that failed
  *
@@ -21,12 +22,18 @@ import { isLimitsText } from '@/lib/protocol/quota';
 export const backupVersion = 2;
 export const backupExtension = '.jsonl.gz';
 
+const sourcePaths = z.array(z.string().refine((path) => pathError(path) === null));
+
 export const backupHead = z.object({
   format: z.literal('zoodeck'),
   version: z.union([z.literal(1), z.literal(backupVersion)]),
   cluster: z.string().default(''),
   /** The nearest common ancestor of the saved znodes. Paths are relative to it. */
   root: z.string().default('/'),
+  /** The saved subtrees, as absolute paths. Without it, the lines show them (`scope.ts`). */
+  paths: sourcePaths.optional().catch(undefined),
+  /** The patterns of subtrees that were left out on purpose. Those that existed also have an `unread` line. */
+  exclude: sourcePaths.optional(),
   at: z.string().default(''),
   /** Set if all znodes are as they were after this transaction. */
   zxid: hexId.optional().catch(undefined),
@@ -57,6 +64,8 @@ export const backupNode = z.object({
   ttlMs: z.int().positive().optional(),
   /** The value of its quota's `zookeeper_limits` znode. It stays text, because the limits have 64 bits. */
   quota: z.string().refine(isLimitsText, 'must be like count=100,bytes=-1').optional(),
+  /** The exporting user's roles may have hidden some of its descendants. */
+  partial: z.literal(true).optional(),
   /** These cannot be restored. They are for information, and show what a restored znode has lost. */
   version: z.int().optional(),
   cversion: z.int().optional(),

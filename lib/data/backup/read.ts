@@ -11,6 +11,7 @@ import {
 } from './format';
 import { CommonNodes } from './common-nodes';
 import { requireLinePath } from './line-path';
+import { ScopeFinder, type BackupScope } from './scope';
 import { readLineBatches, type Chunks } from './text-lines';
 
 /** Backups are read as a stream, so the end of a file can still show that the whole file is invalid. */
@@ -18,7 +19,7 @@ import { readLineBatches, type Chunks } from './text-lines';
 export interface BackupBatch {
   /** In file order, with line numbers. */
   readonly nodes: readonly { readonly node: BackupNode; readonly line: number }[];
-  /** The roots of subtrees that the backup could not read. */
+  /** The roots of subtrees that the backup could not read, or excluded (`isExcludedIn`). */
   readonly unread: readonly string[];
 }
 
@@ -28,6 +29,8 @@ export interface Backup {
   readonly batches: AsyncIterable<BackupBatch>;
   /** Valid after reading everything. False if a version 1 file does not list all of its unreadable paths. */
   readonly isUnreadKnown: () => boolean;
+  /** Valid after reading everything. */
+  readonly scope: () => BackupScope;
 }
 
 function jsonOf(text: string, line: number): object {
@@ -151,16 +154,27 @@ export async function openBackup(file: Chunks): Promise<Backup> {
     await lines.return(undefined);
     throw error;
   }
+  const finder = new ScopeFinder(parser.head);
+  function noted(batch: BackupBatch): BackupBatch {
+    for (const { node } of batch.nodes) if (node.partial !== true) finder.add(node.path);
+    for (const path of batch.unread) finder.add(path);
+    return batch;
+  }
   async function* batches(): AsyncGenerator<BackupBatch> {
     try {
-      yield first;
-      for await (const batch of lines) yield parser.add(batch);
+      yield noted(first);
+      for await (const batch of lines) yield noted(parser.add(batch));
       if (!parser.hasEnded) throw new BackupError('its end is missing: it was cut off');
     } finally {
       await lines.return(undefined);
     }
   }
-  return { head: parser.head, batches: batches(), isUnreadKnown: () => parser.isUnreadKnown };
+  return {
+    head: parser.head,
+    batches: batches(),
+    isUnreadKnown: () => parser.isUnreadKnown,
+    scope: () => finder.scope,
+  };
 }
 
 /** Returns the JSON object in the first line of a file, or null. The rest of the file may be missing. */

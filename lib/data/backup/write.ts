@@ -3,14 +3,18 @@ import type { BackupPart } from '@/lib/api/backups';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { topmost } from '@/lib/data/subtree/roots';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
-import { backupVersion, type BackupNode } from './format';
+import { backupVersion, type BackupHead, type BackupNode } from './format';
 import type { Quotas } from './quotas';
 
 /** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
 const partChars = 262_144;
+
+/** Every release recognizes a backup by a first line of less than 64 KiB. */
+const headPathsBytesMax = 16_384;
 
 export interface BackupProgress {
   nodes: number;
@@ -31,10 +35,26 @@ export const missingIn = ({ hasKinds, quotas }: BackupExtras): BackupPart[] => [
   ...(quotas === null ? (['quotas'] as const) : []),
 ];
 
-export interface BackupSource extends BackupExtras {
-  readonly cluster: string;
-  /** The nearest common ancestor of all roots. */
+export interface SavedSubtrees {
+  /** The nearest common ancestor of `paths`. */
   readonly root: string;
+  readonly paths: readonly string[];
+  readonly exclude?: readonly string[] | undefined;
+  /** Whether some of a znode's descendants may be hidden from the reader. */
+  readonly isPartial?: (path: string) => boolean;
+}
+
+/** Returns the fields of the first line that say what a file covers. Where `paths` cannot, the other lines do. */
+export function scopeFields(saved: SavedSubtrees): Pick<BackupHead, 'root' | 'paths' | 'exclude'> {
+  const { root, exclude = [], isPartial } = saved;
+  const paths = topmost(saved.paths);
+  const isListed =
+    !paths.some((path) => isPartial?.(path)) && Buffer.byteLength(JSON.stringify(paths)) <= headPathsBytesMax;
+  return { root, ...(isListed && { paths }), ...(exclude.length > 0 && { exclude: [...exclude] }) };
+}
+
+export interface BackupSource extends BackupExtras, SavedSubtrees {
+  readonly cluster: string;
   /** Set if all znodes are as they were after this transaction. */
   readonly zxid?: string | null;
   /** Otherwise, the members' last transaction when the backup began. */
@@ -51,8 +71,11 @@ function kindFields(stat: WalkedZnode['stat']): Pick<BackupNode, 'ephemeral' | '
   return kind.kind === 'persistent' ? {} : { [kind.kind]: true };
 }
 
-/** Returns a function that formats a znode's ACL, kind and quota. It is fast for neighbours with the same ACL. */
-export function attributesFormatter(quotas: Quotas | null): (node: WalkedZnode) => string {
+/** Returns a function that formats a znode's ACL, kind, quota and `partial`. It is fast for neighbours with the same ACL. */
+export function attributesFormatter(
+  quotas: Quotas | null,
+  isPartial: SavedSubtrees['isPartial'],
+): (node: WalkedZnode) => string {
   let last: readonly Acl[] | null = null;
   let text = 'null';
   const isLast = (acl: readonly Acl[] | null): boolean =>
@@ -67,7 +90,8 @@ export function attributesFormatter(quotas: Quotas | null): (node: WalkedZnode) 
     last = acl;
     const kind =
       stat === null || stat.ephemeralOwner === 0n ? '' : JSON.stringify(kindFields(stat)).slice(1, -1);
-    const fields = kind === '' ? `"acl":${text}` : `"acl":${text},${kind}`;
+    const partial = isPartial?.(path) === true ? ',"partial":true' : '';
+    const fields = kind === '' ? `"acl":${text}${partial}` : `"acl":${text},${kind}${partial}`;
     const quota = quotas === null || quotas.size === 0 ? undefined : quotas.get(path);
     return quota === undefined ? fields : `${fields},"quota":${JSON.stringify(quota)}`;
   };
@@ -100,7 +124,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
     format: 'zoodeck',
     version: backupVersion,
     cluster,
-    root,
+    ...scopeFields(source),
     at,
     zxid: source.zxid ?? undefined,
     startZxid: source.startZxid,
@@ -108,7 +132,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
   };
   yield hashed(`${JSON.stringify(head)}\n`);
   const counts = () => ({ nodes: progress.nodes, unread: progress.unread });
-  const attributesOf = attributesFormatter(source.quotas);
+  const attributesOf = attributesFormatter(source.quotas, source.isPartial);
   const slice = new TimeSlice();
   try {
     for await (const nodes of source.nodes) {

@@ -4,9 +4,10 @@ import { buffer } from 'node:stream/consumers';
 import type { BackupPart } from '@/lib/api/backups';
 import { missingPartsOf, noteParts, type BackupNode } from '@/lib/data/backup/format';
 import { isBackup, openBackup } from '@/lib/data/backup/read';
+import { isExcludedIn, type ScopeFacts } from '@/lib/data/backup/scope';
 import type { Chunks } from '@/lib/data/backup/text-lines';
 import { isTtlMs } from '@/lib/protocol/owners';
-import { checkedPath, importError, type ImportNode, type ParsedImport } from './imported';
+import { checkedPath, importError, scopeOfImport, type ImportNode, type ParsedImport } from './imported';
 import { parseImport, type ParseOptions } from './parse';
 
 /** Only backups are read as a stream; other programs' files are held in memory. */
@@ -25,6 +26,7 @@ export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left
   readonly end?: {
     readonly isBackup: boolean;
     readonly isUnreadKnown: boolean;
+    readonly scope: ScopeFacts;
     readonly missing?: readonly BackupPart[];
   };
 }
@@ -74,22 +76,19 @@ async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
         },
       })),
     );
-    if (unread.length > 0) yield { nodes: [], unread: unread.map((one) => checkedPath(one)) };
+    const gaps = unread.filter((one) => !isExcludedIn(backup.head, one));
+    if (gaps.length > 0) yield { nodes: [], unread: gaps.map((one) => checkedPath(one)) };
   }
   const missing = missingPartsOf(backup.head, parts);
-  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.isUnreadKnown(), missing } };
+  const scope = backup.scope().facts;
+  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.isUnreadKnown(), scope, missing } };
 }
 
 export async function* importParts(file: ImportFile, options: ParseOptions): AsyncGenerator<ImportPart> {
   if (options.asItIs !== true && (await isBackup([await headOf(file)]))) return yield* backupParts(file);
-  const {
-    nodes,
-    unread,
-    deletes,
-    left = [],
-    guessedEncoding,
-  } = await parseImport(await wholeOf(file), options);
+  const parsed = await parseImport(await wholeOf(file), options);
+  const { nodes, unread, deletes, left = [], guessedEncoding } = parsed;
   yield* inParts(nodes.map((node) => ({ node })));
-  const end = { isBackup: false, isUnreadKnown: unread !== null };
+  const end = { isBackup: false, isUnreadKnown: unread !== null, scope: scopeOfImport(parsed).facts };
   yield { nodes: [], unread: unread ?? [], deletes, left, guessedEncoding, end };
 }

@@ -2,6 +2,7 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { jobNodesMax } from '@/lib/api/jobs';
+import { BackupScope } from '@/lib/data/backup/scope';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { pathError } from '@/lib/protocol/path';
 
@@ -43,11 +44,18 @@ export interface ParsedImport {
   readonly deletes: readonly string[];
   /** The roots of subtrees that the export could not read. Null if some are missing and the file does not list them. */
   readonly unread: readonly string[] | null;
+  /** The subtrees that an export covers. Without it, the file covers everything below its root. */
+  readonly covers?: readonly string[];
   /** Entries of the file that are skipped, such as .DS_Store. */
   readonly left?: readonly { readonly path: string; readonly why: PlanSkipReason }[];
   /** The name of the file's encoding, if that is a guess. The values are UTF-8 regardless. */
   readonly guessedEncoding?: string;
 }
+
+export const scopeOfImport = ({ covers }: ParsedImport): BackupScope =>
+  covers === undefined
+    ? BackupScope.whole
+    : new BackupScope({ root: '/', paths: covers.map((path) => path || '/'), exclude: [] });
 
 export interface FileText extends Pick<ParsedImport, 'guessedEncoding'> {
   readonly text: string;

@@ -90,7 +90,7 @@ export async function runBackup(
       readQuotas(membersSource({ run, reads: pace }), root, chroot),
     );
     const startZxid = formatZxid(await cluster.run(roundTrip));
-    const source = { cluster: name, root, startZxid, hasKinds: false, quotas, nodes: nodes() };
+    const source = { cluster: name, root, paths, startZxid, hasKinds: false, quotas, nodes: nodes() };
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
     const written = await write(options, owner, source, totals);
     progress.clear();

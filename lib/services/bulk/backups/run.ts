@@ -104,7 +104,7 @@ async function make(
       const { zxid } = tree.origin;
       const root = commonAncestorOf(paths);
       const extras = await readBackupExtras(cluster, tree, root);
-      const source = { cluster: cluster.id, root, zxid, ...extras, nodes: nodes() };
+      const source = { cluster: cluster.id, root, paths, zxid, ...extras, nodes: nodes() };
       const made = await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, progress);
       return { ...made, zxid, missing: missingIn(extras) };
     });

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ExportFormat } from '@/lib/api/transfer';
 import { gzipText } from '@/lib/data/backup/pack';
-import { attributesFormatter, backupText, missingIn } from '@/lib/data/backup/write';
+import { attributesFormatter, backupText, missingIn, scopeFields } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
@@ -40,13 +40,13 @@ async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
     format: 'zoodeck',
     version: 1,
     cluster,
-    root,
+    ...scopeFields(content),
     at: new Date(clock.now()).toISOString(),
     zxid: zxid ?? undefined,
     missing: missingIn(extras),
   };
   await emit(`${JSON.stringify(head)}\n`);
-  const attributesOf = attributesFormatter(extras.quotas);
+  const attributesOf = attributesFormatter(extras.quotas, content.isPartial);
   const lineOf = (node: WalkedZnode): string =>
     `{"path":${JSON.stringify(pathSuffix(root, node.path))},"data":${JSON.stringify(dataView(node.data))},${attributesOf(node)}}\n`;
   let nodes = 0;

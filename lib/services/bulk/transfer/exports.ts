@@ -4,8 +4,8 @@ import { ApiError } from '@/lib/api/errors';
 import type { ExportView, LeftOutZnode } from '@/lib/api/transfer';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { missingIn, type BackupExtras } from '@/lib/data/backup/write';
-import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { missingIn, type BackupExtras, type SavedSubtrees } from '@/lib/data/backup/write';
+import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
@@ -32,10 +32,9 @@ const batchNodes = 1_000;
 const leftOutListedMax = 100;
 
 /** The content of one download. */
-export interface ExportContent {
+export interface ExportContent extends SavedSubtrees {
   readonly cluster: string;
-  /** The common ancestor of the exported subtrees. */
-  readonly root: string;
+  readonly isPartial: (path: string) => boolean;
   readonly zxid: string | null;
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
@@ -124,6 +123,8 @@ export class ExportRun extends Run {
       const content: ExportContent = {
         cluster: this.cluster.id,
         root: this.path,
+        paths: this.roots,
+        isPartial: (path) => !this.seen.visibility.seesBelow(path),
         zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants),
         extras: () => this.extras(tree),
@@ -193,7 +194,7 @@ export class ExportRun extends Run {
     };
     const slice = new TimeSlice();
     try {
-      for await (const batch of tree.walk(this.roots, options))
+      for await (const batch of tree.walk(topmost(this.roots), options))
         for (let at = 0; at < batch.length; at += batchNodes) {
           await slice.yieldIfDue();
           this.requireWanted();

@@ -23,9 +23,10 @@ export class FileSubtree {
   }
 
   /** With `prune`, an import of a misspelled subtree would delete everything at its target. */
-  requireFound(isFound: boolean, isUnread: boolean): void {
+  requireFound(isFound: boolean, isUnread: boolean, isExcluded: boolean): void {
     if (this.root === '/' || isFound) return;
     const root = this.root.slice(0, 200);
+    if (isExcluded) throw importError(`it lacks ${root}, which was excluded from the backup`);
     throw importError(
       isUnread
         ? `it lacks ${root}, which could not be read when the file was made`

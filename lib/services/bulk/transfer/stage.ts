@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { BackupPart } from '@/lib/api/backups';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { BackupError } from '@/lib/data/backup/error';
+import { BackupScope } from '@/lib/data/backup/scope';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { importError, withFileNameInErrors } from '@/lib/data/imports/imported';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
@@ -68,7 +69,8 @@ async function stage(
     if (part.unread !== undefined) staging.addUnread(subtree.takeTrees(part.unread));
     if (part.end !== undefined) {
       staging.isUnreadKnown = part.end.isUnreadKnown;
-      subtree.requireFound(hasNodes, staging.isNamedUnread(''));
+      staging.scope = new BackupScope(part.end.scope).within(options.subtree ?? '/');
+      subtree.requireFound(hasNodes, staging.isNamedUnread(''), staging.scope.isExcluded(''));
       found.deletes = subtree.takeTrees(part.deletes ?? []);
       found.left = (part.left ?? []).flatMap((one) => subtree.take(one));
       found.guessedEncoding = part.guessedEncoding;

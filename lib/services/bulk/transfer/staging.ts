@@ -6,6 +6,7 @@ import { storedReader } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
 import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
+import { BackupScope } from '@/lib/data/backup/scope';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { prepareForRows } from '@/lib/store/sqlite/many-rows';
@@ -63,6 +64,8 @@ export class Staging {
   count = 0;
   /** False if the file does not list all of its unreadable paths. */
   isUnreadKnown = true;
+  /** Where a znode that the file lacks may be deleted. */
+  scope = BackupScope.whole;
 
   constructor(private readonly file: string) {
     makePrivateFolder(path.dirname(file));

@@ -40,6 +40,7 @@ async function written(nodes: WalkedZnode[], more: Partial<BackupSource> = {}) {
   const source = {
     cluster: 'prod',
     root: '/kafka',
+    paths: ['/kafka'],
     hasKinds: true,
     quotas: new Map(),
     nodes: one(nodes),

@@ -86,6 +86,7 @@ export class ModelTree {
     const source = {
       cluster: 'c',
       root: '/',
+      paths: ['/'],
       startZxid: formatZxid(this.zxid),
       hasKinds: false,
       quotas: null,
@@ -93,6 +94,8 @@ export class ModelTree {
     };
     let text = '';
     for await (const part of backupText(source, { nodes: 0, unread: 0, bytes: 0 })) text += part;
-    return Buffer.from(isOld ? text.replace(/,"(ctime|startZxid|sha256)":[^,}]+/g, '') : text);
+    return Buffer.from(
+      isOld ? text.replace(',"paths":["/"]', '').replace(/,"(ctime|startZxid|sha256)":[^,}]+/g, '') : text,
+    );
   }
 }

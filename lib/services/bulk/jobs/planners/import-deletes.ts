@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { pathSuffix } from '@/lib/protocol/path';
+import { absolutePath, parentPath, pathSuffix } from '@/lib/protocol/path';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import type { Staging } from '../../transfer/staging';
 import { aclLoss } from '../checks/losses';
@@ -15,7 +15,7 @@ export interface PruneOptions {
   readonly roots: readonly string[];
   /** Znodes in the file are kept. */
   readonly staging: Staging;
-  /** Whether the file itself lists these deletes. If not, what its export could not read is kept too. */
+  /** Whether the file itself lists these deletes. If not, what it does not cover or could not read is kept too. */
   readonly isExplicit: boolean;
 }
 
@@ -31,12 +31,20 @@ export async function pruneTrees(
   const deletes = new TreeDeletes(cluster, plan);
   const client = clusterSession(cluster).use();
   const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
+  const { scope } = staging;
+  const covered = (root: string): string[] =>
+    scope.within(pathSuffix(target, root)).roots.map((path) => absolutePath(root, path));
+  const isExcluded = (path: string): boolean => !isExplicit && scope.isExcluded(pathSuffix(target, path));
+  // The top of an excluded subtree is visited, so that its ancestors are kept.
+  const skip = (path: string): boolean =>
+    client.isSystem(path) || (path !== target && isExcluded(parentPath(path)));
   await plan.visit(
     cluster,
-    roots,
-    { acl: true, kinds: true, skip: (path) => client.isSystem(path) },
+    isExplicit ? roots : roots.flatMap(covered),
+    { acl: true, kinds: true, skip },
     async (node) => {
       const { path, place, stat, acl, readable } = node;
+      if (isExcluded(path)) return deletes.keep(place);
       const at = pathSuffix(target, path);
       const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
       const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
