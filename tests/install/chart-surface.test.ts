@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { expectReleasesKept } from '../releases/surface/store';
+import { expectReleaseKept } from '../releases/surface/store';
 import { surfaceBreaks, type Surface } from '../releases/surface/surface';
 import { chart, helm } from '../support/helm';
 import { parseManifests, type Manifest } from '../support/kubernetes';
@@ -31,7 +31,7 @@ const custom = {
   serviceAccount: { create: true },
   networkPolicy: { enabled: true },
 };
-/** The values by the name of the Helm release. Stored surfaces depend on them, so only add entries. */
+/** The values by the name of the Helm release. The stored surface depends on them, so only add entries. */
 const installations = {
   zoodeck: {},
   'a-release-with-a-name-that-is-too-long-for-its-pods': {},
@@ -51,8 +51,8 @@ async function surfaceOf(source: string): Promise<Surface> {
   return { fixed };
 }
 
-test('the chart keeps the objects and the immutable fields of every release', async () => {
-  expectReleasesKept('chart', await surfaceOf(chart));
+test('the chart keeps the objects and the immutable fields of the last release', async () => {
+  expectReleaseKept('chart', await surfaceOf(chart));
 });
 
 test.each([

@@ -47,9 +47,11 @@ test('refuses an earlier version and uncommitted changes, and changes nothing if
 test('commits and tags a release with its data, and builds the same files again from the tag', async () => {
   await release('98.0.0');
   expect((await run('git', 'describe', '--dirty')).trim()).toBe('v98.0.0');
-  const committed = await run('git', 'show', '--name-only', '--format=');
-  for (const file of ['data/98.0.0.zip', 'stored/98.0.0-programs.json.gz', 'stored/98.0.0-chart.json.gz'])
-    expect(committed).toContain(file);
+  expect(await run('git', 'show', '--name-only', '--format=')).toContain('data/98.0.0.zip');
+  expect(await run('git', 'ls-files', 'tests/releases/surface/stored')).toMatch(
+    /^\S+\/98\.0\.0-chart\.json\.gz\n\S+\/98\.0\.0-programs\.json\.gz\n$/,
+  );
+  expect(await read('tests/releases/reasons.json')).toBe('[]\n');
   expect(await readdir(path.join(folder, 'tests/releases/replay/answers'))).toEqual(['98.0.0']);
   const files = ['NOTES.md', 'SHA256SUMS', 'zoodeck-98.0.0.cdx.json', 'zoodeck-98.0.0.tgz'];
   expect((await readdir(path.join(folder, 'dist/release'))).sort()).toEqual(files);

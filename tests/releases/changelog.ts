@@ -17,6 +17,13 @@ export function unreleasedChanges(changelog: string): string {
   return first.body;
 }
 
+/** Returns the rows of the unreleased upgrade table, without its heading. */
+export function upgradeRows(changelog: string): string[] {
+  const parts = unreleasedChanges(changelog).split(/^### /m);
+  const upgrade = parts.find((part) => part.startsWith('Upgrade from ')) ?? '';
+  return (upgrade.match(/^\|.*/gm) ?? []).slice(2);
+}
+
 /** Gives the unreleased changes a version and a date, below a new, empty section. */
 export function withRelease(changelog: string, version: string, date: string): string {
   if (unreleasedChanges(changelog) === '')

@@ -5,16 +5,17 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import path from 'node:path';
 import { root } from '../support/member';
 import { releaseNotes, withRelease } from './changelog';
+import { reasonProblems, reasonsFile, storedReasons } from './reasons';
 import { failures } from './replay/compare';
 import { scripts } from './replay/scripts';
-import { answersFolder, correctionsFile, storedAnswers, storedCorrections } from './replay/stored';
+import { answersFolder, storedAnswers } from './replay/stored';
 import { isLater, parseVersion, versionPlaces, withVersion } from './version';
 
 const output = path.join(root, 'dist/release');
 
 const usage = `Usage: npm run release -- VERSION
 
-Sets the version, dates the changelog, stores the release's data, public surface and answers for the upgrade tests, commits and tags.
+Sets the version, dates the changelog, adds the release's data to the upgrade tests, replaces the last release's public surface and answers, commits and tags.
 It then writes the package, its SBOM, the release notes and their checksums to dist/release. It publishes nothing.`;
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -24,28 +25,32 @@ const git = (...args: string[]) =>
 
 const node = (...args: string[]) => execFileSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
 
-/** Fails if this release breaks the surface of an earlier one. */
-function storeSurface(): void {
+const surfaceFiles = (version: string): string[] =>
+  ['programs', 'chart'].map((part) => `tests/releases/surface/stored/${version}-${part}.json.gz`);
+
+const recordedScripts = (version: string): string[] =>
+  Object.keys(scripts).filter((name) => scripts[name]!.newerThan !== version);
+
+/** Fails for a difference without a reason. */
+function replaceSurface(previous: string): void {
   const tests = ['tests/rules/surface.test.ts', 'tests/install/chart-surface.test.ts'];
   execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...tests], {
     cwd: root,
     stdio: 'inherit',
-    env: { ...process.env, STORE_SURFACE: '1' },
+    env: { ...process.env, REPLACED_RELEASE: previous },
   });
+  for (const file of surfaceFiles(previous)) rmSync(path.join(root, file));
 }
 
-/** Replaces the previous release's answers. Fails if they differ in a way that is not listed as a correction. */
-function storeAnswers(previous: string, version: string): void {
+/** Fails for a difference without a reason. */
+function replaceAnswers(previous: string, version: string): void {
   node('tests/releases/replay/record.mjs', root);
-  const found = Object.entries(scripts)
-    .filter(([, { newerThan }]) => newerThan !== previous)
-    .flatMap(([name]) =>
-      failures(name, storedAnswers(previous, name) ?? {}, storedAnswers(version, name)!, storedCorrections()),
-    );
+  const found = recordedScripts(previous).flatMap((name) =>
+    failures(name, storedAnswers(previous, name) ?? {}, storedAnswers(version, name)!, storedReasons()),
+  );
   if (found.length > 0)
     throw new Error(`Scripts get other answers than from ${previous}:\n${found.join('\n')}`);
   rmSync(path.join(root, answersFolder, previous), { recursive: true });
-  writeFileSync(path.join(root, correctionsFile), '[]\n');
 }
 
 /** Leaves the work tree as it was if a step fails. */
@@ -55,25 +60,29 @@ function commitRelease(version: string): void {
     throw new Error(`The version must be later than ${current}, but is ${version}.`);
   // Fails now, instead of after the build, if git does not know the author.
   git('var', 'GIT_AUTHOR_IDENT');
+  const problems = reasonProblems(storedReasons(), read('CHANGELOG.md'), recordedScripts(current));
+  if (problems.length > 0) throw new Error(problems.join('\n'));
   const changelog = withRelease(read('CHANGELOG.md'), version, new Date().toISOString().slice(0, 10));
   const changed = [
     'CHANGELOG.md',
     ...Object.keys(versionPlaces),
     `${answersFolder}/${current}`,
-    correctionsFile,
+    ...surfaceFiles(current),
+    reasonsFile,
   ];
   const fixture = [
     `${answersFolder}/${version}`,
     ...['zip', 'json'].map((type) => `tests/releases/data/${version}.${type}`),
-    ...['programs', 'chart'].map((part) => `tests/releases/surface/stored/${version}-${part}.json.gz`),
+    ...surfaceFiles(version),
   ];
   try {
     writeFileSync(path.join(root, 'CHANGELOG.md'), changelog);
     for (const [file, place] of Object.entries(versionPlaces))
       writeFileSync(path.join(root, file), withVersion(read(file), place, version));
     node('lib/launch/build.mjs');
-    storeSurface();
-    storeAnswers(current, version);
+    replaceSurface(current);
+    replaceAnswers(current, version);
+    writeFileSync(path.join(root, reasonsFile), '[]\n');
     node('tests/releases/write.mjs', version, root);
     git('add', ...changed, ...fixture);
     git('commit', '--message', `Release ${version}`);

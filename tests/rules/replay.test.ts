@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { jobKinds } from '@/lib/api/job-kinds';
+import { reasonProblems, storedReasons, type Reason } from '../releases/reasons';
 import { Transcript, type Answers, type Fields, type Json } from '../releases/replay/answers';
-import { differences, failures, type Correction } from '../releases/replay/compare';
-import changedSubstitutions from '../releases/replay/changed-substitutions.json';
+import { differences, failures } from '../releases/replay/compare';
 import { scripts } from '../releases/replay/scripts';
-import { answersFolder, storedAnswers, storedCorrections, versionOf } from '../releases/replay/stored';
+import { answersFolder, storedAnswers, versionOf } from '../releases/replay/stored';
 import { root } from '../support/member';
 import { sources } from '../support/sources';
 
@@ -42,10 +42,44 @@ describe('the scripts', () => {
       finished.includes(kind) || newer.some((text) => text.includes(`kind: '${kind}'`));
     expect(jobKinds.filter((kind) => !isRun(kind))).toEqual([]);
   });
+});
 
-  test('have a reason for each correction', () => {
-    expect(storedCorrections().filter(({ script, reason }) => !recorded.includes(script) || !reason)).toEqual(
-      [],
+describe('the reasons', () => {
+  test('are complete, and have their rows in the upgrade table', () => {
+    const changelog = readFileSync(`${root}/CHANGELOG.md`, 'utf8');
+    expect(reasonProblems(storedReasons(), changelog, recorded)).toEqual([]);
+  });
+
+  test('refer to the only stored surface', () => {
+    expect(readdirSync(`${root}/tests/releases/surface/stored`).sort()).toEqual([
+      `${release}-chart.json.gz`,
+      `${release}-programs.json.gz`,
+    ]);
+  });
+
+  const table = (row: string) => `| change | what to do |\n| --- | --- |\n| ${row} | Act. |\n`;
+  const changelog = [
+    `## Unreleased\n\n### Upgrade from 1.0.0\n\n${table('A sync keeps ACLs.')}`,
+    `### Other\n\n${table('Faster.')}`,
+    `## 1.0.0 - 2027-01-08\n\n### Upgrade from 0.8.0\n\n${table('Earlier.')}`,
+  ].join('\n');
+  const valid: Reason = { reason: 'Safer.', upgrade: 'keeps ACLs', replay: { 'tool > step': '0' } };
+
+  test.each<[Partial<Reason>, string | null]>([
+    [{}, null],
+    [{ upgrade: null, programs: ['script old was removed'] }, null],
+    [{ reason: '' }, 'needs a text'],
+    [{ replay: {} }, 'lists no difference'],
+    [{ replay: { 'tools > step': '0' } }, 'a recorded script'],
+    [{ upgrade: undefined }, 'needs "upgrade"'],
+    [{ upgrade: 'Faster' }, 'No row'],
+    [{ upgrade: 'Earlier' }, 'No row'],
+    [{ upgrade: 'what to do' }, 'No row'],
+    [{ upgrade: null, programs: ['zk-rolling.--wait default changed from 1 to 2'] }, 'A changed default'],
+    [{ upgrade: null, programs: ['default of cluster days changed from 1 to 2'] }, 'A changed default'],
+  ])('with %j have the problem %s', (change, problem) => {
+    expect(reasonProblems([{ ...valid, ...change }], changelog, ['tool'])).toEqual(
+      problem === null ? [] : [expect.stringContaining(problem)],
     );
   });
 });
@@ -85,37 +119,41 @@ describe('the comparison', () => {
     expect(paths(reply(1), reply(2), { varies: ['rows.size'] })).toEqual(['$.rows[0].maxsize', '$.size']);
   });
 
-  test('accepts only the listed correction, and only while it is needed', () => {
-    const listed: Correction = {
-      script: 'tool',
-      step: 'status',
-      path: '$.exit',
-      old: 0,
-      new: 1,
-      reason: 'Wrong.',
-    };
-    const failuresWith = (exit: number) =>
-      failures('tool', { status: { exit: 0 } }, { status: { exit } }, [listed]);
-    const unused = 'This correction matches no difference: tool > status > $.exit\n  old: 0\n  new: 1';
-    expect(failuresWith(1)).toEqual([]);
-    expect(failuresWith(0)).toEqual([unused]);
-    expect(failuresWith(2)).toEqual(['tool > status > $.exit\n  old: 0\n  new: 2', unused]);
-  });
+  const old = { status: { exit: 0, ids: [], text: 'a' } };
+  const changed = { exit: 1, ids: ['<id #1>'], text: 'a' };
+  /** Records the first line of each failure, as a developer does. */
+  function reasonFor(now: Answers): Reason {
+    const lines = failures('tool', old, now, []).map((failure) => failure.split('\n')[0]);
+    return { reason: 'Safer.', upgrade: null, replay: JSON.parse(`{${lines.join()}}`) };
+  }
 
-  test('fails for a step that only one side has, even if it is listed', () => {
-    const listed: Correction = { script: 'tool', step: 'new', path: '$', new: null, reason: 'New.' };
-    expect(failures('tool', { old: null }, { new: null }, [listed])).toEqual([
-      'tool > old: the step has a stored answer, but did not run.',
-      'tool > new: the step has no stored answer.',
+  test('shows all differences of a step below the line that records them', () => {
+    expect(failures('tool', old, { status: { ...old.status, exit: 1, text: 'b' } }, [])).toEqual([
+      expect.stringMatching(/^"tool > status": "\w{8}"\n +\$\.exit\n +old: 0\n +new: 1\n +\$\.text\n/),
     ]);
   });
 
-  // The file has three steps of `substitutions`, as both releases answered them.
-  test('finds that 0.7.0 changed the meaning of substitutions', () => {
-    const found = differences('substitutions', changedSubstitutions['0.6.0'], changedSubstitutions['0.7.0']);
-    expect(found.map(({ step, path }) => `${step} ${path}`)).toEqual([
-      'sync yaml-quoted-number $.tree[0].data',
-      'sync properties-colon $.tree[0].data',
+  test('accepts only the recorded differences, and only while they exist', () => {
+    const failuresWith = (status: Json) =>
+      failures('tool', old, { status }, [reasonFor({ status: changed })]);
+    const unused = expect.stringContaining('matches no difference: "tool > status"');
+    expect(failuresWith(changed)).toEqual([]);
+    expect(failuresWith({ ...changed, ids: ['<id #2>'], added: true })).toEqual([]);
+    expect(failuresWith(old.status)).toEqual([unused]);
+    expect(failuresWith({ ...changed, exit: 2 })).toEqual([expect.stringContaining('new: 2'), unused]);
+    expect(failuresWith({ ...changed, text: 'b' })).toEqual([expect.stringContaining('$.text'), unused]);
+  });
+
+  test('applies a reason only to its own script', () => {
+    const reasons = [reasonFor({ status: changed })];
+    expect(failures('other', old, old, reasons)).toEqual([]);
+    expect(failures('other', old, { status: changed }, reasons)).toHaveLength(1);
+  });
+
+  test('fails for a step that only one side has', () => {
+    expect(failures('tool', { old: null }, { new: null }, [])).toEqual([
+      'tool > old: the step has a stored answer, but did not run.',
+      'tool > new: the step has no stored answer.',
     ]);
   });
 });

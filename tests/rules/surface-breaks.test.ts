@@ -4,9 +4,9 @@ import { schemaBreaks, type Direction } from '../releases/surface/schema-breaks'
 import { storedSurface } from '../releases/surface/store';
 import { surfaceBreaks } from '../releases/surface/surface';
 
-/** Plants changes in a real release's surface, and in small schemas. */
+/** Plants changes in the last release's surface, and in small schemas. */
 
-const released = storedSurface('0.6.0-programs');
+const released = storedSurface('programs');
 
 /** Returns a copy with another value at this path. Undefined removes it. */
 function planted<Value extends object>(

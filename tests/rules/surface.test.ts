@@ -13,7 +13,7 @@ import { startOptions } from '../docs/settings-descriptions';
 import { settingsSchema } from '../docs/settings-schema';
 import { commandLines } from '../releases/surface/flags';
 import { resolvedConsole, serverSettings } from '../releases/surface/settings';
-import { expectReleasesKept } from '../releases/surface/store';
+import { expectReleaseKept } from '../releases/surface/store';
 import type { OpenApi } from '../releases/surface/surface';
 import { sampleView } from '../server/admin/view';
 import { startServices } from '../support/console-host';
@@ -68,12 +68,12 @@ function openApi(): OpenApi {
   }) as OpenApi;
 }
 
-test('no released route, setting, flag or metric is removed, narrowed or given another default', async () => {
+test('each change of the last release’s routes, settings, flags and metrics has a reason', async () => {
   const chartFile = (name: string) => parse(readFileSync(path.join(chart, name), 'utf8'));
   const server = await serverSettings();
   const { settings, ...launcher } = resolvedConsole('');
   const { clusters: _, ...general } = settings;
-  expectReleasesKept('programs', {
+  expectReleaseKept('programs', {
     openApi: openApi(),
     inputs: {
       'zoodeck.yaml': settingsSchema(),

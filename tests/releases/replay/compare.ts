@@ -1,8 +1,10 @@
+import { createHash } from 'node:crypto';
+import type { Reason } from '../reasons';
 import type { Answers, Json } from './answers';
 
 /** Finds what a script would notice between two releases. Pure. */
 
-export interface Difference {
+interface Difference {
   readonly script: string;
   readonly step: string;
   /** Such as `$.body.names[2]`. */
@@ -10,11 +12,6 @@ export interface Difference {
   /** Absent if that release has no such step or field. */
   readonly old?: Json | undefined;
   readonly new?: Json | undefined;
-}
-
-/** A difference that is allowed, because the old result was wrong. */
-export interface Correction extends Difference {
-  readonly reason: string;
 }
 
 const idNumber = / #\d+>/g;
@@ -59,40 +56,33 @@ export function differences(script: string, old: Answers, now: Answers): Differe
   );
 }
 
-const isAlike = (listed: Json | undefined, found: Json | undefined): boolean =>
-  changesIn(listed, found, '$', new IdPairs()).length === 0;
-
-const covers = (correction: Correction, found: Difference): boolean =>
-  correction.step === found.step &&
-  correction.path === found.path &&
-  isAlike(correction.old, found.old) &&
-  isAlike(correction.new, found.new);
-
 const shown = (value: Json | undefined): string => JSON.stringify(value) ?? 'absent';
 
-const described = ({ script, step, path, old, new: now }: Difference): string =>
-  `${script} > ${step} > ${path}\n  old: ${shown(old)}\n  new: ${shown(now)}`;
+const described = ({ path, old, new: now }: Difference): string =>
+  `  ${path}\n    old: ${shown(old)}\n    new: ${shown(now)}`;
 
-/** Returns one text for each difference that is not listed, and for each correction that matches none. */
-export function failures(
-  script: string,
-  old: Answers,
-  now: Answers,
-  corrections: readonly Correction[],
-): string[] {
-  const listed = corrections.filter((correction) => correction.script === script);
-  const found = differences(script, old, now);
-  // A correction cannot excuse a step that only one side has.
-  const isUnpaired = ({ step }: Difference): boolean => !(step in old && step in now);
-  const explained = (difference: Difference): string => {
-    if (!isUnpaired(difference)) return described(difference);
-    const cause = difference.step in now ? 'has no stored answer' : 'has a stored answer, but did not run';
-    return `${script} > ${difference.step}: the step ${cause}.`;
-  };
-  return [
-    ...found.filter((one) => isUnpaired(one) || !listed.some((entry) => covers(entry, one))).map(explained),
-    ...listed
-      .filter((entry) => !found.some((one) => covers(entry, one)))
-      .map((entry) => `This correction matches no difference: ${described(entry)}`),
-  ];
+/** Identifies all differences of a step, so that a reason does not cover a later change of the same step. */
+function fingerprintOf(found: readonly Difference[]): string {
+  const text = found.map(described).join('\n').replace(idNumber, ' #>');
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
+}
+
+/** Returns one text for each changed step without a reason, and for each recorded step that matches no difference. */
+export function failures(script: string, old: Answers, now: Answers, reasons: readonly Reason[]): string[] {
+  const lineOf = (step: string, fingerprint: string) => `${shown(step)}: ${shown(fingerprint)}`;
+  const recorded = reasons
+    .flatMap(({ replay = {} }) => Object.entries(replay))
+    .filter(([step]) => step.startsWith(`${script} > `))
+    .map(([step, fingerprint]) => lineOf(step, fingerprint));
+  const unused = new Set(recorded);
+  const bySteps = Map.groupBy(differences(script, old, now), ({ step }) => step);
+  const unexplained = [...bySteps].flatMap(([step, found]) => {
+    // A reason cannot excuse a step that only one side has.
+    if (!(step in old)) return `${script} > ${step}: the step has no stored answer.`;
+    if (!(step in now)) return `${script} > ${step}: the step has a stored answer, but did not run.`;
+    const line = lineOf(`${script} > ${step}`, fingerprintOf(found));
+    unused.delete(line);
+    return recorded.includes(line) ? [] : [line, ...found.map(described)].join('\n');
+  });
+  return [...unexplained, ...[...unused].map((line) => `This recorded step matches no difference: ${line}`)];
 }

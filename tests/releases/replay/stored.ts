@@ -2,11 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../../support/member';
 import type { Answers } from './answers';
-import type { Correction } from './compare';
 
-/** Only the newest release has answers, because it gave those of the release before it. */
+/** Only the last release has answers. */
 export const answersFolder = 'tests/releases/replay/answers';
-export const correctionsFile = 'tests/releases/replay/corrections.json';
 
 const read = <Value>(file: string): Value => JSON.parse(readFileSync(file, 'utf8'));
 
@@ -22,5 +20,3 @@ export function storedAnswers(version: string, script: string): Answers | null {
   const file = answersFile(version, script);
   return existsSync(file) ? read(file) : null;
 }
-
-export const storedCorrections = (): Correction[] => read(path.join(root, correctionsFile));

@@ -1,7 +1,7 @@
 import type { Schema } from '../../docs/settings-schema';
 import { schemaBreaks, valueBreaks, type Direction } from './schema-breaks';
 
-/** The public surface of a release, and what a later one may not do to it. */
+/** The public surface of a release, and the changes to it that need a reason. */
 
 interface Message {
   readonly content?: Record<string, { readonly schema?: Schema }>;
