@@ -51,7 +51,14 @@ export function FileTable({ cluster, owner, onRestore }: FileTableProps) {
     onRestore:
       onRestore &&
       ((file) =>
-        onRestore({ schedule: id, name: file.name, at: file.at, zxid: file.zxid, missing: file.missing })),
+        onRestore({
+          schedule: id,
+          name: file.name,
+          at: file.at,
+          zxid: file.zxid,
+          complete: file.complete,
+          missing: file.missing,
+        })),
   });
   if (files.length === 0) return null;
   const isOnDisk = files.some((file) => file.name === deleted && file.notUploaded);

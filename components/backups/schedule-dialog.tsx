@@ -8,6 +8,7 @@ import { Field, Input, Textarea } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
+import { excludeMax } from '@/lib/api/backup-exclusions';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
 import { backupKeepMax, backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { useBackupStep } from '@/lib/queries/backups';
@@ -37,6 +38,7 @@ export function ScheduleDialog({ cluster, schedule, initial, locations, onClose 
   const ready =
     errors.path === null &&
     !errors.tooManyPaths &&
+    errors.exclude === null &&
     !errors.keep &&
     pathsOf(form).length > 0 &&
     !errors.timeZone &&
@@ -120,6 +122,25 @@ function ScheduleFields({ form, onForm, isNew, locations, first }: ScheduleField
           rows={Math.min(6, Math.max(2, form.paths.split('\n').length))}
           value={form.paths}
           onChange={(event) => onForm({ paths: event.target.value })}
+        />
+      </Field>
+      <Field
+        label={t('exclude')}
+        help={t('excludeHelp')}
+        error={
+          errors.exclude === null
+            ? undefined
+            : t(`excludeWrong.${errors.exclude.kind}`, {
+                pattern: errors.exclude.pattern,
+                max: String(excludeMax),
+              })
+        }
+      >
+        <Textarea
+          mono
+          rows={Math.min(6, form.exclude.split('\n').length)}
+          value={form.exclude}
+          onChange={(event) => onForm({ exclude: event.target.value })}
         />
       </Field>
       <TimesFields form={form} onForm={onForm} />

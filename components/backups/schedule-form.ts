@@ -6,6 +6,7 @@ import {
   type Weekday,
 } from '@/lib/base/backup-times';
 import { isZone } from '@/lib/base/format';
+import { exclusionFaultOf, type ExclusionFault } from '@/lib/api/backup-exclusions';
 import type { BackupSettings } from '@/lib/api/backups';
 import { backupKeepMax, backupPathsMax } from '@/lib/api/limits';
 import { pathError } from '@/lib/protocol/path';
@@ -16,6 +17,8 @@ export interface ScheduleForm {
   readonly name: string;
   /** One path per line. */
   readonly paths: string;
+  /** One pattern per line. */
+  readonly exclude: string;
   readonly kind: BackupTimes['kind'];
   readonly every: HourStep;
   readonly at: string;
@@ -35,13 +38,14 @@ export function scheduleFormOf(
   settings: BackupSettings | null,
   defaults: Pick<ScheduleForm, 'name' | 'paths' | 'timeZone' | 'folder'>,
 ): ScheduleForm {
-  if (settings === null) return { ...defaultTimes, ...defaults, keep: String(defaultKeepCount) };
+  if (settings === null) return { ...defaultTimes, ...defaults, exclude: '', keep: String(defaultKeepCount) };
   const times = parseBackupTimes(settings.when);
   return {
     ...defaultTimes,
     ...(typeof times === 'string' ? { kind: 'cron', line: settings.when } : times),
     name: settings.name,
     paths: settings.paths.join('\n'),
+    exclude: settings.exclude?.join('\n') ?? '',
     timeZone: settings.timeZone,
     folder: settings.destination === undefined ? (settings.folder ?? '') : defaults.folder,
     destination: settings.destination,
@@ -49,14 +53,16 @@ export function scheduleFormOf(
   };
 }
 
-export const pathsOf = ({ paths }: ScheduleForm): string[] => [
+const linesOf = (text: string): string[] => [
   ...new Set(
-    paths
+    text
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => line !== ''),
   ),
 ];
+
+export const pathsOf = ({ paths }: ScheduleForm): string[] => linesOf(paths);
 
 function timesOf({ kind, every, at, day, line }: ScheduleForm): BackupTimes {
   switch (kind) {
@@ -82,6 +88,7 @@ export interface ScheduleFormErrors {
   /** The first invalid path. */
   readonly path: string | null;
   readonly tooManyPaths: boolean;
+  readonly exclude: ExclusionFault | null;
   readonly keep: boolean;
   readonly timeZone: boolean;
 }
@@ -92,6 +99,7 @@ export function scheduleFormErrorsOf(form: ScheduleForm): ScheduleFormErrors {
   return {
     path: paths.find((path) => pathError(path) !== null) ?? null,
     tooManyPaths: paths.length > backupPathsMax,
+    exclude: exclusionFaultOf(paths, linesOf(form.exclude)),
     keep: !Number.isInteger(keep) || keep < 1 || keep > backupKeepMax,
     timeZone: !isTimeZone(form.timeZone.trim()),
   };
@@ -100,9 +108,11 @@ export function scheduleFormErrorsOf(form: ScheduleForm): ScheduleFormErrors {
 export function settingsOf(form: ScheduleForm): BackupSettings {
   const { name, timeZone, folder, destination, keep } = form;
   const when = backupTimesText(timesOf(form));
+  const exclude = linesOf(form.exclude);
   return {
     name: name.trim(),
     paths: pathsOf(form),
+    ...(exclude.length > 0 && { exclude }),
     when,
     timeZone: timeZone.trim(),
     ...(destination === undefined ? { folder } : { destination }),

@@ -3,6 +3,7 @@
 import { CircleAlert, Ellipsis, Pencil, Play, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { PathList } from '@/components/review/path-list';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
@@ -97,8 +98,8 @@ function ScheduleActions({ cluster, schedule, onEdit }: Omit<SchedulePanelProps,
   const t = useTranslations('backups');
   const step = useBackupStep(cluster);
   const toast = useToast();
-  const { id, name, paths, when, timeZone, folder, destination, keep } = schedule;
-  const settings = { name, paths, when, timeZone, folder, destination, keep };
+  const { id, name, paths, exclude, when, timeZone, folder, destination, keep } = schedule;
+  const settings = { name, paths, exclude, when, timeZone, folder, destination, keep };
   const failed = (error: Error): void => toast({ tone: 'danger', title: name, error });
   // Uses `mutateAsync`, because the panel has unmounted by then and the callbacks of `mutate` would not run.
   const undo = (): void => void step.mutateAsync({ step: 'add', settings }).catch(failed);
@@ -131,7 +132,7 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
   const t = useTranslations('backups.facts');
   const readable = useReadablePath();
   const describeSchedule = useScheduleText();
-  const { paths, when, timeZone, folder, destination, keep, nextAt, running, asked } = schedule;
+  const { paths, exclude = [], when, timeZone, folder, destination, keep, nextAt, running, asked } = schedule;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-2 px-3 py-2.5">
       <div className="basis-full">
@@ -149,6 +150,11 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
       <Fact name={t('paths')}>
         <span className="font-mono text-xs break-all">{paths.map(readable).join(', ')}</span>
       </Fact>
+      {exclude.length > 0 && (
+        <Fact name={t('exclude')}>
+          <span className="font-mono text-xs break-all">{exclude.join(', ')}</span>
+        </Fact>
+      )}
       <Fact name={t('keep')}>{t('keepCount', { count: keep })}</Fact>
       <Fact name={destination === undefined ? t('folder') : t('destination', { name: destination })}>
         <span className="font-mono text-xs break-all">{folder}</span>
@@ -180,6 +186,9 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
       <Time at={last.at} hasAge className="mr-2 text-md font-medium" />
       {last.fault === null && last.unread > 0 && (
         <span className="inline-block text-warn-text"> {t('unread', { count: last.unread })}</span>
+      )}
+      {last.fault === null && last.gaps !== undefined && last.gaps.length > 0 && (
+        <PathList label={t('unread', { count: last.unread })} paths={last.gaps} />
       )}
     </>
   );

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { excludeCharsMax, excludeMax } from './backup-exclusions';
 import { epochMs, hexId, znodePath } from './common';
 import { backupKeepMax, backupNameMax, backupPathsMax } from './limits';
 import { workSpeed } from './speed';
@@ -22,11 +23,15 @@ export const destinationName = z.string().regex(/^[A-Za-z0-9][\w-]{0,39}$/, {
   error: 'must be a name of at most 40 letters, digits, hyphens and underscores',
 });
 
-/** The service validates `when`, `folder` and `destination` further. */
+export const backupExclude = z.array(z.string().max(excludeCharsMax)).max(excludeMax);
+
+/** The service validates `exclude`, `when`, `folder` and `destination` further. */
 export const backupSettings = z.strictObject({
   /** Unique within the cluster. Files are matched to their schedule by this name. */
   name: backupName,
   paths: z.array(znodePath).min(1).max(backupPathsMax),
+  /** Path patterns as in roles. Their subtrees are not read, raise no alert, and are never deleted by a restore. */
+  exclude: backupExclude.optional(),
   /** `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, a cron line of five fields, or `manually`. */
   when: z.string().min(1).max(200),
   timeZone: z.string().min(1).max(100),
@@ -62,7 +67,7 @@ export const backupFile = z.object({
   nodes: z.int().nullable(),
   /** Set if the file was read from the recorder's copy, so that all znodes are as they were after this transaction. */
   zxid: hexId.nullable(),
-  /** False if some znodes could not be read. */
+  /** False if some znodes, or digests in their ACLs, could not be read. */
   complete: z.boolean(),
   /** The file predates the discovery of another cluster, or older data, at this address. */
   before: z.boolean(),
@@ -78,13 +83,14 @@ export const backupFile = z.object({
 const bucketFile = backupFile.extend({ root: z.string().nullable() });
 export type BackupFileView = z.infer<typeof bucketFile>;
 
-/** The last backup failed, is overdue, or its file is missing. */
+/** The last backup failed, is overdue or incomplete, or its file is missing. */
 export const backupProblem = z.object({
   schedule: z.string(),
   name: z.string(),
-  kind: z.enum(['failed', 'late', 'gone']),
+  kind: z.enum(['failed', 'late', 'gone', 'incomplete']),
   since: epochMs,
   message: z.string().nullable(),
+  /** The time of the last complete backup. */
   lastGoodAt: epochMs.nullable(),
 });
 export type BackupProblem = z.infer<typeof backupProblem>;
@@ -95,6 +101,8 @@ export const backupRun = z.object({
   nodes: z.int(),
   /** Znodes that could not be read (nor their subtrees), or whose ACL could not be read in full. */
   unread: z.int(),
+  /** The first ten of those. Absent after a restart of the console, until the next backup. */
+  gaps: z.array(z.string()).optional(),
   bytes: z.int(),
   /** The error message, or null on success. */
   fault: z.string().nullable(),

@@ -76,6 +76,8 @@ export const sourceFacts = z.object({
   /** How many transactions of the logs were applied. */
   replayed: z.int(),
   notes: z.array(sourceNote),
+  /** Set for a backup that is not of the whole tree, or has gaps: the subtrees of which it lacks nothing. */
+  wholeSubtrees: z.array(z.string()).optional(),
 });
 export type SourceFacts = z.infer<typeof sourceFacts>;
 

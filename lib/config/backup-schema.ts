@@ -1,5 +1,12 @@
 import { z } from 'zod';
-import { backupKeep, backupName, destinationName, type BackupSettings } from '@/lib/api/backups';
+import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
+import {
+  backupExclude,
+  backupKeep,
+  backupName,
+  destinationName,
+  type BackupSettings,
+} from '@/lib/api/backups';
 import { backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { pathError } from '@/lib/protocol/path';
 import { BackupCalendar, systemTimeZone } from './backup-calendar';
@@ -25,6 +32,7 @@ const backupEntry = z
   .strictObject({
     name: backupName.optional(),
     paths: z.array(backedUpPath).min(1).max(backupPathsMax).default(['/']),
+    exclude: backupExclude.optional(),
     when: z.string().max(200),
     timeZone: z.string().max(100).optional(),
     folder: filePath.optional(),
@@ -35,7 +43,12 @@ const backupEntry = z
     error: 'must be set, or else destination, but not both',
     path: ['folder'],
   })
-  .superRefine(checkCalendar);
+  .superRefine(checkCalendar)
+  .superRefine(({ paths, exclude }, context) => {
+    const fault = exclusionFaultOf(paths, exclude);
+    if (fault !== null)
+      context.addIssue({ code: 'custom', message: exclusionFaultText(fault), path: ['exclude'] });
+  });
 type BackupEntry = z.output<typeof backupEntry>;
 
 const nameOf = ({ name, paths }: BackupEntry): string => name ?? paths.join(' ').slice(0, backupNameMax);
@@ -61,6 +74,7 @@ export function backupSettingsOf(
   return entries.map((entry) => ({
     name: nameOf(entry),
     paths: entry.paths,
+    ...(entry.exclude !== undefined && { exclude: entry.exclude }),
     when: entry.when,
     keep: entry.keep,
     timeZone: entry.timeZone ?? systemTimeZone(),

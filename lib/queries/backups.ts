@@ -17,6 +17,7 @@ export interface RestoredFile {
   readonly name: string;
   readonly at: number;
   readonly zxid: string | null;
+  readonly complete: boolean;
   readonly missing: readonly BackupPart[] | null;
 }
 

@@ -15,7 +15,7 @@ import { openBackup } from '@/lib/data/backup/read';
 import { isGzip, readLineBatches } from '@/lib/data/backup/text-lines';
 import { aclOf } from '@/lib/protocol/acl';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
-import { absolutePath, parentPath, pathError } from '@/lib/protocol/path';
+import { absolutePath, ancestorPaths, parentPath, pathError } from '@/lib/protocol/path';
 import { limitsPath, statsPath } from '@/lib/protocol/quota';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { gunzipUntilDamage } from '@/server/storage/snapshot-compression';
@@ -35,6 +35,9 @@ import {
 } from './source';
 
 /** Loads one of the console's backups, at the paths where its znodes were. Stats that it lacks are 0. */
+
+/** The facts go to every page of the snapshot. A subtree that they omit only counts as partly known. */
+const wholeSubtreesMax = 500;
 
 class BackupTree {
   readonly database = newDatabase(false);
@@ -128,7 +131,8 @@ class BackupTree {
     (this.unread ??= { path: shortened(this.fullPath(relative)), count: 0 }).count += 1;
   }
 
-  finish(damage: readonly SourceNote[]): LoadedSource {
+  /** `whole` has the subtrees of which the file lacks nothing. */
+  finish(damage: readonly SourceNote[], whole: readonly string[]): LoadedSource {
     const { database, head, unread, unknownAcls } = this;
     const { nodes } = database.tree;
     // The tree counts creates, and the cversion that clients see counts deletes too.
@@ -156,19 +160,26 @@ class BackupTree {
       { kind: 'backup', ...known, zxid: zxid === null ? null : formatZxid(zxid) },
       notes,
     );
-    return { database, facts, newestZxid: zxid ?? 0n };
+    const partly = whole.includes('/') ? {} : { wholeSubtrees: whole.slice(0, wholeSubtreesMax) };
+    return { database, facts: { ...facts, ...partly }, newestZxid: zxid ?? 0n };
   }
 }
 
 async function readWhole(file: string, { onProgress }: LoadOptions): Promise<LoadedSource> {
-  const { head, batches } = await openBackup(createReadStream(file));
+  const { head, batches, scope, unlistedUnread } = await openBackup(createReadStream(file));
   const tree = new BackupTree(file, head);
+  const withGaps = new Set<string>();
   for await (const { nodes, unread } of batches) {
     for (const { node } of nodes) tree.add(node);
-    for (const relative of unread) tree.addUnread(relative);
+    for (const relative of unread) {
+      tree.addUnread(relative);
+      const gap = absolutePath(head.root, relative);
+      for (const one of [...ancestorPaths(gap), gap]) withGaps.add(one);
+    }
     onProgress?.(file, tree.count, 0);
   }
-  return tree.finish([]);
+  const isKnown = unlistedUnread() === 0 && head.exclude === undefined;
+  return tree.finish([], isKnown ? scope().facts.paths.filter((one) => !withGaps.has(one)) : []);
 }
 
 async function* readableRecords(file: string): AsyncGenerator<unknown> {
@@ -199,7 +210,7 @@ async function salvage(file: string, error: BackupError): Promise<LoadedSource> 
   const detail = shortened(error.line === undefined ? error.message : `line ${error.line}: ${error.message}`);
   if (tree === null || tree.count === 0) throw new SourceError(`${file} has no readable znode: ${detail}.`);
   const place = { file: path.basename(file), path: shortened(tree.lastPath), count: tree.count };
-  return tree.finish([{ kind: 'fileDamaged', ...place, detail }]);
+  return tree.finish([{ kind: 'fileDamaged', ...place, detail }], []);
 }
 
 export async function loadBackup(file: string, options: LoadOptions): Promise<LoadedSource> {

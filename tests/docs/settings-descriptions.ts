@@ -151,6 +151,8 @@ const cluster: Descriptions = {
   ...below('backups[]', {
     name: 'Name of the schedule; required if two schedules have the same paths.',
     paths: 'Subtrees to back up.',
+    exclude:
+      'Subtrees to leave out on purpose, as path patterns such as `/apps/*/secrets`. They raise no alert, and a restore never deletes them.',
     when: 'Schedule, such as `daily at 02:30`, `every 6 hours` or a cron expression. `manually` runs it only on request.',
     timeZone: "Time zone of `when`, such as `Europe/Berlin`; the console's time zone if omitted.",
     folder: 'Existing folder for the files; required without `destination`.',

@@ -79,8 +79,12 @@ test('shows a configured schedule, and creates, runs, edits and removes one from
   await dialog.getByLabel('Files to keep').fill('0');
   await dialog.getByText('Enter a number from 1 to 1000.').waitFor();
   await dialog.getByLabel('Files to keep').fill('3');
+  await dialog.getByLabel('Exclude').fill('/other');
+  await dialog.getByText('/other is not below any of the subtrees.').waitFor();
+  await dialog.getByLabel('Exclude').fill('/app/*/locks');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Latest 3 files').waitFor();
+  await page.getByRole('definition').getByText('/app/*/locks').waitFor();
 
   await page.getByRole('button', { name: /^Actions for/ }).click();
   await page.getByRole('menuitem', { name: 'Remove schedule' }).click();

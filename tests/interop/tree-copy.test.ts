@@ -203,11 +203,12 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of kind %s', (kind)
       await client.create(`/top/box-${name}`, null, openAcl, 'container');
       const copy = await copyOf(of);
       const top = '/top'.slice(of.chroot.length);
-      const nodes = walkForBackup(copy, [`${top}/ttl`, `${top}/box-${name}`], { masked: 0 });
+      const paths = [`${top}/ttl`, `${top}/box-${name}`];
+      const nodes = walkForBackup(copy, { paths }, { masked: 0 });
       const source = {
         cluster: of.id,
         root: top || '/',
-        paths: [`${top}/ttl`, `${top}/box-${name}`],
+        paths,
         ...(await readBackupExtras(of, copy, top || '/')),
         nodes,
       };

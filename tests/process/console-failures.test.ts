@@ -1,13 +1,16 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { GET as getAlerts } from '@/app/api/clusters/[cluster]/alerts/route';
+import { POST as runBackup } from '@/app/api/clusters/[cluster]/backups/[id]/route';
+import { GET as getBackups } from '@/app/api/clusters/[cluster]/backups/route';
 import { POST as postSilence } from '@/app/api/clusters/[cluster]/silences/route';
 import { GET as getHealth } from '@/app/api/health/route';
 import { GET as getMetrics } from '@/app/api/metrics/route';
 import { POST as postCluster } from '@/app/api/settings/clusters/route';
 import type { AlertsResponse } from '@/lib/api/alerts';
+import type { BackupSchedule } from '@/lib/api/backups';
 import type { HealthResponse } from '@/lib/api/health';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
@@ -22,6 +25,7 @@ import { clock as consoleClock } from '@/lib/config/clock';
 import { databaseProblems } from '@/lib/services/health/alerts/stored-data-problems';
 import { readKnownDatabases, recordDatabases } from '@/lib/store/files/known-databases';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
+import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { startInProcess, type InProcessServer } from '../support/in-process';
 import { asUser, loginWith } from '../support/people';
@@ -116,6 +120,24 @@ async function metrics(): Promise<string> {
 
 const hourly = (folder: string): Partial<ClusterSettings> => ({
   backups: [{ name: 'hourly', paths: ['/'], when: '0 * * * *', timeZone: 'UTC', folder, keep: 2 }],
+});
+
+test('an incomplete backup alerts and degrades the health, until a complete one is made', async () => {
+  const client = connectTo(server.port);
+  onTestFinished(() => client.close());
+  await client.create('/closed', null, [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }], 'persistent');
+  await start(hourly(dir));
+  expect(await notice('firing', 'backupFailing')).toMatchObject({
+    text: expect.stringContaining('The backup hourly is incomplete.'),
+  });
+  expect(await health()).toMatchObject({ status: 'degraded', problems: [{ kind: 'backupFailing' }] });
+  await client.delete('/closed', -1);
+  const [{ id }] = (await callRoute(getBackups, 'GET', 'prod', as('admin'))).body.schedules as [
+    BackupSchedule,
+  ];
+  await callRoute(runBackup, 'POST', 'prod', { ...as('admin'), params: { id }, body: {} });
+  await notice('resolved', 'backupFailing');
+  expect(await taskOf('backups')).toMatchObject({ state: 'ok' });
 });
 
 test('a failed backup alerts the targets of its cluster, is hidden without the permission, and resolves', async () => {

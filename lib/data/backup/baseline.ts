@@ -1,7 +1,9 @@
+import { isIgnored } from '@/lib/api/ignored-paths';
 import { absolutePath, isWithin, parentPath, pathDepth } from '@/lib/protocol/path';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { BackupNode } from './format';
 import type { Backup } from './read';
+import type { ScopeFacts } from './scope';
 
 /** A sample of a backup's znodes, against which the next backup is checked for lost data. Its size is bounded. */
 
@@ -73,10 +75,10 @@ function sumSubtrees(parents: ReadonlyMap<string, SampledZnode>): void {
   }
 }
 
-/** Reads a backup to its end, and samples its znodes within `roots`. */
+/** Reads a backup to its end, and samples its znodes within `paths`, except the excluded ones. */
 export async function baselineOf(
   { head, batches }: Backup,
-  roots: readonly string[],
+  { paths, exclude }: Pick<ScopeFacts, 'paths' | 'exclude'>,
   sampleMax: number = sampleMaxDefault,
 ): Promise<Baseline> {
   const parents = new BestZnodes(
@@ -96,9 +98,9 @@ export async function baselineOf(
     await slice.yieldIfDue();
     for (const { node } of nodes) {
       const path = absolutePath(head.root, node.path);
-      if (!roots.some((root) => isWithin(path, root))) continue;
+      if (!paths.some((root) => isWithin(path, root))) continue;
       const parent = countChild(path);
-      if (node.ephemeral === true) continue;
+      if (node.ephemeral === true || isIgnored(exclude, path)) continue;
       const { version = 0, cversion = 0, mtime = 0 } = node;
       const znode: SampledZnode = {
         path,

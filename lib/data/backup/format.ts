@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { backupPart, backupParts, type BackupPart } from '@/lib/api/backups';
 import { aclEntry, base64, hexId } from '@/lib/api/common';
+import { hiddenDigest } from '@/lib/protocol/acl';
 import { pathError } from '@/lib/protocol/path';
 import { isLimitsText } from '@/lib/protocol/quota';
 
@@ -74,6 +75,13 @@ export const backupNode = z.object({
   ctime: z.number().optional(),
 });
 export type BackupNode = z.infer<typeof backupNode>;
+
+/** Members show a digest only to clients with ADMIN. Without it, the ACL cannot be restored. */
+export const hasHiddenDigest = ({
+  acl,
+}: {
+  readonly acl: Parameters<typeof hiddenDigest>[0] | null;
+}): boolean => acl !== null && hiddenDigest(acl) !== null;
 
 /** Adds the parts that a znode's line shows its file to have. */
 export function noteParts({ container, ttlMs, quota }: BackupNode, found: Set<BackupPart>): void {

@@ -1,4 +1,5 @@
 import type { DataLoss } from '@/lib/api/backups';
+import { isIgnored } from '@/lib/api/ignored-paths';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { absolutePath, ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { parseZxid } from '@/lib/protocol/zxid';
@@ -51,11 +52,12 @@ class LaterTree {
   constructor(
     private readonly baseline: Baseline,
     private readonly root: string,
+    private readonly exclude: readonly string[],
   ) {}
 
   add(node: BackupNode): void {
     const path = this.countChild(node.path);
-    if (node.ephemeral === true) return;
+    if (node.ephemeral === true || isIgnored(this.exclude, path)) return;
     this.stored += 1;
     if (isDurable(node, path)) this.durable += 1;
     const was = this.baseline.sample.get(path);
@@ -155,8 +157,14 @@ export async function lossBetween(
   { replacedAt = 0, paths, sampleMax }: LossOptions = {},
 ): Promise<DataLoss | null> {
   const { root } = later.head;
-  const baseline = await baselineOf(earlier, paths ?? [root], sampleMax);
-  const tree = new LaterTree(baseline, root);
+  // A subtree that only one of them excludes was neither lost nor added.
+  const exclude = [earlier, later].flatMap(({ head }) => head.exclude ?? []);
+  const baseline = await baselineOf(
+    earlier,
+    { paths: paths ?? later.head.paths ?? [root], exclude },
+    sampleMax,
+  );
+  const tree = new LaterTree(baseline, root, exclude);
   const slice = new TimeSlice();
   for await (const { nodes, unread } of later.batches) {
     await slice.yieldIfDue();

@@ -4,6 +4,7 @@ import { rename, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { absolutePath } from '@/lib/protocol/path';
 import { BackupError } from './error';
 import {
   backupFileName,
@@ -14,9 +15,10 @@ import {
   type BackupOwner,
   type StoredBackup,
 } from './folder';
-import type { BackupHead } from './format';
+import { hasHiddenDigest, type BackupHead } from './format';
 import { gzipText } from './pack';
 import { openBackup } from './read';
+import { isExcludedIn } from './scope';
 import type { MaskedCount } from './subtrees';
 import type { Chunks } from './text-lines';
 import { backupText, type BackupSource, type BackupProgress } from './write';
@@ -26,36 +28,53 @@ import { backupText, type BackupSource, type BackupProgress } from './write';
  * verified, so every file with a backup's name is valid.
  */
 
-export interface MadeBackup extends StoredBackup {
+export interface MadeBackup extends StoredBackup, Pick<CheckedBackup, 'gaps'> {
   readonly nodes: number;
 }
 
 export type SubtreeBackupProgress = BackupProgress & MaskedCount;
 
 /** Counts the znodes that could not be read, or only in part. */
-export const incompleteCountOf = ({ unread, masked }: SubtreeBackupProgress): number => unread + masked;
+export const incompleteCountOf = ({
+  unread,
+  masked,
+}: Pick<SubtreeBackupProgress, 'unread' | 'masked'>): number => unread + masked;
 
 /** Znodes may hold secrets. */
 const fileMode = 0o600;
 
-export interface CheckedBackup {
+export interface CheckedBackup extends MaskedCount {
   readonly head: BackupHead;
   readonly nodes: number;
+  /** Excluded subtrees do not count. */
   readonly unread: number;
+  /** The first znodes that could not be read, or only in part. */
+  readonly gaps: readonly string[];
 }
+
+const gapsNamedMax = 10;
 
 /** Reads a backup to its end. Throws a BackupError if it is truncated or its checksum differs. */
 export async function checkBackup(file: string | Chunks): Promise<CheckedBackup> {
-  const { head, batches } = await openBackup(typeof file === 'string' ? createReadStream(file) : file);
+  const { head, batches, unlistedUnread } = await openBackup(
+    typeof file === 'string' ? createReadStream(file) : file,
+  );
   let nodes = 0;
   let unread = 0;
+  let masked = 0;
+  const gaps: string[] = [];
   const slice = new TimeSlice();
   for await (const batch of batches) {
     await slice.yieldIfDue();
     nodes += batch.nodes.length;
-    unread += batch.unread.length;
+    const undeclared = batch.unread.filter((one) => !isExcludedIn(head, one));
+    const hidden = batch.nodes.filter(({ node }) => hasHiddenDigest(node)).map(({ node }) => node.path);
+    unread += undeclared.length;
+    masked += hidden.length;
+    for (const one of undeclared.concat(hidden).slice(0, gapsNamedMax - gaps.length))
+      gaps.push(absolutePath(head.root, one));
   }
-  return { head, nodes, unread };
+  return { head, nodes, unread: unread + unlistedUnread(), masked, gaps };
 }
 
 /** Writes and verifies a file, or leaves nothing. Calls `nameOf` again at the end, when completeness is known. */
@@ -64,7 +83,7 @@ export async function writeBackupFile(
   nameOf: () => string,
   source: BackupSource,
   progress: BackupProgress,
-): Promise<string> {
+): Promise<Pick<MadeBackup, 'name' | 'gaps'>> {
   const unfinished = path.join(
     /* turbopackIgnore: true */ folder,
     `${nameOf()}.${randomUUID().slice(0, 8)}${unfinishedExtension}`,
@@ -79,7 +98,7 @@ export async function writeBackupFile(
     const name = nameOf();
     await rename(unfinished, path.join(/* turbopackIgnore: true */ folder, name));
     await syncFolder(folder);
-    return name;
+    return { name, gaps: read.gaps };
   } catch (error) {
     await unlink(unfinished).catch(() => undefined);
     throw toFolderError(error, folder);
@@ -98,8 +117,8 @@ export async function makeBackup(
     throw toFolderError(error, folder);
   });
   const nameOf = (): string => backupFileName(owner, began, incompleteCountOf(progress) === 0);
-  const name = await writeBackupFile(folder, nameOf, source, progress);
+  const { name, gaps } = await writeBackupFile(folder, nameOf, source, progress);
   const { size } = await stat(path.join(/* turbopackIgnore: true */ folder, name));
   const at = Math.floor(began / 1_000) * 1_000;
-  return { name, at, bytes: size, complete: incompleteCountOf(progress) === 0, nodes: progress.nodes };
+  return { name, at, bytes: size, complete: incompleteCountOf(progress) === 0, nodes: progress.nodes, gaps };
 }

@@ -27,8 +27,8 @@ export interface Backup {
   readonly head: BackupHead;
   /** Must be read to the end, which can throw a BackupError too. */
   readonly batches: AsyncIterable<BackupBatch>;
-  /** Valid after reading everything. False if a version 1 file does not list all of its unreadable paths. */
-  readonly isUnreadKnown: () => boolean;
+  /** Valid after reading everything. The number of unreadable znodes that a version 1 file does not list. */
+  readonly unlistedUnread: () => number;
   /** Valid after reading everything. */
   readonly scope: () => BackupScope;
 }
@@ -75,7 +75,7 @@ class BackupParser {
   private line = 0;
   head: BackupHead | null = null;
   hasEnded = false;
-  isUnreadKnown = true;
+  unlistedUnread = 0;
 
   add(lines: readonly string[]): BackupBatch {
     const nodes: { node: BackupNode; line: number }[] = [];
@@ -129,7 +129,7 @@ class BackupParser {
     }
     if (this.head?.version === 1) {
       const named = data.unreadablePaths ?? [];
-      this.isUnreadKnown = (data.unreadable ?? 0) <= named.length;
+      this.unlistedUnread = Math.max(0, (data.unreadable ?? 0) - named.length);
       return named.map((path) => requireLinePath(path, this.line));
     }
     if (data.sha256 !== undefined && data.sha256 !== this.hash.digest('hex'))
@@ -172,7 +172,7 @@ export async function openBackup(file: Chunks): Promise<Backup> {
   return {
     head: parser.head,
     batches: batches(),
-    isUnreadKnown: () => parser.isUnreadKnown,
+    unlistedUnread: () => parser.unlistedUnread,
     scope: () => finder.scope,
   };
 }

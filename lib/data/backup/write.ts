@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { BackupPart } from '@/lib/api/backups';
+import { isIgnored } from '@/lib/api/ignored-paths';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { nodeKindOf } from '@/lib/protocol/owners';
@@ -18,6 +19,7 @@ const headPathsBytesMax = 16_384;
 
 export interface BackupProgress {
   nodes: number;
+  /** Excluded subtrees do not count. */
   unread: number;
   /** The total size of the values. */
   bytes: number;
@@ -131,7 +133,8 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
     missing: missingIn(source),
   };
   yield hashed(`${JSON.stringify(head)}\n`);
-  const counts = () => ({ nodes: progress.nodes, unread: progress.unread });
+  let excluded = 0;
+  const counts = () => ({ nodes: progress.nodes, unread: progress.unread + excluded });
   const attributesOf = attributesFormatter(source.quotas, source.isPartial);
   const slice = new TimeSlice();
   try {
@@ -139,6 +142,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
       let part = '';
       for (const node of nodes) {
         if (node.readable) progress.nodes += 1;
+        else if (isIgnored(source.exclude, node.path)) excluded += 1;
         else progress.unread += 1;
         progress.bytes += node.data?.byteLength ?? 0;
         part += lineOf(node, root, attributesOf);

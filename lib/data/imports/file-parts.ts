@@ -81,7 +81,7 @@ async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
   }
   const missing = missingPartsOf(backup.head, parts);
   const scope = backup.scope().facts;
-  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.isUnreadKnown(), scope, missing } };
+  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.unlistedUnread() === 0, scope, missing } };
 }
 
 export async function* importParts(file: ImportFile, options: ParseOptions): AsyncGenerator<ImportPart> {

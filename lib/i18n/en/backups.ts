@@ -26,6 +26,7 @@ export const backups = {
   undo: 'Undo',
   facts: {
     paths: 'Subtrees',
+    exclude: 'Excluded',
     times: 'Schedule',
     next: 'Next backup',
     last: 'Last backup',
@@ -51,6 +52,9 @@ export const backups = {
     failed: 'The backup {name} failed',
     late: 'The backup {name} is late',
     gone: 'The newest file of the backup {name} is missing',
+    incomplete: 'The backup {name} is incomplete',
+    incompleteNext:
+      'Give the console credentials with READ and ADMIN, or exclude the subtrees that it may not read. Then back up again.',
     failedNext: 'Fix the cause, then back up again. The console also retries automatically.',
     lateNext: 'It is overdue. Check the console’s log, or back up now.',
     goneNext: 'Someone removed it, or the disk is not mounted. Back up now to replace it.',
@@ -110,6 +114,15 @@ export const backups = {
     pathsHelp: 'One path per line. / is the whole tree.',
     pathsWrong: '{path} is not a valid path.',
     pathsMany: 'A schedule has at most {max} subtrees.',
+    exclude: 'Exclude',
+    excludeHelp:
+      'Optional. One path per line, such as /apps/*/secrets. A restore never deletes these subtrees.',
+    excludeWrong: {
+      invalid: '{pattern} is not a valid path pattern.',
+      tooMany: 'A schedule has at most {max} exclusions.',
+      whole: '{pattern} excludes one of the subtrees entirely.',
+      outside: '{pattern} is not below any of the subtrees.',
+    },
     every: 'Repeats',
     kinds: {
       hours: 'Every few hours',

@@ -133,7 +133,7 @@ export const problems = {
     notCompared:
       'The comparison {comparison} could not run{more, select, no {} 1 { (nor could 1 other)} other { (nor could {more} others)}}: {fault}',
     backupFailing:
-      '{why, select, late {The backup {target} is late} gone {The newest file of the backup {target} is missing} other {The backup {target} failed}}',
+      '{why, select, late {The backup {target} is late} gone {The newest file of the backup {target} is missing} incomplete {The backup {target} is incomplete} other {The backup {target} failed}}',
     recorderStopped:
       'The recorder {why, select, crashing {keeps exiting} lagging {is more than a minute behind} other {does not record changes}}',
     historyDamaged: 'A file of the recorded history is damaged',
@@ -298,7 +298,7 @@ export const problems = {
       'Run the comparison, and sync the znodes that should match. Add ignore rules for intended differences.',
     notCompared: 'Open the comparison, fix its sources, and run it again.',
     backupFailing:
-      '{reason, select, no {} other {{reason} }}{why, select, late {Check the console’s log, or back up now.} gone {Check that its disk is mounted, and back up now.} other {Fix the cause, then back up again. The console also retries.}} {some, select, no {No backup has succeeded yet.} other {The last successful backup is {value} old.}}',
+      '{reason, select, no {} other {{reason} }}{why, select, late {Check the console’s log, or back up now.} gone {Check that its disk is mounted, and back up now.} incomplete {The console could not read some znodes, or the digests of their ACLs. Give it credentials with READ and ADMIN, or exclude these subtrees. Then back up again.} other {Fix the cause, then back up again. The console also retries.}} {some, select, no {There is no complete backup yet.} other {The last complete backup is {value} old.}}',
     recorderStopped:
       '{reason, select, no {} other {Its last error: {reason}. }}{why, select, tls {Set a certificate in history.tls.} refused {The leader may require a login in history.sasl.} closed {Open the leader’s quorum port for the console.} unnamed {Set the quorum addresses in history.quorum.} tooLarge {Choose the subtrees to record.} denied {Choose subtrees that the console may read.} noWatches {These members do not support recursive watches.} other {Check the console’s disk and memory, and its link to the leader.}} Changes may be missing from the history.',
     historyDamaged:

@@ -28,6 +28,7 @@ export const backups: Translation<typeof source> = {
   undo: '撤销',
   facts: {
     paths: '子树',
+    exclude: '已排除',
     times: '备份周期',
     next: '下次备份',
     last: '上次备份',
@@ -53,6 +54,8 @@ export const backups: Translation<typeof source> = {
     failed: '备份 {name} 失败',
     late: '备份 {name} 未按时完成',
     gone: '备份 {name} 的最新文件已丢失',
+    incomplete: '备份 {name} 不完整',
+    incompleteNext: '请为控制台配置有 READ 和 ADMIN 权限的认证信息，或排除无权读取的子树，然后重新备份。',
     failedNext: '请排除故障后重新备份。控制台也会自动重试。',
     lateNext: '已超过计划时间。请查看控制台日志，或立即备份。',
     goneNext: '文件已被删除，或磁盘未挂载。请立即重新备份。',
@@ -108,6 +111,14 @@ export const backups: Translation<typeof source> = {
     pathsHelp: '每行一个路径，/ 表示整棵数据树。',
     pathsWrong: '{path} 不是有效的路径。',
     pathsMany: '每个定时备份最多包含 {max} 棵子树。',
+    exclude: '排除',
+    excludeHelp: '选填，每行一个路径，例如 /apps/*/secrets。恢复时不会删除这些子树。',
+    excludeWrong: {
+      invalid: '{pattern} 不是有效的路径模式。',
+      tooMany: '每个定时备份最多设置 {max} 条排除规则。',
+      whole: '{pattern} 会排除整棵要备份的子树。',
+      outside: '{pattern} 不在要备份的子树之下。',
+    },
     every: '备份周期',
     kinds: {
       hours: '每隔几小时',

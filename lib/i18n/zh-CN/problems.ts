@@ -129,7 +129,7 @@ export const problems: Translation<typeof source> = {
     notCompared:
       '对比“{comparison}”无法执行{more, select, no {} other {（另有 {more} 个也无法执行）}}：{fault}',
     backupFailing:
-      '{why, select, late {备份 {target} 未按时完成} gone {备份 {target} 的最新文件已丢失} other {备份 {target} 失败}}',
+      '{why, select, late {备份 {target} 未按时完成} gone {备份 {target} 的最新文件已丢失} incomplete {备份 {target} 不完整} other {备份 {target} 失败}}',
     recorderStopped:
       '记录器{why, select, crashing {反复退出} lagging {落后超过 1 分钟} other {没有在记录变更}}',
     historyDamaged: '变更历史中有文件损坏',
@@ -284,7 +284,7 @@ export const problems: Translation<typeof source> = {
     drift: '请执行对比，并同步应当一致的节点。预期内的差异可以添加忽略规则。',
     notCompared: '请打开这个对比，修正数据来源后重新执行。',
     backupFailing:
-      '{reason, select, no {} other {{reason} }}{why, select, late {请查看控制台日志，或立即备份。} gone {请确认备份所在的磁盘已挂载，并立即备份。} other {请排除故障后重新备份，控制台也会自动重试。}}{some, select, no {还没有备份成功过。} other {上次备份成功是在 {value}前。}}',
+      '{reason, select, no {} other {{reason} }}{why, select, late {请查看控制台日志，或立即备份。} gone {请确认备份所在的磁盘已挂载，并立即备份。} incomplete {控制台无法读取部分节点或其 ACL 中的 digest。请为控制台配置有 READ 和 ADMIN 权限的认证信息，或排除这些子树，然后重新备份。} other {请排除故障后重新备份，控制台也会自动重试。}}{some, select, no {目前还没有完整的备份。} other {上次完整备份是在 {value}前。}}',
     recorderStopped:
       '{reason, select, no {} other {最近一次错误：{reason}。}}{why, select, tls {请在 history.tls 中配置证书。} refused {Leader 可能要求认证，需在 history.sasl 中配置。} closed {请向控制台开放 Leader 的集群通信端口。} unnamed {请在 history.quorum 中配置集群通信地址。} tooLarge {请选择要记录的子树。} denied {请选择控制台有权读取的子树。} noWatches {这些服务器不支持递归监听。} other {请检查控制台的磁盘、内存和到 Leader 的网络。}}变更历史可能有遗漏。',
     historyDamaged:

@@ -6,14 +6,14 @@ import { hourMs } from '@/lib/base/duration';
 import { BackupError } from '@/lib/data/backup/error';
 import { listBackups, parseBackupName, toFolderError } from '@/lib/data/backup/folder';
 import { missingPartsOf } from '@/lib/data/backup/format';
-import { checkBackup, type CheckedBackup } from '@/lib/data/backup/make';
+import { checkBackup, incompleteCountOf, type CheckedBackup } from '@/lib/data/backup/make';
 import { compareFiles } from '@/lib/data/backup/series';
 import { notedLossOf } from './backup-retention';
-import { lossText, partsText } from './backup-text';
+import { gapsText, lossText, partsText } from './backup-text';
 import type { LineOutput } from './output';
 import { counted } from './progress';
 
-/** `zkData check-backup`. An intact file is not a good backup if the cluster had lost its data when it was made. */
+/** `zkData check-backup`. An intact file is not good if it is incomplete, or if the cluster had lost its data when it was made. */
 
 export interface CheckOptions {
   readonly maxAgeHours?: number;
@@ -58,32 +58,44 @@ function shortfallOf(backup: IntactFile, all: readonly IntactFile[]): Shortfall 
   const earlier = all.slice(all.indexOf(backup) + 1).filter(({ mark }) => mark === backup.mark);
   const lastReset = earlier.findIndex(({ loss }) => loss !== null && loss.kind !== 'deleted');
   const sinceReset = earlier.slice(0, Math.max(0, lastReset));
-  const found = earlier.flatMap(({ file, loss }) => {
+  const found = earlier.flatMap(({ file, head, loss }) => {
     if (loss === null || backup.nodes * 2 > loss.nodesBefore) return [];
     const wasRepaired = sinceReset.some(({ nodes }) => nodes * 2 > loss.nodesBefore);
+    // After the repair, further exclusions explain the smaller file.
+    if (wasRepaired && backup.head.exclude?.some((one) => !head.exclude?.includes(one))) return [];
     return { file, isDeletion: loss.kind === 'deleted' || wasRepaired };
   });
   return found.find(({ isDeletion }) => !isDeletion) ?? found[0];
 }
 
-function describe({ file, head, nodes, unread, loss }: IntactFile): string {
+function describe({ file, head, nodes, unread, masked, loss }: IntactFile): string {
   const missing = missingPartsOf(head);
   return [
-    `${file}: ${counted(nodes, 'znode')} of ${head.cluster}:${head.root}, made ${head.at}`,
+    `${file}: ${counted(nodes, 'znode')} of ${head.cluster}:${(head.paths ?? [head.root]).join(' ')}, made ${head.at}`,
     ...(head.zxid === undefined ? [] : [`consistent at ${head.zxid}`]),
     ...(unread === 0 ? [] : [`${counted(unread, 'znode')} could not be read`]),
-    ...(nodes + unread === 1 && head.root === '/' ? ['the tree is empty'] : []),
+    ...(masked === 0 ? [] : [`the digests in the ACL of ${counted(masked, 'znode')} could not be read`]),
+    ...(head.exclude === undefined ? [] : [`excluding ${head.exclude.join(' ')}`]),
+    ...(nodes + unread === 1 && head.root === '/' && head.exclude === undefined ? ['the tree is empty'] : []),
     ...(missing.length === 0 ? [] : [`without ${partsText(missing)}`]),
     ...(loss === null ? [] : [`the last one before ${lossText(loss)}`]),
   ].join(', ');
 }
 
-/** Prints the intact files. Returns the number of series whose newest backup still lacks the lost data. */
+const isComplete = (backup: IntactFile): boolean => incompleteCountOf(backup) === 0;
+
+/** Prints the intact files. Returns the number of series whose newest backup is incomplete, or still lacks the lost data. */
 function report(intact: readonly IntactFile[], failOnDeletions: boolean, out: LineOutput): number {
   const fails = (shortfall: Shortfall | undefined): boolean =>
     shortfall !== undefined && (failOnDeletions || !shortfall.isDeletion);
-  for (const backup of intact)
-    out.line(`${fails(shortfallOf(backup, intact)) ? 'suspect' : 'good'} ${describe(backup)}`);
+  for (const backup of intact) {
+    const verdict = fails(shortfallOf(backup, intact))
+      ? 'suspect'
+      : isComplete(backup)
+        ? 'good'
+        : 'incomplete';
+    out.line(`${verdict} ${describe(backup)}`);
+  }
   const newest = intact.filter((backup) => intact.find(({ mark }) => mark === backup.mark) === backup);
   const shortfalls = newest.flatMap((backup) => shortfallOf(backup, intact) ?? []);
   for (const shortfall of shortfalls)
@@ -92,10 +104,15 @@ function report(intact: readonly IntactFile[], failOnDeletions: boolean, out: Li
         ? `The newest backup lacks most of the data in ${shortfall.file}. Restore that file. If the loss was intended, move it out of the folder, with any older ones.`
         : `warning: Most of the znodes in ${shortfall.file} have been deleted. If that was not intended, restore that file. Use --fail-on-deletions to exit with 1.`,
     );
-  return shortfalls.filter(fails).length;
+  const incomplete = newest.filter((backup) => !isComplete(backup));
+  for (const backup of incomplete)
+    out.line(
+      `${backup.file} is incomplete${gapsText(backup.gaps, incompleteCountOf(backup))}. Back up with credentials that have READ and ADMIN, or exclude the subtrees that they may not read.`,
+    );
+  return shortfalls.filter(fails).length + incomplete.length;
 }
 
-/** Reads backups completely. Returns the number of damaged files, unrepaired losses and locations without a recent backup. */
+/** Reads backups completely. Returns the number of damaged files, incomplete series, unrepaired losses and locations without a recent backup. */
 export async function runCheckBackup(
   locations: readonly string[],
   { maxAgeHours, failOnDeletions = false }: CheckOptions,
@@ -117,7 +134,9 @@ export async function runCheckBackup(
     }
     faults += report(intact, failOnDeletions, out);
     if (files.length === 0) out.line(`${location} has no backup.`);
-    const newest = intact.reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
+    const newest = intact
+      .filter(isComplete)
+      .reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
     const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;
     if (isOld && files.length > 0)
       out.line(`${location} has no good backup of the last ${maxAgeHours} hours.`);

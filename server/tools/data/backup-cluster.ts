@@ -1,9 +1,16 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
 import { roundTrip } from '@/lib/client/presence';
 import type { BackupOwner } from '@/lib/data/backup/folder';
-import { makeBackup, writeBackupFile, type SubtreeBackupProgress } from '@/lib/data/backup/make';
+import {
+  incompleteCountOf,
+  makeBackup,
+  writeBackupFile,
+  type MadeBackup,
+  type SubtreeBackupProgress,
+} from '@/lib/data/backup/make';
 import { gzipText } from '@/lib/data/backup/pack';
 import { readQuotas } from '@/lib/data/backup/quotas';
 import { walkForBackup } from '@/lib/data/backup/subtrees';
@@ -15,7 +22,7 @@ import { membersSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { StorageError } from '@/server/storage/errors';
 import { dropSurplus } from './backup-retention';
-import { missingLines } from './backup-text';
+import { gapsText, missingLines } from './backup-text';
 import { openClusterClient, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
@@ -28,10 +35,11 @@ export interface BackupOptions extends ClusterClientOptions {
   /** `-` for standard output. */
   readonly file?: string;
   readonly keep?: number;
+  readonly exclude?: readonly string[];
   readonly name: string;
 }
 
-/** A stable id for runs with the same arguments, by which they find their earlier files. */
+/** A stable id for runs of the same server, name and paths, by which they find their earlier files. */
 function markOf(server: string, { name }: BackupOptions, paths: readonly string[]): string {
   return createHash('sha256')
     .update(JSON.stringify([server, name, paths]))
@@ -39,23 +47,25 @@ function markOf(server: string, { name }: BackupOptions, paths: readonly string[
     .slice(0, 8);
 }
 
-/** Writes the backup. Returns the file's name, or null for standard output. */
+/** Writes the backup. Returns the file's name and its gaps, or null for standard output. */
 async function write(
   options: BackupOptions,
   owner: BackupOwner,
   source: BackupSource,
   totals: SubtreeBackupProgress,
-): Promise<string | null> {
+): Promise<Pick<MadeBackup, 'name' | 'gaps'> | null> {
   const { folder, file } = options;
-  if (folder !== undefined) return path.join(folder, (await makeBackup(folder, owner, source, totals)).name);
+  if (folder !== undefined) {
+    const { name, gaps } = await makeBackup(folder, owner, source, totals);
+    return { name: path.join(folder, name), gaps };
+  }
   if (file === '-') {
     await pipeline(gzipText(backupText(source, totals)), process.stdout, { end: false });
     return null;
   }
   const into = path.dirname(path.resolve(file!));
   const name = path.basename(file!);
-  await writeBackupFile(into, () => name, source, totals);
-  return file!;
+  return { ...(await writeBackupFile(into, () => name, source, totals)), name: file! };
 }
 
 /** Returns how many znodes were written, and how many could not be read. */
@@ -65,7 +75,7 @@ export async function runBackup(
   out: LineOutput,
 ): Promise<SubtreeBackupProgress> {
   const paths = given.length === 0 ? ['/'] : given;
-  const { folder, file, keep, name } = options;
+  const { folder, file, keep, name, exclude } = options;
   if ((folder === undefined) === (file === undefined))
     throw new StorageError('Specify either --folder or --file.');
   if (keep !== undefined && folder === undefined) throw new StorageError('--keep needs --folder.');
@@ -73,12 +83,14 @@ export async function runBackup(
     const fault = pathError(one);
     if (fault !== null) throw new StorageError(`${one} cannot be backed up: ${fault}.`);
   }
+  const exclusion = exclusionFaultOf(paths, exclude);
+  if (exclusion !== null) throw new StorageError(`${exclusionFaultText(exclusion)}.`);
   const cluster = openClusterClient(options, true);
   const tree = membersSource({ run: cluster.run, reads: cluster.pace });
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
   const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
-    for await (const batch of walkForBackup(tree, paths, totals)) {
+    for await (const batch of walkForBackup(tree, { paths, exclude }, totals)) {
       yield batch;
       progress.show(`${counted(totals.nodes, 'znode')} read`);
     }
@@ -90,12 +102,25 @@ export async function runBackup(
       readQuotas(membersSource({ run, reads: pace }), root, chroot),
     );
     const startZxid = formatZxid(await cluster.run(roundTrip));
-    const source = { cluster: name, root, paths, startZxid, hasKinds: false, quotas, nodes: nodes() };
+    const source = {
+      cluster: name,
+      root,
+      paths,
+      exclude,
+      startZxid,
+      hasKinds: false,
+      quotas,
+      nodes: nodes(),
+    };
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
     const written = await write(options, owner, source, totals);
     progress.clear();
-    if (written !== null) out.line(`${written}: ${counted(totals.nodes, 'znode')}, checked`);
-    if (written !== null) for (const line of missingLines(missingIn(source))) out.line(line);
+    if (written !== null) {
+      out.line(`${written.name}: ${counted(totals.nodes, 'znode')}, checked`);
+      if (written.gaps.length > 0)
+        out.line(`It is incomplete${gapsText(written.gaps, incompleteCountOf(totals))}.`);
+      for (const line of missingLines(missingIn(source))) out.line(line);
+    }
     out.flush();
     if (folder !== undefined && keep !== undefined) await dropSurplus(folder, owner.mark, keep, out);
     return totals;

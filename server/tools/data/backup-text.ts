@@ -10,6 +10,12 @@ const lossTexts: Readonly<Record<DataLoss['kind'], string>> = {
 export const lossText = ({ kind, nodesBefore, nodesAfter }: DataLoss): string =>
   `${lossTexts[kind]} (${counted(nodesBefore, 'znode')} before, ${nodesAfter.toLocaleString('en')} after)`;
 
+/** ` at /a, /b and 5 more`, or nothing if the file names none. */
+export const gapsText = (first: readonly string[], count: number): string =>
+  first.length === 0
+    ? ''
+    : ` at ${first.join(', ')}${count > first.length ? ` and ${count - first.length} more` : ''}`;
+
 const partNames: Readonly<Record<BackupPart, string>> = {
   ttls: 'TTLs',
   containers: 'containers',

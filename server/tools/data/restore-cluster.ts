@@ -2,11 +2,12 @@ import { createReadStream } from 'node:fs';
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
+import { isExcludedIn } from '@/lib/data/backup/scope';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { ancestorPaths, pathError } from '@/lib/protocol/path';
+import { absolutePath, pathError } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
@@ -14,6 +15,7 @@ import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
+import { UnsavedAncestors } from './restore-ancestors';
 import { ExpiringParents, RestoredKinds } from './restore-kinds';
 import {
   create,
@@ -28,7 +30,7 @@ import { RestoredParents } from './restore-parents';
 import { printParentsPlan, printParentsResult } from './restore-parents-text';
 import { Selection, SourceCounters, Tally } from './restore-plan';
 import { RestoredQuotas } from './restore-quotas';
-import { printResult, printPlan, type Done, type Found } from './restore-text';
+import { incompleteText, printResult, printPlan, type Done, type Found } from './restore-text';
 
 /**
  * `zkData restore`: streams the backup once to print the plan, and again to apply it, so a backup can have any size.
@@ -46,9 +48,17 @@ export interface RestoreOptions extends ClusterClientOptions {
 interface RestoreItem {
   readonly path: string;
   readonly node: BackupNode;
+  /** An ancestor that the file lacks. It is created if it is missing, and never changed. */
+  readonly isImplied?: true;
 }
 
 const batchSize = 200;
+
+const impliedItem = (path: string): RestoreItem => ({
+  path,
+  node: { path, data: null, acl: null },
+  isImplied: true,
+});
 
 class Restore {
   private readonly window = new ReadWindow();
@@ -58,6 +68,8 @@ class Restore {
   readonly access: AccessReview;
   readonly kinds = new RestoredKinds();
   private readonly expiring = new ExpiringParents();
+  /** The unreadable znodes that the file counts, but does not name. */
+  unlistedUnread = 0;
 
   constructor(
     private readonly file: string,
@@ -80,19 +92,36 @@ class Restore {
     sources?: SourceCounters,
   ): AsyncGenerator<readonly RestoreItem[]> {
     const selection = new Selection(target);
-    const { batches } = await openBackup(createReadStream(this.file));
+    const ancestors = new UnsavedAncestors();
+    const { head, batches, unlistedUnread } = await openBackup(createReadStream(this.file));
     for await (const { nodes, unread } of batches) {
-      for (const path of unread) skipped?.add('unread', path);
-      const wanted = nodes.flatMap(({ node }) => {
+      for (const path of unread)
+        skipped?.add(isExcludedIn(head, path) ? 'excluded' : 'unread', absolutePath(target, path));
+      const items = nodes.flatMap(({ node }): RestoreItem[] => {
         const path = selection.pathOf(node);
         const why = selection.skipReason(node, path);
         if (why !== null) skipped?.add(why, path);
         sources?.add(path, why === null ? node.cversion : undefined);
         if (sources !== undefined && why !== null) this.parents.counters.noteOmitted(path);
-        return why === null ? [{ path, node }] : [];
+        const unsaved =
+          why === null || node.partial === true ? ancestors.add(path, node.partial === true) : [];
+        const implied = unsaved.map(impliedItem);
+        return why === null ? [...implied, { path, node }] : implied;
       });
+      const wanted = await this.withoutExistingAncestors(items);
       for (let at = 0; at < wanted.length; at += batchSize) yield wanted.slice(at, at + batchSize);
     }
+    this.unlistedUnread = unlistedUnread();
+  }
+
+  /** Members check the permission to create before they check whether a znode exists, so this reads first. */
+  private async withoutExistingAncestors(items: readonly RestoreItem[]): Promise<readonly RestoreItem[]> {
+    const implied = items.filter(({ isImplied }) => isImplied);
+    if (implied.length === 0) return items;
+    await this.cluster.pace.wait(implied.length * 2);
+    const live = await this.each(implied, (client, { path }) => readLiveZnode(client, path));
+    const existing = new Set(implied.filter((_, index) => live[index] !== null));
+    return items.filter((one) => !existing.has(one));
   }
 
   private each<Result>(
@@ -138,7 +167,6 @@ class Restore {
 
   async run(target: string, before: Tally<Found>): Promise<Tally<Done>> {
     const done = new Tally<Done>();
-    await this.makeParents(target);
     // If znodes already exist, read first, so that members do not have to reject many creates.
     const readsFirst = before.of('same') + before.of('hidden') + before.of('differs') > 0;
     let seen = 0;
@@ -196,6 +224,7 @@ class Restore {
     const { path, node } = one;
     const now = await readLiveZnode(client, path);
     if (now === null) return null;
+    if (one.isImplied) return 'same';
     const difference = differenceOf(node, now);
     if (difference === null) return now.data === 'noAuth' ? 'hidden' : 'same';
     if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
@@ -231,22 +260,9 @@ class Restore {
       throw error;
     }
   }
-
-  /** The ancestors of the backup's root are not in the file. */
-  private async makeParents(target: string): Promise<void> {
-    for (const path of ancestorPaths(target).slice(1))
-      await this.cluster.run((client) =>
-        client.create(path, null, openAcl, 'persistent').catch(async (error: unknown) => {
-          if (isKeeperError(error, 'NODEEXISTS')) return;
-          // Members check the permission to create before they check whether the znode exists.
-          if (isKeeperError(error, 'NOAUTH') && (await readLiveZnode(client, path)) !== null) return;
-          throw error;
-        }),
-      );
-  }
 }
 
-/** Returns the number of znodes that conflict with the backup or could not be restored. */
+/** Returns the number of znodes that conflict with the backup, that it lacks, or that could not be restored. */
 export async function runRestore(file: string, options: RestoreOptions, out: LineOutput): Promise<number> {
   const cluster = openClusterClient(options, options.dryRun === true);
   try {
@@ -265,7 +281,10 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     restore.access.print(out);
     await restore.kinds.plan(head, options.dryRun === true ? null : cluster, out);
     await quotas.plan();
-    const broken = printParentsPlan(await restore.parents.plan(options.counterLimit), out) + quotas.leftOut;
+    const gaps = found.of('unread') + found.of('aclHidden') + restore.unlistedUnread;
+    const broken =
+      printParentsPlan(await restore.parents.plan(options.counterLimit), out) + quotas.leftOut + gaps;
+    if (gaps > 0) out.line(incompleteText(gaps));
     out.flush();
     const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs')) + quotas.conflicts;
     if (conflicts > 0) {

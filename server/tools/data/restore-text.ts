@@ -1,7 +1,17 @@
 import type { LineOutput } from './output';
+import { counted } from './progress';
 import type { LeftOut, Tally } from './restore-plan';
 
-export type Found = LeftOut | 'create' | 'same' | 'hidden' | 'differs' | 'ofSession' | 'openAcl' | 'unread';
+export type Found =
+  | LeftOut
+  | 'create'
+  | 'same'
+  | 'hidden'
+  | 'differs'
+  | 'ofSession'
+  | 'openAcl'
+  | 'unread'
+  | 'excluded';
 export type Done = 'created' | 'replaced' | 'same' | 'hidden' | 'differs' | 'failed';
 
 const number = (value: number): string => value.toLocaleString('en');
@@ -12,6 +22,7 @@ const skippedTexts: readonly (readonly [Found, string])[] = [
   ['below', 'below one that is left out'],
   ['system', "ZooKeeper's own"],
   ['unread', 'that the backup could not read'],
+  ['excluded', 'excluded from the backup'],
 ];
 
 export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutput): void {
@@ -26,6 +37,9 @@ export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutp
   for (const [kind, text] of skippedTexts) named(kind, `left out, ${text}`);
   out.line('  Versions, zxids and times are not restored.');
 }
+
+export const incompleteText = (count: number): string =>
+  `The backup is incomplete: it lacks ${counted(count, 'znode')}, or the digests of their ACLs.`;
 
 const failureTexts: Readonly<Record<string, string>> = {
   UNIMPLEMENTED: 'the members do not support containers or TTLs (zookeeper.extendedTypesEnabled)',

@@ -58,11 +58,12 @@ export const dataAndConsoleProblems = {
   },
   backupFailing: {
     subject: 'tasks',
-    meaning: 'A [backup schedule](../operate/backups.md) has no current backup.',
-    evidence: 'Its last backup failed, it is an hour late, or its newest file is gone.',
+    meaning: 'A [backup schedule](../operate/backups.md) has no current, complete backup.',
+    evidence:
+      'Its last backup failed or could not read some znodes or digests, it is an hour late, or its newest file is gone.',
     severity: warning,
     advice:
-      "If it failed, fix the error that the problem shows. If it is late, read the console's log. If its file is gone, check that the disk is mounted. Then back up again.",
+      "If it failed, fix the error that the problem shows. If it is late, read the console's log. If its file is gone, check that the disk is mounted. If it is incomplete, give the console credentials, or [exclude the subtrees](../operate/backups.md#incomplete-backups). Then back up again.",
     more: 'To see it, you need `backups` for its subtrees.',
   },
   recorderStopped: {

@@ -30,6 +30,7 @@ export interface StoredSchedule {
 const storedSettings = z.looseObject({
   name: z.string(),
   paths: storedStrings,
+  exclude: storedStrings.optional(),
   when: z.string(),
   timeZone: z.string(),
   folder: z.string().optional(),
@@ -147,6 +148,8 @@ export class BackupStore {
         .get(cluster, name);
     const last = newest('');
     const good = newest('AND fault IS NULL');
+    const complete =
+      good === undefined || good.unread === 0 ? good : newest('AND fault IS NULL AND unread = 0');
     const { failures } = this.db
       .prepare<{ failures: number }>(
         `SELECT count(*) AS failures FROM backupRuns WHERE cluster = ? AND name = ? AND id > coalesce(
@@ -156,6 +159,7 @@ export class BackupStore {
     return {
       last: last === undefined ? null : runOf(last),
       lastGood: good === undefined ? null : runOf(good),
+      lastComplete: complete === undefined ? null : runOf(complete),
       failures,
     };
   }

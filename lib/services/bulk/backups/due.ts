@@ -3,7 +3,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { isInFuture } from '@/lib/base/clock-history';
 import { clock } from '@/lib/config/clock';
 
-/** Decides when a backup is due, and when a missing one is a problem. */
+/** Decides when a backup is due, and when a missing or incomplete one is a problem. */
 
 const firstRetryMs = 10 * minuteMs;
 const retryMaxMs = 6 * 60 * minuteMs;
@@ -31,6 +31,8 @@ export interface BackupRunHistory {
   readonly failures: number;
   /** The last successful attempt. */
   readonly lastGood: StoredBackupRun | null;
+  /** The last successful attempt that could read everything. */
+  readonly lastComplete: StoredBackupRun | null;
 }
 
 export interface Times {
@@ -75,13 +77,13 @@ export interface ScheduleSnapshot {
 type Problem = Omit<BackupProblem, 'schedule' | 'name'>;
 
 export function problemOf(times: Times, history: BackupRunHistory, seen: ScheduleSnapshot): Problem | null {
-  const { last, lastGood } = history;
+  const { last, lastGood, lastComplete } = history;
   const { now, files, folderFault } = seen;
   const problem = (kind: Problem['kind'], since: number, message: string | null): Problem => ({
     kind,
     since,
     message,
-    lastGoodAt: lastGood?.at ?? null,
+    lastGoodAt: lastComplete?.at ?? null,
   });
   if (last !== null && last.fault !== null) return problem('failed', last.endedAt, last.fault);
   // The first planned time after the last good backup. Without one, the time at which the schedule changed.
@@ -92,11 +94,12 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
   const awakeSince = unlessFuture(seen.awakeSince, now);
   const allowedMs = due !== null && awakeSince - due > lateAfterMs ? catchUpMs : lateAfterMs;
   if (due !== null && now - Math.max(due, awakeSince) > allowedMs) return problem('late', due, null);
-  // Nothing would replace the deleted file of a manual backup, so the problem would never end.
-  if (lastGood === null || due === null) return null;
-  if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);
+  if (lastGood === null) return null;
+  if (folderFault !== null && due !== null) return problem('gone', folderFault.since, folderFault.message);
   // Before a takeover, the other console may have replaced the file with newer ones.
   const exists =
     files?.some(({ name, at = 0 }) => name === lastGood.file || (at > lastGood.at && at <= now)) ?? true;
-  return exists ? null : problem('gone', lastGood.at, null);
+  // Nothing would replace the deleted file of a manual backup, so the problem would never end.
+  if (!exists) return due === null ? null : problem('gone', lastGood.at, null);
+  return lastGood.unread === 0 ? null : problem('incomplete', lastGood.endedAt, null);
 }

@@ -24,6 +24,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { isClusterUnreachable } from '@/lib/services/core/periodic/failure-cause';
 import { withTree } from '@/lib/services/core/trees/source';
 import { readBackupExtras } from '../transfer/backup-extras';
+import { partialTestOf } from '../transfer/partial-znodes';
 import type { StoredBackupRun } from './due';
 import { dropSurplusFiles } from './retention';
 import { defaultBackupFolder, type Schedule } from './schedules';
@@ -64,6 +65,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
     file: made?.name ?? null,
     nodes: progress.nodes,
     unread: incompleteCountOf(progress),
+    gaps: made?.gaps.slice(),
     bytes: made?.bytes ?? 0,
     fault,
     wasUnreachable,
@@ -74,7 +76,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
 }
 
 async function make(
-  { id, cluster, settings: { paths }, destination, localFolder: folder }: Schedule,
+  { id, cluster, settings: { paths, exclude }, destination, localFolder: folder }: Schedule,
   progress: SubtreeBackupProgress,
   cancelled: () => boolean,
 ): Promise<Made> {
@@ -90,7 +92,7 @@ async function make(
     const at = clock.now();
     return await withTree(cluster, cancelled, async (tree) => {
       const nodes = async function* () {
-        for await (const batch of walkForBackup(tree, paths, progress)) {
+        for await (const batch of walkForBackup(tree, { paths, exclude }, progress)) {
           if (cancelled()) break;
           yield batch;
         }
@@ -104,7 +106,8 @@ async function make(
       const { zxid } = tree.origin;
       const root = commonAncestorOf(paths);
       const extras = await readBackupExtras(cluster, tree, root);
-      const source = { cluster: cluster.id, root, paths, zxid, ...extras, nodes: nodes() };
+      const saved = { root, paths, exclude, isPartial: partialTestOf(cluster) };
+      const source = { cluster: cluster.id, ...saved, zxid, ...extras, nodes: nodes() };
       const made = await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, progress);
       return { ...made, zxid, missing: missingIn(extras) };
     });

@@ -62,6 +62,7 @@ class Scheduler {
   private readonly requested = new Set<string>();
   /** The last run of each schedule, if it could not be stored because the console's disk was full. */
   private readonly unsavedRuns = new Map<string, StoredBackupRun>();
+  private readonly lastGaps = new Map<string, StoredBackupRun['gaps']>();
   private readonly working = new Set<Promise<void>>();
   private isStopped = false;
   private readonly filesSeenAt = new Map<string, number>();
@@ -152,7 +153,13 @@ class Scheduler {
         if (run.file !== null) outdateListing(id);
         this.saveRun(schedule, run);
         this.report(schedule, run);
-        const fields = { cluster: cluster.id, schedule: settings.name, file: run.file, nodes: run.nodes };
+        const fields = {
+          cluster: cluster.id,
+          schedule: settings.name,
+          file: run.file,
+          nodes: run.nodes,
+          unread: run.unread,
+        };
         const { log } = consoleHost();
         if (run.fault === null) log.info({ event: 'backupMade', ...fields }, 'a backup was made');
         else log.warn({ event: 'backupNotMade', ...fields, fault: run.fault }, 'a backup failed');
@@ -183,6 +190,7 @@ class Scheduler {
 
   private saveRun({ id, cluster, settings }: Schedule, run: StoredBackupRun): void {
     this.unsavedRuns.delete(id);
+    this.lastGaps.set(id, run.gaps);
     try {
       reportedWrite('backupResults', () => backupStore().addRun(cluster.id, settings.name, run));
     } catch (error) {
@@ -197,9 +205,11 @@ class Scheduler {
   historyOf({ id, cluster, settings }: Schedule): BackupRunHistory {
     const stored = backupStore().history(cluster.id, settings.name);
     const run = this.unsavedRuns.get(id);
-    if (run === undefined) return stored;
-    if (run.fault === null) return { last: run, lastGood: run, failures: 0 };
-    return { last: run, lastGood: stored.lastGood, failures: stored.failures + 1 };
+    if (run === undefined)
+      return { ...stored, last: stored.last && { ...stored.last, gaps: this.lastGaps.get(id) } };
+    if (run.fault !== null) return { ...stored, last: run, failures: stored.failures + 1 };
+    const lastComplete = run.unread === 0 ? run : stored.lastComplete;
+    return { last: run, lastGood: run, lastComplete, failures: 0 };
   }
 
   request({ id, cluster }: Schedule): void {

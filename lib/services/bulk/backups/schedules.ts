@@ -1,5 +1,6 @@
 import 'server-only';
 import path from 'node:path';
+import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
 import type { BackupSettings } from '@/lib/api/backups';
 import { ApiError } from '@/lib/api/errors';
 import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
@@ -151,6 +152,8 @@ function validated(cluster: ClusterSettings, settings: BackupSettings): BackupSe
     const fault = pathError(one);
     if (fault !== null) reject(`${one.slice(0, 200)} cannot be backed up: ${fault}.`);
   }
+  const exclusion = exclusionFaultOf(settings.paths, settings.exclude);
+  if (exclusion !== null) reject(`${exclusionFaultText(exclusion)}.`);
   const calendar = BackupCalendar.of(settings.when, settings.timeZone);
   if (typeof calendar === 'string') reject(`The time is not valid: ${calendar}.`);
   const { folder, destination, ...rest } = settings;

@@ -206,7 +206,7 @@ export interface BackupFigures {
   readonly cluster: string;
   readonly schedule: string;
   readonly hasProblem: boolean;
-  /** These describe the last good backup, and are null without one. */
+  /** These describe the last complete backup, and are null without one. */
   readonly lastGoodAt: number | null;
   readonly bytes: number | null;
   readonly nodes: number | null;
@@ -220,9 +220,9 @@ export function backupFigures(cluster: ClusterSettings): BackupFigures[] {
       cluster: cluster.id,
       schedule: schedule.settings.name,
       hasProblem: problemView(schedule, history, lastFolderListing(schedule)) !== null,
-      lastGoodAt: history.lastGood?.at ?? null,
-      bytes: history.lastGood?.bytes ?? null,
-      nodes: history.lastGood?.nodes ?? null,
+      lastGoodAt: history.lastComplete?.at ?? null,
+      bytes: history.lastComplete?.bytes ?? null,
+      nodes: history.lastComplete?.nodes ?? null,
     };
   });
 }

@@ -73,7 +73,7 @@ const sentences: Readonly<Record<ProblemKind, string>> = {
   closedSubtree: 'An ACL denied the console access',
   drift: 'A saved comparison found differences',
   notCompared: 'A saved comparison could not run',
-  backupFailing: 'The backup % had failed, or was late or missing',
+  backupFailing: 'The backup % had failed, or was late, incomplete or missing',
   recorderStopped: 'The recorder had stopped or was behind',
   historyDamaged: 'A file of the recorded history was damaged',
   clusterTaskFailing: 'The background task % was failing',

@@ -201,25 +201,25 @@ function backupFamilies(backups: readonly BackupFigures[]): string[] {
     ...family(
       'zoodeck_backup_problem',
       'gauge',
-      '1 if the last backup of a schedule failed, is late, or its file is missing.',
+      '1 if the last backup of a schedule failed, is late or incomplete, or its file is missing.',
       each(({ hasProblem }) => Number(hasProblem)),
     ),
     ...family(
       'zoodeck_backup_last_success_timestamp_seconds',
       'gauge',
-      'Start time of the last good backup of a schedule, or 0 if there is none.',
+      'Start time of the last complete backup of a schedule, or 0 if there is none.',
       each(({ lastGoodAt }) => (lastGoodAt ?? 0) / 1000),
     ),
     ...family(
       'zoodeck_backup_last_success_bytes',
       'gauge',
-      'Size of the last good backup.',
+      'Size of the last complete backup.',
       each(({ bytes }) => bytes),
     ),
     ...family(
       'zoodeck_backup_last_success_znodes',
       'gauge',
-      'Znodes in the last good backup.',
+      'Znodes in the last complete backup.',
       each(({ nodes }) => nodes),
     ),
   ];

@@ -58,7 +58,7 @@ async function read(file: string | Buffer) {
     found.nodes.push(...nodes.map((one) => one.node));
     found.unread.push(...unread);
   }
-  return { ...found, isUnreadKnown: backup.isUnreadKnown() };
+  return { ...found, isUnreadKnown: backup.unlistedUnread() === 0 };
 }
 
 describe('a backup', () => {

@@ -24,6 +24,7 @@ export interface ModelBackupOptions {
   /** Leaves out the fields that earlier releases did not write. */
   readonly isOld?: boolean;
   readonly unread?: string | undefined;
+  readonly exclude?: readonly string[];
 }
 
 export class ModelTree {
@@ -68,7 +69,7 @@ export class ModelTree {
     this.write(parentPath(root), ({ cversion }) => ({ cversion: cversion + 1 }));
   }
 
-  async backup({ isOld = false, unread }: ModelBackupOptions = {}): Promise<Buffer> {
+  async backup({ isOld = false, unread, exclude }: ModelBackupOptions = {}): Promise<Buffer> {
     const walked = [...this.znodes].flatMap(
       ([path, { ctime, mtime, isEphemeral, ...versions }]): WalkedZnode[] => {
         if (unread !== undefined && path !== unread && isWithin(path, unread)) return [];
@@ -87,6 +88,7 @@ export class ModelTree {
       cluster: 'c',
       root: '/',
       paths: ['/'],
+      exclude,
       startZxid: formatZxid(this.zxid),
       hasKinds: false,
       quotas: null,

@@ -244,3 +244,19 @@ test('the rule keeps the newest backups, the newest complete one, and a bounded 
     expect(needed.filter((file) => file !== undefined && !left.includes(file))).toEqual([]);
   }
 });
+
+test('changed exclusions are no loss, and hide none', async () => {
+  const tree = new ModelTree();
+  install(tree);
+  tree.create('/cache');
+  for (let index = 0; index < 200; index += 1) tree.create(`/cache/${index}`);
+  const excluding = (path: string) => tree.backup({ unread: path, exclude: [path] });
+  const between = async (earlier: Buffer, later: Buffer) =>
+    (await lossBetween(await openBackup([earlier]), await openBackup([later])))?.kind;
+  const whole = await tree.backup();
+  const small = await excluding('/cache');
+  expect([await between(whole, small), await between(small, whole)]).toEqual([undefined, undefined]);
+  for (const path of tree.childrenOf('/config')) tree.deleteAll(path);
+  expect(await between(whole, await excluding('/cache'))).toBe('deleted');
+  expect(await between(small, await tree.backup())).toBe('deleted');
+});

@@ -29,13 +29,19 @@ const run = (at: number, fault: string | null = null): StoredBackupRun => ({
   file: fault === null ? `file-${at}` : null,
   paths: null,
 });
-const good = (at: number): BackupRunHistory => ({ last: run(at), lastGood: run(at), failures: 0 });
+const good = (at: number): BackupRunHistory => ({
+  last: run(at),
+  lastGood: run(at),
+  lastComplete: run(at),
+  failures: 0,
+});
 const failed = (at: number, failures: number): BackupRunHistory => ({
   last: run(at, 'The disk is full.'),
   lastGood: run(day(1)),
+  lastComplete: run(day(1)),
   failures,
 });
-const none: BackupRunHistory = { last: null, lastGood: null, failures: 0 };
+const none: BackupRunHistory = { last: null, lastGood: null, lastComplete: null, failures: 0 };
 
 test('the first backup is due at once, later ones on schedule, and a missed one immediately', () => {
   expect(dueAt(daily, none, day(1, 10))).toBe(day(1, 10));
