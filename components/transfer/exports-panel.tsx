@@ -1,6 +1,6 @@
 'use client';
 
-import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
+import { CircleAlert, CircleCheck, LoaderCircle, TriangleAlert, X } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslations } from 'use-intl';
@@ -45,25 +45,29 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
   const restart = useStartExport();
   const path = view?.path ?? item.paths[0] ?? '/';
   const state = error === null ? (view?.state ?? 'waiting') : 'failed';
-  const isComplete = state === 'done' && view?.unread === 0 && view.leftOut.count === 0;
+  const isComplete = state === 'done' && view?.complete === true && view.leftOut.count === 0;
   useEffect(() => {
     if (!isComplete) return;
     const timer = setTimeout(() => forgetExport(item.id), doneShownMs);
     return () => clearTimeout(timer);
   }, [isComplete, item.id]);
+  const isIncomplete = state === 'done' && view?.complete === false;
   const isOver = state !== 'waiting' && state !== 'running';
   return (
     <li className="flex items-start gap-2.5 p-3 text-sm">
-      <StateIcon state={state} />
+      <StateIcon state={isIncomplete ? 'incomplete' : state} />
       <div className="min-w-0 grow">
         <p role={isOver && state !== 'done' ? 'alert' : 'status'} className="font-medium wrap-anywhere">
-          {t.rich(`titles.${state}`, { path: () => <ReadablePath path={path} /> })}
+          {t.rich(`titles.${isIncomplete ? 'incomplete' : state}`, {
+            path: () => <ReadablePath path={path} />,
+          })}
         </p>
         {view !== undefined && <Amount view={view} />}
         <SpeedNote speed={view?.speed} />
         {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}
         {state === 'done' && <MissingParts missing={view?.missing ?? []} />}
         {state === 'done' && view !== undefined && <Omissions view={view} />}
+        {state === 'done' && view !== undefined && <HiddenAcls view={view} />}
         {isOver && state !== 'done' && (
           <>
             <p className="text-xs text-ink-2">{t('incomplete')}</p>
@@ -95,25 +99,39 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
   );
 }
 
-function StateIcon({ state }: { readonly state: ExportView['state'] }): ReactNode {
+function StateIcon({ state }: { readonly state: ExportView['state'] | 'incomplete' }): ReactNode {
   const base = 'mt-0.5 shrink-0';
+  if (state === 'incomplete')
+    return <TriangleAlert aria-hidden size={16} className={`${base} text-warn-text`} />;
   if (state === 'done') return <CircleCheck aria-hidden size={16} className={`${base} text-good-text`} />;
   if (state === 'stopped' || state === 'failed')
     return <CircleAlert aria-hidden size={16} className={`${base} text-danger-text`} />;
   return <LoaderCircle aria-hidden size={16} className={`${base} animate-spin text-accent-text`} />;
 }
 
-function Omissions({ view: { leftOut, unread } }: { readonly view: ExportView }) {
+function Omissions({ view: { leftOut } }: { readonly view: ExportView }) {
   const t = useTranslations('transfer.exports');
   const { count, first } = leftOut;
-  if (count === 0)
-    return unread > 0 && <p className="text-xs text-warn-text">{t('unread', { count: unread })}</p>;
+  if (count === 0) return null;
   const text =
     count > first.length ? t('leftOutMore', { count, listed: first.length }) : t('leftOut', { count });
   return (
     <>
       <p className="text-xs text-warn-text">{text}</p>
       <PathList label={text} paths={first.map(({ path, why }) => ({ path, note: t(`reasons.${why}`) }))} />
+    </>
+  );
+}
+
+function HiddenAcls({ view: { hiddenAcls } }: { readonly view: ExportView }) {
+  const t = useTranslations('transfer.exports');
+  const { count, first } = hiddenAcls;
+  if (count === 0) return null;
+  const text = t('hiddenAcls', { count });
+  return (
+    <>
+      <p className="text-xs text-warn-text">{text}</p>
+      <PathList label={text} paths={first.map((path) => ({ path }))} />
     </>
   );
 }

@@ -2,7 +2,7 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { jobNodesMax } from '@/lib/api/jobs';
-import { BackupScope } from '@/lib/data/backup/scope';
+import { BackupScope, ScopeFinder } from '@/lib/data/backup/scope';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { pathError } from '@/lib/protocol/path';
 
@@ -56,6 +56,13 @@ export const scopeOfImport = ({ covers }: ParsedImport): BackupScope =>
   covers === undefined
     ? BackupScope.whole
     : new BackupScope({ root: '/', paths: covers.map((path) => path || '/'), exclude: [] });
+
+/** Derives `covers` for an export that lists every znode of its subtrees. */
+export function coversOfListed(paths: Iterable<string>): Pick<ParsedImport, 'covers'> {
+  const finder = new ScopeFinder({ root: '/' });
+  for (const path of paths) finder.add(path);
+  return finder.scope.covers('') ? {} : { covers: finder.scope.roots };
+}
 
 export interface FileText extends Pick<ParsedImport, 'guessedEncoding'> {
   readonly text: string;

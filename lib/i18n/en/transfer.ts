@@ -51,15 +51,15 @@ export const transfer = {
       waiting: 'Starting the export of <path></path>',
       running: 'Exporting <path></path>',
       done: 'Exported <path></path>',
+      incomplete: 'The export of <path></path> is incomplete',
       stopped: 'The export of <path></path> was stopped',
       failed: 'The export of <path></path> failed',
     },
     amount: '{count, plural, one {{nodes} znode} other {{nodes} znodes}}, {bytes} of values',
-    unread:
-      'The file omits {count, plural, one {# znode} other {# znodes}} that the console has no permission to read.',
+    hiddenAcls:
+      'The ACL of {count, plural, one {# znode} other {# znodes}} cannot be restored, because the console needs ADMIN to read its digests:',
     leftOut: 'The file omits {count, plural, one {# znode} other {# znodes}}:',
-    leftOutMore:
-      'The file omits {count, number} znodes, and lists them all. These are the first {listed, number}:',
+    leftOutMore: 'The file omits {count, number} znodes. These are the first {listed, number}:',
     reasons: {
       unreadable: 'masked or unreadable, with its subtree',
       ephemeral: 'ephemeral',

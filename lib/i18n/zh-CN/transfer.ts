@@ -52,13 +52,15 @@ export const transfer: Translation<typeof source> = {
       waiting: '准备导出 <path></path>',
       running: '正在导出 <path></path>',
       done: '已导出 <path></path>',
+      incomplete: '<path></path> 导出不完整',
       stopped: '已停止导出 <path></path>',
       failed: '<path></path> 导出失败',
     },
     amount: '{count, plural, other {{nodes} 个节点}}，数据共 {bytes}',
-    unread: '控制台无权读取的 {count, number} 个节点未导出。',
+    hiddenAcls:
+      '控制台没有 ADMIN 权限，读不到 digest，因此 {count, plural, other {# 个节点}}的 ACL 无法恢复：',
     leftOut: '以下 {count, plural, other {# 个节点}}未导出：',
-    leftOutMore: '有 {count, number} 个节点未导出，完整清单见文件。以下是前 {listed, number} 个：',
+    leftOutMore: '有 {count, number} 个节点未导出，以下是前 {listed, number} 个：',
     reasons: {
       unreadable: '已脱敏或无法读取（含子树）',
       ephemeral: '临时节点',

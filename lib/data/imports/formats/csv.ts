@@ -3,7 +3,14 @@ import { isTtlMs } from '@/lib/protocol/owners';
 import { isWithin, nodeName } from '@/lib/protocol/path';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { CellError, valueOf } from '../csv-values';
-import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
+import {
+  checkCount,
+  checkedPath,
+  coversOfListed,
+  importError,
+  type ImportNode,
+  type ParsedImport,
+} from '../imported';
 import {
   columnsOf,
   misencodedBom,
@@ -36,6 +43,7 @@ class Table {
   private readonly parts = new Map<string, Map<number, Buffer | null>>();
   private readonly more = new Map<string, Partial<ImportNode>>();
   private readonly unread: string[] = [];
+  private readonly partial = new Set<string>();
   private hasEnd = false;
   private isLastRowShort = false;
 
@@ -63,6 +71,7 @@ class Table {
       this.unread.push(path);
       return;
     }
+    if (/\bpartial\b/.test(note)) this.partial.add(path);
     const part = Number(/\bpart (\d+)$/.exec(note)?.[1] ?? 0);
     const more = kindFromNote(note);
     if (more !== null) this.more.set(path, more);
@@ -130,7 +139,9 @@ class Table {
     if (nodes.length === 0 && this.unread.length === 0) throw importError('it has no rows with a path');
     // An export may be incomplete if it has no end row: it was truncated, or is from an older version.
     const isWhole = !this.columns.isOwn || this.hasEnd;
-    return { format: 'csv', nodes, deletes: [], unread: isWhole ? this.unread : null };
+    const listed = [...this.parts.keys(), ...this.unread].filter((path) => !this.partial.has(path));
+    const covered = this.columns.isOwn ? coversOfListed(listed) : {};
+    return { format: 'csv', nodes, deletes: [], unread: isWhole ? this.unread : null, ...covered };
   }
 }
 

@@ -2,7 +2,7 @@ import { parse as parseLoosely, printParseErrorCode, type ParseError } from 'jso
 import { linesOf } from '../decode';
 import { importError, type ParsedImport } from '../imported';
 import { checkDepth } from '../levels';
-import { leftOutInJson, withLeftOut } from '../text-export/notes';
+import { coversInJson, coversKey, leftOutInJson, withLeftOut } from '../text-export/notes';
 import { settingNodes } from './flatten';
 import { jsonTree } from './json-tree';
 import { parseSaved } from './saved-json';
@@ -45,8 +45,11 @@ export async function parseJson(text: string): Promise<ParsedImport> {
   const tree = await jsonTree(text);
   const parsed = { format: 'json', deletes: [], unread: [] } as const;
   const leftOut = leftOutInJson(value as object);
-  if (tree.kind !== 'branch' || leftOut.length === 0) return { ...parsed, nodes: settingNodes([tree]) };
+  const covers = coversInJson(value as object);
+  if (tree.kind !== 'branch' || (leftOut.length === 0 && covers === undefined))
+    return { ...parsed, nodes: settingNodes([tree]) };
   const entries = new Map(tree.entries);
   for (const { path } of leftOut) entries.delete(path);
-  return withLeftOut({ ...parsed, nodes: settingNodes([{ ...tree, entries }]) }, leftOut);
+  if (covers !== undefined) entries.delete(coversKey);
+  return withLeftOut({ ...parsed, covers, nodes: settingNodes([{ ...tree, entries }]) }, leftOut);
 }

@@ -4,6 +4,7 @@ import { crc32 } from 'node:zlib';
 import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
 import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
+import { manifestName, parseManifest, znodeOfFile } from '../zip-export/manifest';
 
 // Zip files need three libraries. yauzl reads foreign ones without trusting their sizes, yazl writes those above 4 GB,
 // and fflate packs both in the browser and on the server.
@@ -66,17 +67,35 @@ async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
   return entries;
 }
 
+function refusalOf(names: readonly string[]): string | null {
+  if (names.includes(manifestName)) return null;
+  if (names.includes('[Content_Types].xml'))
+    return 'it is an Excel or Word file; save it as CSV UTF-8, with the columns path and value';
+  if (names.includes('mimetype') && names.includes('content.xml'))
+    return 'it is a LibreOffice file; save it as CSV in UTF-8, with the columns path and value';
+  return names.length === 0 ? 'it has no files' : null;
+}
+
+/** Whether a zip with these entries and no manifest is accepted, and keeps its top-level folder. */
+export const isReadAsWritten = (names: readonly string[]): boolean =>
+  refusalOf(names) === null && topFolderOf(names) === null;
+
 async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
   const entries = await entriesOf(zip);
-  if (entries.has('[Content_Types].xml'))
-    throw importError('it is an Excel or Word file; save it as CSV UTF-8, with the columns path and value');
-  if (entries.has('mimetype') && entries.has('content.xml'))
-    throw importError('it is a LibreOffice file; save it as CSV in UTF-8, with the columns path and value');
-  const wanted = [...entries].filter(([name]) => !isJunk(name));
-  if (wanted.length === 0) throw importError('it has no files');
-  const top = keepTop ? null : topFolderOf(wanted.map(([name]) => name));
-  const pathOf = (name: string): string =>
-    `/${top === null ? name : name.slice(top.length + 1)}`.replace(/\/+$/, '');
+  const names = [...entries.keys()].filter((name) => !isJunk(name));
+  const refusal = refusalOf(names);
+  if (refusal !== null) throw importError(refusal);
+  const top = topFolderOf(names);
+  const folder = top === null ? '' : `${top}/`;
+  const base = keepTop && top !== null ? `/${top}` : '';
+  // An export that was unpacked and packed again has its manifest in the top-level folder.
+  const own = entries.get(folder + manifestName);
+  const manifest = own && parseManifest(await bytesOf(zip, own, manifestName));
+  const wanted = [...entries].filter(([name, entry]) => !isJunk(name) && entry !== own);
+  const pathOf = (name: string): string => {
+    const file = `/${name.slice(folder.length)}`.replace(/\/+$/, '');
+    return base + (manifest === undefined ? file : znodeOfFile(manifest, file));
+  };
   const nodes: ImportNode[] = [];
   const left = [...entries.keys()].filter(isJunk).map((name) => ({ path: `/${name}`, why: 'junk' as const }));
   const links: { path: string; why: 'link' }[] = [];
@@ -92,7 +111,12 @@ async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
     else if (name.endsWith('/')) nodes.push({ path, data: null, acl: null, isFolder: true });
     else nodes.push({ path, data: await bytesOf(zip, entry, name), acl: null });
   }
-  return { format: 'files', nodes, deletes: [], unread: [], left: [...left, ...links] };
+  const inBase = (path: string): string => (path === '/' ? base : base + path);
+  const unread = (manifest?.leftOut ?? []).flatMap(({ path, why }) =>
+    why === 'ephemeral' ? [] : inBase(path),
+  );
+  const covers = manifest?.coversOnly?.map(inBase);
+  return { format: 'files', nodes, deletes: [], unread, covers, left: [...left, ...links] };
 }
 
 /** A single top-level folder becomes a znode only if `keepTop` is set. */

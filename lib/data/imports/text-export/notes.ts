@@ -1,6 +1,6 @@
 import { leftOutReasons, type LeftOutReason, type LeftOutZnode } from '@/lib/api/transfer';
 import { linesOf } from '../decode';
-import { checkCount, checkedPath, importError, type ParsedImport } from '../imported';
+import { checkCount, checkedPath, coversOfListed, importError, type ParsedImport } from '../imported';
 import { quoted } from './quoting';
 
 /**
@@ -14,6 +14,13 @@ export const headNote = (format: CommentedFormat, root: string): string =>
   `# Zoodeck export (${format}) of ${quoted(root)}`;
 /** Plain keys cannot name the exported znode itself. */
 export const emptyRootNote = '# The exported znode has an empty value.';
+export const nullRootNote = '# The exported znode has no value.';
+const coversStart = '# Covers only: ';
+const listOf = (paths: readonly string[]): string => `[${paths.map((path) => quoted(path)).join(', ')}]`;
+export const coversNote = (paths: readonly string[]): string => coversStart + listOf(paths);
+/** No path is like this key, which many JSON files use for a comment. */
+export const coversKey = '//';
+export const coversValue = (paths: readonly string[]): string => `{ "coversOnly": ${listOf(paths)} }`;
 export const leftOutNote = ({ path, why }: LeftOutZnode): string => `# Left out (${why}): ${quoted(path)}`;
 export const endNote = '# End of the export';
 /** JSON has no comments, so this takes the place of the value. */
@@ -40,11 +47,31 @@ export function withLeftOut(parsed: ParsedImport, leftOut: readonly LeftOutZnode
   };
 }
 
-function pathIn(json: string, line: number): string {
+function checkedCovers(paths: unknown, line?: number): string[] {
+  if (!Array.isArray(paths) || !paths.every((path) => typeof path === 'string'))
+    throw importError('the subtrees that it covers are not a list of paths', line);
+  return paths.map((path) => (path === '/' ? '' : checkedPath(path, line)));
+}
+
+/** Returns undefined if a parsed JSON file does not have `coversValue`. */
+export function coversInJson(file: object): string[] | undefined {
+  const paths = (file as Record<string, { coversOnly?: unknown } | null>)[coversKey]?.coversOnly;
+  return paths === undefined ? undefined : checkedCovers(paths);
+}
+
+/** Without a note, the file covers its topmost znodes. Earlier releases wrote none for several subtrees. */
+function coversIn(lines: readonly string[], { nodes, unread }: ParsedImport): Pick<ParsedImport, 'covers'> {
+  const at = lines.findIndex((line) => line.startsWith(coversStart));
+  if (at >= 0) return { covers: checkedCovers(jsonIn(lines[at]!.slice(coversStart.length), at + 1), at + 1) };
+  if (lines.includes(nullRootNote)) return {};
+  return coversOfListed([...nodes.map(({ path }) => path), ...(unread ?? [])]);
+}
+
+function jsonIn(json: string, line: number): unknown {
   try {
-    return JSON.parse(json) as string;
+    return JSON.parse(json);
   } catch {
-    throw importError('the path of a znode that was left out is not a valid string', line);
+    throw importError('a path in a comment of the export is not a valid string', line);
   }
 }
 
@@ -58,11 +85,12 @@ export function parseExported(text: string, parse: (text: string) => ParsedImpor
   const leftOut = lines.flatMap((line, index) => {
     const [, name, path = ''] = leftOutLine.exec(line) ?? [];
     const why = reasonOf(name);
-    return why === undefined ? [] : { path: pathIn(path, index + 1), why };
+    return why === undefined ? [] : { path: jsonIn(path, index + 1) as string, why };
   });
   const addsRoot = lines.includes(emptyRootNote) && !parsed.nodes.some(({ path }) => path === '');
   const root = addsRoot ? [{ path: '', data: Buffer.alloc(0), acl: null }] : [];
-  return withLeftOut({ ...parsed, nodes: [...root, ...parsed.nodes] }, leftOut);
+  const whole = withLeftOut({ ...parsed, nodes: [...root, ...parsed.nodes] }, leftOut);
+  return { ...whole, ...coversIn(lines, whole) };
 }
 
 /** Finds the paths that have `leftOutValue` in a parsed JSON file. */

@@ -5,7 +5,17 @@ import type { LeftOutReason, TextFormat } from '@/lib/api/transfer';
 import { parentPath } from '@/lib/protocol/path';
 import { isActivationKey } from '../formats/spring-profiles';
 import { yamlCharsMax } from '../formats/yaml';
-import { emptyRootNote, endNote, headNote, leftOutNote, leftOutValue } from './notes';
+import {
+  coversKey,
+  coversNote,
+  coversValue,
+  emptyRootNote,
+  endNote,
+  headNote,
+  leftOutNote,
+  leftOutValue,
+  nullRootNote,
+} from './notes';
 import { propertyKey, propertyValue, quoted, yamlKey, yamlValue } from './quoting';
 
 /**
@@ -67,11 +77,14 @@ export class TextExport {
   }
 
   /** Yields the file, sorted by path. Throws before its last line if it is too large. */
-  *lines(): Generator<string> {
+  *lines(coversOnly?: readonly string[]): Generator<string> {
     this.entries.sort((one, other) => (one.path < other.path ? -1 : 1));
     if (this.format === 'properties') this.leaveOutNulls();
     let chars = 0;
-    for (const line of this.format === 'json' ? this.jsonLines() : this.commentedLines(this.format)) {
+    const { format } = this;
+    for (const line of format === 'json'
+      ? this.jsonLines(coversOnly)
+      : this.commentedLines(format, coversOnly)) {
       chars += line.length + 1;
       this.requireFit(chars);
       yield `${line}\n`;
@@ -96,9 +109,11 @@ export class TextExport {
     for (const entry of this.entries) if (!implied.has(entry.path)) entry.why ??= 'noValue';
   }
 
-  private *jsonLines(): Generator<string> {
+  private *jsonLines(coversOnly?: readonly string[]): Generator<string> {
     const last = this.entries.at(-1);
     yield '{';
+    if (coversOnly !== undefined)
+      yield `  ${quoted(coversKey)}: ${coversValue(coversOnly)}${last === undefined ? '' : ','}`;
     for (const entry of this.entries) {
       const value = entry.why === undefined ? entry.value : leftOutValue(entry.why);
       yield `  ${quoted(entry.path)}: ${value}${entry === last ? '' : ','}`;
@@ -106,7 +121,7 @@ export class TextExport {
     yield '}';
   }
 
-  private *commentedLines(format: 'properties' | 'yaml'): Generator<string> {
+  private *commentedLines(format: 'properties' | 'yaml', coversOnly?: readonly string[]): Generator<string> {
     const held = this.entries.filter(
       ({ why, isNull }) => why === undefined && !(isNull && format !== 'yaml'),
     );
@@ -117,6 +132,11 @@ export class TextExport {
         path === '/' ? bytes === 0 : !isNull && isPlainKey(path.slice(1)),
       );
     yield headNote(format, this.root);
+    const [root] = this.entries;
+    const isRootUnlisted =
+      root?.path === '/' && root.isNull && root.why === undefined && (isFlat || format !== 'yaml');
+    if (coversOnly !== undefined) yield coversNote(coversOnly);
+    else if (isRootUnlisted) yield nullRootNote;
     for (const znode of this.leftOut) yield leftOutNote(znode);
     for (const { path, value, isNull } of held) {
       const key = isFlat ? path.slice(1) : path;

@@ -7,8 +7,8 @@ import type { ExportContent } from './exports';
 
 /**
  * Exports subtrees as CSV, which `formats/csv.ts` reads back. The `note` column has `part 1`, `part 2`, … for a value
- * in several rows; `ephemeral`, `container` or `ttl 5000` for these kinds; `unread` for an unreadable znode; and `end`
- * in the last row. The title of the last column names the exported root.
+ * in several rows; `ephemeral`, `container` or `ttl 5000` for these kinds; `unread` for an unreadable znode; `partial` if
+ * roles may hide descendants; and `end` in the last row. The title of the last column names the exported root.
  */
 const columns = ['path', 'value', 'bytes', 'version', 'modified', 'note'];
 
@@ -23,13 +23,17 @@ function kindNote(stat: Row['stat']): string {
   return kind.kind === 'ttl' ? `ttl ${kind.ttlMs}` : kind.kind;
 }
 
-export function csvRows({ path, stat, data, readable }: Row): string {
+export function csvRows({ path, stat, data, readable }: Row, isPartial = false): string {
   if (!readable) return csvLine([path, '', '', '', '', 'unread', '']);
   const cells = cellsOf(data);
   const facts = stat === null ? ['', ''] : [stat.version, new Date(Number(stat.mtime)).toISOString()];
   return cells
     .map(({ value, bytes }, index) => {
-      const notes = [kindNote(stat), cells.length === 1 ? '' : `part ${index + 1}`];
+      const notes = [
+        kindNote(stat),
+        isPartial ? 'partial' : '',
+        cells.length === 1 ? '' : `part ${index + 1}`,
+      ];
       const note = notes.filter((one) => one !== '').join(', ');
       return csvLine([path, value, bytes ?? '', ...facts, note, '']);
     })
@@ -43,7 +47,8 @@ export async function exportCsv(
 ): Promise<void> {
   await emit(csvHead(content.root));
   for await (const found of content.nodes({ data: true })) {
-    if (found.length > 0) await emit(found.map(csvRows).join(''));
+    if (found.length > 0)
+      await emit(found.map((node) => csvRows(node, content.isPartial(node.path))).join(''));
   }
   await emit(csvEnd);
 }

@@ -1,38 +1,49 @@
 import 'server-only';
 import { Zip, ZipDeflate } from 'fflate';
 import { ApiError } from '@/lib/api/errors';
+import { jobNodesMax } from '@/lib/api/jobs';
+import type { LeftOutZnode } from '@/lib/api/transfer';
 import { ownValueName } from '@/lib/base/file-trees';
-import { isEphemeral } from '@/lib/protocol/owners';
+import { isReadAsWritten } from '@/lib/data/imports/formats/zip';
+import { FileNames } from '@/lib/data/imports/zip-export/file-names';
+import { manifestName, manifestText } from '@/lib/data/imports/zip-export/manifest';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
-import { pathSuffix } from '@/lib/protocol/path';
+import { absolutePath, pathSuffix } from '@/lib/protocol/path';
+import { reasonToLeaveOut } from './export-text';
 import type { ExportContent } from './exports';
 
 /**
  * Exports subtrees as a zip, such as a Solr configuration set. A znode with children becomes a folder, with its own
- * value in the file `.znode`. Ephemerals are skipped, because they belong to their sessions.
+ * value in the file `.znode`. Ephemerals are skipped, because they belong to their sessions. A manifest names the znodes
+ * that are left out, and those whose files have other names.
  */
 
 /** Larger archives need ZIP64, which not every program reads. */
 const filesMax = 65_535;
 const bytesMax = 0xffff_ffff;
 
-/**
- * A leaf without a value becomes an empty folder. Folders are deflated too, because Java rejects uncompressed entries
- * whose size follows their data, as it does in every streamed zip.
- */
-function addTo(zip: Zip, name: string, { stat, data }: WalkedZnode): number {
-  const isFolder = (stat?.numChildren ?? 0) > 0 || data === null;
-  if (isFolder && name !== '') {
-    const folder = new ZipDeflate(`${name}/`);
-    zip.add(folder);
-    folder.push(new Uint8Array(), true);
-  }
-  if (isFolder && (data === null || data.byteLength === 0)) return 1;
-  const file = new ZipDeflate(isFolder ? `${name}/${ownValueName}`.replace(/^\//, '') : name || ownValueName);
-  zip.add(file);
-  file.push(data ?? new Uint8Array(), true);
-  return isFolder ? 2 : 1;
+type ZipEntry = readonly [name: string, data: Uint8Array];
+
+/** A leaf without a value becomes an empty folder. */
+function entriesOf(name: string, { stat, data }: WalkedZnode): ZipEntry[] {
+  if (data !== null && (stat?.numChildren ?? 0) === 0) return [[name || ownValueName, data]];
+  const folder = name === '' ? '' : `${name}/`;
+  const entries: ZipEntry[] = folder === '' ? [] : [[folder, new Uint8Array()]];
+  return data === null || data.byteLength === 0 ? entries : [...entries, [folder + ownValueName, data]];
+}
+
+const tooMany = (limit: string): ApiError =>
+  new ApiError('TOO_MANY', `A zip holds at most ${limit}. Export a backup instead.`);
+
+/** Nothing has been sent yet, so the caller gets this error instead of an empty zip. */
+function requireNoneUnread(root: string, leftOut: readonly LeftOutZnode[]): void {
+  const unread = leftOut.find(({ why }) => why === 'unreadable');
+  if (unread === undefined) return;
+  const path = absolutePath(root, unread.path);
+  throw new ApiError('NO_AUTH', `The zip would be empty, because ${path} is masked or may not be read.`, {
+    path,
+  });
 }
 
 export async function exportFiles(
@@ -47,8 +58,7 @@ export async function exportFiles(
     parts = [];
     for (const part of ready) {
       bytes += part.byteLength;
-      if (bytes > bytesMax)
-        throw new ApiError('TOO_MANY', `A zip holds at most ${bytesMax} bytes. Export a backup instead.`);
+      if (bytes > bytesMax) throw tooMany(`${bytesMax} bytes`);
       if (part.byteLength > 0) await emit(part);
     }
   };
@@ -56,17 +66,34 @@ export async function exportFiles(
     if (error !== null) throw error;
     parts.push(part);
   });
-  let files = 0;
+  const written: string[] = [];
+  // Folders are deflated too, because Java rejects uncompressed entries whose size follows their data.
+  const add = ([name, data]: ZipEntry): void => {
+    if (written.push(name) > filesMax) throw tooMany(`${filesMax} files`);
+    const file = new ZipDeflate(name);
+    zip.add(file);
+    file.push(data, true);
+  };
+  const names = new FileNames();
+  const leftOut: LeftOutZnode[] = [];
   const slice = new TimeSlice();
   for await (const found of content.nodes({ data: true })) {
     for (const node of found) {
-      if (!node.readable || isEphemeral(node.stat?.ephemeralOwner ?? 0n)) continue;
-      files += addTo(zip, pathSuffix(root, node.path).slice(1), node);
-      if (files > filesMax)
-        throw new ApiError('TOO_MANY', `A zip holds at most ${filesMax} files. Export a backup instead.`);
+      const path = pathSuffix(root, node.path);
+      const why = reasonToLeaveOut(node);
+      if (why === undefined) for (const entry of entriesOf(names.fileOf(path), node)) add(entry);
+      else if (leftOut.push({ path: path || '/', why }) > jobNodesMax)
+        throw tooMany(`the names of ${jobNodesMax} znodes that it leaves out`);
+      if (why === 'ephemeral') content.noteLeftOut({ path: node.path, why }, node.data?.byteLength ?? 0);
       await send();
       await slice.yieldIfDue();
     }
+  }
+  if (written.length === 0) requireNoneUnread(root, leftOut);
+  const coversOnly = content.coversOnly();
+  if (names.renamed.size > 0 || leftOut.length > 0 || coversOnly !== undefined || !isReadAsWritten(written)) {
+    const renamed = Object.fromEntries(names.renamed);
+    add([manifestName, Buffer.from(manifestText({ coversOnly, leftOut, renamed }))]);
   }
   zip.end();
   await send();

@@ -11,7 +11,7 @@ import type { Emit } from './spool';
 const partChars = 65_536;
 
 /** An import would turn an ephemeral into a persistent znode, which outlives its service. */
-function reasonToLeaveOut({ readable, stat }: WalkedZnode): LeftOutReason | undefined {
+export function reasonToLeaveOut({ readable, stat }: WalkedZnode): LeftOutReason | undefined {
   if (!readable) return 'unreadable';
   return isEphemeral(stat?.ephemeralOwner ?? 0n) ? 'ephemeral' : undefined;
 }
@@ -28,13 +28,13 @@ export async function exportText(format: TextFormat, content: ExportContent, emi
     }
   }
   let part = '';
-  for (const line of file.lines()) {
+  for (const line of file.lines(content.coversOnly())) {
     part += line;
     if (part.length < partChars) continue;
     await emit(part);
     part = '';
   }
   for (const { path, why, bytes } of file.leftOut)
-    content.noteLeftOut({ path: absolutePath(root, path), why }, bytes);
+    if (why !== 'unreadable') content.noteLeftOut({ path: absolutePath(root, path), why }, bytes);
   if (part !== '') await emit(part);
 }

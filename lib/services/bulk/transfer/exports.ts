@@ -4,11 +4,14 @@ import { ApiError } from '@/lib/api/errors';
 import type { ExportView, LeftOutZnode } from '@/lib/api/transfer';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { hasHiddenDigest } from '@/lib/data/backup/format';
+import { ScopeFinder } from '@/lib/data/backup/scope';
 import { missingIn, type BackupExtras, type SavedSubtrees } from '@/lib/data/backup/write';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
+import { pathSuffix } from '@/lib/protocol/path';
 import type { VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -18,6 +21,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
 import { openTree } from '@/lib/services/core/trees/source';
 import { readBackupExtras } from './backup-extras';
+import { partialTestOf } from './partial-znodes';
 import { withSpool, type Emit } from './spool';
 
 /** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
@@ -39,7 +43,9 @@ export interface ExportContent extends SavedSubtrees {
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
   readonly extras: () => Promise<BackupExtras>;
-  /** Reports a znode of `nodes` that the file lacks, with the size of its value. */
+  /** Valid after `nodes`. The exported subtrees below the root, or undefined if the export covers the root itself. */
+  readonly coversOnly: () => string[] | undefined;
+  /** Reports a readable znode of `nodes` that the file lacks, with the size of its value. */
   readonly noteLeftOut: (znode: LeftOutZnode, bytes: number) => void;
   readonly describeFailure: (error: unknown) => string;
 }
@@ -53,6 +59,7 @@ export class ExportRun extends Run {
   private origin: TreeOrigin = { source: 'members', zxid: null };
   private missing: ExportView['missing'] = [];
   private leftOut: ExportView['leftOut'] = { count: 0, first: [] };
+  private hiddenAcls: ExportView['hiddenAcls'] = { count: 0, first: [] };
   /** The tree that waits for the download. */
   private announced: { readonly tree: TreeSource; readonly cancelExpiry: () => void } | null = null;
 
@@ -68,7 +75,7 @@ export class ExportRun extends Run {
   }
 
   get view(): ExportView {
-    const { id, path, startedAt: at, progress, error, missing, leftOut, origin } = this;
+    const { id, path, startedAt: at, progress, error, missing, leftOut, hiddenAcls, origin } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
     const speed = this.speedAt(progress.nodes, null, origin);
     return {
@@ -80,7 +87,9 @@ export class ExportRun extends Run {
       speed,
       error,
       missing,
-      leftOut,
+      leftOut: { ...leftOut, first: leftOut.first.toSorted((a, b) => (a.path < b.path ? -1 : 1)) },
+      hiddenAcls,
+      complete: state === 'done' && progress.unread === 0 && hiddenAcls.count === 0,
       source: origin.source,
       zxid: origin.zxid,
     };
@@ -118,15 +127,23 @@ export class ExportRun extends Run {
     this.isAborted = isAborted;
     this.progress = { nodes: 0, unread: 0, bytes: 0 };
     this.leftOut = { count: 0, first: [] };
+    this.hiddenAcls = { count: 0, first: [] };
     await this.execute(async () => {
       const tree = this.takeAnnounced() ?? (await this.open());
+      const isPartial = partialTestOf(this.cluster, this.seen.visibility);
+      const finder = new ScopeFinder({ root: this.path });
+      const note = (node: WalkedZnode): void => {
+        this.count(node);
+        if (!isPartial(node.path)) finder.add(pathSuffix(this.path, node.path));
+      };
       const content: ExportContent = {
         cluster: this.cluster.id,
         root: this.path,
         paths: this.roots,
-        isPartial: (path) => !this.seen.visibility.seesBelow(path),
+        isPartial,
+        coversOnly: () => (finder.scope.covers('') ? undefined : finder.scope.roots.sort()),
         zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
-        nodes: (wants) => this.nodes(tree, wants),
+        nodes: (wants) => this.nodes(tree, wants, note),
         extras: () => this.extras(tree),
         noteLeftOut: (znode, bytes) => this.noteLeftOut(znode, bytes),
         describeFailure: (error) => this.failureOf(error).message,
@@ -138,6 +155,19 @@ export class ExportRun extends Run {
         tree.close();
       }
     });
+  }
+
+  private count(node: WalkedZnode): void {
+    const { progress, hiddenAcls } = this;
+    progress.bytes += node.data?.byteLength ?? 0;
+    if (!node.readable) {
+      progress.unread += 1;
+      return this.noteLeftOut({ path: node.path, why: 'unreadable' }, 0);
+    }
+    progress.nodes += 1;
+    if (!hasHiddenDigest(node)) return;
+    hiddenAcls.count += 1;
+    if (hiddenAcls.first.length < leftOutListedMax) hiddenAcls.first.push(node.path);
   }
 
   private noteLeftOut(znode: LeftOutZnode, bytes: number): void {
@@ -180,8 +210,8 @@ export class ExportRun extends Run {
   private async *nodes(
     tree: TreeSource,
     wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
+    note: (node: WalkedZnode) => void,
   ): AsyncGenerator<readonly WalkedZnode[]> {
-    const { progress } = this;
     const revealed = new Revealed();
     // A system's tree is useless without its credentials.
     const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
@@ -199,11 +229,7 @@ export class ExportRun extends Run {
           await slice.yieldIfDue();
           this.requireWanted();
           const nodes = batch.slice(at, at + batchNodes);
-          for (const { readable, data } of nodes) {
-            if (readable) progress.nodes += 1;
-            else progress.unread += 1;
-            progress.bytes += data?.byteLength ?? 0;
-          }
+          for (const node of nodes) note(node);
           yield nodes;
         }
       // A walk that was cancelled may end without an error.

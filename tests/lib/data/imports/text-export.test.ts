@@ -19,6 +19,7 @@ test('a folder of settings gets the keys that Spring reads, and Chinese stays re
   });
   expect(exportOf('properties', tree).text.split('\n')).toEqual([
     '# Zoodeck export (properties) of "/config"',
+    '# The exported znode has no value.',
     'server.port=8080',
     'url=jdbc:mysql://db/a?b=c',
     '名称=订单',
@@ -40,6 +41,7 @@ test('a deeper tree gets paths, and each format names what it cannot hold', () =
   });
   const body = (format: 'properties' | 'yaml') => exportOf(format, tree).text.split('\n').slice(1, -2);
   expect(body('properties')).toEqual([
+    '# The exported znode has no value.',
     '# Left out (noValue): "/n"',
     '# Left out (binary): "/x"',
     '/a/b.yml=c:\\n  d: 1\\n',
