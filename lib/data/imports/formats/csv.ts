@@ -108,7 +108,7 @@ class Table {
     // People and programs can change the case of the header, or trim it.
     const top = [root, root.trimEnd()].find((one) => isWithin(path.toLowerCase(), one.toLowerCase()));
     if (top === undefined) throw importError(`${path.slice(0, 200)} is not below ${root}`, line);
-    return checkedPath(path.slice(top.length), line);
+    return checkedPath(top === '/' ? path : path.slice(top.length), line);
   }
 
   private valueOf(cell: string, bytesCell: string, line: number): Buffer | null {

@@ -208,3 +208,8 @@ test('an error names the line and what the spreadsheet did to the value', async 
   expect(await faultOf(`${head}/b,base64:?,4\n`)).toMatch('valid base64');
   expect(await faultOf(`${head}/a,2,1\n`)).toMatch('error in line 3: /a appears twice');
 });
+
+test('a space after the root / in the header does not change the paths', async () => {
+  const { nodes } = await parseImport(Buffer.from('path,value,root / \n/app,1,\n'));
+  expect(nodes.map(({ path }) => path)).toEqual(['/app']);
+});
