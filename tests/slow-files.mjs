@@ -21,7 +21,8 @@ export const slowFiles = {
   'lib/recipes': 'examples groups locks recipes',
   'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
-    backups/backups backups/hold backups/restore backups/s3 backups/subtree compare/comparisons
+    backups/backups backups/hold backups/incomplete backups/restore backups/s3 backups/scope
+    backups/subtree compare/comparisons
     compare/large-sides compare/sync jobs/advice jobs/approval jobs/chunks jobs/cleanup jobs/cleanup-run
     jobs/conditional-items jobs/copies jobs/interruptions jobs/jobs jobs/large-plans jobs/low-limit
     jobs/moves jobs/no-loss jobs/own-users jobs/permissions jobs/plan-checks jobs/released-results

@@ -51,7 +51,7 @@ export const exportView = z.object({
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
   /** What a file in the format `backup` or `jsonl` lacks. It is known once the download has begun. */
   missing: z.array(backupPart),
-  /** The znodes that the file lacks. `first` has up to 100; the file names all, or 1,000 in `jsonl`. */
+  /** The znodes that the file lacks. `first` has up to 100; the file names the unreadable ones, up to 1,000 in `jsonl`. */
   leftOut: z.object({ count: z.int(), first: z.array(leftOutZnode) }),
   /** The znodes of a `backup` or `jsonl` file whose ACL has digests that the console may not read. `first` has up to 100. */
   hiddenAcls: z.object({ count: z.int(), first: z.array(z.string()) }),

@@ -112,9 +112,7 @@ async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
     else nodes.push({ path, data: await bytesOf(zip, entry, name), acl: null });
   }
   const inBase = (path: string): string => (path === '/' ? base : base + path);
-  const unread = (manifest?.leftOut ?? []).flatMap(({ path, why }) =>
-    why === 'ephemeral' ? [] : inBase(path),
-  );
+  const unread = (manifest?.leftOut ?? []).map(({ path }) => inBase(path));
   const covers = manifest?.coversOnly?.map(inBase);
   return { format: 'files', nodes, deletes: [], unread, covers, left: [...left, ...links] };
 }

@@ -16,7 +16,7 @@ import type { ExportContent } from './exports';
 /**
  * Exports subtrees as a zip, such as a Solr configuration set. A znode with children becomes a folder, with its own
  * value in the file `.znode`. Ephemerals are skipped, because they belong to their sessions. A manifest names the znodes
- * that are left out, and those whose files have other names.
+ * that could not be read, and those whose files have other names.
  */
 
 /** Larger archives need ZIP64, which not every program reads. */
@@ -37,8 +37,7 @@ const tooMany = (limit: string): ApiError =>
   new ApiError('TOO_MANY', `A zip holds at most ${limit}. Export a backup instead.`);
 
 /** Nothing has been sent yet, so the caller gets this error instead of an empty zip. */
-function requireNoneUnread(root: string, leftOut: readonly LeftOutZnode[]): void {
-  const unread = leftOut.find(({ why }) => why === 'unreadable');
+function requireNoneUnread(root: string, [unread]: readonly LeftOutZnode[]): void {
   if (unread === undefined) return;
   const path = absolutePath(root, unread.path);
   throw new ApiError('NO_AUTH', `The zip would be empty, because ${path} is masked or may not be read.`, {
@@ -82,9 +81,9 @@ export async function exportFiles(
       const path = pathSuffix(root, node.path);
       const why = reasonToLeaveOut(node);
       if (why === undefined) for (const entry of entriesOf(names.fileOf(path), node)) add(entry);
+      else if (why === 'ephemeral') content.noteLeftOut({ path: node.path, why }, node.data?.byteLength ?? 0);
       else if (leftOut.push({ path: path || '/', why }) > jobNodesMax)
-        throw tooMany(`the names of ${jobNodesMax} znodes that it leaves out`);
-      if (why === 'ephemeral') content.noteLeftOut({ path: node.path, why }, node.data?.byteLength ?? 0);
+        throw tooMany(`the names of ${jobNodesMax} unreadable znodes`);
       await send();
       await slice.yieldIfDue();
     }

@@ -57,8 +57,10 @@ test('awkward names get portable files, and come back as they were', async () =>
   );
 });
 
-test('an ordinary tree has no manifest', async () => {
-  const file = await zipOf('/solr', ['/schema.xml', '/100%', '/lang', '/lang/stopwords.txt']);
+test('an ordinary tree has no manifest, even with ephemerals', async () => {
+  await zipOf('/solr', ['/schema.xml', '/100%', '/lang', '/lang/stopwords.txt']);
+  await scene.client.create('/solr/live', null, openAcl, 'ephemeral');
+  const file = await exported('/solr', 'zip');
   expect(Object.keys(unzipSync(file)).sort()).toEqual([
     '100%',
     'lang/',
