@@ -85,11 +85,8 @@ export function CopyDialog(props: CopyDialogProps) {
     typed ?? renamedTo ?? (isDuplicate(intent) ? duplicate.data : null) ?? defaultDestination(intent);
   const into = paths.length > 1;
   const fault = destinationFault(intent, to);
-  const ends = { from: { ...from, paths: [...paths] }, to, into, parents: true };
-  const acls = intent.isSameCluster ? { parentAcl: true } : { inheritAcl: true };
-  const request: CopyRequest = isMove
-    ? { kind: 'moveTree', ...ends, parentAcl: false }
-    : { kind: 'copyTree', ...ends, ...acls, counters: 'numbered' };
+  const kind = isMove ? 'moveTree' : 'copyTree';
+  const request: CopyRequest = { kind, from: { ...from, paths: [...paths] }, to, into, parents: true };
   const fields = (
     <>
       {source !== undefined && !intent.isSameCluster && (

@@ -59,7 +59,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
   const now = useNow();
   const { zone } = useDisplay();
   const counted = counter(t);
-  const { skipped, partialChild, substitutions, ignoredCopied, keptAcls, liveSources } = view;
+  const { skipped, partialChild, substitutions, keptAcls, liveSources } = view;
   const { ephemerals } = jobKindOf(view.kind);
   const archived = (key: 'job' | 'undo', at?: number): Entry =>
     at !== undefined && { text: t(`archived.${key}`, { time: formatTime(at, now, zone) }) };
@@ -100,9 +100,9 @@ function useOutcomeNotes(view: JobView): Entry[] {
     },
     view.guessedEncoding !== undefined && { text: t('guessedEncoding', { encoding: view.guessedEncoding }) },
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
-    counted('ignoredCopied', ignoredCopied?.count, ignoredCopied?.listed),
     counted('madePersistent', view.madePersistent),
     view.move && counted('keptAcls', keptAcls?.count, keptAcls?.listed),
+    view.kind === 'import' && counted('otherAcls', keptAcls?.count, keptAcls?.listed, { tone: 'note' }),
     counted('live.changed', liveSources?.changed, [], { tone: 'note' }),
     counted('live.gone', liveSources?.gone, [], { tone: 'note' }),
   ];
@@ -174,7 +174,7 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
       next: t(kind === 'restore' ? 'parentsRestored' : 'copy.parentsHow'),
     }),
     view.lacksAcls &&
-      !(view.exposed ?? view.inheritance) &&
+      !(view.exposed ?? view.aclQuestion) &&
       counted('lacksAcls', ops.create, [], { tone: 'note' }),
     recent && {
       text: t('recent.written', { count: recent.count, minutes: recent.minutes }),
@@ -208,7 +208,6 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
     unnumbered &&
       counted('finish.unnumbered', unnumbered.count, unnumbered.listed, {
         ...detail,
-        isDetail: unnumbered.empty === 0,
         next: t('finish.unnumberedNext', { writes: 2 * unnumbered.numbers }),
       }),
     temporaryAcls &&

@@ -14,7 +14,7 @@ import { rootsFirst, withPlanFacts } from '@/lib/api/advice-rules';
 import type { ClusterInfo } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
-import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
+import { asksForAcl, deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
 import type { useJobStep } from '@/lib/queries/jobs';
@@ -50,6 +50,7 @@ export interface JobWindowProps extends JobActions {
   readonly parentFacts?: ParentFacts | undefined;
   readonly requestForm?: RequestForm | undefined;
   /** Options with which the job is planned again. */
+  readonly aclChoices?: ReactNode;
   readonly counterChoice?: ReactNode;
   readonly textChoices?: ReactNode;
   /** One of them must be chosen first. */
@@ -83,11 +84,12 @@ export function JobWindow(props: JobWindowProps) {
   const isHeld =
     early !== undefined && props.view?.state === 'planned' && (loaded.isPending || early.isWaiting);
   const view = isHeld ? { ...props.view!, state: 'planning' as const } : props.view;
-  const plan = view?.state === 'planning' ? undefined : view;
+  const isAsking = props.aclChoices !== undefined && view !== undefined && asksForAcl(view);
+  const plan = view?.state === 'planning' || isAsking ? undefined : view;
   const form = useJobForm(cluster, view, step, props.reason);
   const isPlanning =
-    view === undefined ? error === null && requestForm?.isValid !== false : plan === undefined;
-  const buttons = useJobButtons({ ...props, view, form, isPlanning });
+    view === undefined ? error === null && requestForm?.isValid !== false : view.state === 'planning';
+  const buttons = useJobButtons({ ...props, view: isAsking ? undefined : view, form, isPlanning });
   const reason = view?.state === 'planned' ? early?.review?.reason : null;
   const hasBegun =
     view !== undefined && (view.state === 'running' || view.done > 0 || view.approval !== null);
@@ -114,6 +116,7 @@ export function JobWindow(props: JobWindowProps) {
       options={
         <>
           {plan && <JobOptions {...props} view={plan} form={form} />}
+          {!hasBegun && props.aclChoices}
           {!hasBegun && props.counterChoice}
         </>
       }

@@ -5,22 +5,24 @@ import type { ParentFacts } from '@/components/review/parent-notes';
 import { EscapesChoice, RadioChoice } from '@/components/review/readings';
 import { Detail } from '@/components/ui/detail';
 import { Switch } from '@/components/ui/switch';
+import type { AclOptions } from '@/lib/api/job-requests';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
+import { AclQuestion } from './acl-question';
 import type { JobWindowProps } from './job-window';
 
 /** What the user chose in the review. */
 export interface Choice {
-  readonly options?: TextWriting & {
-    readonly parentAcl?: boolean;
-    readonly inheritAcl?: boolean;
-    readonly counters?: 'all' | 'numbered';
-    readonly asItIs?: true;
-  };
+  readonly options?: TextWriting &
+    AclOptions & {
+      readonly counters?: 'all' | undefined;
+      readonly asItIs?: true;
+    };
   readonly revision?: string;
   /** Keeps the choice of an ACL on the screen while the job is planned again. */
   readonly parentFacts?: ParentFacts;
+  readonly aclQuestion?: JobView['aclQuestion'];
 }
 
 interface PlanChoicesProps {
@@ -38,23 +40,17 @@ export function withChosen(
 ): Choice {
   const exposed = view?.exposed ?? choice.parentFacts?.exposed;
   const inheritance = view?.inheritance ?? choice.parentFacts?.inheritance;
-  const isUsed = options.inheritAcl ?? options.parentAcl;
+  const isUsed = options.parentAcl ?? ('inheritAcl' in options ? options.inheritAcl !== false : undefined);
   const parentFacts = {
     exposed: exposed && { ...exposed, isProtected: isUsed ?? exposed.isProtected },
     inheritance: inheritance && { ...inheritance, isUsed: isUsed ?? inheritance.isUsed },
   };
-  return { options: { ...choice.options, ...options }, revision, parentFacts };
+  const aclQuestion = view?.aclQuestion ?? choice.aclQuestion;
+  return { options: { ...choice.options, ...options }, revision, parentFacts, aclQuestion };
 }
 
-/** The form may have changed the request since. A choice about ACLs applies only to the option that it has now. */
-export function withOptions(request: JobRequest, options: Choice['options'] = {}): JobRequest {
-  const { inheritAcl, parentAcl, ...rest } = options;
-  const acls =
-    'inheritAcl' in request
-      ? inheritAcl !== undefined && { inheritAcl }
-      : parentAcl !== undefined && { parentAcl };
-  return { ...request, ...rest, ...acls } as JobRequest;
-}
+export const withOptions = (request: JobRequest, options: Choice['options']): JobRequest =>
+  ({ ...request, ...options }) as JobRequest;
 
 /** An answer without a format keeps the plan as it is. */
 const hasAnswer = ({ options = {} }: Choice): boolean => 'keyValueFormat' in options;
@@ -62,17 +58,34 @@ const hasAnswer = ({ options = {} }: Choice): boolean => 'keyValueFormat' in opt
 /** Each choice appears once the plan shows that it makes a difference, and stays while the job is planned again. */
 export function choicesOf(
   props: PlanChoicesProps,
-): Pick<JobWindowProps, 'onParentAcl' | 'counterChoice' | 'textChoices' | 'isUndecided'> {
+): Pick<JobWindowProps, 'onParentAcl' | 'aclChoices' | 'counterChoice' | 'textChoices' | 'isUndecided'> {
   const { request, view, choice, onChoose } = props;
-  const { counters, escapes } = choice.options ?? {};
+  const { options = {} } = choice;
+  const { counters, escapes, includeAcls, newAcl } = options;
+  const isPlanning = view === undefined || view.state === 'planning';
+  const question = isPlanning ? choice.aclQuestion : view.aclQuestion;
+  const hasRelatives = (isPlanning ? choice.parentFacts : view)?.inheritance !== undefined;
+  const offersAcls = request.kind === 'import' && (view?.keptAcls !== undefined || 'includeAcls' in options);
   const asksFormat = view?.unknownFormats !== undefined || hasAnswer(choice);
   const asksEscapes =
     request.kind === 'replaceText' && (view?.escapedCount ?? view?.misread ?? escapes) !== undefined;
   return {
     onParentAcl: (isUsed) =>
-      onChoose('inheritAcl' in request ? { inheritAcl: isUsed } : { parentAcl: isUsed }),
-    counterChoice: (view?.unnumbered ?? counters) !== undefined && (
-      <Detail unless={view?.unnumbered?.empty !== 0}>
+      onChoose(
+        hasRelatives
+          ? { inheritAcl: isUsed ? undefined : false }
+          : { inheritAcl: undefined, parentAcl: isUsed },
+      ),
+    aclChoices: (
+      <>
+        {question && (
+          <AclQuestion question={question} answer={newAcl} onAnswer={(next) => onChoose({ newAcl: next })} />
+        )}
+        {offersAcls && <IncludeAcls isOn={includeAcls === true} onChoose={onChoose} />}
+      </>
+    ),
+    counterChoice: (view?.unnumbered !== undefined || 'counters' in options) && (
+      <Detail>
         <KeepCounters isOn={counters === 'all'} onChoose={onChoose} />
       </Detail>
     ),
@@ -101,8 +114,17 @@ function Format({ choice, onChoose }: Pick<PlanChoicesProps, 'choice' | 'onChoos
 function KeepCounters({ isOn, onChoose }: Pick<PlanChoicesProps, 'onChoose'> & { readonly isOn: boolean }) {
   const t = useTranslations('jobs.finish');
   return (
-    <Switch checked={isOn} onChange={(isAll) => onChoose({ counters: isAll ? 'all' : 'numbered' })}>
+    <Switch checked={isOn} onChange={(isAll) => onChoose({ counters: isAll ? 'all' : undefined })}>
       {t('keepCounters')}
+    </Switch>
+  );
+}
+
+function IncludeAcls({ isOn, onChoose }: Pick<PlanChoicesProps, 'onChoose'> & { readonly isOn: boolean }) {
+  const t = useTranslations('jobs');
+  return (
+    <Switch checked={isOn} onChange={(isIncluded) => onChoose({ includeAcls: isIncluded || undefined })}>
+      {t('includeAcls')}
     </Switch>
   );
 }

@@ -13,7 +13,7 @@ export interface ParentChoiceProps extends ParentFacts {
   readonly onParentAcl?: ((isUsed: boolean) => void) | undefined;
 }
 
-/** Chooses between the ACL of a protected parent and the ACLs that new znodes bring along. */
+/** Chooses between the ACLs of the target and the ACLs that new znodes bring along. */
 export function ParentChoice({ exposed, inheritance, onParentAcl }: ParentChoiceProps) {
   const t = useTranslations('review');
   const name = useId();
@@ -29,8 +29,8 @@ export function ParentChoice({ exposed, inheritance, onParentAcl }: ParentChoice
     <Note
       tone={inheritance?.isUsed && staysOpen === 0 ? 'note' : 'warn'}
       text={
-        exposed === undefined || (isChosen && !isOnlyOpen)
-          ? t('otherAcls', { parent })
+        exposed === undefined || (inheritance !== undefined && isChosen && !isOnlyOpen)
+          ? t('otherAcls', { count: inheritance!.count })
           : t('exposed', { permission: exposed.permission, parent: readable(exposed.parent) })
       }
       next={staysOpen > 0 && t('unprotectable', { count: staysOpen })}
@@ -46,7 +46,9 @@ export function ParentChoice({ exposed, inheritance, onParentAcl }: ParentChoice
               disabled={!onParentAcl}
               onChange={() => onParentAcl?.(isUsed)}
             />
-            {t(isUsed ? 'parentAcl' : isOnlyOpen ? 'ownAcl' : 'sourceAcl', { parent })}
+            {t(isUsed ? (inheritance ? 'relativeAcl' : 'parentAcl') : isOnlyOpen ? 'ownAcl' : 'sourceAcl', {
+              parent,
+            })}
           </label>
         ))}
       </div>

@@ -6,12 +6,13 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
+import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequest } from '@/lib/api/jobs';
 import { pathError } from '@/lib/protocol/path';
 import { useUpload } from '@/lib/queries/uploads';
 import { FileChoice } from './file-choice';
 import { PathFields, type RestorePaths } from './path-fields';
-import { subtreeInBackup } from './restore-paths';
+import { requestPaths, subtreeInBackup } from './restore-paths';
 import { UploadProgress } from './upload-progress';
 import type { FileToSend } from './use-chosen-files';
 
@@ -27,7 +28,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const t = useTranslations('transfer');
   const jobs = useTranslations('jobs');
   const common = useTranslations('common');
-  const [to, setTo] = useState(path);
+  const [typedTo, setTypedTo] = useState<string | null>(null);
   const [typedFrom, setTypedFrom] = useState<string | null>(null);
   const [options, setOptions] = useState({ keepTop: false, asItIs: false });
   const [overwrite, setOverwrite] = useState(true);
@@ -36,18 +37,17 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const { uploading, start, take } = useUpload(cluster);
   const sent = uploading?.view ?? null;
   const root = options.asItIs ? null : (sent?.root ?? null);
+  const to = typedTo ?? defaultTarget(path, root);
   const from = typedFrom ?? root ?? '/';
   const subtree = root === null ? '/' : subtreeInBackup(root, from);
   const invalid = subtree === null || pathError(to) !== null;
   const setPaths = (paths: RestorePaths): void => {
     if (root !== null) setTypedFrom(paths.from);
-    setTo(paths.to);
+    setTypedTo(paths.to);
   };
   const send = async (file: File | null): Promise<void> => {
     setTypedFrom(null);
-    const origin = (await start(file))?.root ?? null;
-    // If the dialog was opened at the root, a backup defaults to its original path.
-    if (origin !== null && path === '/') setTo((prev) => (prev === '/' ? origin : prev));
+    await start(file);
   };
   const choose = (choice: FileToSend | null): void => {
     setOptions({ keepTop: choice?.keepTop ?? false, asItIs: choice?.asItIs ?? false });
@@ -58,18 +58,15 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     if (uploading === null || sent === null || invalid) return;
     take();
     const { name } = uploading.file;
-    // A backup that returns to its own place is a restore, which keeps its ACLs.
-    const inheritAcl = !(sent.cluster === cluster && root !== null && from === to);
     onPlan({
       kind: 'import',
-      path: to,
-      subtree,
+      ...requestPaths(root, subtree, to),
       upload: sent.id,
       name,
       overwrite,
-      prune,
-      inheritAcl,
-      ...options,
+      ...(prune && { prune }),
+      ...(options.keepTop && { keepTop: true }),
+      ...(options.asItIs && { asItIs: true }),
     });
   };
   return (

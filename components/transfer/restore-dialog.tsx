@@ -13,7 +13,7 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { pathError } from '@/lib/protocol/path';
 import { useBackupUpload, type RestoredFile } from '@/lib/queries/backups';
 import { PathFields, type RestorePaths } from './path-fields';
-import { subtreeInBackup } from './restore-paths';
+import { requestPaths, subtreeInBackup } from './restore-paths';
 
 export interface RestoreDialogProps {
   readonly cluster: string;
@@ -50,13 +50,11 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
     take();
     onPlan({
       kind: 'import',
-      path: paths.to,
-      subtree,
+      ...requestPaths(root, subtree, paths.to),
       upload: data.id,
       name,
       overwrite,
-      prune,
-      keepTop: false,
+      ...(prune && { prune }),
     });
   };
   return (

@@ -74,6 +74,8 @@ export const errorStatus = {
   /** The cluster has no such loss of data, or a newer one. */
   UNKNOWN_LOSS: 409,
   INVALID_ACL: 422,
+  /** No relative decides the ACL of a new znode, so the request must name one. */
+  ACL_UNDECIDED: 422,
   QUOTA_EXCEEDED: 422,
   NESTED_QUOTA: 409,
   RECONFIG_REFUSED: 409,

@@ -13,6 +13,8 @@ export const planSkipReason = z.enum([
   'aclHidden',
   /** Its ACL would have no entry left, which members reject. */
   'aclEmpty',
+  /** Only its ACL is restored, because that hides its value from the console until then. */
+  'valueUnreadable',
   /** Only its children are left out, because the console may not list them. */
   'childrenUnreadable',
   /** An ACL hid the old value, and the znode's present ACL would show it. */
@@ -23,6 +25,8 @@ export const planSkipReason = z.enum([
   'notCompared',
   /** Its value cannot be edited so that the ignored fields stay exactly as they are. */
   'onPurpose',
+  /** The right side has no value yet, so it would get the ignored fields of the left side. */
+  'ignoredFields',
   /** Its value may have an ignored field, and cannot be parsed. */
   'unparsed',
   /** A substitution rule cannot be applied to its value exactly. */

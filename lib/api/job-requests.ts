@@ -16,28 +16,46 @@ const parentAcl = z
   .boolean()
   .optional()
   .describe(
-    'Replaces the entries for everyone with the ACL of the protected parent, in new znodes that would be more open',
+    'Whether a new znode that would be open below a protected parent gets its ACL in place of the entries for everyone. On by default, except for an undo and a create with an ACL',
   );
-const inheritAcl = z
-  .boolean()
-  .optional()
-  .describe(
-    'New znodes below a protected parent get its ACL, without the entries for everyone if those would open them. An import also keeps the ACLs of existing znodes there',
-  );
+/** lib/data/acls/new-acls.ts has the rule, and the defaults. */
+const aclOptions = z.object({
+  parentAcl,
+  inheritAcl: z
+    .boolean()
+    .optional()
+    .describe(
+      'By default, a new znode from another tree gets the ACL of its parent or siblings. With `true`, a protected parent decides first. With `false`, new znodes keep the ACLs of the source',
+    ),
+  includeAcls: z
+    .boolean()
+    .optional()
+    .describe(
+      'Writes the ACLs of the source, also to existing znodes. On by default only if a backup returns to its own place',
+    ),
+  newAcl: z
+    .enum(['parent', 'source'])
+    .or(z.array(aclEntry).min(1).max(aclEntriesMax))
+    .optional()
+    .describe(
+      'The ACL of the new znodes that `aclQuestion` lists: that of the parent, the source, or this one',
+    ),
+});
+export type AclOptions = z.output<typeof aclOptions>;
 const counters = z
   .enum(['numbered', 'all'])
   .optional()
   .describe(
-    'Which sequence counters advance as in the source: only those of parents with numbered children, or all',
+    'Which sequence counters advance as in the source: only those of parents with numbered children, or all. By default, all but those of registries',
   );
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
   to: znodePath,
   into: z.boolean().default(false),
-  /** Creates the missing parents of the destination, with the ACL of the first copy. */
+  /** Creates the missing parents of the destination. */
   parents: z.boolean().optional(),
-  parentAcl,
+  ...aclOptions.shape,
 };
 /** A change of one znode, conditional on the version that the user saw. */
 const plannedChange = z.discriminatedUnion('op', [
@@ -59,7 +77,7 @@ const plannedChange = z.discriminatedUnion('op', [
   z.object({ op: z.literal('undo'), path: znodePath, id: z.int().positive() }),
   /** Plans the create that an assistant has proposed in this job again, for example with `parentAcl`. */
   z.object({ op: z.literal('proposed'), path: znodePath, job: z.string().max(100) }),
-  /** Creates a persistent znode and its missing parents. */
+  /** Creates a persistent znode and its missing parents. Without an ACL, they get that of a protected parent. */
   z.object({
     op: z.literal('create'),
     path: znodePath,
@@ -73,7 +91,11 @@ export type PlannedChange = z.output<typeof plannedChange>;
 export const childAge = z.enum(['subtree', 'creation']);
 
 export const jobRequest = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('change'), change: plannedChange, parentAcl }),
+  z.object({
+    kind: z.literal('change'),
+    change: plannedChange,
+    ...aclOptions.pick({ parentAcl: true, newAcl: true }).shape,
+  }),
   /** Sets all values in one transaction, or none if a znode is not the version that the user saw. */
   z.object({
     kind: z.literal('setValues'),
@@ -106,7 +128,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
       .optional()
       .describe('On each znode, grants only the permissions that this identity has there'),
   }),
-  z.object({ kind: z.literal('copyTree'), ...copyFields, inheritAcl, counters }),
+  z.object({ kind: z.literal('copyTree'), ...copyFields, counters }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */
   z.object({
@@ -146,15 +168,14 @@ export const jobRequest = z.discriminatedUnion('kind', [
     kind: z.literal('bringOver'),
     /** The root of the right side. */
     path: znodePath,
-    parentAcl,
-    inheritAcl,
+    ...aclOptions.omit({ includeAcls: true }).shape,
     counters,
     keyValueFormat: textWriting.shape.keyValueFormat,
     skipDoubtful: z
       .boolean()
       .optional()
       .describe(
-        'Leaves out binary values that may contain the text of a substitution, such as those that cannot be unpacked',
+        'On by default: leaves out binary values that may contain the text of a substitution, such as those that cannot be unpacked',
       ),
     keepAcls: z.boolean().optional().describe('Existing znodes keep their ACLs'),
     comparison: z.string().max(100),
@@ -164,7 +185,9 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('import'),
     /** The import target. ZooNavigator's trees and zkui's absolute paths are created below it. */
-    path: znodePath,
+    path: znodePath.describe(
+      'Without `subtree`, an ancestor of the path that the file came from means that path',
+    ),
     /** Either the file itself, within the request size limit, or the id of an upload of any size (transfer.ts). */
     file: base64.optional(),
     upload: z.string().max(100).optional(),
@@ -173,16 +196,15 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The file's name, for messages. */
     name: z.string().max(1_000).optional(),
     /** Whether the single top-level folder of a zip also becomes a znode. */
-    keepTop: z.boolean().default(false),
+    keepTop: z.boolean().optional(),
     /** Stores the file unparsed, as one znode with the file's name. */
     asItIs: z.boolean().optional(),
     quotas: z.boolean().optional().describe('With `false`, the quotas in the file are not set.'),
-    /** Whether a value or an ACL that differs is replaced. */
+    /** Whether a value that differs is replaced. With `includeAcls`, so is an ACL. */
     overwrite: z.boolean(),
     /** Whether znodes below the path that are not in the file are deleted. */
-    prune: z.boolean(),
-    parentAcl,
-    inheritAcl,
+    prune: z.boolean().optional(),
+    ...aclOptions.shape,
   }),
 ]);
 export type JobRequest = z.output<typeof jobRequest>;

@@ -16,6 +16,10 @@ export function confirmOf(plan: Pick<JobView, 'kind' | 'path' | 'roots' | 'ops'>
   return plan.roots === 1 ? nodeName(plan.path) || '/' : String(plan.roots);
 }
 
+/** Whether the plan has failed only because the user must choose an ACL. The page shows that as a question. */
+export const asksForAcl = ({ state, error }: Pick<JobView, 'state' | 'error'>): boolean =>
+  state === 'failed' && error?.code === 'ACL_UNDECIDED';
+
 /** Returns how much of a job can be undone, or how little the history keeps of it. */
 export function undoCoverage(view: JobView) {
   const { undo, ops, items, lostCount, kind, ephemeralCount, archivedAt, move } = view;
@@ -59,7 +63,8 @@ function hasWarnings(plan: JobView): boolean {
     plan.unmaskedCount ?? 0,
     plan.madePersistent,
     plan.counterCount,
-    plan.unnumbered?.empty ?? 0,
+    plan.aclQuestion?.count ?? 0,
+    plan.inheritance?.count ?? 0,
     plan.parentAccess?.count ?? 0,
     plan.busyCount,
     plan.recentlyWritten?.count ?? 0,

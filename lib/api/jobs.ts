@@ -119,25 +119,37 @@ export const jobView = z.object({
       permission: z.enum(['READ', 'WRITE']),
       /** How many of them `parentAcl` protects. The console may be unable to read an ACL, or to work under it. */
       protectable: z.int(),
-      /** The request had `parentAcl`. */
+      /** They get the parent's ACL. */
       isProtected: z.boolean(),
     })
     .optional(),
   /** Absent if nobody's access changes, and in plans of earlier releases. */
   access: accessStatement.optional(),
-  /** The znodes whose ACL depends on `inheritAcl`, and the first protected znode that decides for one. */
+  /** The new znodes whose relatives have another ACL than the source, and the parent of the first. */
   inheritance: z
     .object({
       count: z.int(),
       parent: z.string(),
       isUsed: z.boolean(),
-      /** The ACL of the first new znode below it, without hashes. */
+      /** The ACL that the first gets from its relatives, without hashes. */
       acl: z.array(aclEntry).optional(),
+    })
+    .optional(),
+  /** The new znodes whose ACL `newAcl` must name. Without it, those with an `unknown` ACL are left out, and others fail the plan. */
+  aclQuestion: z
+    .object({
+      why: z.enum(['noRelative', 'unknown']),
+      count: z.int(),
+      listed: z.array(z.string()),
+      /** The ACLs of the first of them, without hashes. One is absent if it cannot be chosen for all. */
+      parentAcl: z.array(aclEntry).optional(),
+      sourceAcl: z.array(aclEntry).optional(),
+      isAnswered: z.boolean(),
     })
     .optional(),
   /** For znodes from another tree: who gains and loses access, compared with the existing znode above each. */
   parentAccess: accessStatement.omit({ opened: true }).optional(),
-  /** The znodes that keep their ACL, although the left side of a sync has another one, or they had another before a move. */
+  /** The znodes that keep their ACL, although the source of a sync or an import has another one, or they had another before a move. */
   keptAcls: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
   /**
    * Set for a copy that takes each value as it is when it is read: the sources that had changed, or were gone, by then.
@@ -190,7 +202,7 @@ export const jobView = z.object({
   bytes: z.int(),
   ephemeralCount: z.int(),
   ephemerals: z.array(z.object({ path: z.string(), owner: hexId })),
-  /** The imported file has no ACLs, so new znodes get the open ACL. */
+  /** The imported file has no ACLs, so new znodes get the ACL of a protected parent, or else the open one. */
   lacksAcls: z.boolean().default(false),
   /** The encoding in which the imported file was read, such as `GBK`, if that is a guess. Its values are written in UTF-8. */
   guessedEncoding: z.string().optional(),
@@ -242,8 +254,6 @@ export const jobView = z.object({
       listed: z.array(z.object({ path: z.string(), count: z.int() })),
     })
     .optional(),
-  /** For a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
-  ignoredCopied: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
   /** For a replacement: the values in which the new text gets quotes or escapes. */
   escapedCount: z.int().optional(),
   /** For a sync or a replacement: values that an application will not read as they were typed. The advice says what it reads. */

@@ -156,7 +156,7 @@ export const createNodeRequest = z.object({
   data: base64.nullable(),
   mode: z.enum(createModes),
   ttlMs: z.int().min(1).max(ttlMsMax).nullable().default(null),
-  /** Null means world:anyone:cdrwa. */
+  /** Null means the ACL of a protected parent, or else world:anyone:cdrwa. */
   acl: z.array(aclEntry).min(1).nullable(),
   /** Also creates missing parents in the same transaction. They are persistent, without data, and have the same ACL. */
   parents: z.boolean().default(false),

@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef } from 'react';
+import { asksForAcl } from '@/lib/api/job-risk';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery } from './api';
 import { planJob, showJob, useInvalidateTree, useJob, useJobStep } from './jobs';
@@ -36,9 +37,8 @@ export function usePlannedJob(cluster: string, request: JobRequest | null, revis
   const latest = useRef<Promise<JobView> | null>(null);
   const discard = async (created: JobView): Promise<void> => {
     const job = { cluster: created.cluster, id: created.id };
-    const { state } =
-      client.getQueryData(apiQuery('GET clusters/[cluster]/jobs/[id]', job).queryKey) ?? created;
-    if (state === 'planned' || state === 'planning')
+    const view = client.getQueryData(apiQuery('GET clusters/[cluster]/jobs/[id]', job).queryKey) ?? created;
+    if (view.state === 'planned' || view.state === 'planning' || asksForAcl(view))
       await showJob(client, await api('DELETE clusters/[cluster]/jobs/[id]', job));
   };
   const drop = (): void => {

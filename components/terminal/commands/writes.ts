@@ -46,11 +46,11 @@ const create: CommandHandler = async (context, args) => {
   const { path, mode, ttlMs, ...typed } = creationOf(args);
   const after = typed.data === null ? null : encodeText(typed.data);
   const data = after && toBase64(after);
-  let acl = typed.acl && aclView(typed.acl);
+  let acl = typed.acl === null ? [...presets.open] : aclView(typed.acl);
   const named = mode.includes('Sequential') ? `${path}…` : path;
   const advice = await review(
     context,
-    { op: 'create', path: named, acl: acl ?? [...presets.open] },
+    { op: 'create', path: named, acl },
     { path, before: undefined, after },
   );
   if (advice.parentAcl !== undefined) {

@@ -13,6 +13,8 @@ import type { ValueText } from './value-text';
 /** Binary data contains a shorter word by chance. */
 const certainBytesMin = 4;
 
+const skipsDoubtful = ({ skipDoubtful = true }: ValueRules): boolean => skipDoubtful;
+
 function isInAnyEncoding(data: Uint8Array, word: string): boolean {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   return encodings.some((encoding) => {
@@ -31,7 +33,7 @@ function isInBinary(bytes: Uint8Array, rules: ValueRules): boolean {
   const { path = '' } = rules;
   const shown = textAs(bytes, guessForm(bytes, path) ?? 'utf-8', path) ?? '';
   const wanted = rulesFor(shown, rules).filter(
-    ({ from }) => rules.skipDoubtful === true || Buffer.byteLength(from) >= certainBytesMin,
+    ({ from }) => skipsDoubtful(rules) || Buffer.byteLength(from) >= certainBytesMin,
   );
   if (wanted.length === 0) return false;
   return (
@@ -54,6 +56,6 @@ export function hidesWords(data: Uint8Array, source: ValueText | null, rules: Va
   const unpacked = unpackSync(data, unpackedBytesMax);
   // A Java object can start like a Java string.
   if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java'))
-    return rules.skipDoubtful === true;
+    return skipsDoubtful(rules);
   return (source === null || unpacked.layers.length > 0) && isInBinary(unpacked.inner, rules);
 }

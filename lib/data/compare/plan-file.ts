@@ -24,7 +24,10 @@ import { utf8TextOf } from './value-text';
 const planHead = z.object({
   format: z.literal('zoodeck-plan'),
   version: z.literal(1),
+  /** The target: the console's id for it, or its members if zkData made the plan. */
   cluster: z.string().default(''),
+  /** A znode by which zkData recognizes the target at any address. */
+  anchor: z.object({ path: znodePath, czxid: hexId, ctime: z.number() }).optional(),
   root: znodePath,
   at: z.string().default(''),
   /** Set if the plan was made from a history that may be incomplete. */

@@ -1,7 +1,6 @@
 import type { Substitution } from '@/lib/api/comparisons';
 import type { MisreadField } from '@/lib/api/text-writing';
 import { aclView } from '@/lib/protocol/acl';
-import { openAcl } from '@/lib/protocol/data';
 import type { Content, DifferencePart } from './contents';
 import type { PlannedLine } from './plan-file';
 import type { CompareRules } from './rules';
@@ -23,13 +22,12 @@ export interface ZnodeSyncPlan {
   readonly stays: NotSyncedReason | null;
   /** The substitutions in the value that is written. */
   readonly substitutions?: readonly Substitution[];
-  /** The value has ignored fields of the left side, because the right side has no value yet. */
-  readonly copiesIgnored?: boolean;
   readonly misread?: MisreadField;
 }
 
 const stays = (why: NotSyncedReason): ZnodeSyncPlan => ({ lines: [], stays: why });
 
+/** The line has the source's ACL, if there is one. `NewAcls` decides which it gets. */
 function planCreate(
   { path, data, acl, kind, ttlMs, isUnknown }: Content,
   rules: CompareRules,
@@ -43,7 +41,7 @@ function planCreate(
     op: 'create',
     path,
     data: written,
-    acl: aclView(acl ?? openAcl),
+    ...(acl !== null && { acl: aclView(acl) }),
     ...(kind === 'ttl' && ttlMs !== undefined && { ttlMs }),
     ...(kind === 'container' && { container: true as const }),
   };

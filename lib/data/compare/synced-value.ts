@@ -18,16 +18,20 @@ import { differInEncoding, valueText } from './value-text';
 export interface SyncedValue {
   readonly data: Buffer | null;
   readonly substitutions: readonly Substitution[];
-  /** The right side has no value yet, so ignored fields come from the left side. */
-  readonly copiesIgnored: boolean;
   readonly misread?: Misread;
 }
 
 /**
- * Ignored fields cannot be kept; a value cannot be parsed to find them; a substitution cannot be made exactly; its text
- * is in a value that is not plain text; the encoding lacks a new character.
+ * Ignored fields cannot be kept; they would come along into a new value; a value cannot be parsed to find them; a
+ * substitution cannot be made exactly; its text is in a value that is not plain text; the encoding lacks a new character.
  */
-export type SyncRefusal = 'onPurpose' | 'unparsed' | 'substitution' | 'undecodable' | 'encoding';
+export type SyncRefusal =
+  | 'onPurpose'
+  | 'ignoredFields'
+  | 'unparsed'
+  | 'substitution'
+  | 'undecodable'
+  | 'encoding';
 
 /** A plan lists each substitution of a value, up to this number. */
 const substitutionsMax = 10_000;
@@ -91,7 +95,7 @@ export function syncedValue(
   right: Buffer | null,
   rules: ValueRules,
 ): SyncedValue | SyncRefusal {
-  if (!hasRules(rules)) return { data: left, substitutions: [], copiesIgnored: false };
+  if (!hasRules(rules)) return { data: left, substitutions: [] };
   const { ignored } = rules;
   const source = valueText(left);
   const target = valueText(right);
@@ -103,8 +107,8 @@ export function syncedValue(
   const read = (text: string | undefined): SelectedText | null =>
     text === undefined || ignored.length === 0 ? null : selectedIn(text, ignored);
   const own = read(replaced?.text);
-  const written = (edits: readonly Edit[], copiesIgnored = false): SyncedValue | SyncRefusal => {
-    if (source === null || replaced === undefined) return { data: left, substitutions: [], copiesIgnored };
+  const written = (edits: readonly Edit[]): SyncedValue | SyncRefusal => {
+    if (source === null || replaced === undefined) return { data: left, substitutions: [] };
     const substitutions = afterEdits(replaced.substitutions, edits, source.mark.length);
     const text = source.mark + applyEdits(replaced.text, edits);
     const data = encoded(text, source.encoding ?? target?.encoding ?? 'utf-8');
@@ -112,12 +116,12 @@ export function syncedValue(
     return {
       data,
       substitutions,
-      copiesIgnored,
       ...(replaced.misread !== null && substitutions.length > 0 && { misread: replaced.misread }),
     };
   };
   const isLeftUnclear = own === null && mayHide(left, source?.text, ignored);
-  if (right === null || right.byteLength === 0) return written([], isLeftUnclear || hasIgnored(own));
+  if (right === null || right.byteLength === 0)
+    return isLeftUnclear ? 'unparsed' : hasIgnored(own) ? 'ignoredFields' : written([]);
   const other = read(target?.text);
   if (isLeftUnclear || (other === null && mayHide(right, target?.text, ignored))) return 'unparsed';
   if (!hasIgnored(own) && !hasIgnored(other)) return written([]);

@@ -56,6 +56,9 @@ function wantedOf(parent: ParentCounter): number {
 /** Which parents get their source's counter. A registry is a parent with only ephemeral children whose names are URLs, as in Dubbo. */
 export type KeptCounters = 'all' | 'notRegistries' | 'numbered';
 
+/** The default of a copy and a sync. An empty parent may be an id generator, while a registry's counter numbers nothing. */
+export const copiedCounters: KeptCounters = 'notRegistries';
+
 /** Returns the parent without its source's counter, if no child shows that it is used. Numbers that the counter has not reached are ids or times. */
 export function withKeptCounter(parent: ParentCounter, kept: KeptCounters): ParentCounter {
   const { source, sourceChildren, lowestNumber } = parent;

@@ -187,6 +187,10 @@ export const errors = {
     title: 'This belongs to an earlier cluster at this address',
     next: 'Nothing was changed. Check the current data and plan the change again.',
   },
+  ACL_UNDECIDED: {
+    title: 'The ACL of a new znode must be chosen',
+    next: 'Nothing was changed. Try again, and choose an ACL.',
+  },
   INVALID_ACL: {
     title: 'ZooKeeper does not accept this ACL',
     next: 'Check the scheme and id of each entry. “auth” needs an authenticated session, and an “ip” range needs ZooKeeper 3.5.',

@@ -136,6 +136,9 @@ export const jobs = {
     aboveStaying: 'has descendants that are not deleted',
     notKept: 'the history does not have its old state',
     aclHidden: 'ZooKeeper hides the password digests of its ACL',
+    valueUnreadable:
+      'only its ACL is restored, because that hides its value. Restore again to compare the value',
+    ignoredFields: 'it would get the ignored fields of the source. Create it with its own values first',
     aclEmpty: 'its ACL would become empty',
     childrenUnreadable: 'only its children, which the console may not list',
     valueHidden: 'an ACL hid its old value, and the current ACL would show it',
@@ -209,8 +212,23 @@ export const jobs = {
   },
   substitutions:
     'Rules make {count, plural, one {# substitution} other {# substitutions}} in {znodes, plural, one {# znode} other {# znodes}}:',
-  ignoredCopied:
-    'Ignored fields are copied from the left side to {count, plural, one {# znode that has} other {# znodes that have}} no value yet:',
+  otherAcls:
+    '{count, plural, one {# existing znode keeps its ACL} other {# existing znodes keep their ACLs}}, although the file has another:',
+  includeAcls: 'Include the ACLs of the file',
+  aclQuestion: {
+    noRelative:
+      'Choose the ACL of {count, plural, one {# new znode} other {# new znodes}}. No parent or sibling in the target has a readable ACL that fits:',
+    unknown:
+      'The source lacks the whole ACL of {count, plural, one {# znode. Choose one to create it} other {# znodes. Choose one to create them}}:',
+    label: 'ACL of the new znodes',
+    parent: 'Use the ACL of {count, plural, one {its parent} other {each parent, such as}}',
+    source: 'Use {count, plural, one {its ACL in the source} other {each ACL of the source, such as}}',
+    other: 'Use another ACL',
+    field: 'ACL',
+    help: 'As in zkCli, such as auth::cdrwa,sasl:orders:r',
+    wrong: 'Enter scheme:id:permissions, with commas between entries. A digest needs its hash.',
+    use: 'Use ACL',
+  },
   counters: 'The sequence counter of {count, plural, one {# znode} other {# znodes}} stays too low:',
   countersNext:
     'New sequential children there sort before the restored ones. When the counter reaches a restored name, sequential creates fail with NodeExists until that znode is deleted.',
@@ -492,7 +510,7 @@ export const jobs = {
     toSame: 'This is the current location. Enter another one.',
     parents: '{count, plural, one {The missing parent is} other {# missing parents are}} created too:',
     compare: 'Compare the two, and sync the differences',
-    parentsHow: 'New parents have no value, and get the ACL of the znode below them.',
+    parentsHow: 'New parents have no value. Details shows their ACLs.',
   },
   aclChange: {
     groups: 'ACLs before and after',

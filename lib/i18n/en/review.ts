@@ -23,7 +23,8 @@ export const review = {
     unknown:
       'The console may not read the whole ACL of {count, plural, one {# znode} other {# znodes}}, so other identities may gain or lose access there.',
   },
-  otherAcls: '{parent} is protected, and the source has different ACLs.',
+  otherAcls:
+    'The source has other ACLs for {count, plural, one {# new znode} other {# new znodes}} than the target has for similar znodes.',
   parent: {
     title:
       'Access to {count, plural, one {# new znode differs from its} other {# new znodes differs from their}} parent:',
@@ -36,6 +37,7 @@ export const review = {
       'The console needs Admin on the parent to use its ACL. Without that, check that your applications can read {count, plural, one {the new znode} other {the # new znodes}}.',
   },
   parentAcl: 'Use the ACL of {parent}',
+  relativeAcl: 'Use the ACLs of the target',
   ownAcl: 'Leave open',
   sourceAcl: 'Use the ACLs of the source',
 } as const;

@@ -100,6 +100,10 @@ export const errors: Translation<typeof source> = {
     title: '此内容属于同一地址上原来的集群',
     next: `${unchanged}请核对当前数据，再重新生成计划。`,
   },
+  ACL_UNDECIDED: {
+    title: '需要为新节点选择 ACL',
+    next: '未做任何修改。请重试并选择 ACL。',
+  },
   INVALID_ACL: {
     title: 'ZooKeeper 不接受此 ACL',
     next: '请检查每一项的 scheme 和 id。“auth”要求会话已认证，“ip”网段需要 ZooKeeper 3.5 及以上版本。',

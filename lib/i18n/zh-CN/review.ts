@@ -23,7 +23,7 @@ export const review: Translation<typeof source> = {
     unlisted: '{count, number} 个节点上还有其他身份的权限变化，各节点的 ACL 见“详情”。',
     unknown: '控制台无权读取 {count, number} 个节点的完整 ACL，可能还有其他身份获得或失去权限。',
   },
-  otherAcls: '{parent} 受保护，来源的 ACL 与它不同。',
+  otherAcls: '{count, number} 个新节点在来源中的 ACL 与目标端的同类节点不同。',
   parent: {
     title: '{count, number} 个新节点的 ACL 与父节点不同：',
     list: '与父节点的权限差异',
@@ -35,6 +35,7 @@ export const review: Translation<typeof source> = {
       '控制台在父节点上没有 Admin 权限，无法沿用它的 ACL。请确认应用能读取这 {count, number} 个新节点。',
   },
   parentAcl: '沿用 {parent} 的 ACL',
+  relativeAcl: '沿用目标端的 ACL',
   ownAcl: '保持开放',
   sourceAcl: '使用来源的 ACL',
 };

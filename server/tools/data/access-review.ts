@@ -2,6 +2,7 @@ import { exposedPermission } from '@/lib/api/access-rules';
 import { AccessTally } from '@/lib/api/access-tally';
 import type { AccessRow } from '@/lib/api/acl-change';
 import type { AclEntry } from '@/lib/api/common';
+import type { TargetParent } from '@/lib/data/acls/new-acls';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
@@ -39,8 +40,8 @@ function rowText({ scheme, id, password, verb, permissions, count, paths }: Acce
 export class AccessReview {
   private readonly tally = new AccessTally();
   private readonly exposed = new Tally<'READ' | 'WRITE'>();
-  /** A cache of the ACL that the nearest existing znode has, by path. */
-  private readonly nearest = new Map<string, Entries>();
+  /** A cache of the nearest existing znode, by path. */
+  private readonly found = new Map<string, TargetParent>();
   private readonly planned = new Map<string, Entries>();
 
   constructor(private readonly aclAt: AclLookup) {}
@@ -52,10 +53,10 @@ export class AccessReview {
   }
 
   async create(path: string, acl: Entries): Promise<void> {
-    if (this.nearest.size >= cachedMax) this.nearest.clear();
-    const above = await this.nearestAt(parentPath(path));
-    this.nearest.set(path, above);
-    const permission = exposedPermission(above, acl);
+    if (this.found.size >= cachedMax) this.found.clear();
+    const above = await this.nearest(parentPath(path));
+    this.found.set(path, above);
+    const permission = exposedPermission(above.acl ?? [], acl);
     if (permission !== undefined) this.exposed.add(permission, path);
   }
 
@@ -79,13 +80,20 @@ export class AccessReview {
       );
   }
 
-  private async nearestAt(path: string): Promise<Entries> {
-    const acl =
-      this.planned.get(path) ??
-      this.nearest.get(path) ??
-      (await this.aclAt(path)) ??
-      (path === '/' ? [] : await this.nearestAt(parentPath(path)));
-    this.nearest.set(path, acl);
-    return acl;
+  /** Whether the znode exists before the plan. */
+  async exists(path: string): Promise<boolean> {
+    return (await this.nearest(path)).path === path;
+  }
+
+  /** Returns the znode, or else its nearest ancestor that exists before the plan, with its ACL after the plan. */
+  async nearest(path: string): Promise<TargetParent> {
+    const planned = this.planned.get(path);
+    if (planned !== undefined) return { path, acl: planned };
+    const known = this.found.get(path);
+    if (known !== undefined) return known;
+    const acl = await this.aclAt(path);
+    const found = acl === null && path !== '/' ? await this.nearest(parentPath(path)) : { path, acl };
+    this.found.set(path, found);
+    return found;
   }
 }

@@ -5,6 +5,7 @@ import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
 import { runCheckBackup, type CheckOptions } from './backup-check';
 import { runBackup, type BackupOptions } from './backup-cluster';
+import { paceDefault } from './cluster-client';
 import type { LineOutput } from './output';
 import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
@@ -17,8 +18,6 @@ export interface CommandShell {
   readonly markFailed: () => void;
 }
 
-/** The same default as the console's: a small share of a member's capacity. */
-const paceDefault = 8_000;
 const counterLimitHelp = 'how many numbers a sequence counter may advance';
 
 function wholeNumber(text: string): number {
@@ -104,14 +103,21 @@ export function addBackupCommands(
         if ((await runRestore(file, options, out)) > 0) markFailed();
       }),
     );
-  withClusterOptions(
+  withClientOptions(
     zkData
       .command('apply')
       .description('apply a plan from compare or the console, checking the versions that it names')
-      .argument('<file>', 'the plan'),
+      .argument('<file>', 'the plan')
+      .option(
+        '-s, --server <connect>',
+        'host:port,host:port/chroot (default: the cluster that was compared)',
+      ),
     authOf,
   )
-    .option('--to <path>', 'apply under this znode instead of the one that was compared')
+    .option(
+      '--to <path>',
+      'apply under this znode instead of the one that was compared, also in another ensemble',
+    )
     .option('--counter-limit <count>', counterLimitHelp, wholeNumber)
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: ApplyOptions) =>

@@ -41,6 +41,9 @@ export interface ClusterClientHandle {
   readonly close: () => void;
 }
 
+/** The same default as the console's: a small share of a member's capacity. */
+export const paceDefault = 8_000;
+
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 30_000;
 

@@ -1,12 +1,14 @@
 import { type Command, Option } from 'commander';
 import { comparisonDefaults } from '@/lib/api/comparison-defaults';
+import type { AclOptions } from '@/lib/api/job-requests';
 import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { AuthParser, CommandShell } from './backup-commands';
 import type { Credential } from './cluster-client';
 import { compareContents, isPart } from './compare-contents';
-import { ComparePlan } from './plan-commands';
+import { ComparePlan } from './compare-plan';
+import { newAclOption } from './live-new-acls';
 import { runCompare } from './run-compare';
 import { zxidMax, zxidOf } from './zxid-option';
 
@@ -15,7 +17,7 @@ interface CompareShell extends CommandShell {
   readonly markPartial: () => void;
 }
 
-interface CompareGiven extends TextWriting {
+interface CompareGiven extends TextWriting, Pick<AclOptions, 'newAcl'> {
   readonly at?: bigint;
   readonly auth: readonly Credential[];
   readonly json?: boolean;
@@ -78,6 +80,7 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
     )
     .option('--new', 'with --plan: only what the second side lacks')
     .option('--keep-acls', 'compare ACLs, but keep those of existing znodes')
+    .addOption(newAclOption())
     .action((a: string, b: string, given: CompareGiven) => runCompareCommand(a, b, given, shell));
 }
 
@@ -102,14 +105,21 @@ async function runCompareCommand(
   const plan =
     file === undefined
       ? null
-      : new ComparePlan(file, b, rules, { isNewOnly, keepsAcls, inheritsAcls: !hasAcls }, printError);
+      : new ComparePlan(file, [a, b], {
+          isNewOnly,
+          includeAcls: hasAcls && !keepsAcls,
+          newAcl: given.newAcl,
+          rules,
+          auth,
+          warn: printError,
+        });
   const options = {
     ...common,
     hasAll: all,
     hasAcls,
     hasLayout,
     rules,
-    ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
+    ...(plan && { onDifference: plan.add.bind(plan), onPair: plan.notePair.bind(plan) }),
   };
   const { differences, isPartial } = await compareContents([a, b], options, out);
   await plan?.write(out);

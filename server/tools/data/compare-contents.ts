@@ -51,8 +51,8 @@ export interface ContentsOptions {
   /** The last transaction to apply from a data folder. */
   readonly upTo: bigint;
   readonly printError: (sentence: string) => void;
-  /** Called for each znode of the right side, including those that are not compared. */
-  readonly onRight?: (path: string, acl: Content['acl']) => void;
+  /** Called for each path of either side, including those that are not compared. */
+  readonly onPair?: (pair: Pair) => void;
   /** Called with each difference and both znodes, to build a plan. */
   readonly onDifference?: (
     difference: ContentDifference,
@@ -294,7 +294,7 @@ export async function compareContents(
   const counted = (path: string, node: StoredNode | null): StoredNode | null =>
     node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
   const visit = ({ path, left, right }: Pair, isRightMissing: boolean): void => {
-    if (right !== null) options.onRight?.(path, right.acl);
+    options.onPair?.({ path, left, right });
     const pair = { path, left: counted(path, left), right: counted(path, right) };
     if ((pair.left === null && pair.right === null) || rules.ignores(path)) return;
     if (!hasAll && looksSequential(path)) {

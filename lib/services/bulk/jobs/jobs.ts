@@ -2,7 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
-import { confirmOf } from '@/lib/api/job-risk';
+import { asksForAcl, confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -68,10 +68,11 @@ function admitJob(): ActiveJob {
 /** Starts planning a job. This changes no znodes. */
 export async function planJob(
   cluster: ClusterSettings,
-  request: JobRequest,
+  given: JobRequest,
   proposal?: JobView['proposal'],
 ): Promise<JobView> {
-  const planner = plannerOf(request.kind);
+  const planner = plannerOf(given.kind);
+  const request = { ...given, ...(await planner.target?.(cluster, given)) };
   const touched = requireNeeded(request.kind, planner.needs(cluster, request));
   await planner.check(cluster, request);
   const { store, busy } = jobs();
@@ -97,7 +98,8 @@ export async function planJob(
     pathNeedsApproval,
   );
   plan.access = new AccessCheck({
-    parentAcl: 'parentAcl' in request && request.parentAcl,
+    parentAcl: 'parentAcl' in request ? request.parentAcl : undefined,
+    newAcl: 'newAcl' in request ? request.newAcl : undefined,
     isRecorded: jobKindOf(request.kind).recordedValues === 'all',
   });
   plan.facts.roots = roots.length;
@@ -289,7 +291,7 @@ export async function stopJob(cluster: ClusterSettings, id: string): Promise<Job
     requireChanges(job, currentActor());
     begin(cluster, job, currentActor());
     busy.get(id)!.isStopRequested = true;
-  } else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
+  } else if (['planned', 'interrupted', 'waiting'].includes(job.state) || asksForAcl(job)) {
     const cancelled = discard(store, job);
     if (job.state === 'waiting') noteApproval('withdrawApproval', cancelled);
   }

@@ -55,16 +55,18 @@ async function checkWrites(cluster: ClusterSettings, writes: readonly IntendedWr
     if ((op === 'create') !== (now === null)) continue;
     if (op === 'acl' && !currentPermissions(cluster.id).at('acl', path)) continue;
     if (op === 'acl') asWritten.setAcl(item, now!, 0, checks);
-    if (op === 'create') await asWritten.create(item, checks);
-    const safer = op === 'create' ? await withParent.create(item, checks) : acl;
-    if (safer !== acl && writes.length === 1) found.parentAcl = [...safer!];
+    const isCreate = op === 'create' && acl !== undefined;
+    if (isCreate) await asWritten.create(item, checks);
+    const safer = isCreate ? await withParent.create(item, checks) : null;
+    if (safer !== null && safer !== acl && writes.length === 1) found.parentAcl = [...safer];
     if (op === 'acl' && acl && found.lockout.length === 0)
       found.lockout = await readLockout(cluster, { path, acl });
     const { loss, isDenied } = await checks.check(item, now, { stage: 0, isMove: false });
     if (isDenied) (found.refused ??= []).push(path);
     else if (loss !== null && loss !== 'lockout') found.lost.push({ path, why: loss });
   }
-  return { ...found, ...asWritten.facts() };
+  const { access, exposed } = asWritten.facts();
+  return { ...found, access, exposed };
 }
 
 export async function adviseOnWrites(

@@ -35,7 +35,7 @@ const input = z.object({
     .min(1)
     .max(100)
     .optional()
-    .describe('For setAcl and create; a new znode is open to all without it'),
+    .describe('For setAcl and create; without it, a new znode gets the ACL of a protected parent'),
   version: z.int().min(0).optional().describe('From "read": the version for set, the aversion for setAcl'),
   czxid: hexId.optional().describe('From "read"; refuses a znode that was deleted and created again since'),
   reason: z.string().trim().min(1).max(reasonLengthMax).describe('Why; the person reads it in the plan'),

@@ -2,7 +2,6 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { CreateNodeRequest, CreateNodeResponse } from '@/lib/api/znodes';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { ops } from '@/lib/protocol/ops';
 import { parentPath, pathError } from '@/lib/protocol/path';
@@ -16,6 +15,7 @@ import { visibleStat } from '../browse/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { enableTtl, someMemberLacks } from './create-modes';
 import { createNodeWithParents } from './create-parents';
+import { defaultAclAt } from './parent-acl';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
 import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
@@ -52,9 +52,9 @@ export function createNode(
   }
   const data = request.data === null ? null : Buffer.from(request.data, 'base64');
   if (request.acl !== null) refuseHiddenDigests(path, request.acl);
-  const acl = request.acl === null ? openAcl : aclOf(request.acl);
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
+    const acl = aclOf(request.acl ?? (await defaultAclAt(cluster, session.use(), path)));
     const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
     const createContext = await readCreateContext(session.use(), path, { isSequential, isEphemeral });
     const intended = intendedOf(data, acl, createContext);

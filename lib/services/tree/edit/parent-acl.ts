@@ -1,9 +1,14 @@
 import 'server-only';
+import type { AclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
 import type { ParentAcl } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { NewAcls, type TargetParent } from '@/lib/data/acls/new-acls';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { identitiesOf, ownIdentities } from '@/lib/services/core/acls/identities';
 import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 
@@ -26,4 +31,32 @@ export async function readParentAcl(
     if (!isKeeperError(error, 'NOAUTH')) throw error;
     return { state: 'unreadable', acl: null };
   }
+}
+
+async function nearestExisting(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+  path: string,
+): Promise<TargetParent | null> {
+  const isHidden = !currentPermissions(cluster.id).at('read', path);
+  try {
+    return { path, acl: aclView((await client.getACL(path)).value.acl), isHidden };
+  } catch (error) {
+    if (isKeeperError(error, 'NOAUTH')) return { path, acl: null };
+    if (!isKeeperError(error, 'NONODE')) throw error;
+    return path === '/' ? null : nearestExisting(cluster, client, parentPath(path));
+  }
+}
+
+/** Returns the ACL of a new znode whose request names none. */
+export async function defaultAclAt(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+  path: string,
+): Promise<readonly AclEntry[]> {
+  const nearest = (at: string) => nearestExisting(cluster, client, at);
+  const { acl } = await new NewAcls('explicit', {}, { nearest }).decide(path, null);
+  if (acl !== null) return acl;
+  const message = `The parent of ${path} is protected, and its ACL cannot be read. Name the ACL of the new znode in "acl".`;
+  throw new ApiError('ACL_UNDECIDED', message, { path });
 }

@@ -44,6 +44,7 @@ export interface ItemArgs {
   /** These zxids, in hex, identify the intended znode. */
   readonly czxid?: string;
   readonly mzxid?: string;
+  /** A planner leaves it out for a create whose source has no ACL. */
   readonly acl?: readonly AclEntry[];
   /** For an ACL change: the znode may end with its session at any time, which is no failure. */
   readonly isEphemeral?: boolean;
@@ -69,8 +70,6 @@ export interface ItemArgs {
   readonly substitutions?: readonly Substitution[];
   /** For a sync or a replacement: the first field that an application will not read as it was typed. */
   readonly misread?: MisreadField;
-  /** For a sync: the value has ignored fields of the left side. */
-  readonly copiesIgnored?: boolean;
   /** The znode from which a create reads its value when it runs. */
   readonly source?: {
     readonly cluster: string;

@@ -2,8 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf, PlannedChange } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclView } from '@/lib/protocol/acl';
-import { openAcl, type Stat } from '@/lib/protocol/data';
+import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/undo';
@@ -55,7 +54,7 @@ function planCreate(
   plan: PlanBuilder,
 ): Promise<void> {
   const value = data === null ? null : Buffer.from(data, 'base64');
-  const args = { acl: acl ?? aclView(openAcl) };
+  const args = { acl: acl ?? undefined };
   return addWithParents(cluster, { cluster: cluster.id, op: 'create', path, args, data: value }, plan);
 }
 

@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { copiedCounters } from '@/lib/data/subtree/counter-plan';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { WalkPosition } from '@/lib/data/subtree/walk';
 import { isEphemeral } from '@/lib/protocol/owners';
@@ -10,6 +11,8 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
+import { AccessCheck } from '../checks/access-check';
+import { copiedRelatives } from './plan-relatives';
 import { expectedReads } from '../planning/expected-reads';
 import { isWithinSource } from './within-source';
 import type { RootPair } from '../items/pairs';
@@ -67,11 +70,14 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
 
 async function planCopy(target: ClusterSettings, request: CopyRequest, plan: PlanBuilder): Promise<void> {
   const source = findCluster(request.from.cluster);
-  const roots = new Map(copiesOf(request).map(({ from, to }) => [from, to]));
-  const { inheritAcl, counters = 'notRegistries' } =
-    request.kind === 'copyTree' ? request : ({ inheritAcl: undefined, counters: 'all' } as const);
-  if (source.id !== target.id || inheritAcl === true) plan.access.expectForeignAcls(inheritAcl);
-  plan.keptCounters = counters;
+  const ends = { source, target, roots: copiesOf(request) };
+  const roots = new Map(ends.roots.map(({ from, to }) => [from, to]));
+  plan.access = new AccessCheck({
+    ...request,
+    origin: isMove(request) ? 'move' : source.id === target.id ? 'copy' : 'elsewhere',
+    relatives: () => copiedRelatives(ends, plan),
+  });
+  if (request.kind === 'copyTree') plan.keptCounters = request.counters ?? copiedCounters;
   plan.facts.expected = await expectedReads(source, [...roots.keys()], plan);
   const copies = await TreeCopies.of(source, target, plan);
   const deletes = isMove(request) ? new TreeDeletes(source, plan) : null;

@@ -1,13 +1,14 @@
 import 'server-only';
-import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
+import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
 import { aclView } from '@/lib/protocol/acl';
-import { openAcl } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
+import { absolutePath, isDescendant } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
@@ -16,36 +17,35 @@ import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
+import { AccessCheck } from '../checks/access-check';
 import type { ParentStates } from '../checks/parent-states';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
 import type { PlanBuilder } from '../planning/plan';
-import { backupTimeOf, uploadedFile } from '../../transfer/uploads';
+import { backupTimeOf, fileHead, uploadedFile } from '../../transfer/uploads';
 import { isPlanFile, planSaved } from './plan-file';
+import { stagedRelatives } from './plan-relatives';
 import type { Planner } from '../planning/planner';
-import { isSystem, requireExists, requireNotSystem } from '../planning/request-checks';
+import { isSystem, requireNotSystem } from '../planning/request-checks';
 
 /** Plans an import by comparing the file with the current znodes: new, changed, unchanged and, on request, deleted. */
 
-interface ImportPlan {
-  readonly path: string;
-  readonly file: ImportFile;
-  readonly subtree?: string | undefined;
-  readonly overwrite: boolean;
-  readonly prune: boolean;
-  readonly name?: string | undefined;
-  readonly keepTop: boolean;
-  readonly quotas?: boolean | undefined;
-  readonly asItIs?: boolean | undefined;
-}
+type ImportRequest = JobRequestOf<'import'>;
 
-const openEntries: readonly AclEntry[] = aclView(openAcl);
+interface ImportPlan extends Omit<ImportRequest, 'file'> {
+  readonly file: ImportFile;
+  readonly origin: AclOrigin;
+  /** A backup has an ACL for each znode, unless it could not be read. */
+  readonly isBackup: boolean;
+}
 
 async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
   const work = async (staged: StagedImport): Promise<void> => {
     const { staging, left, deletes, lacksAcls, missing, guessedEncoding } = staged;
     const { path } = options;
+    const relatives = lacksAcls ? undefined : () => stagedRelatives(staging, cluster, path, plan);
+    plan.access = new AccessCheck({ ...options, relatives });
     for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
     for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
@@ -59,7 +59,7 @@ async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: P
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
     if (roots.length > 0) await pruneTrees({ ...pruned, roots, isExplicit: true }, plan);
-    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, plan);
+    if (options.prune === true) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, plan);
   };
   await withStaged(options.file, options, work, plan.cancelled);
 }
@@ -160,7 +160,8 @@ class ImportComparison {
       plan.skip(path, 'noParent');
       return false;
     }
-    const args = { acl: node.acl ?? openEntries, kind: node.kind };
+    const acl = node.acl ?? (this.options.isBackup && !node.implied ? unknownAcl : undefined);
+    const args = { acl, kind: node.kind };
     if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
     plan.facts.bytes += data?.byteLength ?? 0;
     return true;
@@ -168,36 +169,36 @@ class ImportComparison {
 
   private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
     const { plan } = this;
+    const { overwrite } = this.options;
     const cluster = this.cluster.id;
-    if (now.stat === null || now.data === 'noAuth') return plan.skip(path, 'unreadable');
-    // Reporting a masked value as unchanged would confirm a guess.
-    const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
-    const same =
-      !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
-    const sameAcl =
-      acl === null ||
-      (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl)) ||
-      (this.options.overwrite && (await plan.access.keepsAcl(path, now.acl, await plan.checksOf(cluster))));
-    if (same && sameAcl) {
-      plan.facts.unchanged += 1;
-      return;
-    }
-    if (!this.options.overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
+    const hasOtherAcl = acl !== null && (now.acl === null || aclHash(aclView(now.acl)) !== aclHash(acl));
+    const setsAcl = hasOtherAcl && plan.access.newAcls.includesAcls;
+    if (hasOtherAcl && !setsAcl) plan.noteKeptAcl(path);
+    // With Admin, the console can repair an ACL that keeps it from reading the value.
+    if (now.stat === null || (now.data === 'noAuth' && !(setsAcl && overwrite)))
+      return plan.skip(path, 'unreadable');
     const czxid = formatZxid(now.stat.czxid);
-    if (!same) {
-      const args = { version: now.stat.version, czxid };
-      await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
-      plan.facts.bytes += data?.byteLength ?? 0;
+    if (now.data === 'noAuth') {
+      if (now.stat.dataLength > 0 || data?.byteLength) plan.skip(path, 'valueUnreadable');
+    } else {
+      // Reporting a masked value as unchanged would confirm a guess.
+      const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
+      const isSame =
+        !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
+      if (isSame && !setsAcl) plan.facts.unchanged += 1;
+      else if (!overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
+      if (!isSame) {
+        const args = { version: now.stat.version, czxid };
+        await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
+        plan.facts.bytes += data?.byteLength ?? 0;
+      }
     }
-    if (!sameAcl && acl !== null)
-      await plan.addFound(
-        { cluster, op: 'acl', path, args: { version: now.stat.aversion, czxid, acl } },
-        now,
-      );
+    const args = { version: now.stat.aversion, czxid, acl: acl ?? undefined };
+    if (setsAcl) await plan.addFound({ cluster, op: 'acl', path, args }, now);
   }
 }
 
-function fileOf(cluster: ClusterSettings, { file, upload }: JobRequestOf<'import'>): ImportFile {
+function fileOf(cluster: ClusterSettings, { file, upload }: ImportRequest): ImportFile {
   if ((file === undefined) === (upload === undefined))
     throw new ApiError('BAD_REQUEST', 'An import takes either a file or the id of an upload.');
   return upload === undefined ? Buffer.from(file ?? '', 'base64') : uploadedFile(cluster, upload);
@@ -212,7 +213,13 @@ async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
     );
 }
 
-export const importPlanner: Planner<JobRequestOf<'import'>> = {
+export const importPlanner: Planner<ImportRequest> = {
+  // A file that is imported above its own path would overwrite that ancestor, and spill its children into it.
+  async target(cluster, request) {
+    if (request.subtree !== undefined || request.asItIs === true) return { path: request.path };
+    const { root } = await fileHead(fileOf(cluster, request));
+    return { path: defaultTarget(request.path, root) };
+  },
   // The content of the file is only known later, and is checked by `requireItems`.
   needs: ({ id }, { path, prune }) => [
     { cluster: id, paths: [path], permissions: prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'] },
@@ -225,7 +232,6 @@ export const importPlanner: Planner<JobRequestOf<'import'>> = {
     // An upload may be large, so it is only validated during planning.
     if (typeof file !== 'string' && !(await isPlanFile(file)))
       await withStaged(file, request, async () => undefined);
-    return requireExists(cluster, parentPath(request.path));
   },
   facts(cluster, { upload }) {
     const restoredTo = upload === undefined ? null : backupTimeOf(cluster, upload);
@@ -233,10 +239,18 @@ export const importPlanner: Planner<JobRequestOf<'import'>> = {
   },
   roots: ({ path }) => [path],
   async plan(cluster, request, plan) {
-    if (plan.facts.restoredTo === undefined || request.inheritAcl === true)
-      plan.access.expectForeignAcls(request.inheritAcl);
     const file = fileOf(cluster, request);
-    if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
-    return planImport(cluster, { ...request, file }, plan);
+    const head = await fileHead(file);
+    const isOwnCluster = plan.facts.restoredTo !== undefined || head.cluster === cluster.id;
+    const isOwnPath = head.root !== null && absolutePath(head.root, request.subtree ?? '/') === request.path;
+    if (head.plan === null) {
+      const isBackup = head.cluster !== null && request.asItIs !== true;
+      const origin = isBackup && isOwnCluster && isOwnPath ? 'backup' : 'elsewhere';
+      return planImport(cluster, { ...request, file, origin, isBackup }, plan);
+    }
+    // A plan has the ACLs that were reviewed for its target. zkData's plans name no cluster of the console.
+    const isForHere = isOwnPath && (isOwnCluster || !knownClusters().some(({ id }) => id === head.cluster));
+    plan.access = new AccessCheck({ ...request, origin: isForHere ? 'explicit' : 'elsewhere' });
+    return planSaved(cluster, { file, path: request.path }, plan);
   },
 };

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
+import { unknownAcl } from '@/lib/data/acls/new-acls';
 import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules } from '@/lib/data/compare/rules';
@@ -11,14 +12,16 @@ import type { Comparison } from '../../compare/comparison';
 import { comparisonAnywhere } from '../../compare/comparisons';
 import { sidesAt } from '../../compare/difference';
 import type { FoundList } from '../../compare/found-list';
+import { AccessCheck } from '../checks/access-check';
+import { comparedRelatives } from './plan-relatives';
 import { SyncCounters } from './sync-counters';
+import { copiedCounters } from '@/lib/data/subtree/counter-plan';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
 import { ConditionalItems } from '../planning/conditional-items';
 import type { Planner } from '../planning/planner';
-import { requireExists } from '../planning/request-checks';
 
 /**
  * Plans a sync of the right side of a comparison from the left side, for whole lists or single paths. Each item has the
@@ -81,6 +84,14 @@ function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncReque
   );
 }
 
+/** Whether the left side is an earlier state of the right one, so that its users are the right ones. */
+function restoresItself({ view: { left, right } }: Comparison): boolean {
+  const { side: from, file } = left;
+  if (from.kind === 'upload' || right.side.kind !== 'tree' || from.cluster !== right.side.cluster)
+    return false;
+  return absolutePath(file?.root ?? '/', from.path) === right.side.path;
+}
+
 const noRules = compareRules([], []);
 
 /** Plans the sync of each row. Values are only parsed if there are rules. */
@@ -96,17 +107,19 @@ async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonl
 }
 
 /** Adds what the rules did to a value, so that the plan can show it. */
-function withNotes(
-  item: NewItem,
-  { substitutions = [], copiesIgnored = false, misread }: ZnodeSyncPlan,
-): NewItem {
+function withNotes(item: NewItem, { substitutions = [], misread }: ZnodeSyncPlan): NewItem {
   if (item.op !== 'create' && item.op !== 'set') return item;
   const notes = {
     ...(substitutions.length > 0 && { substitutions }),
-    ...(copiesIgnored && { copiesIgnored }),
     ...(misread && { misread }),
   };
   return { ...item, args: { ...item.args, ...notes } };
+}
+
+/** A new znode without an ACL is harmless if it comes from a file of settings. On a side with ACLs, it may be a secret. */
+function withSourceAcl(line: PlannedLine, row: DifferenceRow, run: Comparison): PlannedLine {
+  if (line.op !== 'create' || line.acl !== undefined || !run.side('left').state.hasAcls) return line;
+  return run.pairs.found.pair(row).left?.isImplied ? line : { ...line, acl: unknownAcl };
 }
 
 /** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
@@ -130,8 +143,14 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
     skipDoubtful: request.skipDoubtful,
   };
-  plan.access.expectForeignAcls(request.inheritAcl ?? (rules.includeAcls === false || undefined));
-  plan.keptCounters = request.counters ?? 'all';
+  const isRestore = restoresItself(run);
+  plan.access = new AccessCheck({
+    ...request,
+    includeAcls: rules.includeAcls && request.keepAcls !== true,
+    origin: isRestore ? 'backup' : 'elsewhere',
+    relatives: () => comparedRelatives(run.pairs, request.path, plan),
+  });
+  plan.keptCounters = request.counters ?? (isRestore ? 'all' : copiedCounters);
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
@@ -168,7 +187,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
         const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(
           ...syncPlan.lines.map((line) => ({
-            ...withNotes(itemOf(cluster, request.path, line), syncPlan),
+            ...withNotes(itemOf(cluster, request.path, withSourceAcl(line, row, run)), syncPlan),
             oldData,
           })),
         );
@@ -186,10 +205,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
 
 export const syncPlanner: Planner<SyncRequest> = {
   needs: ({ id }, { path }) => [{ cluster: id, paths: [path], permissions: ['jobs'] }],
-  async check(cluster, request) {
-    requireTarget(cluster, request);
-    return requireExists(cluster, request.path);
-  },
+  check: async (cluster, request) => void requireTarget(cluster, request),
   roots: ({ path }) => [path],
   plan: planSync,
 };

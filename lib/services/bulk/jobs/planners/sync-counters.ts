@@ -42,7 +42,7 @@ export class SyncCounters {
     }
   }
 
-  /** A comparison usually leaves out the children of a queue or a lock. Their parents need their counters all the same. */
+  /** A comparison usually leaves out ephemerals. They show whether their parent is a lock or a registry. */
   async noteNumbered(store: ComparisonStore): Promise<void> {
     const { plan } = this;
     const { counters } = plan.parents;
@@ -52,7 +52,7 @@ export class SyncCounters {
       for (const { path, left } of batch) {
         if (left === null) continue;
         const at = absolutePath(this.target, path);
-        if (counters.isBehind(parentPath(at))) counters.noteSourceChild(at);
+        if (counters.isBehind(parentPath(at))) counters.noteSourceChild(at, left.kind === 'ephemeral');
       }
       await slice.yieldIfDue();
       if (plan.cancelled()) return;

@@ -128,7 +128,7 @@ export class PlanFacts {
     this.noteRules(item, seq);
   }
 
-  private noteRules({ path, args: { substitutions, copiesIgnored, misread } }: NewItem, seq: number): void {
+  private noteRules({ path, args: { substitutions, misread } }: NewItem, seq: number): void {
     if (misread !== undefined) {
       const total = (this.facts[misread.dotenv === undefined ? 'misread' : 'unknownFormats'] ??= {
         count: 0,
@@ -142,11 +142,6 @@ export class PlanFacts {
       total.count += substitutions.length;
       total.znodes += 1;
       list(total.listed, { path, count: substitutions.length });
-    }
-    if (copiesIgnored === true) {
-      const total = (this.facts.ignoredCopied ??= { count: 0, listed: [] });
-      total.count += 1;
-      list(total.listed, path);
     }
   }
 }

@@ -171,8 +171,7 @@ export class PlanBuilder extends PlanFacts {
   private async put(given: NewItem, seen: SeenZnode | undefined, order: Order): Promise<Planned | null> {
     const { cluster, op, path } = given;
     const checks = this.checks.get(cluster) ?? (await this.checksOf(cluster));
-    if (hiddenDigest(given.args.acl ?? []) !== null && !(await this.access.inherits(given, checks)))
-      return this.leaveOut(path, 'aclHidden');
+    if (op === 'acl' && hiddenDigest(given.args.acl ?? []) !== null) return this.leaveOut(path, 'aclHidden');
     let stage = order === 'given' ? 0 : order === 'last' ? lastStage : stages[op];
     const above = parentPath(path);
     const parent =
@@ -183,8 +182,11 @@ export class PlanBuilder extends PlanFacts {
       return this.leaveOut(path, 'noParent');
     const now = op === 'create' ? null : (seen ?? (await checks.read(path)));
     const args = this.argsOf(given, now, parent, checks);
-    if (op === 'create') args.acl = await this.access.create(given, checks, this.onlyRenames());
-    else if (op === 'acl') this.access.setAcl(given, now!, stage, checks);
+    if (op === 'create') {
+      const acl = await this.access.create(given, checks, this.onlyRenames());
+      if (acl === null) return this.leaveOut(path, 'aclHidden');
+      args.acl = acl;
+    } else if (op === 'acl') this.access.setAcl(given, now!, stage, checks);
     else if (op === 'delete' && order === 'given') this.access.noteDelete(path, now!);
     if (args.source !== undefined && args.acl !== given.args.acl)
       args.source = { ...args.source, aclHash: aclHash(given.args.acl!) };
@@ -248,17 +250,19 @@ export class PlanBuilder extends PlanFacts {
   }
 
   /**
-   * Returns false if the znode cannot have a parent. A missing parent gets no value and the ACL of its first child, unless
-   * an undo has saved the parent.
+   * Returns false if the znode cannot have a parent. A missing parent gets no value, unless an undo has saved it. It gets
+   * the ACL of its first child if that has the same users and was meant for this place.
    */
   private async provideParents(item: NewItem, checks: ItemChecks, order: Order): Promise<boolean> {
     const { cluster, path, args } = item;
     const missing = await missingParentsOf(checks, path, (at) => this.skipped.has(at));
     if (missing === null) return false;
     if (missing.length === 0 && order !== 'last') await this.reserveParents(item, checks);
+    const acl = ['elsewhere', 'backup'].includes(this.access.origin) ? undefined : args.acl;
     for (const at of missing) {
-      const parent = this.savedParent(at) ?? { path: at, data: null, acl: args.acl ?? [], counter: 0 };
-      await this.put(createOf(cluster, parent), undefined, order);
+      const saved = this.savedParent(at);
+      const implied = { cluster, op: 'create', path: at, data: null, args: { acl } } as const;
+      await this.put(saved === null ? implied : createOf(cluster, saved), undefined, order);
       const listed = (this.facts.newParents ??= []);
       if (listed.length < jobListedMax) listed.push(at);
     }
@@ -284,6 +288,7 @@ export class PlanBuilder extends PlanFacts {
   /** Call this after a new znode's last child, to save memory. */
   closeParent(cluster: string, path: string): void {
     this.parents.close(path);
+    this.access.newAcls.close(path);
     this.checks.get(cluster)?.parents.close(path);
   }
 
@@ -328,6 +333,7 @@ export class PlanBuilder extends PlanFacts {
     if (this.isNumberedFromZero) await this.writer.renumber(0, lastStage);
     else if (facts.lockout.length > 0) await this.writer.renumber(stages.acl, stages.acl);
     Object.assign(facts, this.access.facts());
+    if (!this.cancelled()) this.access.requireDecided();
     for (const checks of this.checks.values())
       for (const { paths, count } of checks.uncreatableDeletes())
         this.noteLosses(paths, 'createDenied', count);

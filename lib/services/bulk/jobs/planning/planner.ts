@@ -6,8 +6,10 @@ import type { JobFacts } from '../store/job-store';
 import type { PlanBuilder } from './plan';
 import type { Needed } from '../store/touched';
 
-/** How the server plans one kind of job. `planJob` calls `needs`, `check`, `facts`, `roots` and `plan`, in this order. */
+/** How the server plans one kind of job. `planJob` calls its members in this order. */
 export interface Planner<Request> {
+  /** Returns the path that the request means, if that depends on its file. Like `needs`, it must not read znodes. */
+  readonly target?: (cluster: ClusterSettings, request: Request) => Promise<{ readonly path: string }>;
   /**
    * Returns the subtrees that the job reads or changes, with the permissions to request it. They also decide who may see
    * the job. It must not read znodes, because the caller's permissions are not checked yet.
