@@ -69,13 +69,18 @@ export function addBackupCommands(
       'keep this many backups of the same kind, and the last one before a data loss',
       wholeNumber,
     )
+    .option(
+      '--exclude <pattern>',
+      'leave out these subtrees on purpose, such as /app/secrets or /apps/*/locks; may be repeated',
+      (pattern: string, before: readonly string[] = []) => [...before, pattern],
+    )
     .option('--name <word>', 'the cluster name in the backup and its file name', 'zookeeper')
     .action((paths: string[], options: BackupOptions) =>
       withReadableErrors(async () => {
         const { unread, masked } = await runBackup(paths, options, out);
         if (unread > 0)
           printError(
-            `Not readable with these credentials: ${counted(unread, 'znode')}, including descendants (--auth).`,
+            `Not readable with these credentials: ${counted(unread, 'znode')}, including descendants (--auth, or --exclude).`,
           );
         if (masked > 0)
           printError(
@@ -127,7 +132,7 @@ export function addBackupCommands(
     );
   zkData
     .command('check-backup')
-    .description('verify backups: checksums, counts, age, lost data')
+    .description('verify backups: checksums, counts, unread znodes, age, lost data')
     .argument('<place...>', 'backups, or folders of them')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
     .option('--fail-on-deletions', 'also exit with 1 if clients have deleted most znodes')
