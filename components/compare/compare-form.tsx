@@ -6,7 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import type { Included } from './included';
-import { ruleCountOf, RulesFields, type RuleFault, type TypedRules } from './rules-fields';
+import { ruleCountsOf, RulesFields, type RuleFault, type TypedRules } from './rules-fields';
 import { SideFields } from './side-fields';
 import { isComplete } from './side-text';
 
@@ -87,7 +87,7 @@ export function CompareForm(props: CompareFormProps) {
           {t('swap')}
         </Button>
         <Button icon={ListFilter} aria-expanded={showsRules} onClick={() => props.onShowsRules(!showsRules)}>
-          {t('rules.title', { count: ruleCountOf(form) })}
+          {t('rules.title', ruleCountsOf(form))}
         </Button>
       </div>
     </form>

@@ -121,6 +121,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           cluster={cluster}
           choice={choice}
           isAsked={isAsked && start.error === null}
+          unmatchedRules={view?.unmatchedRules ?? []}
           canApply={view !== undefined && (view.counts !== null || view.partial !== null || view.isComparing)}
           fault={ruleFaultOf(start.error) ?? ruleFaultOf(setRules.error)}
           onCompare={compare}

@@ -5,19 +5,22 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
+import type { UnmatchedRule } from '@/lib/api/comparisons';
 import { CompareForm, type CompareFormProps } from './compare-form';
 import { isLive } from './direction';
-import { ruleCountOf } from './rules-fields';
+import { ruleCountsOf } from './rules-fields';
 import { SideName } from './side-name';
+import { UnmatchedRules } from './unmatched-rules';
 import { paramsOf } from './use-compare-address';
 
 export interface CompareSetupProps extends Omit<CompareFormProps, 'showsRules' | 'onShowsRules'> {
   /** Whether a comparison of `choice` was started. */
   readonly isAsked: boolean;
+  readonly unmatchedRules: readonly UnmatchedRule[];
 }
 
 /** The sides and rules of a comparison: a form at first, and one line once there is a result to look at. */
-export function CompareSetup({ isAsked, onCompare, ...props }: CompareSetupProps) {
+export function CompareSetup({ isAsked, unmatchedRules, onCompare, ...props }: CompareSetupProps) {
   const t = useTranslations('compare');
   const { choice, fault } = props;
   const Arrow = isLive(choice.right) ? ArrowRight : ArrowLeftRight;
@@ -39,10 +42,10 @@ export function CompareSetup({ isAsked, onCompare, ...props }: CompareSetupProps
           <SideName side={choice.left} />
           <Arrow role="img" aria-label={t('versus')} size={14} className="shrink-0 text-ink-3" />
           <SideName side={choice.right} />
-          <span className="flex gap-1 max-sm:-ml-2.5 max-sm:w-full sm:ml-auto">
+          <span className="flex flex-wrap gap-1 max-sm:-ml-2.5 max-sm:w-full sm:ml-auto">
             {!isEditing && (
               <Button tone="quiet" icon={ListFilter} onClick={() => edit(true, true)}>
-                {t('rules.title', { count: ruleCountOf(choice) })}
+                {t('rules.title', ruleCountsOf(choice))}
               </Button>
             )}
             <Button
@@ -56,6 +59,7 @@ export function CompareSetup({ isAsked, onCompare, ...props }: CompareSetupProps
           </span>
         </div>
       )}
+      {isAsked && <UnmatchedRules unmatched={unmatchedRules} rules={choice} onRules={props.onRules} />}
       {(!isAsked || isEditing) && (
         <CompareForm
           key={JSON.stringify(paramsOf(choice))}

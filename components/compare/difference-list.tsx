@@ -5,6 +5,7 @@ import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { OldNew } from '@/components/ui/change-row';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
@@ -14,17 +15,19 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ComparisonList, ComparisonView, DifferenceRow } from '@/lib/api/comparisons';
 import { formatNumber } from '@/lib/base/format';
+import { isDescendant } from '@/lib/protocol/path';
 import { differencesPerPage, useDifferences } from '@/lib/queries/comparisons';
 import { DifferenceView, type NewRule } from './difference-view';
 import { directionOf, sidesOf } from './direction';
 import { ListMark } from './list-mark';
+import { isBelowSelected, isSyncable, selectorOf } from './selection';
+import { useListNames } from './use-list-names';
 
 export interface DifferenceListProps {
   readonly cluster: string;
   readonly view: ComparisonView;
   /** Null lists all differences. */
   readonly list: ComparisonList | null;
-  readonly total: number;
   /** The control that selects `list`. */
   readonly filter: ReactNode;
   /** The path of the expanded difference. */
@@ -39,7 +42,7 @@ export interface DifferenceListProps {
 
 /** Lists the differences, page by page. Each row expands to show both values. */
 export function DifferenceList(props: DifferenceListProps) {
-  const { cluster, view, list, total, node, onNode, marked, onMark, onRule, valueChange } = props;
+  const { cluster, view, list, marked, onMark } = props;
   const t = useTranslations('compare.list');
   const [text, setText] = useState('');
   /** The `seq` of each previous page's last row. */
@@ -48,7 +51,7 @@ export function DifferenceList(props: DifferenceListProps) {
   const setCursors = (next: readonly number[]): void => setPaging({ list, cursors: next });
   const query = useDifferences(cluster, view, { is: list ?? undefined, text, after: cursors.at(-1) ?? 0 });
   const rows = query.data?.differences ?? [];
-  const syncable = rows.filter(({ is }) => is !== 'unread').map(({ path }) => path);
+  const syncable = rows.filter(isSyncable).map(selectorOf);
   const allMarked = syncable.length > 0 && syncable.every((path) => marked.has(path));
   return (
     <div>
@@ -80,35 +83,85 @@ export function DifferenceList(props: DifferenceListProps) {
       {query.data !== undefined && rows.length === 0 && (
         <EmptyState title={t(text === '' ? 'nothing' : 'noMatch')} />
       )}
-      <ul aria-label={t('label')}>
-        {rows.map((row) => (
-          <Line
-            key={row.path}
-            view={view}
-            row={row}
-            isOpen={row.path === node}
-            onOpen={(isOpen) => onNode(isOpen ? row.path : null)}
-            isMarked={marked.has(row.path)}
-            onMark={onMark && ((isMarked) => onMark([row.path], isMarked))}
-          >
-            <DifferenceView
-              cluster={cluster}
-              view={view}
-              path={row.path}
-              isListed={(view.counts !== null || view.partial !== null) && !query.isPlaceholderData}
-              valueChange={valueChange}
-              onRule={onRule}
-            />
-          </Line>
-        ))}
-      </ul>
+      <Rows {...props} label={t('label')} rows={rows} isCurrent={!query.isPlaceholderData} />
       <Pages
         count={rows.length}
         page={cursors.length}
-        total={text === '' ? total : null}
+        total={query.data?.total ?? null}
         more={query.data?.more === true && !query.isPlaceholderData}
         onBack={() => setCursors(cursors.slice(0, -1))}
         onNext={() => setCursors([...cursors, rows.at(-1)?.seq ?? 0])}
+      />
+    </div>
+  );
+}
+
+interface RowsProps extends Omit<DifferenceListProps, 'list' | 'filter'> {
+  readonly label: string;
+  readonly rows: readonly DifferenceRow[];
+  /** False while the rows of other rules or another page are shown. */
+  readonly isCurrent: boolean;
+  /** The subtree whose inside these rows are. */
+  readonly top?: string;
+}
+
+function Rows({ label, rows, isCurrent, top, ...props }: RowsProps) {
+  const { cluster, view, node, onNode, marked, onMark, onRule, valueChange } = props;
+  const isOpen = ({ path, descendants }: DifferenceRow): boolean =>
+    path === node || (descendants !== undefined && node !== null && isDescendant(node, path));
+  return (
+    <ul aria-label={label}>
+      {rows.map((row) => (
+        <Line
+          key={row.path}
+          view={view}
+          row={row}
+          isOpen={isOpen(row)}
+          onOpen={(opens) => onNode(opens ? row.path : (top ?? null))}
+          isMarked={marked.has(selectorOf(row))}
+          isIncluded={marked.size > 0 && isBelowSelected(row.path, marked)}
+          onMark={onMark && ((isMarked) => onMark([selectorOf(row)], isMarked))}
+        >
+          <DifferenceView
+            cluster={cluster}
+            view={view}
+            path={row.path}
+            isSubtree={row.descendants !== undefined}
+            isListed={(view.counts !== null || view.partial !== null) && isCurrent}
+            valueChange={valueChange}
+            onRule={onRule}
+          />
+          {row.descendants !== undefined && <Inside {...props} row={row} />}
+        </Line>
+      ))}
+    </ul>
+  );
+}
+
+/** Lists the descendants of a subtree that only one side has. */
+function Inside({
+  row,
+  ...props
+}: Omit<DifferenceListProps, 'list' | 'filter'> & { readonly row: DifferenceRow }) {
+  const t = useTranslations('compare.list');
+  const readable = useReadablePath();
+  const [cursors, setCursors] = useState<readonly number[]>([]);
+  const page = { is: row.is, text: '', below: row.path, after: cursors.at(-1) ?? 0 };
+  const { data, error, refetch, isPlaceholderData } = useDifferences(props.cluster, props.view, page);
+  if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} className="mt-3" />;
+  if (data === undefined) return <Skeleton className="mt-3 h-16" />;
+  const label = t('inside', { path: readable(row.path) });
+  return (
+    <div className="mt-3 overflow-hidden rounded-base border border-line bg-surface">
+      <Rows {...props} label={label} rows={data.differences} isCurrent={!isPlaceholderData} top={row.path} />
+      <Pages
+        label={label}
+        count={data.differences.length}
+        page={cursors.length}
+        total={row.descendants ?? null}
+        more={data.more && !isPlaceholderData}
+        onBack={() => setCursors(cursors.slice(0, -1))}
+        onNext={() => setCursors([...cursors, data.differences.at(-1)?.seq ?? 0])}
       />
     </div>
   );
@@ -120,11 +173,13 @@ interface LineProps {
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
   readonly isMarked: boolean;
+  /** A subtree that contains it is selected. */
+  readonly isIncluded: boolean;
   readonly onMark: ((isMarked: boolean) => void) | null;
   readonly children: ReactNode;
 }
 
-function Line({ view, row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
+function Line({ view, row, isOpen, onOpen, isMarked, isIncluded, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
   const readable = useReadablePath();
   const Icon = isOpen ? ChevronDown : ChevronRight;
@@ -135,8 +190,8 @@ function Line({ view, row, isOpen, onOpen, isMarked, onMark, children }: LinePro
           <input
             type="checkbox"
             aria-label={t('select', { path: readable(row.path) })}
-            checked={isMarked}
-            disabled={row.is === 'unread'}
+            checked={isMarked || (isIncluded && isSyncable(row))}
+            disabled={isIncluded || !isSyncable(row)}
             onChange={() => onMark(!isMarked)}
           />
         )}
@@ -159,15 +214,22 @@ function Line({ view, row, isOpen, onOpen, isMarked, onMark, children }: LinePro
   );
 }
 
-function Preview({ view, row: { is, in: parts, preview } }: Pick<LineProps, 'view' | 'row'>) {
+function Preview({ view, row }: Pick<LineProps, 'view' | 'row'>) {
+  const { is, in: parts, descendants, isMasked, isBelowIgnored } = row;
+  // The value of its root says little about a subtree.
+  const preview = descendants === undefined ? row.preview : undefined;
+  const names = useListNames(view);
   const t = useTranslations('compare');
   const { before, after } = directionOf(sidesOf(view));
   const notes = [
-    is !== 'different' && t(`lists.${is}`),
+    descendants !== undefined && t('list.znodes', { count: descendants + 1 }),
+    is !== 'different' && names[is],
     preview !== undefined && preview.more > 0 && t('list.more', { count: preview.more }),
     ...parts.map(
       (part) => (part !== 'value' || !(preview ?? parts.includes('layout'))) && t(`list.parts.${part}`),
     ),
+    isMasked && t('list.masked'),
+    isBelowIgnored && t('list.belowIgnored'),
   ].filter(Boolean);
   const shown = (text: string | null): string | undefined => (text === '' ? '""' : (text ?? undefined));
   return (
@@ -185,12 +247,22 @@ function Preview({ view, row: { is, in: parts, preview } }: Pick<LineProps, 'vie
           moreInText={preview.moreInText}
         />
       )}
-      {notes.length > 0 && <span className="whitespace-nowrap text-ink-3">{notes.join(' · ')}</span>}
+      {notes.length > 0 && (
+        <span
+          className={cx(
+            'text-ink-3',
+            preview === undefined ? 'wrap-anywhere' : 'max-w-3/5 shrink-0 truncate',
+          )}
+        >
+          {notes.join(' · ')}
+        </span>
+      )}
     </span>
   );
 }
 
 interface PagesProps {
+  readonly label?: string;
   readonly count: number;
   readonly page: number;
   /** Null while a filter is set. */
@@ -200,14 +272,17 @@ interface PagesProps {
   readonly onNext: () => void;
 }
 
-function Pages({ count, page, total, more, onBack, onNext }: PagesProps) {
+function Pages({ label, count, page, total, more, onBack, onNext }: PagesProps) {
   const t = useTranslations('compare.list');
   const { locale } = useDisplay();
   if (page === 0 && !more) return null;
   const from = page * differencesPerPage + 1;
   const number = (value: number): string => formatNumber(value, locale);
   return (
-    <nav aria-label={t('pages')} className="flex flex-wrap items-center gap-2 px-3 py-1.5 text-xs text-ink-2">
+    <nav
+      aria-label={label ?? t('pages')}
+      className="flex flex-wrap items-center gap-2 px-3 py-1.5 text-xs text-ink-2"
+    >
       {total !== null && count > 0 && (
         <span className="tnum">
           {t('range', { from: number(from), to: number(from + count - 1), total: number(total) })}

@@ -13,6 +13,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { NodeImage } from '@/lib/api/changes';
 import type { ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
+import { subtreeSelector } from '@/lib/api/sync-paths';
 import { formatBytes } from '@/lib/base/format';
 import { absolutePath } from '@/lib/protocol/path';
 import { useDifference } from '@/lib/queries/comparisons';
@@ -30,6 +31,8 @@ export interface DifferenceViewProps {
   readonly cluster: string;
   readonly view: ComparisonView;
   readonly path: string;
+  /** The row is a whole subtree that only one side has. */
+  readonly isSubtree: boolean;
   /** False while it is not known whether the znode still differs. */
   readonly isListed: boolean;
   readonly valueChange: ComponentType<ValueChangeProps>;
@@ -41,6 +44,7 @@ export function DifferenceView({
   cluster,
   view,
   path,
+  isSubtree,
   isListed,
   valueChange: Value,
   onRule,
@@ -64,12 +68,17 @@ export function DifferenceView({
   // A text diff also marks formatting and ignored fields, so the list of fields comes first.
   const fields = places ?? [];
   const isValueShown =
-    fields.length > 0 ? showsValues : difference.is !== 'different' || difference.in.includes('value');
+    fields.length > 0
+      ? showsValues
+      : difference.is === 'different'
+        ? difference.in.includes('value')
+        : !isSubtree || (left ?? right)?.dataLength !== 0;
   return (
     <div className="flex flex-col gap-3">
-      {difference.is === 'unread' && <p className="text-ink-2">{t('unread')}</p>}
+      {difference.why && <p className="text-ink-2">{t(`unread.${difference.why}`)}</p>}
+      {difference.isBelowIgnored && <p className="text-ink-2">{t('belowIgnored', { name: labels.right })}</p>}
       {fields.length > 0 && <FieldDifferences places={fields} direction={direction} onRule={onRule} />}
-      {omitted && <Omitted image={omitted} />}
+      {omitted && difference.why === undefined && <Omitted image={omitted} />}
       {!omitted && fields.length > 0 && showsValues && <p className="text-xs text-ink-2">{t('rawNote')}</p>}
       {!omitted && isValueShown && (
         <Value
@@ -79,7 +88,7 @@ export function DifferenceView({
         />
       )}
       {isNullAndEmpty && (
-        <p className="text-ink-2">{t('nullData', { side: left.data === null ? 'left' : 'right' })}</p>
+        <p className="text-ink-2">{t('nullData', { name: labels[left.data === null ? 'left' : 'right'] })}</p>
       )}
       {(difference.in.includes('acl') || left === null || right === null) && (
         <AclChange before={before} after={after} />
@@ -91,7 +100,11 @@ export function DifferenceView({
           </Button>
         )}
         {/* In a rule, `#` begins a field and `*` matches any name, so no rule can name such a path. */}
-        {!/[#*]/.test(path) && <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>}
+        {!/[#*]/.test(path) && (
+          <Button onClick={() => onRule({ ignore: isSubtree ? subtreeSelector(path) : path })}>
+            {t(isSubtree ? 'ignoreSubtree' : 'ignorePath')}
+          </Button>
+        )}
         {[direction.before, direction.after].map((which) => {
           const { side } = view[which];
           return side.kind !== 'tree' || data[which] === null ? null : (

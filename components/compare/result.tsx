@@ -23,7 +23,10 @@ import type { NewRule } from './difference-view';
 import { IncludedSwitches, type Included } from './included';
 import { ListMark } from './list-mark';
 import { lists } from './lists';
+import { isBelowSelected } from './selection';
+import { SideNotes } from './side-notes';
 import { SyncActions, useSyncTarget } from './sync-actions';
+import { useListNames } from './use-list-names';
 import { useSideLabels } from './use-side-labels';
 
 export interface ResultProps {
@@ -125,7 +128,6 @@ function PartialResult({
         </div>
         <DifferenceList
           {...props}
-          total={list === null ? total : counts[list]}
           filter={<ListFilter view={view} counts={counts} total={total} list={list} onList={onList} />}
           marked={noMarks}
           onMark={null}
@@ -148,6 +150,9 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
     for (const path of paths)
       if (isMarked) next.add(path);
       else next.delete(path);
+    // The row of a subtree replaces the rows that were selected inside it.
+    const isCovered = (path: string): boolean => isBelowSelected(path, next);
+    for (const path of [...next].filter(isCovered)) next.delete(path);
     setSelection({ rules, paths: next });
   };
   return (
@@ -158,7 +163,6 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
           cluster={cluster}
           view={view}
           list={list}
-          total={list === null ? total : counts[list]}
           filter={<ListFilter view={view} counts={counts} total={total} list={list} onList={onList} />}
           node={props.node}
           onNode={onNode}
@@ -190,16 +194,22 @@ type ListFilterProps = Pick<ResultProps, 'view' | 'list' | 'onList'> & {
 function ListFilter({ view, counts, total, list, onList }: ListFilterProps) {
   const t = useTranslations('compare.lists');
   const { locale } = useDisplay();
+  const names = { ...useListNames(view), all: t('all') };
   const optionOf = (value: ComparisonList | 'all') => {
     const count = formatNumber(value === 'all' ? total : counts[value], locale);
     const label = (
       <>
         {value !== 'all' && <ListMark view={view} list={value} />}
-        <span className={cx('whitespace-nowrap', value !== 'all' && 'max-sm:hidden')}>{t(value)}</span>{' '}
+        <span
+          title={names[value]}
+          className={cx('max-w-36 truncate lg:max-w-64', value !== 'all' && 'max-md:hidden')}
+        >
+          {names[value]}
+        </span>{' '}
         <span className="tnum text-ink-3">{count}</span>
       </>
     );
-    return { value, label, name: `${t(value)} ${count}` };
+    return { value, label, name: `${names[value]} ${count}` };
   };
   const offered = lists.filter((one) => one !== 'unread' || counts.unread > 0 || list === one);
   return (
@@ -237,7 +247,8 @@ function Summary({
   const t = useTranslations('compare');
   const { left, right } = view;
   const count = counts.left + counts.right + counts.different;
-  const { sequential = 0 } = counts;
+  const { masked = 0 } = counts;
+  const labels = useSideLabels(view);
   const aclless = [left, right].filter(({ hasAcls }) => !hasAcls);
   return (
     <div className="flex flex-col gap-1 px-3 py-2.5">
@@ -249,18 +260,19 @@ function Summary({
         </p>
         {count > 0 && <Legend view={view} />}
       </div>
+      <SideNotes view={view} />
       <IncludedSwitches view={view} counts={counts} onInclude={onInclude} />
       <CertaintyNote certainty={certaintyOfBoth(view)} className="rounded-base" />
       <ul className="text-xs text-ink-3">
-        {counts.unread > 0 && (
-          <li className="text-warn-text">{t('notes.unread', { count: counts.unread })}</li>
+        {masked > 0 && <li className="text-warn-text">{t('notes.masked', { count: masked })}</li>}
+        {counts.unread > masked && (
+          <li className="text-warn-text">{t('notes.unread', { count: counts.unread - masked })}</li>
         )}
-        {sequential > 0 && <li className="text-warn-text">{t('notes.sequential', { count: sequential })}</li>}
         {(['left', 'right'] as const)
           .filter((side) => view[side].changed > 0)
           .map((side) => (
             <li key={side} className="text-warn-text">
-              {t('notes.changed', { side, count: view[side].changed })}
+              {t('notes.changed', { name: labels[side], count: view[side].changed })}
             </li>
           ))}
         {aclless.map(({ file }, index) => (
@@ -276,6 +288,7 @@ function Summary({
 /** Says where the current trees were read: once, if that is the same for both. */
 function Origins({ view }: { readonly view: ComparisonView }) {
   const t = useTranslations('compare');
+  const labels = useSideLabels(view);
   const origins = (['left', 'right'] as const).flatMap((name) => {
     const { side, source, zxid } = view[name];
     return source === null || (side.kind === 'tree' && side.at !== undefined) ? [] : [{ name, source, zxid }];
@@ -283,8 +296,8 @@ function Origins({ view }: { readonly view: ComparisonView }) {
   const [one, other] = origins;
   const isShared = other !== undefined && one?.source === other.source && one.zxid === other.zxid;
   return origins.slice(0, isShared ? 1 : 2).map((origin) => (
-    <li key={origin.name} className="flex gap-1">
-      {!isShared && <span className="shrink-0">{t('sideIs', { side: origin.name })}</span>}
+    <li key={origin.name} className="flex flex-wrap gap-x-1">
+      {!isShared && <span className="wrap-anywhere">{t('sideIs', { name: labels[origin.name] })}</span>}
       <TreeOriginNote origin={origin} />
     </li>
   ));

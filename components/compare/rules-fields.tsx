@@ -35,8 +35,10 @@ export interface RulesFieldsProps {
   readonly onRules: (change: Partial<TypedRules>) => void;
 }
 
-export const ruleCountOf = ({ ignore, substitute }: TypedRules): number =>
-  nonBlankLines(ignore).length + nonBlankLines(substitute).length;
+export const ruleCountsOf = ({ ignore, substitute }: TypedRules) => ({
+  ignore: nonBlankLines(ignore).length,
+  substitute: nonBlankLines(substitute).length,
+});
 
 const rowsFor = (text: string): number => Math.min(8, Math.max(2, text.split('\n').length));
 

@@ -115,9 +115,19 @@ function LastResult({ saved: { last, running } }: { readonly saved: SavedView })
         </span>
       </span>
     );
-  const { left, right, different } = last.counts;
+  const { left, right, different, unread } = last.counts;
   const count = left + right + different;
+  const { missing, unmatchedRules = [] } = last;
+  const notes = [
+    missing !== undefined && t('missing', { side: missing }),
+    unread > 0 && t('unread', { count: unread }),
+    unmatchedRules.length > 0 && t('unmatched', { count: unmatchedRules.length }),
+  ].filter(Boolean);
   return (
-    <Badge tone={count === 0 ? 'good' : 'warn'}>{count === 0 ? t('equal') : t('differs', { count })}</Badge>
+    <span className="flex flex-wrap items-center gap-1.5">
+      {count > 0 && <Badge tone="warn">{t('differs', { count })}</Badge>}
+      {count === 0 && unread === 0 && <Badge tone="good">{t('equal')}</Badge>}
+      {notes.length > 0 && <span className="text-xs text-ink-2">{notes.join(' · ')}</span>}
+    </span>
   );
 }

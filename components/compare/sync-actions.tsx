@@ -58,7 +58,8 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
     );
   const { cluster, label, path, refusal } = target;
   const isOff = view.counts === null || refusal !== null;
-  const described = refusal === null ? undefined : reasonId;
+  const reason = refusal ?? (view.left.isMissing && marked.size === 0 ? 'noSource' : null);
+  const described = reason === null ? undefined : reasonId;
   const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
     onSync(cluster, {
       kind: 'bringOver',
@@ -77,7 +78,7 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
       ) : (
         <Button
           className="max-w-full"
-          disabled={isOff}
+          disabled={isOff || view.left.isMissing}
           aria-describedby={described}
           onClick={() => sync({ lists: ['left', 'different', 'right'] })}
         >
@@ -89,12 +90,12 @@ export function SyncActions({ view, target, hasMissing, marked, onSync, onSwap }
           {t('fresh')}
         </Button>
       )}
-      {refusal === null ? (
+      {reason === null ? (
         <span className="text-xs text-ink-3 max-sm:hidden">{t('hint')}</span>
       ) : (
         <span id={reasonId} className="flex items-center gap-1 text-xs text-ink-2">
           <Lock aria-hidden size={12} className="shrink-0" />
-          {t(refusal, { cluster: label })}
+          {t(reason, { cluster: label })}
         </span>
       )}
     </div>

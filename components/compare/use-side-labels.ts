@@ -22,7 +22,13 @@ export function useSideLabels(view: ComparisonView): Record<keyof Direction | 'l
     const name = sharesCluster && left.path !== right.path ? readable(side.path) : label;
     return side.at === undefined ? name : t('at', { name, time: formatAbsolute(side.at, locale, zone) });
   };
-  const names = { left: nameOf(left, view.left.file?.name), right: nameOf(right, view.right.file?.name) };
+  const one = nameOf(left, view.left.file?.name);
+  const other = nameOf(right, view.right.file?.name);
+  // Two clusters can share a label, and two files a name.
+  const names =
+    one === other
+      ? { left: t('left', { name: one }), right: t('right', { name: other }) }
+      : { left: one, right: other };
   const labelOf = (which: 'left' | 'right'): string => {
     const name = names[which];
     if (which === 'left' && isLive(right)) return t('synced', { name });

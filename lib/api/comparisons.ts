@@ -47,7 +47,7 @@ export const comparisonRules = z.strictObject({
   /** Text of the left side to replace: `dev-db=prod-db` in all values, or `/db#$.pool: 5=20` in one field. */
   substitute: z.array(rule).max(comparisonRulesMax).default([]),
   ...textWriting.shape,
-  /** Also compares ephemerals, sequential names and /zookeeper. */
+  /** Also compares ephemerals and /zookeeper. */
   all: z.boolean().default(comparisonDefaults.all),
   includeAcls: z
     .boolean()
@@ -76,8 +76,8 @@ export const comparisonCounts = z.object({
   different: z.int(),
   unread: z.int(),
   equal: z.int(),
-  /** Znodes that were left out because a name in their path looks sequential. Results of earlier releases have no count. */
-  sequential: z.int().optional(),
+  /** The znodes among `unread` whose value is masked, and which the caller may not reveal. */
+  masked: z.int().optional(),
   /** Znodes whose ACLs differ, and values that differ only in layout, whether or not the rules include them. */
   acls: z.int().optional(),
   layout: z.int().optional(),
@@ -86,8 +86,22 @@ export const comparisonCounts = z.object({
 });
 export type ComparisonCounts = z.infer<typeof comparisonCounts>;
 
+/** A rule that matches no znode, field or text. One that could match an unread or masked value is not listed. */
+export const unmatchedRule = z.object({
+  list: z.enum(['ignore', 'substitute']),
+  index: z.int(),
+  rule: z.string(),
+  /** The rule without the root of a side, if it begins with one. Paths in rules begin below the roots. */
+  suggestion: z.string().nullable(),
+});
+export type UnmatchedRule = z.infer<typeof unmatchedRule>;
+
 const sideView = z.object({
   side: comparedSide,
+  /** The side has no such root, and is compared as an empty tree. */
+  isMissing: z.boolean(),
+  /** Set for a file that covers only these subtrees of the side. Znodes outside them are not counted. */
+  savedPaths: z.array(z.string()).optional(),
   /** Znodes read so far. */
   read: z.int(),
   /** The total, or null if it is not known in advance. */
@@ -118,6 +132,8 @@ export const comparisonView = z.object({
   rules: comparisonRules,
   /** Null until all znodes were compared. */
   counts: comparisonCounts.nullable(),
+  /** Empty until all znodes were compared. */
+  unmatchedRules: z.array(unmatchedRule),
   /** The result so far, while znodes are being compared or after that was stopped. `compared` counts the znodes of both sides. */
   partial: z.object({ counts: comparisonCounts, compared: z.int() }).nullable(),
   error: partError.nullable(),
@@ -142,12 +158,24 @@ const differencePreview = z.object({
 });
 export type DifferencePreview = z.infer<typeof differencePreview>;
 
+/** The caller lacks `reveal`; an ACL or the file withholds the znode; the caller lacks `read`; the history has a gap. */
+export const unreadReasons = ['masked', 'unreadable', 'forbidden', 'unrecorded'] as const;
+export type UnreadReason = (typeof unreadReasons)[number];
+
 export const differenceRow = z.object({
   seq: z.int(),
   path: z.string(),
   is: comparisonList,
   /** The parts that differ. Empty for a znode that only one side has. */
   in: z.array(differencePart),
+  /** Only in the list `unread`. */
+  why: z.enum(unreadReasons).optional(),
+  /** A mask covers the znode on either side, so neither value is returned. */
+  isMasked: z.literal(true).optional(),
+  /** A sync leaves this znode out, because an ancestor that the right side lacks is ignored. */
+  isBelowIgnored: z.literal(true).optional(),
+  /** Only with `fold=1`: the number of its descendants in the same list, which have no rows of their own. */
+  descendants: z.int().optional(),
   /** Only with `preview=1`, and only for small text values that the caller may see. */
   preview: differencePreview.optional(),
 });
@@ -158,6 +186,10 @@ export const differencesQuery = z.object({
   is: comparisonList.optional(),
   /** Only paths that contain this text. */
   text: z.string().max(1_000).optional(),
+  /** With 1, a subtree that only one side has is one row. */
+  fold: z.enum(['0', '1']).optional(),
+  /** Only the descendants of this znode. */
+  below: znodePath.optional(),
   after: z.coerce.number().int().nonnegative().default(0),
   limit: z.coerce.number().int().min(1).max(1_000).default(100),
   preview: z.enum(['0', '1']).optional(),
@@ -165,7 +197,12 @@ export const differencesQuery = z.object({
   partial: z.enum(['0', '1']).optional(),
 });
 export type DifferencesQuery = z.output<typeof differencesQuery>;
-export const differencesResponse = z.object({ differences: z.array(differenceRow), more: z.boolean() });
+export const differencesResponse = z.object({
+  differences: z.array(differenceRow),
+  more: z.boolean(),
+  /** Only with `fold=1` and without `text` and `below`: the number of rows on all pages. */
+  total: z.int().optional(),
+});
 export type DifferencesResponse = z.infer<typeof differencesResponse>;
 
 /** A field in which the two values differ, and the rules that would remove the difference. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs } from './common';
-import { comparedSide, comparisonCounts, comparisonRules } from './comparisons';
+import { comparedSide, comparisonCounts, comparisonRules, unmatchedRule } from './comparisons';
 import { comparisonNameMax } from './limits';
 
 /**
@@ -28,6 +28,9 @@ export const savedRun = z.object({
   endedAt: epochMs,
   counts: comparisonCounts.nullable(),
   fault: z.string().nullable(),
+  /** The side that had no such root. */
+  missing: z.enum(['left', 'right']).optional(),
+  unmatchedRules: z.array(unmatchedRule).optional(),
 });
 export type SavedRun = z.infer<typeof savedRun>;
 

@@ -24,6 +24,8 @@ export interface DifferencesPageRequest {
   readonly is: ComparisonList | undefined;
   readonly text: string;
   readonly after: number;
+  /** Lists the inside of a subtree that only one side has. Otherwise each such subtree is one row. */
+  readonly below?: string;
 }
 
 export const differencesPerPage = 100;
@@ -32,13 +34,15 @@ export const differencesPerPage = 100;
 export function useDifferences(
   cluster: string,
   view: ComparisonView,
-  { is, text, after }: DifferencesPageRequest,
+  { is, text, after, below }: DifferencesPageRequest,
 ) {
   const isPartial = view.partial !== null;
   const query = {
     is,
     text: text === '' ? undefined : text,
     after,
+    below,
+    fold: below === undefined ? '1' : undefined,
     limit: differencesPerPage,
     preview: '1',
     partial: isPartial ? '1' : undefined,

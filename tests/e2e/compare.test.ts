@@ -57,8 +57,8 @@ test('finds the differences, ignores five of them by rules, and syncs the rest',
   await open('/orders/limits.properties');
   await page.getByRole('button', { name: 'Ignore this field' }).click();
   await page.getByText('16 znodes differ.').waitFor();
-  await page.getByRole('button', { name: 'Ignore rules (2)' }).waitFor();
-  await page.getByRole('button', { name: /^Only right/ }).click();
+  await page.getByRole('button', { name: 'Ignore rules (1) and substitutions (1)' }).waitFor();
+  await page.getByRole('button', { name: /^Only in production/ }).click();
   await open('/common/pager');
   await page.getByRole('button', { name: 'Ignore this path' }).click();
   await page.getByText('15 znodes differ.').waitFor();

@@ -3,7 +3,7 @@ import type { WriteOptions } from '@/lib/data/formats/write/misread';
 import type { Acl } from '@/lib/protocol/data';
 import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
 import { isPlainlyDifferent, isPlainlyDifferentText } from './plainly-different';
-import { hasRules, type CompareRules, type ValueRules } from './rules';
+import { hasRules, type ValueRules } from './rules';
 import { substituted } from './substitute';
 import { differInEncoding, valueText } from './value-text';
 
@@ -101,30 +101,3 @@ export const isKnownAcl = (acl: Content['acl']): acl is readonly Acl[] => acl !=
 
 export const isSameAcl = (left: Content['acl'], right: Content['acl']): boolean =>
   !isKnownAcl(left) || !isKnownAcl(right) || aclText(left) === aclText(right);
-
-function differingParts(left: Compared, right: Compared, hasSameValue: boolean): DifferencePart[] {
-  const parts: DifferencePart[] = hasSameValue ? [] : ['value'];
-  if (!isSameAcl(left.acl, right.acl)) parts.push('acl');
-  if (!isSameKind(left, right)) parts.push('kind');
-  return parts;
-}
-
-/** Returns null if nothing differs. */
-export function differenceOf(left: Compared, right: Compared, rules: CompareRules): ContentDifference | null {
-  const parts = differingParts(
-    left,
-    right,
-    !hasValues(left, right) || isSameValue(left.data, right.data, rules.forValue(left.path)),
-  );
-  return parts.length === 0 ? null : { path: left.path, is: 'different', in: parts };
-}
-
-/** Whether the znode belongs to ZooKeeper or to a session, and so is not configuration. */
-export const isRuntimeState = ({ path, kind }: Pick<Content, 'path' | 'kind'>): boolean =>
-  kind === 'ephemeral' || path === '/zookeeper' || path.startsWith('/zookeeper/');
-
-/**
- * Whether a name in the path ends like a sequence number: exactly ten digits, with leading zeros. ZooKeeper does not record which znodes
- * are sequential, so callers must report how many they leave out.
- */
-export const looksSequential = (path: string): boolean => /(?<!\d)00\d{8}(\/|$)/.test(path);

@@ -43,9 +43,13 @@ export function fieldPatternText(names: readonly string[], isExact: boolean): st
   return `$${steps.join('')}`;
 }
 
+/** The last name of a pattern that a value must spell out, if it has one. */
+export const mentionedName = ({ names }: FieldPattern): string | undefined =>
+  names.findLast((one) => one !== null && !/^(\d+|#text)$/.test(one))?.replace(/^@/, '');
+
 /** Whether unstructured text could still contain the pattern's field. `after` must follow the name. */
-export function isMentioned({ names }: FieldPattern, text: string, after = '(?![a-z0-9])'): boolean {
-  const name = names.findLast((one) => one !== null && !/^(\d+|#text)$/.test(one))?.replace(/^@/, '');
+export function isMentioned(pattern: FieldPattern, text: string, after = '(?![a-z0-9])'): boolean {
+  const name = mentionedName(pattern);
   if (name === undefined) return true;
   return new RegExp(`(?<![a-z0-9])${escapeRegExp(name)}${after}`, 'i').test(text);
 }

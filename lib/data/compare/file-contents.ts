@@ -1,10 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
-import { isBackup, openBackup } from '@/lib/data/backup/read';
+import { isBackup, openBackup, type Backup } from '@/lib/data/backup/read';
+import type { BackupScope } from '@/lib/data/backup/scope';
 import { isApiError } from '@/lib/api/errors';
 import { wholeOf } from '@/lib/data/imports/file-parts';
-import { storeHint, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
+import { scopeOfImport, storeHint, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
 import { parseImport } from '@/lib/data/imports/parse';
 import { aclOf } from '@/lib/protocol/acl';
 import { parentPath, relativePathIfWithin } from '@/lib/protocol/path';
@@ -25,6 +26,8 @@ export interface FileSide {
   /** Most other programs' files have no ACLs. */
   readonly hasAcls: boolean;
   readonly parts: AsyncIterable<FilePart> | Iterable<FilePart>;
+  /** What the file covers. Valid after reading all parts. */
+  readonly scope: () => BackupScope;
 }
 
 const headBytes = 65_536;
@@ -38,8 +41,7 @@ function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Content['kin
   return ttlMs === undefined ? null : 'ttl';
 }
 
-async function* partsOfBackup(file: string): AsyncGenerator<FilePart> {
-  const { batches } = await openBackup(createReadStream(file));
+async function* partsOfBackup({ batches }: Backup): AsyncGenerator<FilePart> {
   // Neighbours with the same ACL share one array.
   let last: Pick<BackupNode, 'acl'> & { readonly converted: Content['acl'] } = { acl: null, converted: null };
   const backupContentOf = ({ node }: { readonly node: BackupNode }): Content => {
@@ -102,15 +104,15 @@ async function parsed(file: string, name: string): Promise<ParsedImport> {
   }
 }
 
-/** The extension of `name`, such as `.properties`, helps to detect the format. */
+/** The extension of `name`, such as `.properties`, helps to detect the format. The caller must read the parts. */
 export async function openFileSide(file: string, name = file): Promise<FileSide> {
   if (await isBackup(createReadStream(file, { end: headBytes - 1 }))) {
-    const { head, batches } = await openBackup(createReadStream(file));
-    await batches[Symbol.asyncIterator]().return?.();
-    return { root: head.root, hasAcls: true, parts: partsOfBackup(file) };
+    const backup = await openBackup(createReadStream(file));
+    return { root: backup.head.root, hasAcls: true, parts: partsOfBackup(backup), scope: backup.scope };
   }
   const found = await parsed(file, name);
-  return { root: null, hasAcls: found.nodes.some(({ acl }) => acl !== null), parts: partsOf(found) };
+  const hasAcls = found.nodes.some(({ acl }) => acl !== null);
+  return { root: null, hasAcls, parts: partsOf(found), scope: () => scopeOfImport(found) };
 }
 
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {

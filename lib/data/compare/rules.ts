@@ -1,4 +1,9 @@
-import { patternMatchesPath, pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import {
+  patternMatchesPath,
+  pathPattern,
+  pathPatternError,
+  type PathPattern,
+} from '@/lib/access/path-pattern';
 import type { WriteOptions } from '@/lib/data/formats/write/misread';
 import { parseFieldPattern, type FieldPattern } from './field-pattern';
 
@@ -32,7 +37,19 @@ export interface ValueRules extends RuleOptions {
 export const hasRules = ({ ignored, inFields, everywhere }: ValueRules): boolean =>
   ignored.length + inFields.length + everywhere.length > 0;
 
+export interface ListedRule {
+  readonly list: 'ignore' | 'substitute';
+  readonly index: number;
+  readonly text: string;
+  /** Null for all znodes. */
+  readonly pattern: PathPattern<string | null> | null;
+  readonly field: FieldRule | null;
+  readonly replacement: Replacement | null;
+}
+
 export interface CompareRules {
+  /** The ignore rules, and then the substitutions. */
+  readonly listed: readonly ListedRule[];
   readonly ignores: (path: string) => boolean;
   readonly forValue: (path: string) => ValueRules;
 }
@@ -43,6 +60,7 @@ export class RuleError extends Error {
 }
 
 interface Scope {
+  readonly pattern: ListedRule['pattern'];
   readonly matches: (path: string) => boolean;
   /** Null for the whole znode. */
   readonly field: FieldRule | null;
@@ -60,10 +78,10 @@ function scopeOf(text: string): Scope {
   if (fault !== null) throw new RuleError(`${path} is not a valid pattern: ${fault}.`);
   const pattern = isAny ? null : pathPattern(path);
   const matches = (one: string): boolean => pattern === null || patternMatchesPath(pattern, one);
-  if (field === undefined) return { matches, field: null };
+  if (field === undefined) return { pattern, matches, field: null };
   const parsed = parseFieldPattern(field);
   if (parsed === null) throw new RuleError(`${field} must be a field such as $.server.host or $.servers[0].`);
-  return { matches, field: { ...parsed, isForOneZnode: !isAny && !path.includes('*') } };
+  return { pattern, matches, field: { ...parsed, isForOneZnode: !isAny && !path.includes('*') } };
 }
 
 /** `LEFT=RIGHT` for all values, or `/path#$.field: LEFT=RIGHT` for one field. */
@@ -88,7 +106,21 @@ export function compareRules(
   const ignored = ignore.map(scopeOf);
   const substitutions = substitute.map(substitutionOf);
   const everywhere = substitutions.flatMap(({ scope, replacement }) => (scope === null ? [replacement] : []));
+  const listedOf = (list: ListedRule['list'], index: number, scope: Scope | null) => ({
+    list,
+    index,
+    text: (list === 'ignore' ? ignore : substitute)[index]!,
+    pattern: scope?.pattern ?? null,
+    field: scope?.field ?? null,
+  });
   return {
+    listed: [
+      ...ignored.map((scope, index) => ({ ...listedOf('ignore', index, scope), replacement: null })),
+      ...substitutions.map(({ scope, replacement }, index) => ({
+        ...listedOf('substitute', index, scope),
+        replacement,
+      })),
+    ],
     ignores: (path) => ignored.some(({ matches, field }) => field === null && matches(path)),
     forValue: (path) => ({
       ignored: ignored.flatMap(({ matches, field }) => (field !== null && matches(path) ? [field] : [])),

@@ -6,7 +6,7 @@ import { syncedValue } from './synced-value';
 export type ValueRelation = 'same' | 'layout' | 'different';
 
 /** Whether a sync would change a value that counts as equal. Pure. */
-export function differsInLayout(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
+function differsInLayout(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
   if (left === null || right === null || left.equals(right)) return false;
   const synced = syncedValue(left, right, rules);
   // The quotes of a substitution can depend on a choice in the review of an earlier sync.

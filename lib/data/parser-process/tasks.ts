@@ -1,6 +1,7 @@
 import type { ExpectedValue } from '@/lib/api/checks';
 import type { ComparisonRules } from '@/lib/api/comparisons';
 import type { planZnodeSync } from '@/lib/data/compare/plan';
+import type { RuleProbe } from '@/lib/data/compare/rule-usage';
 import { compareRules, type RuleOptions } from '@/lib/data/compare/rules';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
@@ -49,6 +50,12 @@ export const tasks = {
     const { relationOf } = await import('@/lib/data/compare/value-relation');
     const rules = compareRules(ignore, substitute, writing);
     return ({ path, left, right }: ValuePair) => relationOf(left, right, rules.forValue(path));
+  },
+
+  async matchingRules({ ignore, substitute }: ComparisonRules) {
+    const { matchingRules } = await import('@/lib/data/compare/rule-matches');
+    const rules = compareRules(ignore, substitute);
+    return (probe: RuleProbe) => matchingRules(probe, rules);
   },
 
   async fieldDifferences({ ignore, substitute, ...writing }: ComparisonRules) {
@@ -178,9 +185,10 @@ export const streams = {
 
   async *comparedParts({ file, name, path }: Readonly<Record<'file' | 'name' | 'path', string>>) {
     const { openFileSide, partsWithin, sortedChunksOf } = await import('@/lib/data/compare/file-contents');
-    const { parts, ...head } = await openFileSide(file, name);
-    yield { head, chunk: null };
-    for await (const chunk of sortedChunksOf(partsWithin(parts, path))) yield { head, chunk };
+    const { parts, scope, ...head } = await openFileSide(file, name);
+    yield { head, chunk: null, scope: null };
+    for await (const chunk of sortedChunksOf(partsWithin(parts, path))) yield { head, chunk, scope: null };
+    yield { head, chunk: null, scope: scope().facts };
   },
 
   async *planLines(file: ImportFile) {

@@ -26,15 +26,22 @@ export const compare = {
   upload: 'File',
   uploadHelp: 'A backup, an export, or a file from another tool. It is kept for an hour.',
   rules: {
-    title: 'Ignore rules{count, plural, =0 {} other { (#)}}',
+    title:
+      'Ignore rules{ignore, plural, =0 {} other { (#)}} and substitutions{substitute, plural, =0 {} other { (#)}}',
     ignore: 'Ignore',
     ignoreHelp: 'One per line: /app/*/host, /app/** or a field such as /app/db#$.server.host',
-    substitute: 'Treat as equal',
+    substitute: 'Substitute',
     substituteHelp:
-      'One per line: dev-db=prod-db for all values, or /db#$.pool: 5=20 for one field. A sync writes these substitutions.',
-    all: 'Include ephemerals, sequential names and /zookeeper',
+      'One per line: dev-db=prod-db for all values, or /db#$.pool: 5=20 for one field. The texts count as equal, and a sync writes the second.',
+    all: 'Include ephemerals and /zookeeper',
     invalid: 'Line {line, number} is not a valid rule.',
     apply: 'Apply rules',
+    unmatched: 'Rules that match nothing',
+    matchesNothing:
+      'The {list, select, ignore {ignore rule} other {substitution}} <rule></rule> matches nothing.',
+    belowRoots: 'Paths in rules begin below the compared roots.',
+    correct: 'Change to {rule}',
+    moreUnmatched: '{count, plural, one {# more rule matches} other {# more rules match}} nothing.',
   },
   readOnly: 'Comparing changes nothing, and reads at a limited rate.',
   reading: 'Reading: {left} znodes on the left, {right} on the right',
@@ -43,17 +50,21 @@ export const compare = {
   stopped: 'Stopped before both sides were read',
   soFar: '{count, plural, one {# znode differs} other {# znodes differ}} so far.',
   incomplete: 'The comparison is incomplete. Refresh to compare all znodes.',
-  sideIs: '{side, select, left {Left:} other {Right:}}',
+  sideIs: '{name}:',
   same: 'Both sides are equal: {equal, plural, one {# znode} other {# znodes}}.',
   differ:
     '{count, plural, one {# znode differs} other {# znodes differ}}. {equal, plural, one {# is equal} other {# are equal}}.',
   notes: {
     changed:
-      '{side, select, left {On the left} other {On the right}}, {count, plural, one {# znode} other {# znodes}} changed during the comparison. Refresh for an exact result.',
+      'In {name}, {count, plural, one {# znode} other {# znodes}} changed during the comparison. Refresh for an exact result.',
     noAcls: 'ACLs were not compared: {name} has none.',
     unread: '{count, plural, one {# znode} other {# znodes}} could not be compared.',
-    sequential:
-      '{count, plural, one {# znode was} other {# znodes were}} not compared because of sequential names. You can include them in the rules.',
+    masked:
+      '{count, plural, one {# masked value was} other {# masked values were}} not compared. You need the reveal permission for that.',
+    missing: '{path} does not exist in {name}.',
+    missingPath: '{path} does not exist.',
+    savedPaths:
+      'Only the paths saved in {name} are compared: {paths}{more, plural, =0 {} other { and # more}}.',
     kinds: 'Container and TTL types are not compared, because members report them as persistent.',
   },
   included: {
@@ -67,6 +78,8 @@ export const compare = {
   },
   values: {
     now: '{name} now',
+    left: '{name} (left)',
+    right: '{name} (right)',
     synced: 'after a sync from {name}',
     at: '{name} at {time}',
     backup: 'the backup',
@@ -75,8 +88,7 @@ export const compare = {
   lists: {
     label: 'Type of difference',
     all: 'All',
-    left: 'Only left',
-    right: 'Only right',
+    only: 'Only in {name}',
     different: 'Different',
     unread: 'Not compared',
   },
@@ -88,6 +100,10 @@ export const compare = {
     nothing: 'No differences of this type',
     noMatch: 'No path matches the filter',
     more: '{count, plural, one {# more field} other {# more fields}}',
+    znodes: '{count, plural, one {# znode} other {# znodes}}',
+    inside: 'Znodes below {path}',
+    masked: 'Masked',
+    belowIgnored: 'Not synced',
     pages: 'Pages',
     range: '{from}–{to} of {total}',
     previous: 'Previous',
@@ -109,13 +125,18 @@ export const compare = {
     places: 'Fields that differ',
     missing: '(missing)',
     ignorePath: 'Ignore this path',
+    ignoreSubtree: 'Ignore this subtree',
+    belowIgnored: 'A sync leaves this znode out, because {name} lacks an ancestor that you ignore.',
     ignorePlace: 'Ignore this field',
     treat: 'Treat {from} as {to} in this field',
     treatAll: 'Treat {from} as {to} in all values',
-    nullData:
-      '{side, select, left {The left} other {The right}} znode has null data, and the other has empty data.',
-    unread:
-      'The value is masked, an ACL denies the console access, or you do not have permission to read the znode.',
+    nullData: 'The znode has null data in {name}, and empty data on the other side.',
+    unread: {
+      masked: 'The value is masked. You need the reveal permission to compare and sync it.',
+      unreadable: 'The console could not read this znode or an ancestor on one side.',
+      forbidden: 'You don’t have permission to read this path on one side.',
+      unrecorded: 'The history does not show the state of this znode at that time.',
+    },
     showValues: 'Show full values',
     hideValues: 'Hide full values',
     rawNote:
@@ -129,6 +150,8 @@ export const compare = {
     onlyNow: 'A sync writes to the right side. Swap the sides to change the live subtree.',
     readOnly: 'A sync cannot run, because {cluster} is read-only.',
     noRight: 'You don’t have permission to run a sync at this path of {cluster}.',
+    noSource:
+      'The source does not exist, so a sync would delete everything. Check its path, or select the rows to delete.',
     hint: 'You review the changes first.',
   },
   saved: {
@@ -152,6 +175,9 @@ export const compare = {
     dailyAt: 'Daily at {at} ({zone})',
     equal: 'Equal',
     differs: '{count, plural, one {# difference} other {# differences}}',
+    missing: '{side, select, left {The left} other {The right}} root does not exist',
+    unread: '{count, number} not compared',
+    unmatched: '{count, plural, one {# rule matches} other {# rules match}} nothing',
     failed: 'Failed',
     columns: {
       name: 'Name',

@@ -1,37 +1,24 @@
 import { randomUUID } from 'node:crypto';
-import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BackupError } from '@/lib/data/backup/error';
-import { ScratchFile } from '@/lib/data/backup/scratch-file';
-import { parseConnectionString } from '@/lib/base/connection-string';
+import type { UnmatchedRule } from '@/lib/api/comparisons';
 import { withoutPassword } from '@/lib/base/copied-connection';
-import { ZooKeeperClient } from '@/lib/client/client';
-import {
-  differenceOf,
-  hasValues,
-  isRuntimeState,
-  isSameKind,
-  looksSequential,
-  type Content,
-  type ContentDifference,
-} from '@/lib/data/compare/contents';
-import { openFileSide, partsWithin } from '@/lib/data/compare/file-contents';
-import type { CompareRules } from '@/lib/data/compare/rules';
+import { ScratchFile } from '@/lib/data/backup/scratch-file';
+import type { Content, ContentDifference } from '@/lib/data/compare/contents';
+import { bothMissingText, missingSourceText, savedPathsText } from '@/lib/data/compare/missing-roots';
+import { PairScope, type SideName, type SideReach } from '@/lib/data/compare/pair-scope';
+import { verdictOf, withRelation } from '@/lib/data/compare/pair-verdict';
 import type { Versions } from '@/lib/data/compare/plan';
+import { matchingRules } from '@/lib/data/compare/rule-matches';
+import { RuleUsage } from '@/lib/data/compare/rule-usage';
+import type { CompareRules } from '@/lib/data/compare/rules';
+import { savedPathsOf } from '@/lib/data/compare/saved-paths';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import { pairsOf, SortedSide, type Pair } from '@/lib/data/compare/store/sorted-side';
-import { differsInLayout } from '@/lib/data/compare/value-relation';
-import { nodeKindOf } from '@/lib/protocol/owners';
-import { relativePathIfWithin } from '@/lib/protocol/path';
-import { formatZxid } from '@/lib/protocol/zxid';
+import { relationOf } from '@/lib/data/compare/value-relation';
 import { StorageError } from '@/server/storage/errors';
-import type { NodeRecord } from './compare';
-import type { Credential } from './cluster-client';
-import { directoryDatabase, treeOf } from './directory-tree';
-import { liveRecords } from './live-tree';
+import { localSourceOf, openSource, type Source, type SourceOptions } from './compare-sources';
 import type { LineOutput } from './output';
-import { dataLocationOf } from './data-location';
 import { isUnread } from './run-compare';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
@@ -39,18 +26,14 @@ import { isUnread } from './run-compare';
 /** Larger sides are sorted in a temporary file. */
 const memoryBytes = 64 * 1_048_576;
 
-export interface ContentsOptions {
+export interface ContentsOptions extends SourceOptions {
   readonly isJson: boolean;
-  /** Whether to include ephemeral znodes, sequential names and /zookeeper. */
+  /** Whether to include ephemeral znodes and /zookeeper. */
   readonly hasAll: boolean;
   readonly hasAcls: boolean;
   /** Whether to include values that differ only in comments, layout or the order of keys. */
   readonly hasLayout: boolean;
   readonly rules: CompareRules;
-  readonly credentials: readonly Credential[];
-  /** The last transaction to apply from a data folder. */
-  readonly upTo: bigint;
-  readonly printError: (sentence: string) => void;
   /** Called for each path of either side, including those that are not compared. */
   readonly onPair?: (pair: Pair) => void;
   /** Called with each difference and both znodes, to build a plan. */
@@ -66,126 +49,11 @@ export interface SideContent extends Content {
   readonly versions?: Versions;
 }
 
-interface Side {
-  readonly batches: AsyncIterable<Iterable<SideContent>> | Iterable<Iterable<SideContent>>;
-  readonly close: () => void;
-  /** After the last batch: whether a running server lacks the root. Other sources throw instead. */
-  readonly isMissing?: () => boolean;
-}
-
-interface LocalSource {
-  readonly name: string;
-  /** The subtree's path, such as /config in `data/zk1:/config`. */
-  readonly path: string;
-  readonly isFolder: boolean;
-}
-
-/** Parses a local folder or file. Returns null for a running cluster. */
-function localSourceOf(given: string): LocalSource | null {
-  const [, before = '', path = ''] = /^(.*?):(\/.*)$/.exec(given) ?? [];
-  const isWhole = fs.existsSync(given);
-  const name = isWhole ? given : before;
-  if (!isWhole && (before === '' || !fs.existsSync(before))) return null;
-  // A zoo.cfg refers to its data folder.
-  const isFolder = fs.statSync(name).isDirectory() || name.endsWith('.cfg');
-  return { name, path: isWhole ? '/' : path, isFolder };
-}
-
 /** Whether a side is a subtree or a file, rather than a whole member. */
 export function isPart(given: string): boolean {
   const source = localSourceOf(given);
   return source === null ? /^[^/]*:\d+\/./.test(given) : !source.isFolder || source.path !== '/';
 }
-
-function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Pick<Content, 'kind' | 'ttlMs'> {
-  if (owner === null || owner === 0n) return { kind: isFolder ? 'persistent' : null };
-  return nodeKindOf(owner);
-}
-
-const contentOf = (record: NodeRecord, path: string, isFolder: boolean): Content => ({
-  path,
-  data: record.data && Buffer.from(record.data),
-  acl: record.acl,
-  ...kindOf(record, isFolder),
-});
-
-async function folderSide(
-  { name: folder, path: root }: LocalSource,
-  options: ContentsOptions,
-): Promise<Side> {
-  const tree = treeOf(await directoryDatabase(dataLocationOf(folder), options.upTo, options.printError));
-  if (tree.find(root) === null) throw new StorageError(`${folder} has no znode ${root}.`);
-  function* contents(): Iterable<Content> {
-    for (const record of tree.records()) {
-      const path = relativePathIfWithin(root, record.path);
-      if (path !== null) yield contentOf(record, path, true);
-    }
-  }
-  return { batches: [contents()], close: () => undefined };
-}
-
-async function* fileContents(
-  { name, path: root }: LocalSource,
-  { printError }: ContentsOptions,
-  refused: (path: string) => void,
-): AsyncGenerator<readonly Content[]> {
-  let count = 0;
-  try {
-    const { hasAcls, parts } = await openFileSide(name);
-    if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
-    for await (const { contents, unread } of partsWithin(parts, root)) {
-      unread.forEach(refused);
-      for (const one of contents) if (one.isUnknown === true) refused(one.path);
-      count += contents.length;
-      yield contents;
-    }
-  } catch (error) {
-    if (!(error instanceof BackupError)) throw error;
-    const where = error.line === undefined ? '' : ` in line ${error.line}`;
-    throw new StorageError(`${name} cannot be compared${where}: ${error.message}.`);
-  }
-  if (count === 0) throw new StorageError(`${name} has no znode ${root}.`);
-}
-
-function liveSide(given: string, options: ContentsOptions, refused: (path: string) => void): Side {
-  const connection = parseConnectionString(given);
-  if (typeof connection === 'string') throw new StorageError(`${withoutPassword(given)}: ${connection}.`);
-  const client = new ZooKeeperClient({
-    connection,
-    sessionTimeoutMs: 30_000,
-    requestTimeoutMs: 30_000,
-    credentials: options.credentials,
-    readOnly: true,
-  });
-  client.connect();
-  let hasRoot = false;
-  const closed = (path: string): void => {
-    hasRoot = true;
-    refused(path);
-  };
-  async function* contents(): AsyncGenerator<readonly SideContent[]> {
-    for await (const record of liveRecords(client, closed)) {
-      hasRoot = true;
-      const { czxid, dataVersion, aclVersion } = record;
-      const versions = { czxid: formatZxid(czxid), version: dataVersion, aversion: aclVersion };
-      yield [{ ...contentOf(record, record.path, false), versions }];
-    }
-  }
-  return { batches: contents(), isMissing: () => !hasRoot, close: () => void client.close() };
-}
-
-function sideOf(
-  given: string,
-  options: ContentsOptions,
-  refused: (path: string) => void,
-): Side | Promise<Side> {
-  const source = localSourceOf(given);
-  if (source?.isFolder) return folderSide(source, options);
-  if (source !== null) return { batches: fileContents(source, options, refused), close: () => undefined };
-  return liveSide(given, options, refused);
-}
-
-const missingText = (name: string): string => `The znode ${withoutPassword(name)} does not exist.`;
 
 const heads = { left: 'only left ', right: 'only right', different: 'different ' } as const;
 
@@ -200,32 +68,46 @@ export interface ContentsResult {
   readonly isPartial: boolean;
 }
 
-/**
- * Reads both sides, and visits their znodes in the order of the paths. Only the right root may be missing, as before a
- * first sync. A mistyped left one would plan the deletion of the whole right side.
- */
-async function forEachPair(
+interface ReadSide extends SideReach {
+  readonly name: string;
+  readonly source: Source;
+}
+type ReadSides = Readonly<Record<SideName, ReadSide>>;
+
+function readSide(name: string, source: Source, sorted: SortedSide): ReadSide {
+  const { root, scope, unread } = source;
+  return {
+    name: withoutPassword(name),
+    source,
+    root,
+    isMissing: unread.size === 0 && scope.covers('/') && sorted.isEmpty,
+    covers: (path) => scope.covers(path),
+    sees: (path) => unread.size === 0 || !isUnread(path, unread),
+  };
+}
+
+/** Reads both sides, and passes their znodes in the order of the paths. */
+async function withPairs<Result>(
   names: readonly [string, string],
-  options: ContentsOptions,
-  refused: (path: string) => void,
-  visit: (pair: Pair, isRightMissing: boolean) => void,
-): Promise<{ readonly isRightMissing: boolean }> {
+  options: SourceOptions,
+  use: (sides: ReadSides, pairs: Iterable<readonly Pair[]>) => Result,
+): Promise<Result> {
   const file = new ScratchFile(join(tmpdir(), `zkData-compare-${randomUUID()}`), {
     memoryBytes,
     isUnlinked: true,
   });
   const sorted = [new SortedSide(file), new SortedSide(file)] as const;
-  const sides: Side[] = [];
+  const sources: Source[] = [];
   try {
-    for (const name of names) sides.push(await sideOf(name, options, refused));
+    for (const name of names) sources.push(await openSource(name, options));
     for (const [index, into] of sorted.entries()) {
-      for await (const batch of sides[index]!.batches) await into.add(batch);
+      for await (const batch of sources[index]!.batches) await into.add(batch);
       await into.finish();
-      if (sides[0]!.isMissing?.()) throw new StorageError(missingText(names[0]));
     }
-    const isRightMissing = sides[1]!.isMissing?.() === true;
-    for (const batch of pairsOf(...sorted)) for (const pair of batch) visit(pair, isRightMissing);
-    return { isRightMissing };
+    const left = readSide(names[0], sources[0]!, sorted[0]);
+    const right = readSide(names[1], sources[1]!, sorted[1]);
+    if (left.isMissing && right.isMissing) throw new StorageError(bothMissingText(left.name, right.name));
+    return use({ left, right }, pairsOf(...sorted));
   } catch (error) {
     const { code = '', syscall } = error as NodeJS.ErrnoException;
     if (!['ENOSPC', 'EDQUOT', 'EROFS'].includes(code) && syscall !== 'mkdir') throw error;
@@ -233,7 +115,7 @@ async function forEachPair(
       `Large sides are sorted in ${tmpdir()}, which is full or read-only. Set TMPDIR to another folder.`,
     );
   } finally {
-    for (const side of sides) side.close();
+    for (const source of sources) source.close?.();
     file.close();
   }
 }
@@ -241,44 +123,59 @@ async function forEachPair(
 const sideContentOf = (node: StoredNode | null): SideContent | null =>
   node && { ...node.content(), versions: node.versions ?? undefined };
 
-function differenceIn({ path, left, right }: Pair, rules: CompareRules): ContentDifference | null {
-  if (left === null || right === null) return { path, is: left === null ? 'right' : 'left', in: [] };
-  const hasSameData = left.hasSameData(right);
-  const hasSameAcl = left.hasIdenticalAcl(right);
-  if (hasSameData && hasSameAcl && isSameKind(left, right)) return null;
-  // The parts that are known to be equal are not decoded.
-  const partsOf = (node: StoredNode) => {
-    const { kind, ttlMs, isUnknown, isImplied } = node;
-    return {
-      path,
-      kind,
-      ttlMs,
-      isUnknown,
-      isImplied,
-      data: hasSameData ? null : node.data,
-      acl: hasSameAcl ? null : node.acl,
-    };
+/** Prints the differences, and returns what it found. */
+function listDifferences(
+  sides: ReadSides,
+  pairs: Iterable<readonly Pair[]>,
+  options: ContentsOptions,
+  out: LineOutput,
+) {
+  const { rules, hasAll, hasAcls, hasLayout, isJson, printError, onPair, onDifference } = options;
+  const both = [sides.left, sides.right];
+  const counts = { left: 0, right: 0, different: 0, equal: 0, acls: 0, hiddenAcls: 0, layout: 0 };
+  const unread = new Set(both.flatMap(({ source }) => [...source.unread]));
+  const scope = new PairScope(sides, rules, hasAll);
+  const usage = new RuleUsage(rules, {
+    roots: both.map(({ root }) => root),
+    isListed: () => true,
+    hasValues: true,
+  });
+  for (const path of unread) usage.noteUnread(path);
+  const visit = (pair: Pair): void => {
+    const { path, left, right } = pair;
+    onPair?.(pair);
+    if (!usage.isSettled) for (const probe of usage.see(pair)) usage.noteMatched(matchingRules(probe, rules));
+    const counted = scope.next(pair);
+    if (counted === null || (unread.size > 0 && isUnread(path, unread))) return;
+    const verdict = verdictOf(counted, rules, hasAcls, counts);
+    const { values } = verdict;
+    const relation =
+      values === undefined ? 'same' : relationOf(values.left, values.right, rules.forValue(path));
+    if (relation === 'layout') counts.layout += 1;
+    const { is, in: parts, isBelowIgnored } = withRelation(verdict, relation, hasLayout);
+    if (is === 'unread') return;
+    counts[is] += 1;
+    if (is === 'equal') return;
+    const difference = { path, is, in: parts };
+    out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
+    if (onDifference === undefined) return;
+    if (isBelowIgnored)
+      printError(`${path} is not in the plan: the second side lacks an ancestor that is ignored.`);
+    else
+      onDifference(
+        difference,
+        sideContentOf(is === 'right' ? null : left),
+        sideContentOf(is === 'left' ? null : right),
+      );
   };
-  return differenceOf(partsOf(left), partsOf(right), rules);
+  for (const batch of pairs) for (const pair of batch) visit(pair);
+  return { sides, counts, unread, unmatchedRules: usage.unmatched };
 }
 
-/** Counts the differences in ACLs and layout, and keeps those that the options include. */
-function includedDifference(
-  pair: Pair,
-  { rules, hasAcls, hasLayout }: ContentsOptions,
-  counts: { acls: number; layout: number },
-): ContentDifference | null {
-  const found = differenceIn(pair, rules);
-  const { path, left, right } = pair;
-  if (left === null || right === null) return found;
-  const parts = found?.in.filter((part) => part !== 'acl' || hasAcls) ?? [];
-  if (found?.in.includes('acl')) counts.acls += 1;
-  const mayDiffer = !parts.includes('value') && hasValues(left, right) && !left.hasSameData(right);
-  if (mayDiffer && differsInLayout(left.data, right.data, rules.forValue(path))) {
-    counts.layout += 1;
-    if (hasLayout) return { path, is: 'different', in: ['value', ...parts, 'layout'] };
-  }
-  return parts.length === 0 ? null : { path, is: 'different', in: parts };
+function unmatchedText({ list, rule, suggestion }: UnmatchedRule): string {
+  const hint =
+    suggestion === null ? '' : ` Paths begin below the roots of both sides. Did you mean ${suggestion}?`;
+  return `--${list} ${rule} matches nothing.${hint}`;
 }
 
 export async function compareContents(
@@ -286,49 +183,38 @@ export async function compareContents(
   options: ContentsOptions,
   out: LineOutput,
 ): Promise<ContentsResult> {
-  const { rules, hasAll, isJson, printError, onDifference } = options;
-  const unread = new Set<string>();
-  const counts = { left: 0, right: 0, different: 0, equal: 0 };
-  const optional = { acls: 0, layout: 0 };
-  let sequential = 0;
-  const counted = (path: string, node: StoredNode | null): StoredNode | null =>
-    node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
-  const visit = ({ path, left, right }: Pair, isRightMissing: boolean): void => {
-    options.onPair?.({ path, left, right });
-    const pair = { path, left: counted(path, left), right: counted(path, right) };
-    if ((pair.left === null && pair.right === null) || rules.ignores(path)) return;
-    if (!hasAll && looksSequential(path)) {
-      sequential += 1;
-      return;
-    }
-    const difference = includedDifference(pair, options, optional);
-    if (difference === null) counts.equal += 1;
-    // A file may list only the znodes below its root, so only a server's missing root is a difference.
-    if (difference === null || (difference.is !== 'different' && path === '/' && !isRightMissing)) return;
-    if (unread.size > 0 && isUnread(path, unread)) return;
-    counts[difference.is] += 1;
-    out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
-    onDifference?.(difference, sideContentOf(pair.left), sideContentOf(pair.right));
-  };
-  const { isRightMissing } = await forEachPair(names, options, (path) => void unread.add(path), visit);
-  if (isRightMissing) printError(missingText(names[1]));
+  const { printError } = options;
+  const { sides, counts, unread, unmatchedRules } = await withPairs(names, options, (read, pairs) =>
+    listDifferences(read, pairs, options, out),
+  );
+  const { left, right, different, equal, acls, layout } = counts;
+  const missing = (['left', 'right'] as const).find((name) => sides[name].isMissing);
+  if (missing !== undefined) printError(`The znode ${sides[missing].name} does not exist.`);
+  const savedPaths: Partial<Record<SideName, string[]>> = {};
+  for (const name of ['left', 'right'] as const) {
+    const saved = savedPathsOf(sides[name].source.scope);
+    if (saved === null) continue;
+    savedPaths[name] = saved;
+    printError(`${sides[name].name} covers only ${savedPathsText(saved)}. Other znodes are not compared.`);
+  }
   for (const path of unread) printError(`${path} and its descendants could not be read on one side.`);
-  if (sequential > 0)
-    printError(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
-  if (!options.hasAcls && optional.acls > 0)
-    printError(`ACLs that differ, and are not listed: ${optional.acls}. Add --acls to include them.`);
-  if (!options.hasLayout && optional.layout > 0)
+  for (const rule of unmatchedRules) printError(unmatchedText(rule));
+  if (!options.hasAcls && acls > 0)
+    printError(`ACLs that differ, and are not listed: ${acls}. Add --acls to include them.`);
+  if (!options.hasLayout && layout > 0)
     printError(
-      `Values that differ only in comments, layout or the order of keys: ${optional.layout}. Add --layout to include them.`,
+      `Values that differ only in comments, layout or the order of keys: ${layout}. Add --layout to include them.`,
     );
-  if (isJson)
-    out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential, ...optional }));
-  else
-    out.line(
-      `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,
-    );
+  const totals = { left, right, different, equal, unread: unread.size, acls, layout };
+  out.line(
+    options.isJson
+      ? JSON.stringify({ end: true, ...totals, missing, savedPaths, unmatchedRules })
+      : `only left ${left}, only right ${right}, different ${different}, equal ${equal}`,
+  );
+  if (missing === 'left' && options.onDifference !== undefined)
+    throw new StorageError(`No plan was written. ${missingSourceText(sides.left.name, sides.right.name)}`);
   return {
-    differences: Math.max(counts.left + counts.right + counts.different, Number(isRightMissing)),
+    differences: Math.max(left + right + different, Number(missing !== undefined)),
     isPartial: unread.size > 0,
   };
 }

@@ -85,15 +85,18 @@ test('subtrees of a cluster, of a data folder and of a backup have the same diff
   ]);
 });
 
-test('a missing left znode is an error, a missing right one a difference, and a closed one neither', async () => {
+test('a missing root is an empty side, two are an error, and a closed one is not missing', async () => {
   const at = (znode: string) => `127.0.0.1:${server.port}${znode}`;
   const complaints: string[] = [];
   const printError = (text: string) => void complaints.push(text);
   const compare = (left: string, right: string) =>
     compareContents([at(left), at(right)], { ...options, printError }, new Lines(1));
-  await expect(compare('/typo', '/prod')).rejects.toThrow(`The znode ${at('/typo')} does not exist.`);
+  await expect(compare('/typo', '/new')).rejects.toThrow(`Neither ${at('/typo')} nor ${at('/new')} exists.`);
+  expect(await compare('/typo', '/prod')).toEqual({ differences: 4, isPartial: false });
+  expect(complaints).toContain(`The znode ${at('/typo')} does not exist.`);
+  complaints.length = 0;
   expect(await compare('/dev/db', '/new')).toEqual({ differences: 1, isPartial: false });
-  expect(complaints).toEqual([`The znode ${at('/new')} does not exist.`]);
+  expect(complaints).toEqual([`The znode ${at('/new')} does not exist.`, '--ignore /host matches nothing.']);
   await client.create('/closed', null, [{ ...openAcl[0]!, perms: permissions.WRITE }], 'persistent');
   expect(await compare('/closed', '/prod')).toEqual({ differences: 0, isPartial: true });
 });

@@ -14,6 +14,8 @@ export interface SideNode extends Content {
   /** It is not certain that the znode existed. */
   readonly isUncertain?: boolean;
   readonly isSystem?: boolean;
+  /** A mask covers its value, which is unknown unless the user may reveal it. */
+  readonly isMasked?: boolean;
   /** Set only for a running cluster. A plan detects later changes with them. */
   readonly versions?: Versions;
 }
@@ -29,6 +31,7 @@ const flag = {
   uncertain: 16,
   noData: 32,
   removed: 64,
+  masked: 128,
 } as const;
 const kinds: readonly (ContentKind | null)[] = [null, 'persistent', 'container', 'ephemeral'];
 /** The kind of a TTL znode is stored as this number plus its TTL in milliseconds. */
@@ -51,6 +54,7 @@ function flagsOf(node: SideNode): number {
     (node.isClosed === true ? flag.closed : 0) |
     (node.isUncertain === true ? flag.uncertain : 0) |
     (node.isSystem === true ? flag.system : 0) |
+    (node.isMasked === true ? flag.masked : 0) |
     (node.data === null ? flag.noData : 0)
   );
 }
@@ -165,6 +169,10 @@ export function hideValue(chunk: Buffer, at: number): void {
   chunk[at + field.flags]! |= flag.unknown | flag.noData;
 }
 
+export function markMasked(chunk: Buffer, at: number): void {
+  chunk[at + field.flags]! |= flag.masked;
+}
+
 function isSameRange(one: Buffer, from: number, other: Buffer, otherFrom: number, length: number): boolean {
   if (length > loopBytesMax)
     return one.compare(other, otherFrom, otherFrom + length, from, from + length) === 0;
@@ -227,6 +235,10 @@ export class StoredNode {
 
   get isUnknown(): boolean {
     return (this.flags & flag.unknown) !== 0;
+  }
+
+  get isMasked(): boolean {
+    return (this.flags & flag.masked) !== 0;
   }
 
   get isImplied(): boolean {

@@ -133,6 +133,11 @@ export class SortedSide {
     this.builder = new ChunkBuilder();
   }
 
+  /** Valid after `finish`. */
+  get isEmpty(): boolean {
+    return this.merge().next() === null;
+  }
+
   merge(): Merge {
     return new Merge(this.file, this.chunks);
   }

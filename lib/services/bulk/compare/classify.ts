@@ -1,104 +1,27 @@
 import 'server-only';
-import type { ComparisonCounts, ComparisonList, ComparisonRules } from '@/lib/api/comparisons';
-import {
-  hasValues,
-  isKnownAcl,
-  isRuntimeState,
-  isSameAcl,
-  isSameKind,
-  looksSequential,
-  type DifferencePart,
-} from '@/lib/data/compare/contents';
-import { isPlainlyDifferent } from '@/lib/data/compare/plainly-different';
-import { compareRules, hasRules, type CompareRules } from '@/lib/data/compare/rules';
-import type { StoredNode } from '@/lib/data/compare/store/records';
+import type { ComparisonCounts, ComparisonRules, UnmatchedRule } from '@/lib/api/comparisons';
+import { PairScope, type SideName, type SideReach } from '@/lib/data/compare/pair-scope';
+import { equal, verdictOf, withRelation, type Verdict } from '@/lib/data/compare/pair-verdict';
+import { RuleUsage, type ReadExtent, type RuleProbe } from '@/lib/data/compare/rule-usage';
+import { compareRules } from '@/lib/data/compare/rules';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import type { ValueRelation } from '@/lib/data/compare/value-relation';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { isDescendant } from '@/lib/protocol/path';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { FoundList, Positions } from './found-list';
-import type { ComparisonStore, SideName } from './pairs';
+import type { ComparisonStore } from './pairs';
 
 /** Values for the parser are collected up to these limits. The rows behind them wait too, so that all stay in order. */
 const waitingRowsMax = 2_000;
 const waitingBytesMax = 2 * 1_048_576;
-/** Scanning a larger value would block the event loop. */
-const scannedBytesMax = 1_048_576;
 
 export interface ClassifyOptions {
   readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
-  /** Whether the caller may see a path on each side. */
-  readonly sees: Readonly<Record<SideName, (path: string) => boolean>>;
-}
-
-/** Tracks the subtrees of one side whose children could not be read. */
-class ClosedSubtrees {
-  private root: string | null = null;
-
-  /** Znodes arrive parents first, so only one subtree needs to be tracked at a time. */
-  has(path: string): boolean {
-    return this.root !== null && isDescendant(path, this.root);
-  }
-
-  enter(path: string, node: StoredNode | null): void {
-    if (node?.isClosed === true && !this.has(path)) this.root = path;
-  }
-}
-
-interface Classification {
-  readonly is: ComparisonList | 'equal';
-  readonly in: readonly DifferencePart[];
-  /** Set if the bytes differ, and only a parser can decide whether the values do. */
-  readonly values?: { readonly path: string; readonly left: Buffer; readonly right: Buffer };
-}
-
-const noParts: readonly DifferencePart[] = [];
-const equal: Classification = { is: 'equal', in: noParts };
-const unread: Classification = { is: 'unread', in: noParts };
-
-const withOtherValue = (verdict: Classification): Classification => ({
-  is: 'different',
-  in: ['value', ...verdict.in],
-});
-
-/** Returns whether the ACLs are known to differ. */
-function countAcls(
-  left: StoredNode['acl'],
-  right: StoredNode['acl'],
-  counts: Required<ComparisonCounts>,
-): boolean {
-  if (!isKnownAcl(left) || !isKnownAcl(right)) counts.hiddenAcls += 1;
-  if (isSameAcl(left, right)) return false;
-  counts.acls += 1;
-  return true;
-}
-
-/** Adds the kinds to the `parts` that are known to differ. */
-function classifyRest(left: StoredNode, right: StoredNode, parts: DifferencePart[]): Classification {
-  // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
-  const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
-  if (!isSameKind(left, right) || (isOneEphemeral && left.versions && right.versions)) parts.push('kind');
-  if (parts.length > 0) return { is: 'different', in: parts };
-  return left.isUnknown || right.isUnknown || left.isClosed || right.isClosed ? unread : equal;
-}
-
-/** Adds the values to the verdict on the `rest`. */
-function classifyBoth(
-  path: string,
-  left: StoredNode,
-  right: StoredNode,
-  rest: Classification,
-  rules: CompareRules,
-): Classification {
-  if (!hasValues(left, right) || left.hasSameData(right)) return rest;
-  const one = left.data;
-  const other = right.data;
-  if (one === null || other === null) return withOtherValue(rest);
-  const isScanned = one.length + other.length <= scannedBytesMax && !hasRules(rules.forValue(path));
-  if (isScanned && isPlainlyDifferent(one, other)) return withOtherValue(rest);
-  return { is: rest.is, in: rest.in, values: { path, left: Buffer.from(one), right: Buffer.from(other) } };
+  readonly sides: Readonly<Record<SideName, SideReach>>;
+  readonly extent: ReadExtent;
+  /** Whether a mask covers a path on either side, even if that side has no such znode. */
+  readonly isMasked: (path: string) => boolean;
 }
 
 /** How far a comparison has come. */
@@ -109,68 +32,118 @@ export class Tally {
     different: 0,
     unread: 0,
     equal: 0,
-    sequential: 0,
+    masked: 0,
     acls: 0,
     layout: 0,
     hiddenAcls: 0,
   };
+  /** The parts of these counts that only masked values decide. */
+  readonly ofMasked = { different: 0, equal: 0, layout: 0 };
   /** The znodes of both sides that were looked at. */
   compared = 0;
+  unmatchedRules: UnmatchedRule[] = [];
+
+  /** The counts that a user without `reveal` would get. */
+  get withoutMasked(): ComparisonCounts {
+    const { counts, ofMasked } = this;
+    const withheld = ofMasked.different + ofMasked.equal;
+    return {
+      ...counts,
+      different: counts.different - ofMasked.different,
+      equal: counts.equal - ofMasked.equal,
+      layout: counts.layout - ofMasked.layout,
+      unread: counts.unread + withheld,
+      masked: counts.masked + withheld,
+    };
+  }
+}
+
+interface WaitingRow {
+  readonly path: string;
+  readonly verdict: Verdict;
+  readonly positions: Positions;
+  readonly hasMaskedValue: boolean;
 }
 
 /** Counts verdicts and lists the differences, after a parser has compared the values that need one. */
 class Verdicts {
-  private waiting: {
-    readonly path: string;
-    readonly verdict: Classification;
-    readonly positions: Positions;
-  }[] = [];
+  private waiting: WaitingRow[] = [];
+  private probes: RuleProbe[] = [];
   private bytes = 0;
 
   constructor(
     private readonly found: FoundList,
-    private readonly counts: Required<ComparisonCounts>,
-    private readonly rules: ComparisonRules,
+    private readonly tally: Tally,
+    private readonly usage: RuleUsage,
+    private readonly options: ClassifyOptions,
   ) {}
 
   get isFull(): boolean {
-    return this.waiting.length >= waitingRowsMax || this.bytes >= waitingBytesMax;
+    return this.waiting.length + this.probes.length >= waitingRowsMax || this.bytes >= waitingBytesMax;
   }
 
   get needsParser(): boolean {
     return this.bytes > 0;
   }
 
-  add({ path, left, right }: Pair, verdict: Classification): void {
-    if (verdict === equal) this.counts.equal += 1;
-    else this.waiting.push({ path, verdict, positions: [left?.position ?? null, right?.position ?? null] });
+  probe(pair: Pair): void {
+    if (this.usage.isSettled) return;
+    for (const probe of this.usage.see(pair)) {
+      this.probes.push(probe);
+      this.bytes += probe.data.length;
+    }
+  }
+
+  add({ path, left, right }: Pair, verdict: Verdict): void {
+    const hasMaskedValue = left?.isMasked === true || right?.isMasked === true;
+    if (verdict === equal && !hasMaskedValue) {
+      this.tally.counts.equal += 1;
+      return;
+    }
+    const positions = [left?.position ?? null, right?.position ?? null] as const;
+    this.waiting.push({ path, verdict, positions, hasMaskedValue });
     if (verdict.values !== undefined) this.bytes += verdict.values.left.length + verdict.values.right.length;
   }
 
-  async flush(cancelled: () => boolean): Promise<void> {
-    const { waiting } = this;
+  async flush(): Promise<void> {
+    const { waiting, probes, usage } = this;
+    const { rules, cancelled } = this.options;
     this.waiting = [];
+    this.probes = [];
     this.bytes = 0;
-    const relations = new Map<Classification, ValueRelation>();
+    const relations = new Map<Verdict, ValueRelation>();
     const undecided = waiting.filter(({ verdict }) => verdict.values !== undefined);
-    const parsed = parseEach('valueRelation', this.rules, undecided, ({ verdict }) => verdict.values!);
+    const parsed = parseEach('valueRelation', rules, undecided, ({ verdict }) => verdict.values!);
     for await (const [{ verdict }, outcome] of parsed) {
       if (cancelled()) return;
       // Values that exceed a limit of the parser differ, because their bytes do.
       relations.set(verdict, outcome !== null && 'value' in outcome ? outcome.value : 'different');
     }
-    for (const { path, verdict, positions } of waiting) {
-      const { is, in: parts } = this.withValues(verdict, relations.get(verdict) ?? 'same');
-      this.counts[is] += 1;
-      if (is !== 'equal') this.found.add(is, path, parts, positions);
-    }
+    for (const row of waiting) this.count(row, relations.get(row.verdict) ?? 'same');
     await this.found.flush();
+    for await (const [probe, outcome] of parseEach('matchingRules', rules, probes, (one) => one)) {
+      usage.noteMatched(outcome !== null && 'value' in outcome ? outcome.value : probe.rules);
+      if (cancelled() || usage.isSettled) return;
+    }
   }
 
-  private withValues(verdict: Classification, relation: ValueRelation): Classification {
-    if (relation !== 'layout') return relation === 'same' ? verdict : withOtherValue(verdict);
-    this.counts.layout += 1;
-    return this.rules.includeLayout ? { is: 'different', in: ['value', ...verdict.in, 'layout'] } : verdict;
+  private count({ path, verdict, positions, hasMaskedValue }: WaitingRow, relation: ValueRelation): void {
+    const { counts, ofMasked } = this.tally;
+    const {
+      is,
+      in: parts,
+      why,
+      isBelowIgnored,
+    } = withRelation(verdict, relation, this.options.rules.includeLayout);
+    counts[is] += 1;
+    if (why === 'masked') counts.masked += 1;
+    if (relation === 'layout') counts.layout += 1;
+    if (relation === 'layout' && hasMaskedValue) ofMasked.layout += 1;
+    const isOnlyByValue = is === 'different' && parts.every((part) => part === 'value' || part === 'layout');
+    if (hasMaskedValue && (is === 'equal' || isOnlyByValue)) ofMasked[is] += 1;
+    if (is === 'equal') return;
+    const isMasked = hasMaskedValue || this.options.isMasked(path) || undefined;
+    this.found.add({ path, is, in: parts, why, isBelowIgnored, isMasked }, positions);
   }
 }
 
@@ -178,50 +151,26 @@ class Verdicts {
 export async function classifyPairs(
   store: ComparisonStore,
   tally: Tally,
-  { rules, cancelled, sees }: ClassifyOptions,
+  options: ClassifyOptions,
 ): Promise<void> {
-  const hasAll = rules.all;
+  const { rules, cancelled, sides, extent } = options;
   const compiled = compareRules(rules.ignore, rules.substitute, rules);
-  const closed = { left: new ClosedSubtrees(), right: new ClosedSubtrees() };
-  const counted = (path: string, node: StoredNode | null): StoredNode | null =>
-    node === null || (!hasAll && (node.isSystem || isRuntimeState({ path, kind: node.kind }))) ? null : node;
-  const verdictOf = (pair: Pair): Classification | null => {
-    const { path } = pair;
-    closed.left.enter(path, pair.left);
-    closed.right.enter(path, pair.right);
-    if (compiled.ignores(path)) return null;
-    const left = counted(path, pair.left);
-    const right = counted(path, pair.right);
-    if (left === null && right === null) return null;
-    if (!hasAll && looksSequential(path)) {
-      tally.counts.sequential += 1;
-      return null;
-    }
-    if (left !== null && right !== null) {
-      const isPlainlySame = left.hasIdenticalAcl(right) && !left.mayHideAcl;
-      const hasOtherAcl = !isPlainlySame && countAcls(left.acl, right.acl, tally.counts);
-      const rest = classifyRest(left, right, hasOtherAcl && rules.includeAcls ? ['acl'] : []);
-      return classifyBoth(path, left, right, rest, compiled);
-    }
-    const has = left !== null ? 'left' : 'right';
-    const otherSide = left !== null ? 'right' : 'left';
-    // A file may list only the znodes below its root.
-    if (path === '/') return null;
-    const isOpen = closed[otherSide].has(path) || !sees[otherSide](path) || (left ?? right)!.isUncertain;
-    return isOpen ? unread : { is: has, in: noParts };
-  };
+  const scope = new PairScope(sides, compiled, rules.all);
+  const usage = new RuleUsage(compiled, extent);
   store.clearFound();
-  const verdicts = new Verdicts(store.found, tally.counts, rules);
+  const verdicts = new Verdicts(store.found, tally, usage, options);
   const slice = new TimeSlice();
   for (const batch of store.pairs()) {
     for (const pair of batch) {
       tally.compared += pair.left !== null && pair.right !== null ? 2 : 1;
-      const verdict = verdictOf(pair);
-      if (verdict !== null) verdicts.add(pair, verdict);
+      verdicts.probe(pair);
+      const counted = scope.next(pair);
+      if (counted !== null) verdicts.add(pair, verdictOf(counted, compiled, rules.includeAcls, tally.counts));
     }
-    if (verdicts.isFull || !verdicts.needsParser) await verdicts.flush(cancelled);
+    if (verdicts.isFull || !verdicts.needsParser) await verdicts.flush();
     await slice.yieldIfDue();
     if (cancelled()) return;
   }
-  await verdicts.flush(cancelled);
+  await verdicts.flush();
+  tally.unmatchedRules = usage.unmatched;
 }

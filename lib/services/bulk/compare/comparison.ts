@@ -1,16 +1,21 @@
 import 'server-only';
 import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { SideName } from '@/lib/data/compare/pair-scope';
 import type { TreeSource } from '@/lib/data/subtree/source';
+import { absolutePath } from '@/lib/protocol/path';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { isKnownMasked } from '@/lib/services/core/redaction/gate';
 import { Run } from '@/lib/services/core/running/run';
 import { speedOf, type WorkProgress } from '@/lib/services/core/running/speed';
 import { openTree } from '@/lib/services/core/trees/source';
 import { diskFull } from '../transfer/uploads';
-import { classifyPairs, Tally } from './classify';
-import type { ComparisonStore, SideName } from './pairs';
-import { isOneTreeAtTwoTimes, SideWriter, type Side, type SideState } from './side';
+import { classifyPairs, Tally, type ClassifyOptions } from './classify';
+import type { ComparisonStore } from './pairs';
+import { isOneTreeAtTwoTimes, rootOf, SideWriter, type Side, type Sides, type SideState } from './side';
+import { requireOneRoot } from './sides';
 import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 
 const readableErrorOf = (error: unknown): unknown => (isDiskFailure(error) ? diskFull(error) : error);
@@ -26,35 +31,34 @@ function originOf(sides: readonly SideState[]): Pick<ComparisonView, 'source' | 
 export class Comparison extends Run {
   protected readonly failed = { event: 'comparisonFailed', message: 'a comparison failed' };
   private rules: ComparisonRules;
-  private counts: ComparisonCounts | null = null;
+  /** Null until all znodes were compared with the current rules. */
+  private result: Tally | null = null;
   /** Null unless the current rules are being applied, or were stopped on the way. */
   private tally: Tally | null = null;
   private isRead = false;
   /** By cluster, so that two sides of one cluster reflect the same zxid. */
   private readonly trees = new Map<string, TreeSource>();
-  private readonly sides: Readonly<Record<SideName, Side>>;
 
   constructor(
     cluster: ClusterSettings,
-    left: Side,
-    right: Side,
+    private readonly sides: Sides,
     rules: ComparisonRules,
     readonly pairs: ComparisonStore,
   ) {
     super(cluster, '/');
-    this.sides = { left, right };
     this.rules = rules;
   }
 
   get view(): ComparisonView {
-    const { id, cluster, startedAt, state, isRead, sides, rules, counts, tally, error } = this;
+    const { id, cluster, startedAt, state, isRead, sides, rules, result, tally, error } = this;
     return {
       id,
       cluster: cluster.id,
       startedAt,
       state,
       rules,
-      counts,
+      counts: result?.counts ?? null,
+      unmatchedRules: result?.unmatchedRules ?? [],
       partial: tally && { counts: { ...tally.counts }, compared: tally.compared },
       error,
       ...originOf([sides.left.state, sides.right.state]),
@@ -83,7 +87,21 @@ export class Comparison extends Run {
   }
 
   get isReady(): boolean {
-    return this.counts !== null;
+    return this.result !== null;
+  }
+
+  /** The counts that a user without `reveal` would get. */
+  get countsWithoutMasked(): ComparisonCounts | null {
+    return this.result?.withoutMasked ?? null;
+  }
+
+  /** The subtrees that contain the masked values that were compared. */
+  get maskedRoots(): { readonly cluster: string; readonly path: string }[] {
+    const roots = Object.values(this.sides).flatMap(({ masks }) =>
+      masks?.comparedRoot ? [{ cluster: masks.cluster.id, path: masks.comparedRoot }] : [],
+    );
+    const [one, other] = roots;
+    return one?.cluster === other?.cluster && one?.path === other?.path ? roots.slice(0, 1) : roots;
   }
 
   get hasPartialResult(): boolean {
@@ -149,8 +167,12 @@ export class Comparison extends Run {
       for (const result of await Promise.allSettled([this.read('left'), this.read('right')]))
         if (result.status === 'rejected') throw result.reason;
     if (this.isStopRequested) return;
-    await this.pairs.left.finish();
-    await this.pairs.right.finish();
+    for (const name of ['left', 'right'] as const) {
+      const { state, sees, covers } = this.sides[name];
+      await this.pairs[name].finish();
+      state.isMissing = sees('/') && covers('/') && this.pairs[name].isEmpty;
+    }
+    requireOneRoot(this.sides);
   }
 
   private async read(name: SideName): Promise<void> {
@@ -172,23 +194,50 @@ export class Comparison extends Run {
   /** Changes the rules of a running comparison. They take effect as soon as both sides are read. */
   setRules(rules: ComparisonRules): void {
     this.rules = rules;
-    this.counts = this.tally = null;
+    this.result = this.tally = null;
+  }
+
+  private get reach(): Omit<ClassifyOptions, 'rules' | 'cancelled'> {
+    const { left, right } = this.sides;
+    const both = [left, right];
+    const reachOf = ({ state, covers, sees }: Side) => ({
+      root: rootOf(state),
+      isMissing: state.isMissing,
+      covers,
+      sees,
+    });
+    return {
+      sides: { left: reachOf(left), right: reachOf(right) },
+      extent: {
+        roots: both.flatMap(({ state }) => [rootOf(state), state.side.path]),
+        isListed: (path) => both.every((side) => side.seesBelow(path)),
+        hasValues: !isOneTreeAtTwoTimes(left.state.side, right.state.side),
+      },
+      isMasked: (path) =>
+        both.some(
+          ({ masks, state }) =>
+            masks !== null && isKnownMasked(masks.cluster, absolutePath(rootOf(state), path)),
+        ),
+    };
   }
 
   private async classify(): Promise<void> {
-    const { left, right } = this.sides;
     for (let used: ComparisonRules | null = null; used !== this.rules && !this.isStopRequested;) {
       const own: ComparisonRules = this.rules;
       used = own;
-      this.counts = null;
+      this.result = null;
       const tally = (this.tally = new Tally());
       const cancelled = (): boolean => this.isStopRequested || this.rules !== own;
-      const sees = { left: left.sees, right: right.sees };
-      await classifyPairs(this.pairs, tally, { rules: own, cancelled, sees }).catch((error: unknown) => {
-        throw readableErrorOf(error);
-      });
+      // Other rules disclose other facts about a masked value, so each set of rules is logged.
+      for (const { cluster, path } of this.maskedRoots)
+        recordAuditEvent({ act: 'reveal', cluster, paths: [path], details: { comparison: this.id } });
+      await classifyPairs(this.pairs, tally, { ...this.reach, rules: own, cancelled }).catch(
+        (error: unknown) => {
+          throw readableErrorOf(error);
+        },
+      );
       if (cancelled()) continue;
-      this.counts = tally.counts;
+      this.result = tally;
       this.tally = null;
     }
   }

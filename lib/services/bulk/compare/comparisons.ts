@@ -12,7 +12,7 @@ import { knownClusters } from '@/lib/services/core/clusters/find';
 import { Runner } from '@/lib/services/core/running/runner';
 import { Comparison } from './comparison';
 import { ComparisonStore } from './pairs';
-import { openSide } from './sides';
+import { openSides } from './sides';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 
 /** Comparisons that users started. Their data stays on disk until it has been unused for an hour. */
@@ -41,10 +41,9 @@ export async function openComparison(
   cluster: ClusterSettings,
   { left, right, ...rules }: ComparisonRequest,
 ): Promise<Comparison> {
-  const one = await openSide(cluster, left);
-  const other = await openSide(cluster, right);
+  const sides = await openSides(cluster, left, right);
   const store = new ComparisonStore(path.join(comparisonFolder(), randomUUID()));
-  return new Comparison(cluster, one, other, rules, store).openTrees();
+  return new Comparison(cluster, sides, rules, store).openTrees();
 }
 
 const timers = singleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());

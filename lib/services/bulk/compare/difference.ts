@@ -41,7 +41,8 @@ function writtenBy(outcome: { readonly value: ZnodeSyncPlan } | object | null) {
 
 /** Returns the values that a row's preview shows, or null if it has none. */
 function previewedValues(found: FoundList, row: DifferenceRow) {
-  if (row.is === 'unread' || (row.is === 'different' && !row.in.includes('value'))) return null;
+  if (row.isMasked || row.is === 'unread' || (row.is === 'different' && !row.in.includes('value')))
+    return null;
   const { left, right } = found.pair(row);
   const isWithheld = (node: StoredNode | null): boolean =>
     node !== null && (node.isUnknown || node.dataLength > previewedBytesMax);
@@ -92,6 +93,9 @@ export async function listDifferences(
   return {
     differences: query.preview === '1' ? await withPreviews(found, view.rules, rows) : rows,
     more: page.length > query.limit,
+    ...(query.fold === '1' &&
+      !query.text &&
+      query.below === undefined && { total: found.foldedCount(query.is) }),
   };
 }
 
@@ -101,6 +105,13 @@ function imageFor(node: StoredNode | null, value?: Buffer): NodeImage | null {
   const image = imageOf({ stat: null, data: node.isUnknown ? 'noAuth' : (value ?? data), acl });
   if (image.data === null || image.dataLength <= valueBytesEager) return image;
   return { ...image, data: null, dataOmitted: 'tooLarge' };
+}
+
+/** A hash would allow guessing a short value. */
+function maskedImageFor(node: StoredNode | null): NodeImage | null {
+  const image = imageFor(node);
+  if (image === null || (image.dataLength === 0 && image.dataOmitted === null)) return image;
+  return { ...image, data: null, dataHash: null, dataOmitted: 'masked' };
 }
 
 export async function readDifference(
@@ -113,6 +124,15 @@ export async function readDifference(
   if (difference === null)
     throw new ApiError('NO_NODE', `${path} is not in the lists of this comparison.`, { path });
   const { left, right } = run.pairs.found.pair(difference);
+  // Fields and suggested rules quote the values, and the visible side would show what the masked one is not.
+  if (difference.isMasked)
+    return {
+      difference,
+      left: maskedImageFor(left),
+      right: maskedImageFor(right),
+      synced: null,
+      places: null,
+    };
   const one = left?.content();
   const other = right?.content();
   const images = { left: imageFor(left), right: imageFor(right) };
@@ -126,6 +146,7 @@ export async function readDifference(
     isLive &&
     left !== null &&
     difference.is !== 'unread' &&
+    !difference.isBelowIgnored &&
     rules.ignore.length + rules.substitute.length > 0;
   const written =
     isRewritten && writtenBy(await parseOne('sync', rules, sidesAt(run.pairs.found, difference)));

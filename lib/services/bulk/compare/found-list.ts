@@ -2,17 +2,18 @@ import 'server-only';
 import { z } from 'zod';
 import {
   comparisonLists,
-  type ComparisonList,
+  unreadReasons,
   type DifferenceRow,
   type DifferencesQuery,
 } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { parseStored } from '@/lib/base/stored-json';
 import type { ScratchFile } from '@/lib/data/backup/scratch-file';
-import { differencePart, type DifferencePart } from '@/lib/data/compare/contents';
+import { differencePart } from '@/lib/data/compare/contents';
 import { pathSortKey, StoredNode } from '@/lib/data/compare/store/records';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { isDescendant } from '@/lib/protocol/path';
 
 /** The differences of a comparison, in the order of their paths. They are on disk in blocks of JSON, with an index in memory. */
 
@@ -21,7 +22,14 @@ const blockChars = 262_144;
 
 /** Where the left and the right znode are stored. */
 export type Positions = readonly [left: number | null, right: number | null];
-type Row = readonly [path: string, list: number, parts: number, ...Positions];
+/** `topChars` is the length of the path of the row that this one is folded into, or 0. */
+type Row = readonly [path: string, list: number, bits: number, topChars: number, ...Positions];
+
+export type FoundRow = Omit<DifferenceRow, 'seq' | 'descendants' | 'preview'>;
+
+/** The lowest bits of a row are its parts. The index of its reason, counted from 1, is above the flags. */
+const bit = { masked: 1 << differencePart.length, belowIgnored: 2 << differencePart.length };
+const reasonShift = differencePart.length + 2;
 
 /** This process wrote the rows, and checking each would slow down a filter over millions. */
 const storedRows = z.custom<Row[]>(Array.isArray);
@@ -30,15 +38,34 @@ interface Block {
   readonly firstSeq: number;
   /** One bit for each list that has a row here. */
   lists: number;
+  /** The same for the rows that are not folded into another. */
+  foldedLists: number;
   /** Null once the block is on disk. */
   rows: Row[] | null;
   position: number;
   length: number;
 }
 
-function rowOf([path, list, parts]: Row, seq: number): DifferenceRow {
-  const differing = differencePart.filter((_, index) => (parts & (1 << index)) !== 0);
-  return { seq, path, is: comparisonLists[list]!, in: differing };
+function bitsOf({ in: parts, isMasked, isBelowIgnored, why }: FoundRow): number {
+  return (
+    parts.reduce((sum, part) => sum | (1 << differencePart.indexOf(part)), 0) |
+    (isMasked ? bit.masked : 0) |
+    (isBelowIgnored ? bit.belowIgnored : 0) |
+    (why === undefined ? 0 : (unreadReasons.indexOf(why) + 1) << reasonShift)
+  );
+}
+
+function rowOf([path, list, bits]: Row, seq: number): DifferenceRow {
+  const why = unreadReasons[(bits >> reasonShift) - 1];
+  return {
+    seq,
+    path,
+    is: comparisonLists[list]!,
+    in: differencePart.filter((_, index) => (bits & (1 << index)) !== 0),
+    ...(why && { why }),
+    ...((bits & bit.masked) !== 0 && { isMasked: true }),
+    ...((bits & bit.belowIgnored) !== 0 && { isBelowIgnored: true }),
+  };
 }
 
 export class FoundList {
@@ -48,22 +75,50 @@ export class FoundList {
   private lastBlockChars = 0;
   private cached: { readonly block: Block; readonly rows: readonly Row[] } | null = null;
   private isDiscarded = false;
+  /** The first row of the latest subtree that only one side has. */
+  private top: (Pick<FoundRow, 'path' | 'is'> & { readonly seq: number }) | null = null;
+  /** By the `seq` of such rows. */
+  private readonly descendants = new Map<number, number>();
+  private readonly foldedCounts = { left: 0, right: 0, different: 0, unread: 0 };
 
   constructor(private readonly file: ScratchFile) {}
 
-  add(is: ComparisonList, path: string, parts: readonly DifferencePart[], [left, right]: Positions): void {
+  add(row: FoundRow, [left, right]: Positions): void {
+    const { path, is } = row;
     let block = this.blocks.at(-1);
     if (block === undefined || block.rows!.length >= blockRows || this.lastBlockChars >= blockChars) {
-      block = { firstSeq: this.count + 1, lists: 0, rows: [], position: 0, length: 0 };
+      block = { firstSeq: this.count + 1, lists: 0, foldedLists: 0, rows: [], position: 0, length: 0 };
       this.blocks.push(block);
       this.lastBlockChars = 0;
     }
+    this.count += 1;
     const list = comparisonLists.indexOf(is);
-    const bits = parts.reduce((sum, part) => sum | (1 << differencePart.indexOf(part)), 0);
-    block.rows!.push([path, list, bits, left, right]);
+    const topChars = this.fold(row);
+    block.rows!.push([path, list, bitsOf(row), topChars, left, right]);
     block.lists |= 1 << list;
     this.lastBlockChars += path.length;
-    this.count += 1;
+    if (topChars > 0) return;
+    block.foldedLists |= 1 << list;
+    this.foldedCounts[is] += 1;
+  }
+
+  /** Returns the `topChars` of the newest row. */
+  private fold({ path, is }: FoundRow): number {
+    if (is !== 'left' && is !== 'right') return 0;
+    const { top } = this;
+    if (top === null || !isDescendant(path, top.path)) {
+      this.top = { path, is, seq: this.count };
+      return 0;
+    }
+    if (top.is !== is) return 0;
+    this.descendants.set(top.seq, (this.descendants.get(top.seq) ?? 0) + 1);
+    return top.path.length;
+  }
+
+  /** The number of rows of a folded list, or of all. */
+  foldedCount(is: DifferencesQuery['is']): number {
+    const { foldedCounts: counts } = this;
+    return is === undefined ? counts.left + counts.right + counts.different + counts.unread : counts[is];
   }
 
   /** Moves all blocks but the last to the disk. */
@@ -82,22 +137,31 @@ export class FoundList {
     this.isDiscarded = true;
   }
 
-  async page({ is, text, after, limit }: DifferencesQuery, isBackwards = false): Promise<DifferenceRow[]> {
-    const list = is === undefined ? null : comparisonLists.indexOf(is);
-    const wanted = text?.toLowerCase();
+  async page(query: DifferencesQuery, isBackwards = false): Promise<DifferenceRow[]> {
+    const { is, text, below, after, limit } = query;
+    const lists = is === undefined ? -1 : 1 << comparisonLists.indexOf(is);
+    const wanted = text?.toLowerCase() ?? '';
+    const isWanted = (path: string): boolean => wanted === '' || path.toLowerCase().includes(wanted);
+    const isFolded = query.fold === '1';
     const step = isBackwards ? -1 : 1;
     const slice = new TimeSlice();
     const found: DifferenceRow[] = [];
-    const first = Math.max(0, this.indexOf(after));
-    for (let at = first; at >= 0 && at < this.blocks.length && found.length < limit; at += step) {
+    const [first, last] = this.blocksOf(below ?? '/');
+    const start = isBackwards ? Math.min(last, this.indexOf(after)) : Math.max(first, this.indexOf(after));
+    for (let at = start; at >= first && at <= last && found.length < limit; at += step) {
       const block = this.blocks[at]!;
-      if (list !== null && (block.lists & (1 << list)) === 0) continue;
+      if (((isFolded && wanted === '' ? block.foldedLists : block.lists) & lists) === 0) continue;
       await slice.yieldIfDue();
       const matches: DifferenceRow[] = [];
       this.rowsOf(block).forEach((row, index) => {
         const seq = block.firstSeq + index;
-        if ((isBackwards ? seq >= after : seq <= after) || (list !== null && row[1] !== list)) return;
-        if (wanted === undefined || row[0].toLowerCase().includes(wanted)) matches.push(rowOf(row, seq));
+        const [path, list, , topChars] = row;
+        if ((isBackwards ? seq >= after : seq <= after) || ((1 << list) & lists) === 0) return;
+        if (!isWanted(path) || (below !== undefined && !isDescendant(path, below))) return;
+        // A filter also finds a znode inside a subtree whose own row it hides.
+        if (isFolded && topChars > 0 && isWanted(path.slice(0, topChars))) return;
+        const descendants = isFolded ? this.descendants.get(seq) : undefined;
+        matches.push(descendants === undefined ? rowOf(row, seq) : { ...rowOf(row, seq), descendants });
       });
       found.push(...(isBackwards ? matches.reverse() : matches));
     }
@@ -105,9 +169,19 @@ export class FoundList {
     return found.slice(0, limit);
   }
 
+  /** Returns the first and the last block that can have rows of a subtree. */
+  private blocksOf(root: string): readonly [first: number, last: number] {
+    if (root === '/') return [0, this.blocks.length - 1];
+    const key = pathSortKey(root);
+    return [Math.max(0, this.blockAt(key)), this.blockAt(`${key}\u0002`)];
+  }
+
+  private blockAt(key: string): number {
+    return this.lastIndexWhere((block) => pathSortKey(this.rowsOf(block)[0]![0]) <= key);
+  }
+
   find(path: string): DifferenceRow | null {
-    const key = pathSortKey(path);
-    const block = this.blocks[this.lastIndexWhere((one) => pathSortKey(this.rowsOf(one)[0]![0]) <= key)];
+    const block = this.blocks[this.blockAt(pathSortKey(path))];
     if (block === undefined) return null;
     const rows = this.rowsOf(block);
     const index = rows.findIndex((row) => row[0] === path);
@@ -117,7 +191,7 @@ export class FoundList {
   /** Returns the znodes of one of this list's rows. */
   pair({ seq }: DifferenceRow): Pair {
     const block = this.blocks[this.indexOf(seq)]!;
-    const [path, , , left, right] = this.rowsOf(block)[seq - block.firstSeq]!;
+    const [path, , , , left, right] = this.rowsOf(block)[seq - block.firstSeq]!;
     const nodeAt = (position: number | null) =>
       position === null ? null : StoredNode.read(this.file, position);
     return { path, left: nodeAt(left), right: nodeAt(right) };

@@ -6,8 +6,6 @@ import { FoundList } from './found-list';
 /** The disk space left free for the console's databases. */
 const reservedBytes = 256 * 1_048_576;
 
-export type SideName = 'left' | 'right';
-
 /** Stores both sides of a comparison in one file, followed by the differences. So rules can change without reading the sides again. */
 export class ComparisonStore {
   readonly left: SortedSide;

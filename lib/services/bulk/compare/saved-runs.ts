@@ -1,5 +1,5 @@
 import 'server-only';
-import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
+import type { SavedResponse } from '@/lib/api/saved-comparisons';
 import { hourMs } from '@/lib/base/duration';
 import { unusableData } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
@@ -16,6 +16,7 @@ import {
   clustersWithComparisons,
   savedComparisons,
   type StoredComparison,
+  type StoredRun,
 } from '@/lib/services/core/databases/comparison-store';
 import { comparisonFolder, openComparison } from './comparisons';
 import { actorOf, calendarOf, dueAt, findSaved, listSaved } from './saved';
@@ -29,7 +30,7 @@ interface QueuedComparison {
   readonly saved: StoredComparison;
 }
 
-async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<SavedRun> {
+async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<StoredRun> {
   const at = clock.now();
   const { name: _name, when: _when, timeZone: _timeZone, ...request } = saved.settings;
   const actor = actorOf(saved);
@@ -45,9 +46,18 @@ async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => bool
           clearInterval(timer);
           comparison.dropped();
         });
-      return comparison.view;
+      return comparison;
     });
-    return { at, endedAt: clock.now(), counts: run.counts, fault: run.error?.message ?? null };
+    const { view, maskedRoots: roots } = run;
+    return {
+      at,
+      endedAt: clock.now(),
+      counts: run.countsWithoutMasked,
+      fault: view.error?.message ?? null,
+      missing: (['left', 'right'] as const).find((name) => view[name].isMissing),
+      unmatchedRules: view.unmatchedRules,
+      revealed: roots.length === 0 ? undefined : { roots, counts: view.counts },
+    };
   } catch (error) {
     return { at, endedAt: clock.now(), counts: null, fault: (error as Error).message };
   }

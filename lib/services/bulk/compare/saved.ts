@@ -2,7 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { seesSources } from '@/lib/access/viewer';
 import { ApiError } from '@/lib/api/errors';
-import type { SavedComparison, SavedResponse, SavedView } from '@/lib/api/saved-comparisons';
+import type { SavedComparison, SavedResponse, SavedRun, SavedView } from '@/lib/api/saved-comparisons';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { BackupCalendar, systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
@@ -19,9 +19,10 @@ import {
   removeComparison,
   savedComparisons,
   type StoredComparison,
+  type StoredRun,
 } from '@/lib/services/core/databases/comparison-store';
 import { checkRules } from './comparisons';
-import { openSide } from './sides';
+import { openSides } from './sides';
 
 const savedMax = 100;
 
@@ -45,8 +46,17 @@ export function dueAt(cluster: string, { id, settings, changedAt }: StoredCompar
 export const actorOf = ({ actor }: StoredComparison): Actor =>
   parseStoredOrNull(storedActor, actor, 'author of a comparison') ?? backgroundActor;
 
+/** Whether masked values are equal is a fact about them, so only a user who may reveal them learns it. */
+function shownRun(cluster: ClusterSettings, { revealed, ...run }: StoredRun): SavedRun {
+  const viewer = currentViewer(cluster.id);
+  const mayReveal = revealed?.roots.every((root) =>
+    viewer.permissionsIn(root.cluster).below('reveal', root.path),
+  );
+  return revealed !== undefined && mayReveal ? { ...run, counts: revealed.counts } : run;
+}
+
 function viewOf(cluster: ClusterSettings, one: StoredComparison, running: ReadonlySet<string>): SavedView {
-  const runs = comparisonRuns(cluster.id, one.id);
+  const runs = comparisonRuns(cluster.id, one.id).map((run) => shownRun(cluster, run));
   return {
     ...one.settings,
     id: one.id,
@@ -84,8 +94,7 @@ async function check(cluster: ClusterSettings, settings: SavedComparison, id: st
     throw new ApiError('BAD_REQUEST', `There is already a comparison "${name}"; give this one another name.`);
   if (others.length >= savedMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${savedMax} saved comparisons; remove one first.`);
-  await openSide(cluster, left);
-  await openSide(cluster, right);
+  await openSides(cluster, left, right);
 }
 
 export async function save(

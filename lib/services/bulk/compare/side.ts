@@ -1,9 +1,12 @@
 import 'server-only';
 import type { ComparedSide, ComparisonView } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { SideName } from '@/lib/data/compare/pair-scope';
 import type { SideNode, SortedChunk } from '@/lib/data/compare/store/records';
 import type { SortedSide } from '@/lib/data/compare/store/sorted-side';
 import type { TreeSource } from '@/lib/data/subtree/source';
+import { absolutePath } from '@/lib/protocol/path';
+import type { SideMasks } from './masks';
 
 /** One side of a comparison, which is validated before anything is read. */
 
@@ -13,12 +16,19 @@ export interface Side {
   readonly state: SideState;
   /** The cluster whose session it uses, or null for a file. */
   readonly cluster: ClusterSettings | null;
-  /** Whether the requester may see a znode on this side. */
+  /** Null for an upload, whose values the requester already has. */
+  readonly masks: SideMasks | null;
+  /** Whether the requester may see a znode on this side, and its whole subtree. */
   readonly sees: (path: string) => boolean;
+  readonly seesBelow: (path: string) => boolean;
+  /** False outside the saved paths of a file. Valid after reading. */
+  readonly covers: (path: string) => boolean;
   readonly read: (into: SideWriter) => Promise<void>;
   /** Reads one subtree at two points in time. The values of unchanged znodes are equal, so they are not read. */
   readonly readWith?: (other: Side, into: SideWriter, otherInto: SideWriter) => Promise<void>;
 }
+
+export type Sides = Readonly<Record<SideName, Side>>;
 
 /** Receives the znodes of one side, and counts them. */
 export class SideWriter {
@@ -48,6 +58,7 @@ export class SideWriter {
 
 export const newSideState = (side: ComparedSide): SideState => ({
   side,
+  isMissing: false,
   read: 0,
   expected: null,
   changed: 0,
@@ -56,6 +67,16 @@ export const newSideState = (side: ComparedSide): SideState => ({
   source: null,
   zxid: null,
 });
+
+/** The path of a side's root in the cluster that it comes from. For a file, it is valid after reading. */
+export const rootOf = ({ side, file }: SideState): string => absolutePath(file?.root ?? '/', side.path);
+
+/** Names a side in an error. */
+export function sideText(state: SideState): string {
+  const { side, file } = state;
+  const time = side.kind === 'tree' && side.at !== undefined ? ` at ${new Date(side.at).toISOString()}` : '';
+  return `${rootOf(state)} in ${side.kind === 'tree' ? side.cluster : file?.name}${time}`;
+}
 
 export function isOneTreeAtTwoTimes(left: ComparedSide, right: ComparedSide): boolean {
   if (left.kind !== 'tree' || right.kind !== 'tree' || left.at === right.at) return false;

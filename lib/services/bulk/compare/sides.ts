@@ -3,11 +3,13 @@ import { createReadStream } from 'node:fs';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
-import { hideValue, pathsIn } from '@/lib/data/compare/store/records';
+import { BackupScope } from '@/lib/data/backup/scope';
+import { bothMissingText, notSavedText } from '@/lib/data/compare/missing-roots';
+import { savedPathsOf } from '@/lib/data/compare/saved-paths';
+import { hideValue, markMasked, pathsIn } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { absolutePath } from '@/lib/protocol/path';
 import { requirePermission } from '@/lib/services/core/access/decide';
-import { notHidden, type ValueGate } from '@/lib/services/core/redaction/gate';
 import { findFile, withLocalCopy } from '../backups/files';
 import { findBackupSet } from '../backups/schedules';
 import { backupGate } from '../backups/secrets';
@@ -16,46 +18,75 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { uploadedFile } from '../transfer/uploads';
-import { newSideState, type SideWriter, type Side, type SideState } from './side';
+import { SideMasks } from './masks';
+import {
+  newSideState,
+  rootOf,
+  sideText,
+  type SideWriter,
+  type Side,
+  type Sides,
+  type SideState,
+} from './side';
 import { openTreeSide } from './tree-side';
 
 const checkedAtOnce = 1_000;
 
 /** `root` is the cluster's path of the chunk's root. */
-async function hideMasked(chunk: Buffer, root: string, gate: ValueGate): Promise<void> {
+async function applyMasks(chunk: Buffer, root: string, masks: SideMasks): Promise<void> {
   const slice = new TimeSlice();
   let count = 0;
   for (const { path, at } of pathsIn(chunk)) {
-    const hides = gate.hides(absolutePath(root, path));
-    if (hides !== notHidden && (await hides)) hideValue(chunk, at);
+    const full = absolutePath(root, path);
+    if (masks.mayHide(full)) {
+      const { isMasked, isWithheld } = await masks.of(full, true);
+      if (isMasked) markMasked(chunk, at);
+      if (isWithheld) hideValue(chunk, at);
+    }
     count += 1;
     if (count % checkedAtOnce === 0) await slice.yieldIfDue();
   }
 }
 
-/** Reads a backup or an upload. `gate` is null for an upload, whose values the caller already has. */
-async function readFileSide(
-  { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },
-  state: SideState,
-  into: SideWriter,
-  gate: ValueGate | null,
-): Promise<void> {
-  try {
-    for await (const { head, chunk } of parseFile('comparedParts', { file, name, path })) {
-      state.hasAcls = head.hasAcls;
-      state.file = { name, root: head.root };
-      if (into.cancelled()) return;
-      if (chunk === null) continue;
-      if (gate !== null) await hideMasked(chunk.bytes, absolutePath(head.root ?? '/', path), gate);
-      await into.addChunk(chunk);
+/** A backup or an upload. `withFile` provides it on the local disk. */
+function fileSide(
+  side: ComparedSide,
+  name: string,
+  masks: SideMasks | null,
+  withFile: (into: SideWriter, read: (file: string) => Promise<void>) => Promise<void>,
+): Side {
+  const { path } = side;
+  const state: SideState = { ...newSideState(side), file: { name, root: null } };
+  let covered = BackupScope.whole;
+  const read = async (file: string, into: SideWriter): Promise<void> => {
+    try {
+      for await (const { head, chunk, scope } of parseFile('comparedParts', { file, name, path })) {
+        state.hasAcls = head.hasAcls;
+        state.file = { name, root: head.root };
+        if (into.cancelled()) return;
+        if (scope !== null) covered = new BackupScope(scope).within(path);
+        if (chunk === null) continue;
+        if (masks !== null) await applyMasks(chunk.bytes, rootOf(state), masks);
+        await into.addChunk(chunk);
+      }
+    } catch (error) {
+      if (!(error instanceof BackupError)) throw error;
+      const where = error.line === undefined ? 'cannot be compared' : `has an error in line ${error.line}`;
+      throw new ApiError('BAD_REQUEST', `${name} ${where}: ${error.message}.`);
     }
-  } catch (error) {
-    if (!(error instanceof BackupError)) throw error;
-    const where = error.line === undefined ? 'cannot be compared' : `has an error in line ${error.line}`;
-    throw new ApiError('BAD_REQUEST', `${name} ${where}: ${error.message}.`);
-  }
-  if (state.read === 0 && !into.cancelled())
-    throw new ApiError('NO_NODE', `${name} has no znode ${path}.`, { path });
+    state.savedPaths = savedPathsOf(covered) ?? undefined;
+    if (state.savedPaths?.length === 0)
+      throw new ApiError('NO_NODE', notSavedText(name, rootOf(state), covered.facts.paths), { path });
+  };
+  return {
+    state,
+    cluster: null,
+    masks,
+    sees: () => true,
+    seesBelow: () => true,
+    covers: (one) => covered.covers(one),
+    read: (into) => withFile(into, (file) => read(file, into)),
+  };
 }
 
 async function openBackup({
@@ -69,38 +100,41 @@ async function openBackup({
   requirePermission(cluster, 'backups', 'somewhere');
   requirePath(path);
   const found = await findFile(findBackupSet(cluster, scheduleId), file);
-  const state = newSideState({ ...side, cluster: id, schedule: scheduleId, file, path });
-  state.file = { name: found.name, root: null };
   let local = '';
-  const gate = backupGate(cluster, () => Promise.resolve(createReadStream(/*turbopackIgnore: true*/ local)));
-  return {
-    state,
-    cluster: null,
-    sees: () => true,
-    read: (into) =>
-      withLocalCopy(found, into.cancelled, (copy) => {
-        local = copy;
-        return readFileSide({ file: copy, name: found.name, path }, state, into, gate);
-      }),
-  };
+  const open = () => Promise.resolve(createReadStream(/*turbopackIgnore: true*/ local));
+  const masks = new SideMasks(cluster, (reveals) => backupGate(cluster, open, reveals));
+  return fileSide(
+    { ...side, cluster: id, schedule: scheduleId, file, path },
+    found.name,
+    masks,
+    (into, read) => withLocalCopy(found, into.cancelled, (copy) => read((local = copy))),
+  );
 }
 
 function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'upload' }): Side {
-  const { upload, name = 'The file', path } = side;
-  requirePath(path);
-  const file = uploadedFile(cluster, upload);
-  const state = newSideState(side);
-  state.file = { name, root: null };
-  return {
-    state,
-    cluster: null,
-    sees: () => true,
-    read: (into) => readFileSide({ file, name, path }, state, into, null),
-  };
+  requirePath(side.path);
+  const file = uploadedFile(cluster, side.upload);
+  return fileSide(side, side.name ?? 'The file', null, (_, read) => read(file));
+}
+
+async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {
+  if (side.kind === 'tree') return openTreeSide(side);
+  return side.kind === 'backup' ? openBackup(side) : openUpload(cluster, side);
+}
+
+export function requireOneRoot({ left, right }: Sides): void {
+  if (!left.state.isMissing || !right.state.isMissing) return;
+  const text = bothMissingText(sideText(left.state), sideText(right.state));
+  throw new ApiError('NO_NODE', text, { path: left.state.side.path });
 }
 
 /** `cluster` is the one in which the comparison was requested, and which holds its uploads. */
-export async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {
-  if (side.kind === 'tree') return openTreeSide(side);
-  return side.kind === 'backup' ? openBackup(side) : openUpload(cluster, side);
+export async function openSides(
+  cluster: ClusterSettings,
+  left: ComparedSide,
+  right: ComparedSide,
+): Promise<Sides> {
+  const sides = { left: await openSide(cluster, left), right: await openSide(cluster, right) };
+  requireOneRoot(sides);
+  return sides;
 }

@@ -11,7 +11,6 @@ import type { ZnodeImage } from '@/lib/data/history/changes';
 import type { History } from '@/lib/data/history/joined-history';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { isValueKnown, Rewind, type ChangeTrail } from '@/lib/services/history/changes/rewind';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -23,6 +22,7 @@ import {
   requireRecorderInSync,
   requirePointInTime,
 } from '@/lib/services/history/recorder/time-range';
+import type { SideMasks } from './masks';
 import { type SideWriter, type SideState } from './side';
 
 /** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
@@ -40,6 +40,7 @@ export interface PastSide {
 export interface PastTree {
   readonly cluster: ClusterSettings;
   readonly path: string;
+  readonly masks: SideMasks;
   readonly sees: (path: string) => boolean;
   /** The zxid of a transaction from before the tree was read. */
   readonly settledZxid: bigint;
@@ -69,39 +70,35 @@ export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
 
 /** Returns a past znode as the console may see it. `later` is its latest ACL, which also protects older values. */
 async function nodeOf(
-  { cluster }: PastTree,
+  { cluster, masks }: PastTree,
   { path, place, later }: { readonly path: string; readonly place: string; readonly later: KnownAcl },
   image: ZnodeImage,
-  gate: ValueGate,
 ): Promise<SideNode> {
   const client = clusterSession(cluster).use();
-  const shown = await gate.image(path, imageOf(image), { isRecorded: true, acls: [later] });
+  const shown = await masks.gate.image(path, imageOf(image), { isRecorded: true, acls: [later] });
   const { stat } = image;
-  const isHidden = shown === null || shown.dataOmitted !== null || (await gate.hides(path));
+  const isShown = shown !== null && shown.dataOmitted === null;
+  const mask = masks.mayHide(path) ? await masks.of(path, isShown) : null;
+  const isHidden = !isShown || mask?.isWithheld === true;
   return {
     path: place,
     data: isHidden ? null : image.data,
     acl: shown === null || shown.acl === null ? null : aclOf(shown.acl),
     kind: stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind,
     ...(isHidden && { isUnknown: true as const }),
+    isMasked: mask?.isMasked,
     ...(client.isSystem(path) && { isSystem: true }),
     versions: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
   };
 }
 
-async function nodeFromTrail(
-  tree: PastTree,
-  path: string,
-  trail: ChangeTrail,
-  end: 'before' | 'after',
-  gate: ValueGate,
-) {
+async function nodeFromTrail(tree: PastTree, path: string, trail: ChangeTrail, end: 'before' | 'after') {
   const history = recordedHistoryOf(tree.cluster);
   const place = relativePath(tree.path, path);
   const last = history.get(trail.newest)?.images();
   const image = end === 'after' ? last?.after : history.get(trail.oldest)?.images().before;
   if (!image) return image === null ? null : unknownNode(place);
-  return nodeOf(tree, { path, place, later: (last?.after ?? last?.before)?.acl ?? null }, image, gate);
+  return nodeOf(tree, { path, place, later: (last?.after ?? last?.before)?.acl ?? null }, image);
 }
 
 async function readRewinds(tree: PastTree, sides: readonly PastSide[], history: History, coverage: Coverage) {
@@ -145,7 +142,6 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
   const coverage = Coverage.of(history);
   const rewinds = await readRewinds(tree, sides, history, coverage);
   for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at, history);
-  const gate = new ValueGate(cluster);
   const changed = new Set(rewinds.flatMap((rewind) => [...(rewind?.paths() ?? [])]));
   const slice = new TimeSlice();
   for (const [index, { into, state, at }] of sides.entries()) {
@@ -163,15 +159,14 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
       for (const reason of past?.reasons ?? []) doubts.add(reason);
       if (past?.level === 'unknown' || (past !== undefined && !isValueKnown(past)))
         await into.replace(place, unknownNode(place));
-      else if (past?.state)
-        await into.replace(place, await nodeFromTrail(tree, path, past.state, 'before', gate));
+      else if (past?.state) await into.replace(place, await nodeFromTrail(tree, path, past.state, 'before'));
       else if (other?.level !== 'unknown' && other?.state) {
         // The present of a copy excludes the changes that were recorded after it.
         const isLater =
           at === null && tree.isCopy && (history.get(other.state.newest)?.zxid ?? 0n) > tree.settledZxid;
         await into.replace(
           place,
-          await (isLater ? tree.read(path) : nodeFromTrail(tree, path, other.state, 'after', gate)),
+          await (isLater ? tree.read(path) : nodeFromTrail(tree, path, other.state, 'after')),
         );
       }
     }

@@ -7,17 +7,17 @@ import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { visibleRoots } from '@/lib/access/visibility';
 import type { SideNode } from '@/lib/data/compare/store/records';
 import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
-import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { requireVisible } from '@/lib/services/core/access/visibility';
 import { requirePast, syncFor } from '@/lib/services/history/recorder/time-range';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
+import type { VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { countZnodes } from '@/lib/services/tree/edit/count';
+import { SideMasks } from './masks';
 import { newSideState, type SideWriter, type Side, type SideState } from './side';
 import { recordedOnly, rewindSides, type PastTree } from './tree-past';
 
@@ -25,6 +25,7 @@ interface TreeRoot {
   readonly cluster: ClusterSettings;
   readonly path: string;
   readonly seen: VisibleSubtrees;
+  readonly masks: SideMasks;
 }
 
 /** Members report containers and znodes with a TTL as plain ones. */
@@ -32,17 +33,26 @@ function kindOf({ stat }: WalkedZnode): SideNode['kind'] {
   return stat === null || stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind;
 }
 
-function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: boolean): SideNode {
-  const { path, stat, acl, data, readable } = node;
+const unmasked = { isMasked: false, isWithheld: false };
+
+function sideNode(
+  node: WalkedZnode,
+  root: string,
+  isSystem: boolean,
+  { isMasked, isWithheld }: typeof unmasked,
+): SideNode {
+  const { path, stat, acl, readable } = node;
+  const data = isWithheld ? null : node.data;
   return {
     path: relativePath(root, path),
     data,
     acl,
     kind: kindOf(node),
     // Null data is a known value, unless the znode could not be read.
-    isUnknown: !readable && data === null ? true : undefined,
-    // A masked value does not hide the children.
-    isClosed: !readable && !isMasked && (stat?.numChildren ?? 1) > 0,
+    isUnknown: isWithheld || (!readable && data === null) ? true : undefined,
+    // A masked value does not hide the children, but an ACL that cannot even be read does.
+    isClosed: !readable && (!isWithheld || acl === null) && (stat?.numChildren ?? 1) > 0,
+    isMasked,
     isSystem,
     versions:
       stat === null
@@ -51,8 +61,8 @@ function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: 
   };
 }
 
-/** The root may have been deleted since that time, so it only has to be visible, not to exist. */
-async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleSubtrees> {
+/** The root only has to be visible, not to exist. */
+function rootsAt(cluster: ClusterSettings, path: string): VisibleSubtrees {
   requirePath(path);
   const visibility = requireVisible(cluster, path);
   return { paths: [path], roots: visibleRoots(visibility, path), visibility };
@@ -60,7 +70,7 @@ async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleS
 
 /** Yields the znodes of a side, and how many of them changed since the walk began. */
 async function* walkSide(
-  { cluster, path, seen }: TreeRoot,
+  { cluster, path, seen, masks }: TreeRoot,
   into: SideWriter,
   wants: Pick<TreeWalkOptions, 'acl' | 'data' | 'depth'>,
   roots = seen.roots,
@@ -69,11 +79,10 @@ async function* walkSide(
   const client = clusterSession(cluster).use();
   const began = tree.origin.source === 'members' ? client.lastZxid : null;
   const slice = new TimeSlice();
-  const gate = new ValueGate(cluster);
   for await (const batch of tree.walk(roots, {
     ...wants,
     visibility: seen.visibility,
-    isMasked: gate.hides,
+    isMasked: masks.gate.hides,
   })) {
     await slice.yieldIfDue();
     if (into.cancelled()) return;
@@ -82,20 +91,23 @@ async function* walkSide(
     for (const node of batch) {
       const { stat } = node;
       if (began !== null && stat !== null && stat.mzxid > began && stat.ephemeralOwner === 0n) changed += 1;
-      const isMasked = !node.readable && (await gate.hides(node.path));
-      nodes.push(sideNode(node, path, client.isSystem(node.path), isMasked));
+      // Without values, only znodes that have not changed are compared, which their Stats show to everyone.
+      const mayHide = wants.data === true && masks.mayHide(node.path);
+      const mask = mayHide ? await masks.of(node.path, node.readable || node.data !== null) : unmasked;
+      nodes.push(sideNode(node, path, client.isSystem(node.path), mask));
     }
     yield { nodes, changed };
   }
 }
 
 function pastTree(root: TreeRoot, into: SideWriter): PastTree {
-  const { cluster, path, seen } = root;
+  const { cluster, path, seen, masks } = root;
   const { zxid } = into.tree!.origin;
   const copyZxid = zxid === null ? null : parseZxid(zxid);
   return {
     cluster,
     path,
+    masks,
     sees: (one) => seen.visibility.sees(one),
     settledZxid: copyZxid ?? clusterSession(cluster).use().lastZxid,
     isCopy: copyZxid !== null,
@@ -139,19 +151,27 @@ export async function openTreeSide(side: ComparedSide & { kind: 'tree' }): Promi
   const cluster = findCluster(side.cluster);
   const { path } = side;
   const at = side.at ?? null;
-  const seen = at === null ? await visibleSubtrees(cluster, [path]) : await rootsAt(cluster, path);
+  const seen = rootsAt(cluster, path);
   if (at !== null) {
     await requirePast(cluster, path, at);
     // The tree is opened afterwards, so it has all changes before that time.
     await withApiErrors(clusterSession(cluster), path, () => syncFor(cluster, at));
   }
   const state = newSideState(side);
-  const root = { cluster, path, seen };
-  const sees = (one: string): boolean => seen.visibility.sees(one);
+  const { visibility } = seen;
+  if (at === null && visibility.sees(path)) {
+    const session = clusterSession(cluster);
+    state.isMissing = (await withApiErrors(session, path, () => session.use().exists(path))).value === null;
+  }
+  const masks = new SideMasks(cluster);
+  const root = { cluster, path, seen, masks };
   return {
     state,
     cluster,
-    sees: (one) => sees(absolutePath(path, one)),
+    masks,
+    sees: (one) => visibility.sees(absolutePath(path, one)),
+    seesBelow: (one) => visibility.seesBelow(absolutePath(path, one)),
+    covers: () => true,
     read: (into) => asPurpose(cluster.id, 'search', () => readTree(root, state, at, into)),
     readWith: (other, into, otherInto) =>
       asPurpose(cluster.id, 'search', async () => {

@@ -19,6 +19,19 @@ export const comparisonRunsKept = 60;
 /** Up to release 1.0.0, a comparison included ACLs unless it had `includeAcls: false`. Later ones always store the field. */
 const storedSettings = savedComparison.extend({ includeAcls: z.boolean().default(true) }).loose();
 
+/** Everyone who sees a saved comparison gets its `counts`, and so do alerts. Masked values count as not compared there. */
+const storedResult = savedRun.shape.counts.unwrap().extend({
+  ...savedRun.pick({ missing: true, unmatchedRules: true }).shape,
+  /** The counts with masked values, for users who may reveal these subtrees. */
+  revealed: z
+    .object({
+      roots: z.array(z.object({ cluster: z.string(), path: z.string() })),
+      counts: savedRun.shape.counts,
+    })
+    .optional(),
+});
+export type StoredRun = SavedRun & Pick<z.infer<typeof storedResult>, 'revealed'>;
+
 interface Row {
   readonly id: string;
   readonly settings: string;
@@ -71,14 +84,18 @@ export function forgetRuns(cluster: string, id: string): void {
     .run(cluster, id);
 }
 
-export function addRun(cluster: string, id: string, { at, endedAt, counts, fault }: SavedRun): void {
+export function addRun(
+  cluster: string,
+  id: string,
+  { at, endedAt, counts, fault, ...notes }: StoredRun,
+): void {
   const db = journalDatabase();
   db.prepare('INSERT OR REPLACE INTO comparisonRuns VALUES (?, ?, ?, ?, ?, ?)').run(
     cluster,
     id,
     at,
     endedAt,
-    counts && JSON.stringify(counts),
+    counts && JSON.stringify({ ...counts, ...notes }),
     fault,
   );
   db.prepare(
@@ -88,7 +105,7 @@ export function addRun(cluster: string, id: string, { at, endedAt, counts, fault
 }
 
 /** Newest first. A run with a future date is left out, because it would hide the latest one. */
-export function comparisonRuns(cluster: string, id: string): SavedRun[] {
+export function comparisonRuns(cluster: string, id: string): StoredRun[] {
   const rows = journalDatabase()
     .prepare<RunRow>(
       'SELECT at, ended, counts, fault FROM comparisonRuns WHERE cluster = ? AND comparison = ? ORDER BY at DESC',
@@ -97,12 +114,12 @@ export function comparisonRuns(cluster: string, id: string): SavedRun[] {
   const now = clock.now();
   return rows
     .filter(({ at }) => !isInFuture(at, now))
-    .map(({ at, ended, counts, fault }) => ({
-      at,
-      endedAt: ended,
-      counts: parseStoredOrNull(savedRun.shape.counts, counts, `run of comparison ${id}`),
-      fault,
-    }));
+    .map(({ at, ended: endedAt, counts: text, fault }) => {
+      const result = parseStoredOrNull(storedResult.nullable(), text, `run of comparison ${id}`);
+      if (result === null) return { at, endedAt, counts: null, fault };
+      const { missing, unmatchedRules, revealed, ...counts } = result;
+      return { at, endedAt, counts, fault, missing, unmatchedRules, revealed };
+    });
 }
 
 export const differencesIn = ({ counts }: SavedRun): number =>

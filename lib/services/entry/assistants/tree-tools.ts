@@ -170,7 +170,7 @@ const changes = clusterTool(
 const compare = clusterTool(
   {
     description:
-      'Lists the znodes that differ between a subtree (left) and another one (right), also of another cluster. Ephemeral and sequential znodes do not count.',
+      'Lists the znodes that differ between a subtree (left) and another one (right), also of another cluster. Ephemerals do not count, and ACLs are only counted.',
     input: {
       path: pathInput,
       otherCluster: z.string().max(100).optional().describe('The same cluster if left out'),
@@ -184,16 +184,22 @@ const compare = clusterTool(
     const left = { kind: 'tree', cluster: cluster.id, path };
     const right = { kind: 'tree', cluster: otherCluster, path: otherPath };
     const { id } = await startComparison(cluster, parsed(comparisonRequest, { left, right }, 'comparison'));
-    const { counts } = await awaitToolWork(
+    const view = await awaitToolWork(
       call,
       () => readComparison(cluster, id),
       () => stopComparison(cluster, id),
     );
+    const { counts } = view;
+    const missing = (['left', 'right'] as const).find((name) => view[name].isMissing);
     if (counts === null)
       throw new ApiError('TIMEOUT', `The comparison took more than ${waitSecondsMax} s and was stopped.`);
     const { differences, more } = await listDifferences(cluster, id, { after: 0, limit });
     return {
-      data: { counts, differences: differences.map(({ seq: _, ...row }) => row) },
+      data: {
+        counts,
+        ...(missing && { missing }),
+        differences: differences.map(({ seq: _, ...row }) => row),
+      },
       next: more ? 'More znodes differ. Compare deeper paths.' : undefined,
     };
   },

@@ -1,20 +1,14 @@
 import { expect, test } from 'vitest';
-import { differenceOf, isRuntimeState, looksSequential, type Content } from '@/lib/data/compare/contents';
+import { isSameAcl, isSameKind, isSameValue } from '@/lib/data/compare/contents';
 import { fieldDifferences } from '@/lib/data/compare/field-differences';
 import { compareRules, RuleError } from '@/lib/data/compare/rules';
 
 /** Comparison of two values by meaning, and the ignore and substitution rules. */
 
-const content = (text: string | null, more: Partial<Content> = {}): Content => ({
-  path: '/app/db',
-  data: text === null ? null : Buffer.from(text),
-  acl: null,
-  kind: null,
-  ...more,
-});
+const bytesOf = (text: string | null) => (text === null ? null : Buffer.from(text));
 const none = compareRules([], []);
 const isEqual = (left: string | null, right: string | null, rules = none) =>
-  differenceOf(content(left), content(right), rules) === null;
+  isSameValue(bytesOf(left), bytesOf(right), rules.forValue('/app/db'));
 
 test.each([
   ['whitespace and the order of keys', '{"a":1,"b":[1,2]}', '{\n  "b": [1, 2],\n  "a": 1\n}'],
@@ -74,26 +68,13 @@ test('a pattern is literal except for * and **, and invalid rules are rejected',
 
 test('compares ACLs in any order, and znode types only if both sides have one', () => {
   const acl = (...ids: string[]) => ids.map((id) => ({ scheme: 'ip', id, perms: 1 }));
-  const one = content('x', { acl: acl('1', '2'), kind: 'ttl' });
-  expect(differenceOf(one, content('x', { acl: acl('2', '1') }), none)).toBe(null);
-  expect(differenceOf(one, content('y', { acl: acl('2'), kind: 'persistent' }), none)).toEqual({
-    path: '/app/db',
-    is: 'different',
-    in: ['value', 'acl', 'kind'],
-  });
-  const lasting = (ttlMs: number): Content => content('x', { kind: 'ttl', ttlMs });
-  expect(differenceOf(lasting(1_000), lasting(60_000), none)?.in).toEqual(['kind']);
-  expect(differenceOf(lasting(1_000), lasting(1_000), none)).toBe(null);
-});
-
-test('sequence numbers look sequential, and account ids and timestamps do not', () => {
-  const sequential = ['/a/lock-0000000007', '/0000000007/below'];
-  const others = ['/482910375566/limit', '/t-1735689600', '/000000000007', '/0412345678'];
-  expect([...sequential, ...others].filter(looksSequential)).toEqual(sequential);
-  expect(['/zookeeper/config', '/zookeepers'].map((path) => isRuntimeState({ path, kind: null }))).toEqual([
+  expect([isSameAcl(acl('1', '2'), acl('2', '1')), isSameAcl(acl('1', '2'), acl('2'))]).toEqual([
     true,
     false,
   ]);
+  const lasting = (ttlMs: number) => ({ kind: 'ttl', ttlMs }) as const;
+  const others = [{ kind: null }, lasting(1_000), lasting(60_000), { kind: 'persistent' }] as const;
+  expect(others.map((other) => isSameKind(lasting(1_000), other))).toEqual([true, true, false, false]);
 });
 
 const rowsOf = (left: string, right: string, rules = none) =>

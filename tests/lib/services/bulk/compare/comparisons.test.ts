@@ -70,7 +70,7 @@ test('lists the differences of subtrees with different roots, and applies new ru
     error: null,
     left: { read: 9, changed: 0 },
     right: { read: 6 },
-    counts: { left: 2, right: 1, different: 2, unread: 0, equal: 3, sequential: 1 },
+    counts: { left: 3, right: 1, different: 2, unread: 0, equal: 3 },
   });
   expect(linesOf(await listed(run))).toEqual([
     'different /acl: acl',
@@ -78,6 +78,7 @@ test('lists the differences of subtrees with different roots, and applies new ru
     'left /new',
     'left /new/below',
     'right /old',
+    'left /seq-0000000006',
   ]);
   expect(linesOf(await listed(run, { is: 'left', limit: 1, after: 3 }))).toEqual(['left /new/below']);
   expect(linesOf(await listed(run, { text: 'W/BE' }))).toEqual(['left /new/below']);
@@ -127,7 +128,9 @@ test('reports invalid rules, missing sides and damaged files with the reason', a
   const both = { left: tree('a', '/'), right: tree('b', '/') };
   await expect(compare({ ...both, ignore: ['db'] })).rejects.toThrow('db must begin with /');
   await expect(compare({ ...both, substitute: ['x'] })).rejects.toThrow('x must be LEFT=RIGHT');
-  await expect(compare({ ...both, left: tree('a', '/none') })).rejects.toThrow('NO_NODE');
+  await expect(compare({ left: tree('a', '/none'), right: tree('b', '/gone') })).rejects.toThrow(
+    'NO_NODE: Neither /none in a nor /gone in b exists.',
+  );
   await expect(compare({ ...both, left: tree('c', '/') })).rejects.toThrow('UNKNOWN_CLUSTER');
   // This comparison creates the folder, which the failed one must leave in place.
   await make(0, { '/only-left': '' });

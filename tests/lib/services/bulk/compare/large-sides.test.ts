@@ -125,7 +125,11 @@ function backupOf(tree: Tree): Buffer {
     const { text } = values[value]!;
     return { path: at, data: text && Buffer.from(text).toString('base64'), acl: acls[acl]!.entries };
   });
-  const lines = [{ format: 'zoodeck', version: 2 }, ...nodes, { end: true, nodes: nodes.length }];
+  const lines = [
+    { format: 'zoodeck', version: 2, paths: ['/'] },
+    ...nodes,
+    { end: true, nodes: nodes.length },
+  ];
   return gzipSync(lines.map((line) => JSON.stringify(line)).join('\n'), { level: 1 });
 }
 
@@ -157,7 +161,11 @@ test('the console and zkData find the model’s differences between two differen
   const files = trees.map(backupOf);
   const sideOf = async (file: Buffer) =>
     ({ kind: 'upload', upload: (await upload(file, 'a')).id, path: '/' }) as const;
-  const run = await compare({ left: await sideOf(files[0]!), right: await sideOf(files[1]!) });
+  const run = await compare({
+    left: await sideOf(files[0]!),
+    right: await sideOf(files[1]!),
+    includeAcls: true,
+  });
   const count = (is: string): number => expected.filter((row) => row.is === is).length;
   const equal = trees[0].size - count('left') - count('different');
   expect(run).toMatchObject({
@@ -180,7 +188,7 @@ test('the console and zkData find the model’s differences between two differen
       trees.map((tree) => acls[tree.get(row.path)?.acl ?? -1]?.entries),
     );
   }
-  const ruled = await withRules(run, { ignore: ['/d/**'] });
+  const ruled = await withRules(run, { ignore: ['/d/**'], includeAcls: true });
   expect(linesOf(await allListed(ruled))).toEqual(
     linesOf(expected.filter((row) => !row.path.startsWith('/d'))),
   );
@@ -208,8 +216,13 @@ test('a stopped comparison keeps its partial results, pageable both ways, until 
   await store.left.finish();
   const tally = new Tally();
   const rules: ComparisonRules = { ignore: [], substitute: [], ...comparisonDefaults };
-  const sees = { left: () => true, right: () => true };
-  await classifyPairs(store, tally, { rules, sees, cancelled: () => tally.compared >= 2_500 });
+  const side = { root: '/', isMissing: false, covers: () => true, sees: () => true };
+  const reach = {
+    sides: { left: side, right: side },
+    extent: { roots: [], isListed: () => true, hasValues: true },
+    isMasked: () => false,
+  };
+  await classifyPairs(store, tally, { ...reach, rules, cancelled: () => tally.compared >= 2_500 });
   const { found } = store;
   const pathsOf = (rows: readonly DifferenceRow[]): string[] => rows.map((row) => row.path);
   const soFar = paths.slice(0, tally.counts.left);

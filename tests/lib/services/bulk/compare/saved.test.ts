@@ -40,7 +40,7 @@ beforeEach(async () => {
         can: ['jobs'],
       },
     ],
-    { masked: [{ paths: ['/*/secret'] }] },
+    { masked: [{ paths: ['/*/secret', '/*/open/secret'] }] },
   );
   host = startServices([main()], undefined, access);
   client = connectTo(server.port);
@@ -66,13 +66,13 @@ afterEach(async () => {
   await removeDir(dir);
 });
 
-test('does not compare masked values or reveal znodes that the user may not read', async () => {
+test('does not show masked values or reveal znodes that the user may not read', async () => {
   const both = { left: tree('a', '/l'), right: tree('a', '/r') };
   const whole = await compare(both, as('ann'));
   expect(linesOf(await listed(whole, {}, as('ann')))).toEqual([
     'left /gone',
     'different /hidden: value',
-    'unread /secret',
+    'different /secret: value',
   ]);
   const secret = await shown(whole, '/secret', as('ann'));
   expect([secret.left, secret.right]).toMatchObject([
@@ -115,6 +115,11 @@ test('a saved comparison runs at once and on request, and alerts on drift and fa
   await client.delete('/r/open/x', -1);
   await client.delete('/r/open', -1);
   await callRoute(one.POST, 'POST', 'a', { params: { id }, body: {}, headers: as('ann') });
+  await until('it missed the root', async () => (await list())[0]?.last?.missing);
+  expect((await list())[0]!.last).toMatchObject({ missing: 'right', counts: { left: 2 } });
+  await client.delete('/l/open/x', -1);
+  await client.delete('/l/open', -1);
+  await callRoute(one.POST, 'POST', 'a', { params: { id }, body: {}, headers: as('ann') });
   await until('it failed', async () => (await list())[0]?.last?.fault ?? undefined);
   expect(conditionsOf(main()).find(({ kind }) => kind === 'notCompared')?.text).toMatch(
     /^The comparison drift could not run: /,
@@ -140,4 +145,24 @@ test('a new saved comparison leaves out ACLs, and one of release 1.0.0 keeps inc
     { name: 'earlier, off', includeAcls: false },
     { name: 'new', includeAcls: false },
   ]);
+});
+
+test('only a user with reveal learns from a saved comparison whether masked values differ', async () => {
+  await client.create('/l/open/secret', Buffer.from('pw-1'), openAcl, 'persistent');
+  await client.create('/r/open/secret', Buffer.from('pw-2'), openAcl, 'persistent');
+  const sides = { left: tree('a', '/l/open'), right: tree('a', '/r/open') };
+  const body = { ...sides, name: 'masked', when: 'daily at 06:00', ignore: ['/l/open/x'] };
+  await callRoute(all.POST, 'POST', 'a', { body, headers: as('ann') });
+  const viewOf = async (who: string) =>
+    ((await callRoute(all.GET, 'GET', 'a', { headers: as(who) })).body.comparisons as SavedView[])[0]!;
+  await until('it ran', async () => (await viewOf('ann')).last ?? undefined);
+  expect(await viewOf('ann')).toMatchObject({
+    driftedSince: expect.any(Number) as number,
+    last: { counts: { different: 1, unread: 0 }, unmatchedRules: [{ suggestion: '/x' }] },
+  });
+  const seen = await viewOf('bob');
+  expect(seen.driftedSince).toBe(null);
+  expect(seen.last).not.toHaveProperty('revealed');
+  expect(seen.last!.counts).toEqual((await compare(sides, as('bob'))).counts);
+  expect(seen.last!.counts).toMatchObject({ different: 0, unread: 1, masked: 1 });
 });
