@@ -23,7 +23,8 @@ export const slowFiles = {
   'lib/services/bulk': `
     backups/backups backups/hold backups/incomplete backups/restore backups/s3 backups/scope
     backups/subtree compare/comparisons
-    compare/large-sides compare/sync jobs/advice jobs/approval jobs/chunks jobs/cleanup jobs/cleanup-run
+    compare/large-sides compare/sync compare/what-counts
+    jobs/advice jobs/approval jobs/chunks jobs/cleanup jobs/cleanup-run
     jobs/conditional-items jobs/copies jobs/interruptions jobs/jobs jobs/large-plans jobs/low-limit
     jobs/moves jobs/no-loss jobs/own-users jobs/permissions jobs/plan-checks jobs/released-results
     jobs/replace jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered
