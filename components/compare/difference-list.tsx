@@ -116,6 +116,7 @@ function Rows({ label, rows, isCurrent, top, ...props }: RowsProps) {
           key={row.path}
           view={view}
           row={row}
+          isInside={top !== undefined}
           isOpen={isOpen(row)}
           onOpen={(opens) => onNode(opens ? row.path : (top ?? null))}
           isMarked={marked.has(selectorOf(row))}
@@ -170,6 +171,8 @@ function Inside({
 interface LineProps {
   readonly view: ComparisonView;
   readonly row: DifferenceRow;
+  /** The row of its subtree names the side already. */
+  readonly isInside: boolean;
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
   readonly isMarked: boolean;
@@ -179,7 +182,7 @@ interface LineProps {
   readonly children: ReactNode;
 }
 
-function Line({ view, row, isOpen, onOpen, isMarked, isIncluded, onMark, children }: LineProps) {
+function Line({ view, row, isInside, isOpen, onOpen, isMarked, isIncluded, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
   const readable = useReadablePath();
   const Icon = isOpen ? ChevronDown : ChevronRight;
@@ -206,7 +209,7 @@ function Line({ view, row, isOpen, onOpen, isMarked, isIncluded, onMark, childre
           <span className="font-mono text-xs break-all">
             <ReadablePath path={row.path} />
           </span>
-          <Preview view={view} row={row} />
+          <Preview view={view} row={row} isInside={isInside} />
         </button>
       </div>
       {isOpen && <div className="border-t border-line bg-canvas px-3 py-3">{children}</div>}
@@ -214,7 +217,7 @@ function Line({ view, row, isOpen, onOpen, isMarked, isIncluded, onMark, childre
   );
 }
 
-function Preview({ view, row }: Pick<LineProps, 'view' | 'row'>) {
+function Preview({ view, row, isInside }: Pick<LineProps, 'view' | 'row' | 'isInside'>) {
   const { is, in: parts, descendants, isMasked, isBelowIgnored } = row;
   // The value of its root says little about a subtree.
   const preview = descendants === undefined ? row.preview : undefined;
@@ -223,7 +226,7 @@ function Preview({ view, row }: Pick<LineProps, 'view' | 'row'>) {
   const { before, after } = directionOf(sidesOf(view));
   const notes = [
     descendants !== undefined && t('list.znodes', { count: descendants + 1 }),
-    is !== 'different' && names[is],
+    is !== 'different' && !isInside && names[is],
     preview !== undefined && preview.more > 0 && t('list.more', { count: preview.more }),
     ...parts.map(
       (part) => (part !== 'value' || !(preview ?? parts.includes('layout'))) && t(`list.parts.${part}`),

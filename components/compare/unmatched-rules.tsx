@@ -37,7 +37,7 @@ export function UnmatchedRules({ unmatched, rules, onRules }: UnmatchedRulesProp
                     <VisibleText text={one.rule} />
                   </code>
                 ),
-              })}{' '}
+              })}
               {one.suggestion !== null && t('belowRoots')}
             </span>
           </span>

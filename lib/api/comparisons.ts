@@ -160,7 +160,6 @@ export type DifferencePreview = z.infer<typeof differencePreview>;
 
 /** The caller lacks `reveal`; an ACL or the file withholds the znode; the caller lacks `read`; the history has a gap. */
 export const unreadReasons = ['masked', 'unreadable', 'forbidden', 'unrecorded'] as const;
-export type UnreadReason = (typeof unreadReasons)[number];
 
 export const differenceRow = z.object({
   seq: z.int(),

@@ -89,3 +89,31 @@ test('the present side is the recorder’s copy, without changes recorded during
   expect([String(left?.data), String(right?.data)]).toEqual(['past', 'present']);
   run.dropped();
 });
+
+test('a root that did not exist at a point in time, or no longer exists, is an empty side', async () => {
+  const momentAfter = async (path: string): Promise<number> => {
+    await make(path, 'x');
+    const at = Number((await scene.client.exists(path)).value!.ctime) + 1;
+    while (Date.now() <= at) await new Promise((resolve) => setImmediate(resolve));
+    return at;
+  };
+  const before = await momentAfter('/top/earlier');
+  await make('/top/brief', 'x');
+  const during = await momentAfter('/top/brief/a');
+  await scene.client.delete('/top/brief/a', -1);
+  await scene.client.delete('/top/brief', -1);
+  await scene.untilCaughtUp();
+  const between = (left: number, right?: number) =>
+    compare({ left: tree('apache', '/brief', left), right: tree('apache', '/brief', right) }, {}, 'apache');
+  const deleted = await between(during);
+  expect([linesOf(await listed(deleted)), deleted.right.isMissing]).toEqual([['left /', 'left /a'], true]);
+  const created = await between(before, during);
+  expect([linesOf(await listed(created)), created.left.isMissing]).toEqual([['right /', 'right /a'], true]);
+  expect((await between(before)).error?.message).toMatch(
+    /^Neither \/brief in apache at .* nor \/brief in apache exists/,
+  );
+  // Two times of one tree are compared without reading unchanged values.
+  const sides = { left: tree('apache', '/earlier', during), right: tree('apache', '/earlier') };
+  const ruled = await compare({ ...sides, substitute: ['x=y'], ignore: ['/none'] }, {}, 'apache');
+  expect(ruled.unmatchedRules.map(({ rule }) => rule)).toEqual(['/none']);
+});

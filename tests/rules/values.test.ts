@@ -14,7 +14,7 @@ const reads = new RegExp(
     .map(({ source }) => source)
     .join('|'),
 );
-const passesGate = /\b(ValueGate|JobGate|isMaskedByUser|requireRevealed)\b/;
+const passesGate = /\b(ValueGate|JobGate|SideMasks|isMaskedByUser|requireRevealed)\b/;
 
 const withoutGate: Readonly<Record<string, readonly string[]>> = {
   'They write znodes, and store what was there in the journal': [

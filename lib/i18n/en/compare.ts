@@ -39,7 +39,7 @@ export const compare = {
     unmatched: 'Rules that match nothing',
     matchesNothing:
       'The {list, select, ignore {ignore rule} other {substitution}} <rule></rule> matches nothing.',
-    belowRoots: 'Paths in rules begin below the compared roots.',
+    belowRoots: ' Paths in rules begin below the compared roots.',
     correct: 'Change to {rule}',
     moreUnmatched: '{count, plural, one {# more rule matches} other {# more rules match}} nothing.',
   },

@@ -134,3 +134,10 @@ test('a dry run leaves out the znodes whose parent is missing, like the real run
   expect(dry.output).toContain('create /no/parent: not done, its parent does not exist');
   expect([dry.problems, real.problems]).toEqual([4, 4]);
 });
+
+test('a root that a data folder lacks is an empty side', async () => {
+  const sides = [`127.0.0.1:${server.port}/prod/db`, `${path.join(folder, 'data')}:/none`] as const;
+  const out = new Lines(1);
+  await compareContents(sides, { ...options, printError: () => undefined }, out);
+  expect(out.all).toEqual(['only left   /', 'only left 1, only right 0, different 0, equal 0']);
+});
