@@ -70,6 +70,13 @@ export interface ItemArgs {
   readonly substitutions?: readonly Substitution[];
   /** For a sync or a replacement: the first field that an application will not read as it was typed. */
   readonly misread?: MisreadField;
+  /** For a sync: the znode that the value comes from. */
+  readonly syncedFrom?: {
+    readonly cluster: string;
+    readonly path: string;
+    /** It was masked when it was compared. The mask of a backup can depend on the file alone. */
+    readonly isMasked?: boolean;
+  };
   /** The znode from which a create reads its value when it runs. */
   readonly source?: {
     readonly cluster: string;

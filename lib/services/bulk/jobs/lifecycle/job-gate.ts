@@ -5,6 +5,7 @@ import { jobKindOf } from '@/lib/api/job-kinds';
 import { consoleHost } from '@/lib/config/host';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { ValueGate, type GateOptions, type ImageOrigin } from '@/lib/services/core/redaction/gate';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { imageOf } from '@/lib/services/core/journal/image';
@@ -26,14 +27,14 @@ export class JobGate {
     private readonly options: Pick<GateOptions, 'reveals' | 'onRevealed'> = {},
   ) {}
 
-  /** Returns the znode before or after an item. A copy is hidden if its source is. */
+  /** Returns the znode before or after an item. A copied or synced value is hidden if its source is. */
   async image(item: JobItem, whole: NodeImage | null, side: 'before' | 'after'): Promise<NodeImage | null> {
     const { source } = item.args;
     // Without its cluster, it is impossible to decide whether a value is a credential.
     if (![item.cluster, source?.cluster ?? item.cluster].every(isConfigured))
       return whole && { ...whole, data: null, dataHash: null, dataOmitted: 'noAuth' };
     const image = await this.gateOf(item.cluster).image(item.path, whole, await this.originOf(item, side));
-    if (source === undefined) return image;
+    if (source === undefined) return this.withinSourceMask(item, image);
     return this.gateOf(source.cluster).image(source.path, image, { isRecorded: false });
   }
 
@@ -49,6 +50,18 @@ export class JobGate {
     if (whole.dataLength > 0 && (dataOmitted === 'noAuth' || dataOmitted === 'masked')) return dataOmitted;
     if (acl === undefined) return null;
     return shown.acl !== null && digestsOf(shown.acl) === digestsOf(acl) ? null : 'noAuth';
+  }
+
+  /** Only a mask of a sync's source applies, because an approver need not be able to read that source. */
+  private async withinSourceMask({ args }: JobItem, image: NodeImage | null): Promise<NodeImage | null> {
+    if (args.syncedFrom === undefined || image === null || image.dataLength === 0) return image;
+    if (image.dataOmitted === 'masked' || image.dataOmitted === 'noAuth') return image;
+    const { cluster, path, isMasked = false } = args.syncedFrom;
+    if (!isMasked && !(isConfigured(cluster) && (await this.gateOf(cluster).isMasked(path)))) return image;
+    if (this.options.reveals !== 'all' || !currentPermissions(cluster).at('reveal', path))
+      return { ...image, data: null, dataHash: null, dataOmitted: 'masked' };
+    this.options.onRevealed?.(cluster, path);
+    return image;
   }
 
   private async originOf({ cluster, path, args }: JobItem, side: 'before' | 'after'): Promise<ImageOrigin> {

@@ -7,16 +7,19 @@ import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { absolutePath, parentPath } from '@/lib/protocol/path';
+import { absolutePath } from '@/lib/protocol/path';
 import type { Comparison } from '../../compare/comparison';
 import { comparisonAnywhere } from '../../compare/comparisons';
 import { sidesAt } from '../../compare/difference';
 import type { FoundList } from '../../compare/found-list';
+import { rootOf } from '../../compare/side';
+import { requireSource, SelectedDifferences } from '../../compare/sync-selection';
 import { AccessCheck } from '../checks/access-check';
 import { comparedRelatives } from './plan-relatives';
 import { SyncCounters } from './sync-counters';
 import { copiedCounters } from '@/lib/data/subtree/counter-plan';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { isKnownMasked } from '@/lib/services/core/redaction/gate';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
@@ -34,26 +37,6 @@ const pageItems = 500;
 /** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
 const pageSubstitutions = 20_000;
 const pageBytes = 8 * 1_048_576;
-
-/** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */
-class SelectedDifferences {
-  private readonly paths: ReadonlySet<string>;
-  private readonly ancestors = new Set<string>();
-
-  constructor(private readonly request: SyncRequest) {
-    this.paths = new Set(request.paths);
-    for (const path of this.paths)
-      for (let at = path; at !== '/' && !this.ancestors.has((at = parentPath(at)));) this.ancestors.add(at);
-  }
-
-  has({ is, path }: DifferenceRow): boolean {
-    if (this.request.lists.some((list) => list === is) || this.paths.has(path)) return true;
-    if (is === 'left') return this.ancestors.has(path);
-    if (is !== 'right' || this.paths.size === 0) return false;
-    for (let at = path; at !== '/';) if (this.paths.has((at = parentPath(at)))) return true;
-    return false;
-  }
-}
 
 export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine): NewItem {
   const { op, path, data = null, acl, version, aversion, czxid, ttlMs, container } = line;
@@ -73,8 +56,10 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
   };
 }
 
-function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
+function requireTarget(cluster: ClusterSettings, request: SyncRequest): Comparison {
+  const { comparison, path } = request;
   const run = comparisonAnywhere(comparison);
+  requireSource(run, request);
   const { side } = run.side('right').state;
   const isTarget = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
   if (isTarget && side.at === undefined) return run;
@@ -122,6 +107,16 @@ function withSourceAcl(line: PlannedLine, row: DifferenceRow, run: Comparison): 
   return run.pairs.found.pair(row).left?.isImplied ? line : { ...line, acl: unknownAcl };
 }
 
+/** Records where a value comes from, so that the masks of its source apply to the plan too. */
+function withOrigin(item: NewItem, row: DifferenceRow, run: Comparison): NewItem {
+  const { masks, state } = run.side('left');
+  if (masks === null || !item.data?.length) return item;
+  const isMasked = row.isMasked && run.pairs.found.pair(row).left?.isMasked;
+  const path = absolutePath(rootOf(state), row.path);
+  const syncedFrom = { cluster: masks.cluster.id, path, ...(isMasked && { isMasked }) };
+  return { ...item, args: { ...item.args, syncedFrom } };
+}
+
 /** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
 async function* rowsOf(found: FoundList, is: ComparisonList): AsyncGenerator<DifferenceRow[]> {
   const isBackwards = is === 'right';
@@ -137,7 +132,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const run = requireTarget(cluster, request);
   const { certainty } = run.side('left').state;
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
-  const wanted = new SelectedDifferences(request);
+  const wanted = new SelectedDifferences(request, run.pairs.found);
   const rules = {
     ...run.view.rules,
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
@@ -154,7 +149,13 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
-  const add = async (items: readonly NewItem[]) => target.add(await counters.addTo(items));
+  const add = async (items: readonly NewItem[]): Promise<void> => {
+    const unmasked = items.filter(
+      ({ path, args }) => args.syncedFrom?.isMasked && !isKnownMasked(cluster, path),
+    );
+    if (unmasked.length > 0) plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + unmasked.length;
+    await target.add(await counters.addTo(items));
+  };
   const slice = new TimeSlice();
   const { parents } = await plan.checksOf(cluster.id);
   const withoutAcl = (row: DifferenceRow): DifferenceRow =>
@@ -181,13 +182,21 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
       )) {
         if (plan.cancelled()) return;
         plan.facts.read += 1;
+        if (row.isBelowIgnored) {
+          plan.skip(absolutePath(request.path, row.path), 'noParent');
+          continue;
+        }
         const skipReason = syncPlan === null ? 'parserLimit' : syncPlan.stays;
         if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
         if (syncPlan === null) continue;
         const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(
           ...syncPlan.lines.map((line) => ({
-            ...withNotes(itemOf(cluster, request.path, withSourceAcl(line, row, run)), syncPlan),
+            ...withOrigin(
+              withNotes(itemOf(cluster, request.path, withSourceAcl(line, row, run)), syncPlan),
+              row,
+              run,
+            ),
             oldData,
           })),
         );

@@ -374,9 +374,12 @@ export class JobItems {
 }
 
 function withSource(args: ItemArgs, clusterOf: (cluster: string) => string): ItemArgs {
-  if (args.source === undefined) return args;
-  const cluster = clusterOf(args.source.cluster);
-  return cluster === args.source.cluster ? args : { ...args, source: { ...args.source, cluster } };
+  const { source, syncedFrom } = args;
+  if (syncedFrom !== undefined)
+    return { ...args, syncedFrom: { ...syncedFrom, cluster: clusterOf(syncedFrom.cluster) } };
+  if (source === undefined) return args;
+  const cluster = clusterOf(source.cluster);
+  return cluster === source.cluster ? args : { ...args, source: { ...source, cluster } };
 }
 
 const argsFrom = storedReader(storedItemArgs, 'job item');

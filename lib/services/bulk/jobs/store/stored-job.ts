@@ -77,6 +77,9 @@ export const storedItemArgs = z.looseObject({
   wasSent: z.boolean().optional(),
   isRecorded: z.boolean().optional(),
   recordedAcl: storedAcl.optional(),
+  syncedFrom: z
+    .looseObject({ cluster: z.string(), path: z.string(), isMasked: z.boolean().optional() })
+    .optional(),
   source: z
     .looseObject({
       cluster: z.string(),

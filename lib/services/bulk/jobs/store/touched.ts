@@ -138,10 +138,10 @@ export function requireItems(items: readonly ItemAccess[], actor: Actor | null, 
   for (const { cluster, op, path, args } of items) {
     if (kindAccess !== 'singleChange') requireAt(cluster, kindAccess, path);
     requireAt(cluster, permissionFor[op], path);
-    const { source } = args;
-    if (source === undefined) continue;
-    requireAt(source.cluster, 'read', source.path);
-    if (!isMasked(source.cluster, source.path)) continue;
+    if (args.source !== undefined) requireAt(args.source.cluster, 'read', args.source.path);
+    const source = args.source ?? args.syncedFrom;
+    if (source === undefined || !(args.syncedFrom?.isMasked || isMasked(source.cluster, source.path)))
+      continue;
     // The copy must not show a value that the original hides.
     if (!isMasked(cluster, path) || permissionsIn(cluster).at('reveal', path))
       requireAt(source.cluster, 'reveal', source.path);

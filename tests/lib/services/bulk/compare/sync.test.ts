@@ -9,6 +9,7 @@ import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { plan, run, upload } from '../../../../support/import-jobs';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { plant } from '../../../../support/plant';
 import { removeDir, tempDir } from '../../../../support/temp';
 
 /** Syncing one side of a comparison to the other with a plan. */
@@ -240,4 +241,58 @@ test('rejects a sync whose target is not the live right side of the comparison',
   await expect(plan({ ...other, lists: ['left'], paths: [] }, 'a')).rejects.toThrow(
     'is not /source of a as it is now',
   );
+});
+
+const syncOf = (
+  comparison: string,
+  path: string,
+  selection: { paths?: string[]; lists?: ('left' | 'right')[] },
+) => plan({ kind: 'bringOver', path, comparison, ...selection }, 'a');
+const childrenOf = async (path: string) => (await client.getChildren(path)).value.children.sort();
+
+test('a path selects one new znode, and a pattern its whole subtree', async () => {
+  await plant(client, { '/tops/one/a': '1', '/tops/all/a/b': '2', '/tops/other': '3', '/tops-to': null });
+  const { id } = await compare({ left: tree('a', '/tops'), right: tree('a', '/tops-to') });
+  await run(await syncOf(id, '/tops-to', { paths: ['/one', '/all/**'] }));
+  expect([await childrenOf('/tops-to'), await childrenOf('/tops-to/one')]).toEqual([['all', 'one'], []]);
+  expect(await textAt('/tops-to/all/a/b')).toBe('2');
+});
+
+test('creates a missing right root, and deletes for a missing left root only what is selected', async () => {
+  await plant(client, { '/first/a': '1' });
+  const { id } = await compare({ left: tree('a', '/first'), right: tree('a', '/not/yet') });
+  await run(await syncOf(id, '/not/yet', { paths: ['/**'] }));
+  expect(await textAt('/not/yet/a')).toBe('1');
+  const typo = await compare({ left: tree('a', '/frist'), right: tree('a', '/not/yet') });
+  await expect(syncOf(typo.id, '/not/yet', { lists: ['left', 'right'] })).rejects.toThrow(
+    '/frist in a does not exist, so a sync would delete all of /not/yet in a.',
+  );
+  expect((await syncOf(typo.id, '/not/yet', { paths: ['/a'] })).ops.delete).toBe(1);
+});
+
+test('does not create an ignored znode for the sake of its children', async () => {
+  await plant(client, { '/junky/junk/a': '1', '/junky/kept/a': '2', '/clean/kept': '' });
+  const sides = { left: tree('a', '/junky'), right: tree('a', '/clean') };
+  const { id } = await compare({ ...sides, ignore: ['/junk', '/kept'] });
+  const planned = await syncOf(id, '/clean', { lists: ['left'] });
+  expect(planned.left).toMatchObject([{ path: '/clean/junk/a', why: 'noParent' }]);
+  await run(planned);
+  expect([await childrenOf('/clean'), await childrenOf('/clean/kept')]).toEqual([['kept'], ['a']]);
+});
+
+test('a backup of two subtrees restores them with their ancestors, and deletes nothing else', async () => {
+  await plant(client, { '/site/app/extra': '1', '/site/other': '2' });
+  const acl = [
+    { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
+  ];
+  const nodes = ['/app', '/team/cfg'].map((path) => ({ path, data: '', acl }));
+  const lines = [{ format: 'zoodeck', version: 2, root: '/site' }, ...nodes, { end: true, nodes: 2 }];
+  const file = await upload(Buffer.from(lines.map((line) => JSON.stringify(line)).join('\n')), 'a');
+  const { id } = await compare({ left: { kind: 'upload', upload: file.id }, right: tree('a', '/site') });
+  await run(await syncOf(id, '/site', { lists: ['left', 'right'] }), 'site');
+  expect(await Promise.all(['/site', '/site/app', '/site/team'].map(childrenOf))).toEqual([
+    ['app', 'other', 'team'],
+    [],
+    ['cfg'],
+  ]);
 });
