@@ -83,6 +83,9 @@ export const hasHiddenDigest = ({
   readonly acl: Parameters<typeof hiddenDigest>[0] | null;
 }): boolean => acl !== null && hiddenDigest(acl) !== null;
 
+export const creationTimeOf = ({ ctime, mtime, version }: BackupNode): number | undefined =>
+  ctime ?? (version === 0 ? mtime : undefined);
+
 /** Adds the parts that a znode's line shows its file to have. */
 export function noteParts({ container, ttlMs, quota }: BackupNode, found: Set<BackupPart>): void {
   if (container === true || ttlMs !== undefined) found.add('ttls').add('containers');

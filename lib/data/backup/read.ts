@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { absolutePath } from '@/lib/protocol/path';
 import { BackupError } from './error';
 import {
   backupEnd,
@@ -6,6 +7,7 @@ import {
   backupNode,
   backupUnread,
   backupVersion,
+  creationTimeOf,
   type BackupHead,
   type BackupNode,
 } from './format';
@@ -200,4 +202,28 @@ export async function isBackup(file: Chunks): Promise<boolean> {
 /** Returns the header of a backup, or null for any other file. */
 export async function backupHeadOf(file: Chunks): Promise<BackupHead | null> {
   return backupHead.safeParse(await firstObjectOf(file)).data ?? null;
+}
+
+export interface FirstZnode extends Pick<BackupNode, 'path' | 'acl'> {
+  readonly head: BackupHead;
+  readonly ctime: number | undefined;
+}
+
+/** Returns the first saved znode other than ZooKeeper's root, with its full path. The rest of the file may be missing. */
+export async function firstZnodeOf(file: Chunks): Promise<FirstZnode | null> {
+  let head: BackupHead | undefined;
+  try {
+    for await (const batch of readLineBatches(file))
+      for (const text of batch.filter((line) => line.trim() !== '')) {
+        const json = jsonOf(text, 1);
+        const node = head && backupNode.safeParse(json).data;
+        head ??= backupHead.parse(json);
+        const path = absolutePath(head.root, node?.path ?? '');
+        if (node !== undefined && path !== '/')
+          return { head, path, acl: node.acl, ctime: creationTimeOf(node) };
+      }
+  } catch {
+    // The file has another format, or its first value is longer than this part of it.
+  }
+  return null;
 }

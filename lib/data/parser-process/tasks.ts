@@ -161,7 +161,7 @@ export const tasks = {
 
   /** Reads the start of a file to find its root path, and whether it is a plan. */
   async fileHead(_: null) {
-    const { backupHeadOf } = await import('@/lib/data/backup/read');
+    const { backupHeadOf, firstZnodeOf } = await import('@/lib/data/backup/read');
     const { planHeadOf } = await import('@/lib/data/compare/plan-file');
     const { csvRootOf } = await import('@/lib/data/imports/formats/csv-columns');
     const { migratorRootOf } = await import('@/lib/data/imports/formats/nifi');
@@ -171,7 +171,7 @@ export const tasks = {
       const plan = await planHeadOf([head]);
       const known = plan ?? (await backupHeadOf([head]));
       const root = known?.root ?? csvRootOf(head) ?? migratorRootOf(head);
-      return { plan, root, cluster: known?.cluster || null };
+      return { plan, root, cluster: known?.cluster || null, first: await firstZnodeOf([head]) };
     };
   },
 };

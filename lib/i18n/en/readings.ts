@@ -13,7 +13,7 @@ export const readings = {
     'In {count, plural, one {# value} other {# values}}, the application will not read the new text as you typed it.',
   spelled:
     'The new text has its own quotes or escapes, and is written as typed in {count, plural, one {# value} other {# values}}.',
-  inRules: 'To change that, set “Quotes and escapes” under “Ignore rules”.',
+  inRules: 'To change that, set “Quotes and escapes” under “Ignore rules and substitutions”.',
   format: 'Format',
   properties: 'Java properties',
   env: '.env',

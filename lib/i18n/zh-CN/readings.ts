@@ -12,7 +12,7 @@ export const readings: Translation<typeof source> = {
   question: '在 {count, number} 个节点中，Java 和 dotenv 对新文本的解析结果不同，请选择格式。',
   misread: '在 {count, number} 个节点中，应用读到的内容将与输入的不一致。',
   spelled: '新文本自带引号或转义，将原样写入 {count, number} 个节点。',
-  inRules: '如需调整，请在“忽略规则”中设置“引号和转义”。',
+  inRules: '如需调整，请在“忽略与替换规则”中设置“引号和转义”。',
   format: '格式',
   properties: 'Java properties',
   env: '.env',

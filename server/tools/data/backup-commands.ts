@@ -6,6 +6,7 @@ import { failureText } from '@/lib/shell/text';
 import { runCheckBackup, type CheckOptions } from './backup-check';
 import { runBackup, type BackupOptions } from './backup-cluster';
 import { paceDefault } from './cluster-client';
+import { newAclOption } from './live-new-acls';
 import type { LineOutput } from './output';
 import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
@@ -99,8 +100,14 @@ export function addBackupCommands(
     .option('--to <path>', 'restore to this znode instead of the original path')
     .option(
       '--overwrite',
-      'replace values and ACLs that differ; without it, nothing is changed if any differ',
+      'replace values and restored ACLs that differ; without it, nothing is changed if any differ',
     )
+    .option(
+      '--acls',
+      'write the saved ACLs (default: only if the backup returns to the tree that it came from)',
+    )
+    .option('--no-acls', 'keep the ACLs of existing znodes, and give new ones those of their relatives')
+    .addOption(newAclOption())
     .option('--counter-limit <count>', counterLimitHelp, wholeNumber)
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: RestoreOptions) =>

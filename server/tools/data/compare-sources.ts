@@ -123,7 +123,7 @@ function liveSource(given: string, options: SourceOptions): Source {
     for await (const record of liveRecords(client, (path) => void unread.add(path))) {
       const { czxid, dataVersion, aclVersion } = record;
       const versions = { czxid: formatZxid(czxid), version: dataVersion, aversion: aclVersion };
-      yield [{ ...contentOf(record, record.path, false), versions }];
+      yield [{ ...contentOf(record, record.path, false), acl: record.shownAcl, versions }];
     }
   }
   const root = connection.chroot || '/';

@@ -75,8 +75,9 @@ export class LiveNewAcls {
     ];
   }
 
-  requireDecided(): void {
-    if (this.question.isBlocking)
+  /** With `needsAll`, a znode whose ACL is unknown cannot be left out either. */
+  requireDecided(needsAll = false): void {
+    if (this.question.isBlocking || needsAll)
       throw new StorageError(`Nothing was written. ${aclQuestionText(this.question.view()!, choiceNames)}`);
   }
 

@@ -7,13 +7,19 @@ import type { NodeRecord } from './compare';
 
 /** Reads a running server's tree. Not atomic: concurrent changes may appear as differences. */
 
-function recordOf({ path, data, acl }: WalkedZnode, stat: Stat): NodeRecord {
+export interface LiveRecord extends NodeRecord {
+  /** The ACL as members show it, perhaps with hidden digests. */
+  readonly shownAcl: WalkedZnode['acl'];
+}
+
+function recordOf({ path, data, acl }: WalkedZnode, stat: Stat): LiveRecord {
   // Without ADMIN the digests of an ACL are hidden.
   const isHidden = acl?.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x')) ?? true;
   return {
     path,
     data,
     acl: isHidden ? null : acl,
+    shownAcl: acl,
     czxid: stat.czxid,
     mzxid: stat.mzxid,
     pzxid: stat.pzxid,
@@ -30,7 +36,7 @@ function recordOf({ path, data, acl }: WalkedZnode, stat: Stat): NodeRecord {
 export async function* liveRecords(
   client: ZooKeeperClient,
   refused: (path: string) => void,
-): AsyncGenerator<NodeRecord> {
+): AsyncGenerator<LiveRecord> {
   // The size of the walk's batches limits the load.
   const reader: TreeReader = { run: (work) => work(client), reads: new Pacer(Infinity) };
   for await (const nodes of walkTree(reader, ['/'], { data: true, acl: true }))

@@ -40,7 +40,7 @@ export async function readAnchor(cluster: ClusterClientHandle, root: string): Pr
   return (await anchorsAt(cluster, others.slice(0, candidatesMax)))[0];
 }
 
-/** The console names its own id for the cluster, which is no address. */
+/** The console names its own id for the cluster, which is not an address. */
 const hasServer = ({ cluster }: PlanHead): boolean => /:\d+$/.test(cluster);
 
 export function serverOf(file: string, head: PlanHead): string {

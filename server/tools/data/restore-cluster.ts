@@ -1,11 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { BackupError } from '@/lib/data/backup/error';
-import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
+import type { BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
 import { isExcludedIn } from '@/lib/data/backup/scope';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { aclOf, aclView } from '@/lib/protocol/acl';
-import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { absolutePath, pathError } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
@@ -15,6 +14,7 @@ import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
+import { RestoredAcls, type RestoreAclOptions } from './restore-acls';
 import { UnsavedAncestors } from './restore-ancestors';
 import { ExpiringParents, RestoredKinds } from './restore-kinds';
 import {
@@ -37,9 +37,7 @@ import { incompleteText, printResult, printPlan, type Done, type Found } from '.
  * Running an interrupted restore again continues it.
  */
 
-export interface RestoreOptions extends ClusterClientOptions {
-  /** The target path, if it differs from the backup's root. */
-  readonly to?: string;
+export interface RestoreOptions extends ClusterClientOptions, RestoreAclOptions {
   readonly overwrite?: boolean;
   readonly dryRun?: boolean;
   readonly counterLimit?: number;
@@ -65,7 +63,6 @@ class Restore {
   private readonly progress = new Progress();
   readonly failures = new Tally<string>();
   readonly parents: RestoredParents;
-  readonly access: AccessReview;
   readonly kinds = new RestoredKinds();
   private readonly expiring = new ExpiringParents();
   /** The unreadable znodes that the file counts, but does not name. */
@@ -76,13 +73,10 @@ class Restore {
     private readonly cluster: ClusterClientHandle,
     private readonly options: RestoreOptions,
     private readonly quotas: RestoredQuotas,
+    private readonly access: AccessReview,
+    private readonly acls: RestoredAcls,
   ) {
     this.parents = new RestoredParents(cluster);
-    this.access = new AccessReview(liveAcls(cluster));
-  }
-
-  async head(): Promise<BackupHead> {
-    return (await openBackup(createReadStream(this.file))).head;
   }
 
   /** Yields the restorable znodes in order, and counts the others in `skipped`. */
@@ -91,7 +85,7 @@ class Restore {
     skipped?: Tally<Found>,
     sources?: SourceCounters,
   ): AsyncGenerator<readonly RestoreItem[]> {
-    const selection = new Selection(target);
+    const selection = new Selection(target, this.acls.replacesUnknown);
     const ancestors = new UnsavedAncestors();
     const { head, batches, unlistedUnread } = await openBackup(createReadStream(this.file));
     for await (const { nodes, unread } of batches) {
@@ -140,22 +134,15 @@ class Restore {
     for await (const batch of this.batches(target, found, sources)) {
       if (exists) await this.cluster.pace.wait(batch.length * 2);
       const live = exists ? await this.each(batch, (client, { path }) => readLiveZnode(client, path)) : [];
-      const kinds = batch.map((one, index) => this.classify(one, live[index] ?? null));
-      batch.forEach(({ path, node }, index) => {
-        found.add(kinds[index]!, path);
-        this.kinds.note(path, node, kinds[index] === 'create');
-        this.quotas.note(path, node.quota);
-        if (kinds[index] === 'create' && node.acl === null) found.add('openAcl', path);
-      });
-      for (const [index, { path, node }] of batch.entries()) {
+      for (const [index, { path, node: saved, isImplied = false }] of batch.entries()) {
         const now = live[index] ?? null;
-        if (now === null) await this.access.create(path, node.acl ?? aclView(openAcl));
-        else if (
-          this.options.overwrite === true &&
-          kinds[index] === 'differs' &&
-          differenceOf(node, now)!.acl
-        )
-          this.access.setAcl(path, now.acl, node.acl!);
+        const node = await this.acls.plan(path, saved, now, isImplied);
+        const kind = this.classify({ path, node }, now);
+        found.add(kind, path);
+        this.kinds.note(path, node, kind === 'create');
+        this.quotas.note(path, node.quota);
+        if (this.options.overwrite === true && kind === 'differs' && differenceOf(node, now!)!.acl)
+          this.access.setAcl(path, now!.acl, node.acl!);
       }
       seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} looked at`);
@@ -170,7 +157,8 @@ class Restore {
     // If znodes already exist, read first, so that members do not have to reject many creates.
     const readsFirst = before.of('same') + before.of('hidden') + before.of('differs') > 0;
     let seen = 0;
-    for await (const batch of this.batches(target)) {
+    for await (const saved of this.batches(target)) {
+      const batch = saved.map((one) => ({ ...one, node: this.acls.asPlanned(one.path, one.node) }));
       await this.cluster.pace.wait(batch.length);
       for (const [{ path }, result] of await this.put(batch, readsFirst)) done.add(result, path);
       seen += batch.length;
@@ -267,18 +255,21 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
   const cluster = openClusterClient(options, options.dryRun === true);
   try {
     const quotas = new RestoredQuotas(cluster, options, out);
-    const restore = new Restore(file, cluster, options, quotas);
-    const head = await restore.head();
+    const { head } = await openBackup(createReadStream(file));
     const target = options.to ?? head.root;
     const fault = pathError(target);
     if (fault !== null) throw new StorageError(`--to ${target}: ${fault}.`);
     out.line(`${file}: ${head.cluster}:${head.root}, made ${head.at}`);
     out.line(`into ${cluster.name}, ${target}`);
     out.flush();
+    const access = new AccessReview(liveAcls(cluster));
+    const acls = await RestoredAcls.of({ file, head, target, cluster }, access, options);
+    const restore = new Restore(file, cluster, options, quotas, access, acls);
     const found = await restore.plan(target);
     const overwrite = options.overwrite === true;
     printPlan(found, overwrite, out);
-    restore.access.print(out);
+    acls.finishPlan(out);
+    access.print(out);
     await restore.kinds.plan(head, options.dryRun === true ? null : cluster, out);
     await quotas.plan();
     const gaps = found.of('unread') + found.of('aclHidden') + restore.unlistedUnread;

@@ -36,13 +36,13 @@ export async function readLiveZnode(client: ZooKeeperClient, path: string): Prom
 }
 
 /** Whether an interrupted restore left the znode with a temporary ACL. */
-export const isUnfinished = (node: BackupNode, now: LiveZnode): boolean =>
+export const isUnfinished = (node: BackupNode, now: Pick<LiveZnode, 'acl'>): boolean =>
   node.acl !== null && now.acl !== null && isTemporaryAcl(now.acl, aclOf(node.acl));
 
 export const dataOf = ({ data }: BackupNode): Buffer | null =>
   data === null ? null : Buffer.from(data, 'base64');
 
-function hasSameAcl(node: BackupNode, now: LiveZnode): boolean {
+export function hasSameAcl(node: BackupNode, now: Pick<LiveZnode, 'acl'>): boolean {
   if (node.acl === null || isUnfinished(node, now)) return true;
   // The backup's ACL may be the one that hides the znode, unless it lets anyone read.
   if (now.acl === null) return !aclGrants(aclOf(node.acl), permissions.READ, []);

@@ -1,7 +1,7 @@
+import { isWholeAcl } from '@/lib/data/acls/new-acls';
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
 import { counterInFile } from '@/lib/data/subtree/counter-plan';
-import { hiddenDigest } from '@/lib/protocol/acl';
 import { isSystem, parentPath, pathError } from '@/lib/protocol/path';
 
 /** Selects the znodes of a backup that can be restored, and their target paths. Both passes of a restore use it. */
@@ -15,7 +15,10 @@ export class Selection {
   /** Skipped znodes whose descendants cannot be created either. */
   private readonly absent = new Set<string>();
 
-  constructor(private readonly target: string) {}
+  constructor(
+    private readonly target: string,
+    private readonly replacesUnknownAcls: boolean,
+  ) {}
 
   pathOf({ path }: BackupNode): string {
     const { target } = this;
@@ -31,7 +34,7 @@ export class Selection {
     if (isSystem(path)) return 'system';
     if (this.absent.size > 0 && this.absent.has(parentPath(path))) return this.skip(path, 'below');
     // A digest that members masked would lock its user out.
-    if (node.acl !== null && hiddenDigest(node.acl) !== null) return this.skip(path, 'aclHidden');
+    if (!this.replacesUnknownAcls && !isWholeAcl(node.acl)) return this.skip(path, 'aclHidden');
     return null;
   }
 

@@ -2,23 +2,14 @@ import type { LineOutput } from './output';
 import { counted } from './progress';
 import type { LeftOut, Tally } from './restore-plan';
 
-export type Found =
-  | LeftOut
-  | 'create'
-  | 'same'
-  | 'hidden'
-  | 'differs'
-  | 'ofSession'
-  | 'openAcl'
-  | 'unread'
-  | 'excluded';
+export type Found = LeftOut | 'create' | 'same' | 'hidden' | 'differs' | 'ofSession' | 'unread' | 'excluded';
 export type Done = 'created' | 'replaced' | 'same' | 'hidden' | 'differs' | 'failed';
 
 const number = (value: number): string => value.toLocaleString('en');
 
 const skippedTexts: readonly (readonly [Found, string])[] = [
   ['ephemeral', 'ephemerals, which end with their sessions'],
-  ['aclHidden', 'with an ACL whose digests the backup could not read'],
+  ['aclHidden', 'with an ACL whose digests the backup could not read (--new-acl)'],
   ['below', 'below one that is left out'],
   ['system', "ZooKeeper's own"],
   ['unread', 'that the backup could not read'],
@@ -33,7 +24,6 @@ export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutp
   named('differs', overwrite ? 'to replace' : 'with a different value or ACL');
   named('hidden', 'that exist and may not be read, so their values are not compared (--auth)');
   named('ofSession', 'blocked by an existing ephemeral znode');
-  named('openAcl', 'without an ACL in the backup, restored with an open ACL');
   for (const [kind, text] of skippedTexts) named(kind, `left out, ${text}`);
   out.line('  Versions, zxids and times are not restored.');
 }
