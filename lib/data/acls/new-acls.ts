@@ -80,6 +80,8 @@ const isMoreOpen = (acl: Entries | null, other: Entries | null): boolean =>
 interface PlannedParent extends TargetParent {
   /** Undefined for a missing parent that the source does not list. */
   readonly source: Entries | undefined;
+  /** It would have been open. Its children with the same ACL are protected, and counted, on their own. */
+  readonly isProtected: boolean;
 }
 
 export class NewAcls {
@@ -115,8 +117,9 @@ export class NewAcls {
     else if (isMapped && parent !== null) decision = await this.fromRelatives(own, parent, planned);
     else decision = (await this.asCopy(own, parent, planned)) ?? (await this.fromSource(own, existing));
     if (decision.question !== undefined) decision = { ...decision, parent, acl: this.chosen(own, parent) };
+    const isProtected = decision.exposure?.isProtected === true;
     if (origin !== 'explicit')
-      this.planned.set(path, { path, acl: decision.acl, isNew: true, source: own ?? undefined });
+      this.planned.set(path, { path, acl: decision.acl, isNew: true, source: own ?? undefined, isProtected });
     return decision;
   }
 
@@ -184,7 +187,7 @@ export class NewAcls {
   ): Promise<AclDecision | null> {
     const above = this.origin === 'copy' && !this.includesAcls ? usableAclOf(parent) : null;
     if (above === null || own.every(admitsEveryone) || isSameAcl(own, above)) return null;
-    if (!isProtectedAcl(above) || isMoreOpen(above, own)) return null;
+    if (planned?.isProtected === true || !isProtectedAcl(above) || isMoreOpen(above, own)) return null;
     const source = planned?.source ?? (await this.familyOf(parent!.path))?.source;
     if (source === undefined || !isSameAcl(own, source)) return null;
     return { acl: this.options.inheritAcl === false ? own : above, parent, relative: above };

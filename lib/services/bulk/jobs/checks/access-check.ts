@@ -90,8 +90,12 @@ export class AccessCheck {
     // The plan will fail. Until then, it collects all znodes that need an answer.
     if (acl === null) return decision.question === 'unknown' ? null : (own ?? []);
     if (parent !== null && parent.isHidden !== true) this.noteDecision(path, decision, parent);
-    // The users of another tree never had access here, so they lose none.
-    if (this.origin === 'elsewhere' || !isWholeAcl(own)) return acl;
+    if (this.origin === 'elsewhere') {
+      if (parent !== null) await this.compareWithParent(path, acl, decision);
+      // The users of another tree never had access here, so they lose none, unless their ACL comes along and is changed.
+      if (decision.exposure?.isProtected !== true) return acl;
+    }
+    if (!isWholeAcl(own)) return acl;
     const replaced = this.deleted.size === 0 ? undefined : this.deleted.get(path);
     const before = replaced ? aclView(replaced) : (sourceAcl ?? own);
     if (before !== acl) this.add(item, before, acl, checks);
@@ -133,9 +137,19 @@ export class AccessCheck {
       if (isProtectable) found.protectable += 1;
       found.isProtected &&= isProtected;
     }
-    if (this.origin !== 'elsewhere' || acl === relative) return;
+  }
+
+  private async compareWithParent(
+    path: string,
+    acl: readonly AclEntry[],
+    { relative }: AclDecision,
+  ): Promise<void> {
+    // A relative's ACL is no news. One that `inheritAcl` derives from the parent may lack its entries for everyone.
+    if (acl === relative && this.options.inheritAcl !== true) return;
+    const parent = await this.nearest(parentPath(path));
+    if (parent === null || parent.isHidden === true) return;
     if (parent.acl === null) this.parentTally.add(path, null, []);
-    else if (!isSameAcl(acl!, parent.acl)) this.parentTally.add(path, parent.acl, acl!);
+    else if (!isSameAcl(acl, parent.acl)) this.parentTally.add(path, parent.acl, acl);
   }
 
   private add(

@@ -4,7 +4,7 @@ import { noAdvice } from '@/lib/api/advice-rules';
 import { confirmOf } from '@/lib/api/job-risk';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { aclView } from '@/lib/protocol/acl';
-import { openAcl, type Acl } from '@/lib/protocol/data';
+import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { Random } from '../../../../sim/random';
 import { compare, tree } from '../../../../support/comparisons';
 import { cluster } from '../../../../support/console-host';
@@ -90,14 +90,16 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     await scene.client.create(to, null, parent, 'persistent');
     for (const [at, name] of names.entries())
       await scene.client.create(from + name, null, withPublic(own[at]!), 'persistent');
-    const parentAcl = seed > 3 || undefined;
+    const parentAcl = seed <= 3 ? false : seed > 9 || undefined;
     const kind = seed % 2 === 0 ? 'moveTree' : 'copyTree';
     const done = await run(
       await plan({ kind, from: { cluster: 'c', paths: [from] }, to: `${to}/x`, into: false, parentAcl }),
     );
     expect(done.exposed?.count ?? 0).toBe(own.filter((perms) => perms > above).length);
     expect(await Promise.all(names.map((name) => aclAt(`${to}/x${name}`)))).toEqual(
-      own.map((perms) => (parentAcl && perms > above ? [...parent, ...withPublic(0)] : withPublic(perms))),
+      own.map((perms) =>
+        parentAcl !== false && perms > above ? [...parent, ...withPublic(0)] : withPublic(perms),
+      ),
     );
     expect(await run(await plan({ kind: 'restore', job: done.id }))).toMatchObject({
       state: 'done',
@@ -109,9 +111,10 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
   },
 );
 
-test('an ACL that would lock the console out is not used, and a rename exposes nothing', async () => {
+test('a parent’s ACL is used only if the console can read it, and a rename exposes nothing', async () => {
   await plant(scene.client, { '/box/open': '' });
-  await scene.client.setACL('/box', [{ scheme: 'ip', id: '127.0.0.1', perms: 15 }], -1);
+  const noAdmin = [{ scheme: 'ip', id: '127.0.0.1', perms: 15 }];
+  await scene.client.setACL('/box', noAdmin, -1);
   const request = {
     from: { cluster: 'c', paths: ['/box/open'] },
     to: '/box/new',
@@ -121,10 +124,34 @@ test('an ACL that would lock the console out is not used, and a rename exposes n
   expect((await plan({ kind: 'moveTree', ...request })).exposed).toBeUndefined();
   expect((await run(await plan({ kind: 'copyTree', ...request }))).exposed).toMatchObject({
     count: 1,
+    protectable: 1,
+  });
+  expect(await aclAt('/box/new')).toEqual(noAdmin);
+
+  await scene.client.create('/slot', null, [{ ...noAdmin[0]!, perms: permissions.CREATE }], 'persistent');
+  const blind = { kind: 'copyTree', ...request, to: '/slot/new' } as const;
+  expect((await plan(blind)).error?.code).toBe('ACL_UNDECIDED');
+  expect((await run(await plan({ ...blind, parentAcl: false }))).exposed).toMatchObject({
+    count: 1,
     protectable: 0,
   });
-  expect(await aclAt('/box/new')).toEqual(openAcl);
+  expect(await aclAt('/slot/new')).toEqual(openAcl);
 });
+
+test.each(['copyTree', 'moveTree'] as const)(
+  '%s without options protects open znodes below a protected parent',
+  async (kind) => {
+    const from = `/open-${kind}`;
+    const parent = `/closed-${kind}`;
+    await plant(scene.client, { [`${from}/key`]: '' });
+    await scene.client.create(parent, null, withPublic(0), 'persistent');
+    const done = await run(
+      await plan({ kind, from: { cluster: 'c', paths: [from] }, to: `${parent}/x`, into: false }),
+    );
+    expect(done).toMatchObject({ state: 'done', exposed: { count: 2, parent, isProtected: true } });
+    for (const path of ['/x', '/x/key']) expect(await aclAt(parent + path)).toEqual(withPublic(0));
+  },
+);
 
 test('the advice does not reveal the ACL of a parent that the roles hide', async () => {
   await scene.client.create('/hidden', null, withPublic(0), 'persistent');
@@ -141,7 +168,11 @@ test.each([
   const right = `/${name}/right`;
   await plant(scene.client, { [`${left}/new`]: '', [right]: null });
   await scene.client.setACL(`/${name}/${closed}`, withPublic(0), -1);
-  const { id } = await compare({ left: tree('c', left), right: tree('c', right) }, asUser('ann'), 'c');
+  const { id } = await compare(
+    { left: tree('c', left), right: tree('c', right), includeAcls: true },
+    asUser('ann'),
+    'c',
+  );
   const done = await run(
     await plan({
       kind: 'bringOver',
@@ -225,7 +256,11 @@ test('the statement covers changes beyond those that the advice groups', async (
 test('a sync that keeps ACLs needs no acl permission, and lists the znodes whose ACLs differ', async () => {
   await plant(scene.client, { '/stage/db': 'new', '/stage/same': '', '/prod/db': 'old', '/prod/same': '' });
   for (const path of ['/prod/db', '/prod/same']) await scene.client.setACL(path, withPublic(0), -1);
-  const { id } = await compare({ left: tree('c', '/stage'), right: tree('c', '/prod') }, asUser('eve'), 'c');
+  const { id } = await compare(
+    { left: tree('c', '/stage'), right: tree('c', '/prod'), includeAcls: true },
+    asUser('eve'),
+    'c',
+  );
   const planAsEve = async (keepAcls?: boolean) =>
     settled(
       await apiOf('c', asUser('eve'))('POST clusters/[cluster]/jobs', {

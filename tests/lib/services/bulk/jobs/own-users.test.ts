@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { AclOptions } from '@/lib/api/job-requests';
 import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
@@ -61,20 +62,20 @@ const compared = (root: string, includeAcls?: boolean) =>
   compare({ left: tree('main', root), right: tree('far', root), includeAcls }, {}, 'far');
 
 /** Each brings `ROOT/new` and its child from staging to production. */
-const methods: Record<string, (root: string, inheritAcl: boolean | undefined) => Promise<JobBody>> = {
-  sync: async (path, inheritAcl) => {
-    const { id: comparison } = await compared(path, inheritAcl === undefined ? undefined : false);
-    return { kind: 'bringOver', path, comparison, lists: ['left'], inheritAcl };
+const methods: Record<string, (root: string, options: AclOptions) => Promise<JobBody>> = {
+  sync: async (path, { includeAcls, ...options }) => {
+    const { id: comparison } = await compared(path, includeAcls);
+    return { kind: 'bringOver', path, comparison, lists: ['left'], ...options };
   },
-  import: async (root, inheritAcl) => {
+  import: async (root, options) => {
     const file = (await exported(`${root}/new`, 'backup', 'main')).toString('base64');
-    return { kind: 'import', path: `${root}/new`, file, overwrite: true, prune: false, inheritAcl };
+    return { kind: 'import', path: `${root}/new`, file, overwrite: true, prune: false, ...options };
   },
-  copy: async (root, inheritAcl) => ({
+  copy: async (root, options) => ({
     kind: 'copyTree',
     from: { cluster: 'main', paths: [`${root}/new`] },
     to: `${root}/new`,
-    inheritAcl,
+    ...options,
   }),
 };
 
@@ -107,17 +108,20 @@ test.each(rounds)(
     await plant('main', source);
     await plant('far', { [root]: parentAcl });
     const inheritAcl = random.pick([true, true, false, undefined]);
-    const plan = await planned(await methods[method]!(root, inheritAcl));
+    const options: AclOptions =
+      inheritAcl === undefined ? { includeAcls: true, parentAcl: false } : { inheritAcl, newAcl: 'source' };
+    const plan = await planned(await methods[method]!(root, options));
     await run(plan);
     expect(JSON.stringify([plan.parentAccess, plan.inheritance])).not.toContain('=');
     const ofParent = await readersOf(root);
+    let above = parentAcl;
     for (const path of [`${root}/new`, `${root}/new/key`]) {
       const own = source[path]!;
       const wasPublic = own.some(({ scheme }) => scheme === 'world');
-      const isSecret = !wasPublic && ofParent.includes('anyone');
-      const inherited = parentAcl.filter(({ scheme }) => !isSecret || scheme !== 'world');
+      const inherited = above.filter(({ scheme }) => wasPublic || scheme !== 'world');
       const { acl } = (await world.far.client.getACL(path)).value;
-      expect(acl, path).toEqual(inheritAcl && parentAcl !== openAcl ? inherited : own);
+      above = inheritAcl && above !== openAcl ? inherited : own;
+      expect(acl, path).toEqual(above);
       const readers = await readersOf(path);
       const isPublic = readers.includes('anyone');
       expect(isPublic && !wasPublic, 'a secret stays secret').toBe(false);
@@ -136,7 +140,7 @@ test('without ACLs, a comparison counts them, and is empty after a sync', async 
   await plant('main', { '/shop': aclOf('test'), '/shop/same': aclOf('test'), '/shop/new': aclOf('test') });
   await plant('main', { '/shop/pool': aclOf('test') }, '50');
   await plant('far', { '/shop': aclOf('live'), '/shop/same': aclOf('live'), '/shop/pool': aclOf('live') });
-  const all = await compared('/shop');
+  const all = await compared('/shop', true);
   expect(all.counts).toMatchObject({ different: 3, acls: 3 });
   const view = await withRules(all, { includeAcls: false });
   expect(view.counts).toMatchObject({ left: 1, different: 1, equal: 2, acls: 3 });
@@ -155,8 +159,9 @@ test('an import with the parent’s ACL leaves the ACLs of existing znodes alone
   await plant('far', { '/pay': aclOf('live'), '/pay/open': openAcl });
   const file = (await exported('/pay', 'backup', 'main')).toString('base64');
   const request = { kind: 'import', path: '/pay', file, overwrite: true, prune: false } as const;
-  const plain = await planned(request);
-  expect([plain.ops.acl, plain.inheritance]).toEqual([2, undefined]);
+  const withAcls = await planned({ ...request, includeAcls: true });
+  expect([withAcls.ops.acl, withAcls.inheritance]).toEqual([2, undefined]);
+  expect(await planned(request)).toMatchObject({ ops: { acl: 0 }, inheritance: { count: 1, isUsed: true } });
   await run(await planned({ ...request, inheritAcl: true }));
   expect([await readersOf('/pay'), await readersOf('/pay/new')]).toEqual([['live'], ['live']]);
   expect(await readersOf('/pay/open')).toContain('anyone');
@@ -171,9 +176,12 @@ test('a sync needs no Admin on the left side, and names the users of a parent wh
     '/use/new': aclOf('test'),
   });
   await plant('far', { '/hid': aclOf('live'), '/use': [entryOf('live'), ...ownAcl(15)] });
-  await run(await planned(await methods.sync!('/hid', true)));
+  await run(await planned(await methods.sync!('/hid', { inheritAcl: true })));
   expect(await readersOf('/hid/new')).toEqual(['live']);
-  const plan = await planned(await methods.sync!('/use', true));
+  expect((await planned(await methods.sync!('/use', { inheritAcl: true }))).error?.code).toBe(
+    'ACL_UNDECIDED',
+  );
+  const plan = await planned(await methods.sync!('/use', { inheritAcl: true, newAcl: 'source' }));
   expect(plan).toMatchObject({ refusedCount: 0, parentAccess: { unknown: 1 } });
   expect(plan.inheritance).toBeUndefined();
   const hidden = { left: tree('main', '/hid'), right: tree('main', '/hid/new') };

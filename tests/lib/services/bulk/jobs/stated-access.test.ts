@@ -74,7 +74,7 @@ class Scene {
 
   async sync(keepAcls: boolean): Promise<JobBody> {
     const { id } = await compare(
-      { left: tree('main', this.left), right: tree('main', this.right) },
+      { left: tree('main', this.left), right: tree('main', this.right), includeAcls: true },
       {},
       'main',
     );
@@ -84,6 +84,8 @@ class Scene {
       comparison: id,
       lists: ['left', 'different'],
       keepAcls,
+      inheritAcl: false,
+      newAcl: 'source',
       parentAcl: this.random.chance(0.6),
     };
   }
@@ -95,6 +97,8 @@ class Scene {
       file: file.toString('base64'),
       overwrite: true,
       prune: true,
+      includeAcls: true,
+      newAcl: 'source',
       parentAcl: this.random.chance(0.6),
     };
   }
