@@ -1,16 +1,17 @@
-import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { compareRules } from '@/lib/data/compare/rules';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { runBackup } from '@/server/tools/data/backup-cluster';
 import { compareContents, isPart } from '@/server/tools/data/compare-contents';
-import { ComparePlan } from '@/server/tools/data/plan-commands';
+import { ComparePlan } from '@/server/tools/data/compare-plan';
+import { runApply, type ApplyOptions } from '@/server/tools/data/plan-commands';
 import { connectTo } from '@/tests/support/connect';
 import { startInProcess, type InProcessServer } from '@/tests/support/in-process';
 import { Lines } from '@/tests/support/lines';
-import { zkDataWrites } from '@/tests/support/restore-methods';
+import { makeQueue, nextNumber } from '@/tests/support/queue-trees';
+import { startTcpProxy } from '@/tests/support/tcp-proxy';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
 /** Two subtrees with known differences, read from a running server, its data folder and a backup. */
@@ -101,38 +102,87 @@ test('a missing root is an empty side, two are an error, and a closed one is not
   expect(await compare('/closed', '/prod')).toEqual({ differences: 0, isPartial: true });
 });
 
-/** Plans the sync of a missing znode with /dev, and applies it in a dry run and then really. */
-async function firstSync(root: string) {
-  const left = `127.0.0.1:${server.port}/dev`;
-  const right = `127.0.0.1:${server.port}${root}`;
+/** Plans the sync of `root` with `from`, and returns the file. */
+async function planOf(from: string, root: string): Promise<string> {
+  const sides = [`127.0.0.1:${server.port}${from}`, `127.0.0.1:${server.port}${root}`] as const;
   const file = path.join(folder, `${path.basename(root)}.jsonl`);
   const printError = () => undefined;
-  const plan = new ComparePlan(
-    file,
-    right,
+  const plan = new ComparePlan(file, sides, {
+    isNewOnly: false,
+    includeAcls: false,
     rules,
-    { isNewOnly: false, keepsAcls: false, inheritsAcls: false },
-    printError,
-  );
-  const onDifference = plan.add.bind(plan);
-  await compareContents([left, right], { ...options, printError, onDifference }, new Lines(1));
+    auth: [],
+    warn: printError,
+  });
+  const listeners = { onDifference: plan.add.bind(plan), onPair: plan.notePair.bind(plan) };
+  await compareContents(sides, { ...options, printError, ...listeners }, new Lines(1));
   await plan.write(new Lines(1));
-  const apply = (dryRun: boolean) =>
-    zkDataWrites({ port: server.port, dir: folder }, 'apply', fs.readFileSync(file), { dryRun });
-  return { dry: await apply(true), real: await apply(false) };
+  return file;
 }
 
-test('the plan of a first sync also creates the root', async () => {
-  const { dry, real } = await firstSync('/first');
+async function applied(file: string, given: Partial<ApplyOptions> = {}) {
+  const out = new Lines(1);
+  const problems = await runApply(file, { auth: [], pace: 5_000, ...given }, out);
+  return { problems, output: out.all.join('\n') };
+}
+
+const dryAndReal = async (file: string) => ({
+  dry: await applied(file, { dryRun: true }),
+  real: await applied(file),
+});
+
+test('the plan of a first sync also creates the root, on its own server without --server', async () => {
+  const { dry, real } = await dryAndReal(await planOf('/dev', '/first'));
   expect(dry.output).toContain('4 changes possible, 0 left out');
   expect(real.output).toContain('4 changes made, 0 left out');
   expect((await client.getChildren('/first')).value.children.sort()).toEqual(['cache', 'db', 'only']);
 });
 
-test('a dry run leaves out the znodes whose parent is missing, like the real run', async () => {
-  const { dry, real } = await firstSync('/no/parent');
-  expect(dry.output).toContain('create /no/parent: not done, its parent does not exist');
-  expect([dry.problems, real.problems]).toEqual([4, 4]);
+test('the missing parents of a plan’s root are created', async () => {
+  const { dry, real } = await dryAndReal(await planOf('/dev', '/no/parent'));
+  expect(dry.output).toContain('create the missing parent /no');
+  expect(real.output).toContain('created the missing parent /no');
+  expect([dry.problems, real.problems]).toEqual([0, 0]);
+  expect((await client.getChildren('/no/parent')).value.children).toHaveLength(3);
+});
+
+test('a dry run leaves out the znodes whose parent was deleted since, like the real run', async () => {
+  await client.create('/gone', null, openAcl, 'persistent');
+  const file = await planOf('/dev', '/gone');
+  await client.delete('/gone', -1);
+  const { dry, real } = await dryAndReal(file);
+  expect(dry.output).toContain('create /gone/db: not done, its parent does not exist');
+  expect([dry.problems, real.problems]).toEqual([3, 3]);
+});
+
+test('a plan runs at another address of its ensemble', async () => {
+  const proxy = await startTcpProxy(server.port);
+  onTestFinished(() => proxy.stop());
+  const { output } = await applied(await planOf('/dev', '/proxied'), { server: `127.0.0.1:${proxy.port}` });
+  expect(output).toContain('4 changes made, 0 left out');
+});
+
+test('a plan is refused at another ensemble, also if that has the same paths', async () => {
+  const other = await startInProcess(path.join(folder, 'other'), { forceSync: 'no' });
+  const there = connectTo(other.port);
+  onTestFinished(async () => {
+    there.close();
+    await other.close();
+  });
+  await client.create('/site', null, openAcl, 'persistent');
+  const file = await planOf('/dev', '/site');
+  const apply = () => applied(file, { server: `127.0.0.1:${other.port}` });
+  await expect(apply()).rejects.toThrow('nothing shows that it is the same ensemble');
+  await there.create('/site', null, openAcl, 'persistent');
+  await expect(apply()).rejects.toThrow('its /site is another znode');
+  expect((await there.getChildren('/site')).value.children).toEqual([]);
+});
+
+test('a plan keeps the counter of an empty id generator', async () => {
+  await client.create('/counted', null, openAcl, 'persistent');
+  await makeQueue(client, '/counted/ids', 7, 0);
+  expect((await applied(await planOf('/counted', '/recounted'))).problems).toBe(0);
+  expect(await nextNumber(client, '/recounted/ids')).toBe(7);
 });
 
 test('a root that a data folder lacks is an empty side', async () => {
