@@ -63,14 +63,16 @@ export const importOf = (to: string, file: Buffer): Extract<JobBody, { kind: 'im
   file: file.toString('base64'),
 });
 
+const importWithAcls = (to: string, file: Buffer): JobBody => ({ ...importOf(to, file), includeAcls: true });
+
 async function savedPlan({ source, target }: RestoreScene, from: string, to: string): Promise<Buffer> {
-  const { id } = await plan(importOf(to, await exported(from, 'backup', source)), target);
+  const { id } = await plan(importWithAcls(to, await exported(from, 'backup', source)), target);
   const request = new Request('http://127.0.0.1:3000/api', { headers: { host: '127.0.0.1:3000' } });
   const response = await planRoute.GET(request, { params: Promise.resolve({ cluster: target, id }) });
   return Buffer.from(await response.arrayBuffer());
 }
 
-/** Both paths exist. A method recreates the children of `from`, and returns the path below which they are. */
+/** Both paths exist. A method recreates the children of `from` with their ACLs, and returns the path below which they are. */
 type RestoreMethod = (scene: RestoreScene, from: string, to: string) => Promise<string>;
 
 const copyOf = (kind: 'copyTree' | 'moveTree', cluster: string, from: string, to: string) =>
@@ -79,7 +81,7 @@ const copyOf = (kind: 'copyTree' | 'moveTree', cluster: string, from: string, to
 /** The subtree is `tree` below `from`. */
 export const restoreMethods: Readonly<Record<string, RestoreMethod>> = {
   async copy({ source, target }, from, to) {
-    await completed(copyOf('copyTree', source, from, to), target);
+    await completed({ ...copyOf('copyTree', source, from, to), includeAcls: true }, target);
     return to;
   },
   async move({ source, target }, from, to) {
@@ -87,12 +89,12 @@ export const restoreMethods: Readonly<Record<string, RestoreMethod>> = {
     return to;
   },
   async import({ source, target }, from, to) {
-    await completed(importOf(to, await exported(from, 'backup', source)), target);
+    await completed(importWithAcls(to, await exported(from, 'backup', source)), target);
     return to;
   },
   async sync({ source, target }, from, to) {
     const { id } = await compare(
-      { left: tree(source, from), right: tree(target, to), all: true },
+      { left: tree(source, from), right: tree(target, to), all: true, includeAcls: true },
       {},
       target,
     );

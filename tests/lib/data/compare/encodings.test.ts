@@ -88,10 +88,10 @@ test('a value is left out if it has the text of a rule in a second encoding', ()
 test.each([
   ['cannot be unpacked', gzipSync('db-staging db-staging').subarray(0, -9), host],
   ['has a short word by chance', raw('\0\x01\xff 5 \xfe\0'), '5=20'],
-])('a binary value that %s is left out only on request', (_, data, rule) => {
+])('a binary value that %s is left out, unless skipDoubtful is off', (_, data, rule) => {
   const synced = (skipDoubtful?: boolean) =>
     syncedValue(data, null, compareRules([], [rule], { skipDoubtful }).forValue('/a'));
-  expect([synced(), synced(true)]).toMatchObject([{ data }, 'undecodable']);
+  expect([synced(false), synced(), synced(true)]).toMatchObject([{ data }, 'undecodable', 'undecodable']);
 });
 
 test('the same text in two encodings differs, and the list says why', () => {

@@ -74,7 +74,9 @@ test.each([
   ['the same in .properties', 'n=2\n', 'db.host=h\nn=1', 'n=2\ndb.host=h\n'],
   ['a field that only the left side has', 'db:\n  host: a\n  n: 2\n', 'db:\n  n: 1\n', 'db:\n  n: 2\n'],
   ['plain text', 'dev and localhost', 'x', 'prod and localhost'],
-  ['a new znode', '{"db":{"host":"dev1"}}', null, '{"db":{"host":"prod1"}}'],
+  ['a new znode', '{"db":{"name":"dev1"}}', null, '{"db":{"name":"prod1"}}'],
+  ['a new znode with an ignored field', '{"db":{"host":"dev1"}}', null, 'refused: ignoredFields'],
+  ['an ignored field for an empty znode', '{"db":{"host":"dev1"}}', '', 'refused: ignoredFields'],
   ['another format', '{"db":{"host":"1"}}', 'db.host=2', 'refused: onPurpose'],
   ['an empty left value', '', 'db.host=2', 'refused: onPurpose'],
   [

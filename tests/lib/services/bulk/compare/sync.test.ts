@@ -116,20 +116,21 @@ test('syncing selected rows includes needed parents and children, and keeps igno
   expect(linesOf(await listed(after))).toEqual(['left /other', 'different /xml: value']);
 });
 
-test('a value that cannot be searched for the text of a rule is left out only with skipDoubtful', async () => {
+test('a value that cannot be searched for the text of a rule is left out, unless skipDoubtful is off', async () => {
   await make({ '/packed': '', '/unpacked': '' });
   await client.create('/packed/cut', gzipSync('db-other').subarray(0, -9), openAcl, 'persistent');
   const sides = { left: tree('a', '/packed'), right: tree('a', '/unpacked') };
   const { id: comparison } = await compare({ ...sides, substitute: ['dev-db=prod-db'] });
   const planned = (skipDoubtful?: boolean) =>
     plan({ kind: 'bringOver', path: '/unpacked', comparison, lists: ['left'], skipDoubtful }, 'a');
-  expect(await planned()).toMatchObject({ ops: { create: 1 }, left: [] });
-  expect(await planned(true)).toMatchObject({ left: [{ path: '/unpacked/cut', why: 'undecodable' }] });
+  expect(await planned(false)).toMatchObject({ ops: { create: 1 }, left: [] });
+  expect(await planned()).toMatchObject({ left: [{ path: '/unpacked/cut', why: 'undecodable' }] });
 });
 
 test('a rule for a field changes that field, and the plan shows each substitution', async () => {
-  const other = '{"attempts":5,"version":"2.5.1","host":"dev-db"}';
+  const other = '{"attempts":5,"version":"2.5.1","url":"dev-db"}';
   await make({ '/f': '', '/f/db': '{"pool":5,"n":5}', '/f/new': other, '/f/empty': '' });
+  await make({ '/f/own': '{"host":"dev-db"}' });
   await make({ '/g': '', '/g/db': '{"pool":20,"n":1}', '/g/null': '' });
   for (const path of ['/f/null', '/g/empty']) await client.create(path, null, openAcl, 'persistent');
   const request = {
@@ -153,7 +154,7 @@ test('a rule for a field changes that field, and the plan shows each substitutio
         { path: '/g/db', count: 1 },
       ],
     },
-    ignoredCopied: { count: 1, listed: ['/g/new'] },
+    left: [{ path: '/g/own', why: 'ignoredFields' }],
   });
   const { body } = await callRoute(itemRoute.GET, 'GET', 'a', { params: { id: planned.id, seq: '1' } });
   expect(body.substitutions).toEqual([{ at: 8, from: '5', to: '20' }]);
@@ -164,7 +165,7 @@ test('a rule for a field changes that field, and the plan shows each substitutio
     '',
     undefined,
   ]);
-  expect(await listed(await compare(request))).toEqual([]);
+  expect(linesOf(await listed(await compare(request)))).toEqual(['left /own']);
 });
 
 test('a saved plan can run later and skips znodes that changed in the meantime', async () => {

@@ -3,6 +3,7 @@ import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as item from '@/app/api/clusters/[cluster]/jobs/[id]/items/[seq]/route';
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import type { JobItemResponse, JobItemRow } from '@/lib/api/jobs';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';
@@ -53,7 +54,7 @@ test('an import item shows the old and new value and ACL, before and after the r
   const lines = [
     { format: 'zoodeck', version: 1, cluster: 'c', root: '/set', at: '2026-01-01T00:00:00Z' },
     { path: '', data: Buffer.from('new').toString('base64'), acl },
-    { path: '/made', data: null, acl: null },
+    { path: '/made', data: null, acl: aclView(openAcl) },
     { end: true, nodes: 2, unreadable: 0 },
   ];
   const file = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join('')).toString('base64');

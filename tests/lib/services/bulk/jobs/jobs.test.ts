@@ -399,7 +399,9 @@ test('a zkui import creates missing parents and plans its deletes', async () => 
     { op: 'create', path: '/app/deep/key' },
     { op: 'delete', path: '/old' },
   ]);
-  expect(await refused(importing('/none/here', '/a=b=c'))).toEqual([404, 'NO_NODE']);
+  expect((await plan(importing('/none/here', '/a=b=c'))).sample).toEqual(
+    ['/none', '/none/here', '/none/here/a', '/none/here/a/b'].map((path) => ({ op: 'create', path })),
+  );
   expect(await refused(importing('/', 'rubbish'))).toEqual([400, 'BAD_REQUEST']);
   expect(await refused(importing('/zookeeper', '/a=b=c'))).toEqual([400, 'BAD_PATH']);
 });

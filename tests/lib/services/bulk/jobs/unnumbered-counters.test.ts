@@ -56,7 +56,8 @@ test.each([
 
 test.each([
   ['numbered', ['lock', 'queue']],
-  [undefined, Object.keys(folders)],
+  [undefined, ['workers', 'settings', 'drained', 'lock', 'queue']],
+  ['all', Object.keys(folders)],
 ] as const)('a sync with the counters %s advances %j', async (counters, names) => {
   const path = `/sync-${counters}`;
   await scene.client.create(path, null, openAcl, 'persistent');

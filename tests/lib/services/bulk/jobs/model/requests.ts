@@ -52,6 +52,8 @@ const copyOf =
   async ({ random }: Scene) => ({
     kind,
     from: { cluster: 'main', paths: [source] },
+    // The random ACLs must reach the other cluster, where they get in the way of the job.
+    includeAcls: true,
     ...random.pick([{ to: target }, { to: target }, { to: `${target}/deep/er`, parents: true }]),
   });
 
@@ -114,11 +116,17 @@ export const requests: Readonly<Record<Exclude<JobKind, 'restore'>, (scene: Scen
   async bringOver(scene) {
     await scene.other.grow('/left', 10);
     const { id } = await compare(
-      { left: tree('main', '/left'), right: tree('main', source), all: true },
+      { left: tree('main', '/left'), right: tree('main', source), all: true, includeAcls: true },
       {},
       'main',
     );
-    return { kind: 'bringOver', path: source, comparison: id, lists: ['left', 'different', 'right'] };
+    return {
+      kind: 'bringOver',
+      path: source,
+      comparison: id,
+      lists: ['left', 'different', 'right'],
+      parentAcl: false,
+    };
   },
   async undoChanges(scene) {
     const recorder = clusterRecorder(findCluster('main'));
