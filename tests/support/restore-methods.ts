@@ -117,7 +117,7 @@ export const restoreMethods: Readonly<Record<string, RestoreMethod>> = {
   },
   async 'zkData restore'(scene, from, to) {
     const file = await exported(from, 'backup', scene.source);
-    expect(await zkDataWrites(scene, 'restore', file, { to })).toMatchObject({ problems: 0 });
+    expect(await zkDataWrites(scene, 'restore', file, { to, acls: true })).toMatchObject({ problems: 0 });
     return to;
   },
   async 'zkData apply'(scene, from, to) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { Random } from '../../../../sim/random';
 import { exported, plan } from '../../../../support/import-jobs';
@@ -75,7 +76,7 @@ const backupOf = (...nodes: readonly object[]): Buffer =>
   Buffer.from(
     [
       { format: 'zoodeck', version: 2, root: '/' },
-      ...nodes.map((node) => ({ data: null, acl: null, ...node })),
+      ...nodes.map((node) => ({ data: null, acl: aclView(openAcl), ...node })),
       { end: true, nodes: nodes.length },
     ]
       .map((line) => `${JSON.stringify(line)}\n`)
@@ -149,6 +150,7 @@ test('names an existing parent whose ACL or quota does not let the counter advan
     await client.setACL('/original', (await client.getACL(path)).value.acl, -1);
     const restored = await zkDataWrites(scene, 'restore', await exported('/original', 'backup'), {
       to: path,
+      acls: true,
     });
     expect(restored).toMatchObject({
       problems: 1,
