@@ -90,11 +90,11 @@ export class AccessCheck {
     // The plan will fail. Until then, it collects all znodes that need an answer.
     if (acl === null) return decision.question === 'unknown' ? null : (own ?? []);
     if (parent !== null && parent.isHidden !== true) this.noteDecision(path, decision, parent);
-    if (this.origin === 'elsewhere') {
-      if (parent !== null) await this.compareWithParent(path, acl, decision);
-      // The users of another tree never had access here, so they lose none, unless their ACL comes along and is changed.
-      if (decision.exposure?.isProtected !== true) return acl;
-    }
+    const isForeign = this.origin === 'elsewhere';
+    const isMovedIn = this.origin === 'move' && (args.source ?? item).cluster !== item.cluster;
+    if (parent !== null && (isForeign || isMovedIn)) await this.compareWithParent(path, acl, decision);
+    // The users of another tree never had access here, so they lose none, unless their ACL comes along and is changed.
+    if (isForeign && decision.exposure?.isProtected !== true) return acl;
     if (!isWholeAcl(own)) return acl;
     const replaced = this.deleted.size === 0 ? undefined : this.deleted.get(path);
     const before = replaced ? aclView(replaced) : (sourceAcl ?? own);
