@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import { Note } from '@/components/review/note';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { MissingParts } from '@/components/ui/missing-parts';
@@ -81,6 +82,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
       <form id="restore-backup" onSubmit={submit} className="flex flex-col gap-4">
         {error !== null && <ErrorNote error={error} onRetry={read} />}
         {file.zxid !== null && <TreeOriginNote origin={{ source: 'recorder', zxid: file.zxid }} />}
+        {!file.complete && <Note text={t('incomplete')} />}
         <MissingParts missing={file.missing ?? []} />
         <PathFields
           root={root}

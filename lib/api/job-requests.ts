@@ -196,7 +196,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The file's name, for messages. */
     name: z.string().max(1_000).optional(),
     /** Whether the single top-level folder of a zip also becomes a znode. */
-    keepTop: z.boolean().optional(),
+    keepTop: z.boolean().optional().meta({ default: false }),
     /** Stores the file unparsed, as one znode with the file's name. */
     asItIs: z.boolean().optional(),
     quotas: z.boolean().optional().describe('With `false`, the quotas in the file are not set.'),

@@ -101,6 +101,7 @@ export const backups = {
     loading: 'Reading the bucket…',
   },
   restore: {
+    incomplete: 'This backup is incomplete. The plan lists the znodes that it lacks.',
     title: 'Restore backup',
     prune: 'Delete znodes that are not in the backup',
     toHelp: 'Keep the original path to restore in place, or enter another one to get a copy.',
