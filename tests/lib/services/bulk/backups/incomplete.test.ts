@@ -130,7 +130,7 @@ test.each([
       { port: scene.server.port, dir },
       'restore',
       fs.readFileSync(file),
-      { to: '/copy', dryRun },
+      { to: '/copy', acls: true, dryRun },
     );
     expect(Math.sign(problems)).toBe(faults);
   }
@@ -144,6 +144,7 @@ test('a version 1 file that only counts its unreadable znodes is incomplete', as
   expect((await printed((out) => runCheckBackup([file], {}, out)))[0]).toBe(1);
   const restored = await zkDataWrites({ port: scene.server.port, dir }, 'restore', fs.readFileSync(file), {
     to: '/copy',
+    acls: true,
   });
   expect(restored.problems).toBe(1);
 });

@@ -111,6 +111,7 @@ const copy =
     from: { cluster: 'main', paths: [left] },
     to: `${right}/copy`,
     parentAcl: random.chance(0.8),
+    newAcl: 'source',
   });
 
 const requests: Record<string, (scene: Scene) => Promise<JobBody>> = {
