@@ -89,7 +89,7 @@ export class AccessCheck {
     const { acl, parent } = decision;
     // The plan will fail. Until then, it collects all znodes that need an answer.
     if (acl === null) return decision.question === 'unknown' ? null : (own ?? []);
-    if (parent !== null && parent.isHidden !== true) this.noteDecision(path, decision, parent);
+    if (parent !== null && parent.isHidden !== true) this.noteDecision(decision, parent);
     const isForeign = this.origin === 'elsewhere';
     const isMovedIn = this.origin === 'move' && (args.source ?? item).cluster !== item.cluster;
     if (parent !== null && (isForeign || isMovedIn)) await this.compareWithParent(path, acl, decision);
@@ -118,7 +118,7 @@ export class AccessCheck {
     if (acl !== null) this.deleted.set(path, acl);
   }
 
-  private noteDecision(path: string, { acl, relative, exposure }: AclDecision, parent: TargetParent): void {
+  private noteDecision({ acl, relative, exposure }: AclDecision, parent: TargetParent): void {
     if (relative !== undefined) {
       const isUsed = acl === relative;
       (this.inheritance ??= { count: 0, parent: parent.path, isUsed, acl: shownAcl(relative) }).count += 1;
