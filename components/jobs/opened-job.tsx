@@ -49,7 +49,8 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
       error={job.error}
       onRetry={() => void job.refetch()}
       onClose={onClose}
-      onParentAcl={isProposed ? setProtected : undefined}
+      // A proposal that already has its parent's ACL has no other to return to.
+      onParentAcl={isProposed && view.exposed?.isProtected !== true ? setProtected : undefined}
       onPlan={null}
       onStore={null}
       onUndo={onUndo && (() => onUndo(id))}

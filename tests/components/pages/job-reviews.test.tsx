@@ -4,7 +4,9 @@ import { JobDialog } from '@/components/jobs/job-dialog';
 import { OpenedJob } from '@/components/jobs/opened-job';
 import { ChangeGroups } from '@/components/review/change-groups';
 import type { ChangeGroup } from '@/lib/api/advice';
+import type { AclEntry } from '@/lib/api/common';
 import type { JobRequest } from '@/lib/api/jobs';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { api } from '@/lib/queries/api';
 import { followJob } from '@/lib/queries/jobs';
@@ -37,6 +39,10 @@ async function review(request: JobRequest) {
 
 const children = (parent: string, count: number, valueOf: (at: number) => string) =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [`${parent}/n${at}`, valueOf(at)]));
+const enabledButton = (wanted: string) =>
+  screen.findByRole('button', {
+    name: (name, button) => name === wanted && !button.matches(':disabled, [aria-disabled=true]'),
+  });
 const exists = async (path: string) => (await scene.client.exists(path)).value !== null;
 
 test('a replacement states its change once, and counts all its znodes', async () => {
@@ -115,16 +121,15 @@ test('a sync preselects the ACL of the parent, and otherwise names who cannot re
   await scene.client.create('/staging/db', null, aclOf('shop-test'), 'persistent');
   await scene.client.create('/prod', null, aclOf('shop-live'), 'persistent');
   const sides = { left: tree('job-reviews', '/staging'), right: tree('job-reviews', '/prod') };
-  const { id: comparison } = await compare({ ...sides, includeAcls: false }, {}, 'job-reviews');
+  const { id: comparison } = await compare(sides, {}, 'job-reviews');
   const { user, dialog } = await review({
     kind: 'bringOver',
     path: '/prod',
     comparison,
     lists: ['left'],
     paths: [],
-    inheritAcl: true,
   });
-  await within(dialog).findByRole('radio', { name: 'Use the ACL of /prod', checked: true });
+  await within(dialog).findByRole('radio', { name: 'Use the ACLs of the target', checked: true });
   await within(dialog).findByText('User shop-live has all permissions');
   expect(dialog.textContent).not.toContain('shop-test');
   await user.click(within(dialog).getByRole('radio', { name: 'Use the ACLs of the source' }));
@@ -132,29 +137,36 @@ test('a sync preselects the ACL of the parent, and otherwise names who cannot re
   expect(list.textContent).toMatch(
     /shop-test has all permissions only on the new.*shop-live can read the parent, but not the new/,
   );
-  await user.click(within(dialog).getByRole('radio', { name: 'Use the ACL of /prod' }));
+  await user.click(within(dialog).getByRole('radio', { name: 'Use the ACLs of the target' }));
   await user.click(await within(dialog).findByRole('button', { name: 'Sync' }));
   await screen.findByText('Synced 1 change');
   expect(await aclAt('/prod/db')).toEqual(aclOf('shop-live'));
 });
 
-test('a copy names an empty queue, and keeps its counter on request', longTest, async () => {
+test('a copy keeps the counter of an empty queue', longTest, async () => {
   await plant(scene.client, { '/drained/item': '' });
   await scene.client.delete('/drained/item', -1);
   const from = { cluster: 'job-reviews', paths: ['/drained'] };
-  const { user, dialog } = await review({
-    kind: 'copyTree',
-    from,
-    to: '/kept',
-    into: false,
-    counters: 'numbered',
-  });
+  const { user } = await review({ kind: 'copyTree', from, to: '/kept', into: false });
+  await user.click(await enabledButton('Copy 1 znode'));
+  await waitFor(async () => expect((await scene.client.exists('/kept')).value?.cversion).toBe(2));
+  await screen.findByText(/^Copied/);
+});
+
+test('a copy names a registry in its details, and keeps its counter on request', longTest, async () => {
+  await plant(scene.client, { '/registry/gone': '' });
+  await scene.client.delete('/registry/gone', -1);
+  await scene.client.create('/registry/dubbo%3A%2F%2Fprovider', null, openAcl, 'ephemeral');
+  const from = { cluster: 'job-reviews', paths: ['/registry'] };
+  const { user, dialog } = await review({ kind: 'copyTree', from, to: '/counted', into: false });
+  await user.click(await within(dialog).findByRole('button', { name: 'Details' }));
   await within(dialog).findByText(/^1 znode has no numbered children/);
   await user.click(within(dialog).getByRole('switch', { name: 'Keep all sequence counters' }));
   await waitFor(() => expect(dialog.textContent).not.toContain('no numbered children'));
-  await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
-  await screen.findByText(/^Copied/);
-  expect((await scene.client.exists('/kept')).value!.cversion).toBe(2);
+  // Later reviews would open with their details.
+  await user.click(await within(dialog).findByRole('button', { name: 'Details' }));
+  await user.click(await enabledButton('Copy 1 znode'));
+  await waitFor(async () => expect((await scene.client.exists('/counted')).value?.cversion).toBe(4));
 });
 
 test(
@@ -170,40 +182,47 @@ test(
     );
     await scene.client.create('/safe', null, [operators], 'persistent');
     const from = { cluster: 'job-reviews', paths: ['/orders'] };
-    const { user, dialog } = await review({
-      kind: 'copyTree',
-      from,
-      to: '/safe/orders',
-      into: false,
-      parentAcl: true,
-    });
+    const { user, dialog } = await review({ kind: 'copyTree', from, to: '/safe/orders', into: false });
     expect((await within(dialog).findByRole('list', { name: 'Access changes' })).textContent).toMatch(
       /^Everyone loses ReadUser billing keeps all permissions/,
     );
-    await user.click(await within(dialog).findByRole('button', { name: /^Copy/ }));
-    await screen.findByText(/^Copied/);
-    expect(await aclAt('/safe/orders')).toEqual([operators, billing]);
+    await user.click(await enabledButton('Copy 1 znode'));
+    // The toast of an earlier copy may still be shown.
+    await waitFor(async () => expect(await aclAt('/safe/orders')).toEqual([operators, billing]));
+    await screen.findAllByText(/^Copied/);
   },
 );
 
-test('the proposal of an assistant offers the ACL of its protected parent', async () => {
-  await scene.client.create('/guarded', null, [operators], 'persistent');
-  const change = { op: 'create', path: '/guarded/new', data: btoa('proposed'), acl: null } as const;
+async function openProposal(parent: string, acl: AclEntry[] | null) {
+  await scene.client.create(parent, null, [operators], 'persistent');
+  const change = { op: 'create', path: `${parent}/new`, data: btoa('proposed'), acl } as const;
   const proposal = { name: null, at: Date.now(), note: 'Asked for' };
   const { id } = await followJob(
     await planJob(findCluster('job-reviews'), { kind: 'change', change }, proposal),
   );
   const [cluster] = (await api('GET clusters')).clusters;
-  const user = open(
+  return open(
     '/c/job-reviews/jobs',
     <OpenedJob cluster={cluster!} id={id} valueChange={() => null} onClose={() => undefined} onUndo={null} />,
   );
-  await user.click(await screen.findByRole('radio', { name: 'Use the ACL of /guarded' }));
+}
+
+test('the proposal of an open znode offers the ACL of its protected parent', async () => {
+  const user = await openProposal('/guarded', aclView(openAcl));
+  await user.click(await screen.findByRole('radio', { name: 'Use the ACL of /guarded', checked: false }));
   await screen.findByText('Everyone loses all permissions');
   screen.getByText('An assistant proposed this');
   await user.click(screen.getByRole('button', { name: /^Create/ }));
   await waitFor(async () => expect(await aclAt('/guarded/new')).toEqual([operators]));
   expect(String((await scene.client.getData('/guarded/new')).value.data)).toBe('proposed');
+});
+
+test('a proposal without an ACL gets that of its protected parent', async () => {
+  const user = await openProposal('/inherited', null);
+  await screen.findByRole('radio', { name: 'Use the ACL of /inherited', checked: true });
+  expect(screen.getByRole('radio', { name: 'Leave open' })).toHaveProperty('disabled', true);
+  await user.click(await enabledButton('Create znode'));
+  await waitFor(async () => expect(await aclAt('/inherited/new')).toEqual([operators]));
 });
 
 const valueAt = async (path: string) => String((await scene.client.getData(path)).value.data);

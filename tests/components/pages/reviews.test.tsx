@@ -168,10 +168,19 @@ describe.each(Object.entries({ ...jobMethods, ...dialogMethods }))('%s', (method
     if (text === null && (method in dialogMethods || findJobKind(method)!.isPredictable))
       return expectWritten();
     await confirmButton(true);
+    if (method === 'bringOver' && parentAcl === closed) {
+      // The znode follows its parent, so the review warns only if the user prefers the source's ACL.
+      expect(notes()).toBe('');
+      screen.getByRole('radio', { name: 'Use the ACLs of the target', checked: true });
+      await userEvent.click(screen.getByRole('radio', { name: 'Use the ACLs of the source' }));
+      await waitFor(() => expect(notes()).toMatch(text!));
+      await confirmButton(true);
+    }
     // A revocation from everyone who keeps Admin has its own note.
     expect(notes()).toMatch(text ?? (method === 'aclChange' ? /^Everyone keeps/ : /^$/));
     await expectUnchanged();
-    if (parentAcl === closed) await userEvent.click(screen.getByRole('radio', { name: /^Use the ACL of/ }));
+    if (parentAcl === closed)
+      await userEvent.click(screen.getByRole('radio', { name: /^Use the ACL(s of the target| of)/ }));
     const typed = screen.queryByText(/^Type \w+ to confirm/);
     if (typed)
       await userEvent.type(screen.getByLabelText(typed.textContent), typed.textContent.split(' ')[1]!);
