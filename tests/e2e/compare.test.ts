@@ -148,7 +148,7 @@ test('promotes a release between environments with their own users, with the def
   await page.getByRole('button', { name: /^\/routes .*Only comments, layout or order/ }).waitFor();
   await page.getByRole('button', { name: /^Sync all/ }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('radio', { name: 'Use the ACL of /shop', checked: true }).waitFor();
+  await dialog.getByRole('radio', { name: 'Use the ACLs of the target', checked: true }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Sync', exact: true }).click();
   await page.getByText('Both sides are equal').waitFor();
@@ -176,7 +176,7 @@ test('an import and a copy from staging get the user of production, and a restor
     await dialog.getByRole('button', { name: 'Review changes' }).click();
   };
   await review('production');
-  await dialog.getByRole('radio', { name: 'Use the ACL of /pay', checked: true }).waitFor();
+  await dialog.getByRole('radio', { name: 'Use the ACLs of the target', checked: true }).waitFor();
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 1 change').waitFor();
 
@@ -186,7 +186,7 @@ test('an import and a copy from staging get the user of production, and a restor
   await dialog.getByLabel('To path').fill('/pay/copy');
   await dialog.getByRole('combobox', { name: 'To cluster' }).click();
   await page.getByRole('option', { name: 'production' }).click();
-  await dialog.getByRole('radio', { name: 'Use the ACL of /pay', checked: true }).waitFor();
+  await dialog.getByRole('radio', { name: 'Use the ACLs of the target', checked: true }).waitFor();
   await dialog.getByRole('button', { name: /^Copy/ }).first().click();
   await page.getByText(/^Copied/).waitFor();
   for (const path of ['/pay', '/pay/key', '/pay/copy'])
@@ -194,7 +194,9 @@ test('an import and a copy from staging get the user of production, and a restor
 
   await staging.setACL('/pay', aclOf('pay-new'), -1);
   await review('staging');
-  await dialog.getByRole('radio', { name: 'Use the ACLs of the source', checked: true }).waitFor();
+  await expect.poll(() => dialog.innerText()).toMatch(/pay-new loses all[^]*pay-test gains all/);
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+  await expect.poll(async () => (await staging.getACL('/pay')).value.acl).toEqual(aclOf('pay-test'));
   expect(faults).toEqual([]);
   await close();
 });

@@ -69,7 +69,9 @@ describe('a new mask', () => {
     const data = Buffer.from('hunter-two').toString('base64');
     await page.request.put(`${url}/api/clusters/main/data`, { data: { path: '/d/key', data, version: 0 } });
     await addMask(page, '/d/key');
-    await page.getByText('1 znode could not be compared.').waitFor();
+    // Ann may reveal, so the value is still compared.
+    await page.getByRole('button', { name: /^\/key .*Masked/ }).waitFor();
+    await page.getByText('1 znode differs.').waitFor();
     await waitUntilHidden(page);
     await page.goto(`${url}${pagePaths.changes('main')}`);
     await page.getByRole('row').filter({ hasText: '/d/key' }).getByText('Updated').click();

@@ -108,6 +108,8 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
   await page.getByText('second', { exact: true }).first().waitFor();
   await chooseAction(page, 'Duplicate…');
   await page.getByLabel('To path').fill('/mine/shop');
+  // It is protected, and has no relative in the sandbox.
+  await page.getByRole('radio', { name: 'Use its ACL in the source' }).click();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Copy 1 znode/ })

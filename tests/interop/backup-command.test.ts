@@ -117,11 +117,15 @@ test('restores a backup into another cluster znode by znode, except for ephemera
   // Now restore in the other direction, into Apache's server.
   const back = path.join(dir, 'back.jsonl.gz');
   expect((await zkData('backup', '/app', '--server', at(1), '--file', back, ...auth)).code).toBe(0);
-  expect((await zkData('restore', back, '--server', at(0), '--to', '/back', ...auth)).code).toBe(0);
+  const elsewhere = ['restore', back, '--server', at(0), '--to', '/back', ...auth];
+  // Another path may have other users, and nothing there shows which ACL the guarded znode needs.
+  expect(await zkData(...elsewhere)).toEqual({ code: 2, output: expect.stringContaining('/back/guarded') });
+  expect((await clients[0]!.exists('/back')).value).toBeNull();
+  expect((await zkData(...elsewhere, '--acls')).code).toBe(0);
   const moved = (await treeOf(clients[0]!, '/back')).map((line) => line.replace(/^\/back/, '/app'));
   expect(moved).toEqual(source);
 
-  const copy = await zkData('restore', file, '--server', `${at(1)}/app`, '--to', '/copies/old');
+  const copy = await zkData('restore', file, '--server', `${at(1)}/app`, '--to', '/copies/old', '--acls');
   expect(copy, copy.output).toMatchObject({ code: 0 });
   expect((await clients[1]!.getData('/app/copies/old/box/中文 name')).value.data?.toString()).toBe('in');
 });

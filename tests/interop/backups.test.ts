@@ -122,10 +122,10 @@ async function kindsOf(kind: MemberKind, root: string): Promise<Record<string, N
   return Object.fromEntries(paths.map((path) => [path.slice(root.length), nodeKindOf(ownerAt(path))]));
 }
 
-/** Restores the file, and returns the plan that was run. */
+/** Restores the file with its ACLs, and returns the plan that was run. */
 async function restore(kind: MemberKind, path: string, file: Buffer): Promise<JobView> {
   const { id } = await upload(file, kind);
-  const planned = await plan({ kind: 'import', path, upload: id, overwrite: true, prune: false }, kind);
+  const planned = await plan({ kind: 'import', path, upload: id, overwrite: true, includeAcls: true }, kind);
   expect(planned).toMatchObject({ state: 'planned', error: null });
   expect(await run(planned)).toMatchObject({ state: 'done', faults: [] });
   return planned;

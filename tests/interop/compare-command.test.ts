@@ -130,7 +130,7 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
   for (const args of [
     [...compare, all, '--acls'],
     ['apply', all, '--server', right, '--dry-run'],
-    ['restore', backup, '--server', right, '--overwrite', '--dry-run'],
+    ['restore', backup, '--server', right, '--overwrite', '--acls', '--dry-run'],
   ]) {
     const { out, errors } = await zkData(...args);
     expect(out + errors).toContain(
@@ -138,14 +138,29 @@ test('plans and restores say who gains access, and --keep-acls leaves ACLs out',
     );
     expect(out).not.toContain('below a protected parent');
   }
+  const planned = await zkData(...compare, values, '--keep-acls');
+  expect(planned.out).toContain('The ACL of 1 new znode comes from a parent or siblings in the target.');
+  const applied = await zkData('apply', values);
+  expect([applied.code, planned.out + applied.out]).toEqual([0, expect.not.stringContaining('Warning')]);
+  expect((await clients[1]!.getACL('/acls/added')).value.acl).toEqual(closed);
+  expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
+});
+
+test('a plan that leaves a new znode open below a protected parent needs a choice, and warns', async () => {
+  for (const client of clients)
+    await client.create('/asked', null, [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }], 'persistent');
+  await clients[0]!.create('/asked/public', null, openAcl, 'persistent');
+  const file = path.join(dir, 'asked.jsonl');
+  const compare = ['compare', ...members.map(({ port }) => `127.0.0.1:${port}/asked`), '--plan', file];
+  expect(await zkData(...compare)).toMatchObject({ code: 2, errors: expect.stringContaining('--new-acl') });
   for (const args of [
-    [...compare, values, '--keep-acls'],
-    ['apply', values, '--server', right],
+    [...compare, '--new-acl', 'source'],
+    ['apply', file],
   ])
     expect((await zkData(...args)).out).toContain(
       'Warning: everyone can write 1 new znode below a protected parent',
     );
-  expect((await clients[1]!.getACL('/acls/db')).value).toMatchObject({ acl: closed, stat: { version: 1 } });
+  expect((await clients[1]!.getACL('/asked/public')).value.acl).toEqual(openAcl);
 });
 
 test('a sync without --acls gives new znodes the ACL of their parent, and --layout syncs comments', async () => {

@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { limitsPath, parseLimits, statsPath } from '@/lib/protocol/quota';
@@ -117,7 +118,8 @@ describe.each(Object.entries(methods))('restored by %s', (name, restore) => {
 
   test('parents that expire at once get their children', async () => {
     const to = `/${name}-brief`;
-    const line = (at: string, more = {}) => JSON.stringify({ path: at, data: null, acl: null, ...more });
+    const acl = aclView(openAcl);
+    const line = (at: string, more = {}) => JSON.stringify({ path: at, data: null, acl, ...more });
     const parents = Array.from({ length: 150 }, (_, index) => `/p${index}`);
     const lines = parents.flatMap((at) => [
       line(at, { ttlMs: 1 }),

@@ -92,7 +92,7 @@ test.each(['multi', 'setACL'] as const)(
     const hidden = [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }];
     await makeQueue(scene.client, from, 4, 1);
     for (const path of [from, itemPath(from, 3)]) await scene.client.setACL(path, hidden, -1);
-    const planned = await plan(copying(from, to), 'lossy');
+    const planned = await plan({ ...copying(from, to), includeAcls: true }, 'lossy');
     scene.proxy.cutAtReplyTo(ops[op].code);
     const connections = scene.proxy.accepted();
     expect(await run(planned)).toMatchObject({ state: 'done', faults: [] });

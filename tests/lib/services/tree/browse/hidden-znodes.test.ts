@@ -4,6 +4,7 @@ import * as createModes from '@/app/api/clusters/[cluster]/create-modes/route';
 import * as locks from '@/app/api/clusters/[cluster]/locks/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
+import { aclView } from '@/lib/protocol/acl';
 import { type Acl, openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
@@ -36,7 +37,11 @@ test('creates children of a znode with CREATE but no READ permission', async () 
   const reply = await callRoute(createModes.GET, 'GET', 'c', { query: { path: '/inbox' } });
   expect(reply.body.modes[0]).toEqual({ mode: 'persistent', supported: true, enableWith: null });
   const body = { path: '/inbox/a', data: null, mode: 'persistent', acl: null, parents: true } as const;
-  expect((await callRoute(node.POST, 'POST', 'c', { body })).status).toBe(200);
+  // The parent's ACL cannot be read, so the request must name one.
+  const undecided = await callRoute(node.POST, 'POST', 'c', { body });
+  expect(undecided).toMatchObject({ status: 422, body: { error: { code: 'ACL_UNDECIDED' } } });
+  const named = { ...body, acl: aclView(openAcl) };
+  expect((await callRoute(node.POST, 'POST', 'c', { body: named })).status).toBe(200);
 });
 
 test('an unreadable lock entry keeps its position in the queue, and the others are shown', async () => {

@@ -61,7 +61,7 @@ export class ApiCaller {
   async compare(path: string, leftAt: number, rightAt: number | undefined) {
     const tree = { kind: 'tree', cluster: this.cluster, path } as const;
     const first = await callRoute(comparisons.POST, 'POST', this.cluster, {
-      body: { left: { ...tree, at: leftAt }, right: { ...tree, at: rightAt }, all: true },
+      body: { left: { ...tree, at: leftAt }, right: { ...tree, at: rightAt }, all: true, includeAcls: true },
     });
     const view = await this.ended(comparison.GET, first);
     if (view === null) return null;
