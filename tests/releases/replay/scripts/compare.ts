@@ -72,8 +72,15 @@ async function runSaved(api: Api, step: string, id: string): Promise<void> {
   api.keep(step, 'GET saved-comparisons', undefined, reply, { varies: ['body.timeZone'] });
 }
 
-async function sync(scene: Scene, api: Api, app: Application, root: string, options: object): Promise<void> {
-  const { body } = await api.finish('POST comparisons', sidesOf(root));
+async function sync(
+  scene: Scene,
+  api: Api,
+  app: Application,
+  root: string,
+  options: object,
+  rules = {},
+): Promise<void> {
+  const { body } = await api.finish('POST comparisons', { ...sidesOf(root), ...rules });
   const job = await plan(api, `sync ${root}: plan`, {
     kind: 'bringOver',
     path: root,
@@ -99,11 +106,21 @@ async function syncAndCheck(scene: Scene, api: Api, app: Application): Promise<v
   await api.step('save its name again', 'POST saved-comparisons', settings);
   await runSaved(api, 'run it before the sync', id);
   const lists = ['left', 'right', 'different'];
-  await sync(scene, api, app, '/all', { lists });
+  await sync(scene, api, app, '/all', { lists }, { includeAcls: true });
   await runSaved(api, 'run it after the sync', id);
   await api.step('remove it', `DELETE saved-comparisons/${id}`, undefined, fields);
-  await sync(scene, api, app, '/keep-acls', { lists, keepAcls: true });
-  await sync(scene, api, app, '/chosen', { paths: ['/text', '/yaml-layout', '/new/child'] });
+  await sync(
+    scene,
+    api,
+    app,
+    '/keep-acls',
+    { lists, keepAcls: true, newAcl: 'source' },
+    { includeAcls: true },
+  );
+  await sync(scene, api, app, '/chosen', {
+    paths: ['/text', '/yaml-layout', '/new/child'],
+    newAcl: 'source',
+  });
 }
 
 async function inPipeline(scene: Scene, staging: string, prod: string, app: Application): Promise<void> {
@@ -113,7 +130,8 @@ async function inPipeline(scene: Scene, staging: string, prod: string, app: Appl
     });
   // With --plan, the output also has a review for people, so a program reads the file.
   const savePlan = async (step: string, file: string, ...options: string[]): Promise<void> => {
-    const sides = [`${staging}/app`, `${prod}/pipeline`];
+    // No relative has the ACL of that child, and the releases have no common flag that chooses one.
+    const sides = [`${staging}/app`, `${prod}/pipeline`, '--ignore', '/new/child'];
     await scene.tool(`zkData: ${step}`, ['zkData', 'compare', ...sides, '--plan', file, ...options]);
     scene.keep(`zkData: ${file}`, jsonLines(await readFile(path.join(scene.folder, file), 'utf8')));
   };

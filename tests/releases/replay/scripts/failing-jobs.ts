@@ -89,6 +89,7 @@ async function lockOut(scene: Scene, api: Api, app: Application): Promise<void> 
     path: '/lockout/restore',
     file,
     overwrite: true,
+    includeAcls: true,
     prune: false,
   });
   await run(api, 'lockout by a restore', restore);

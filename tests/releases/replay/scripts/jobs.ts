@@ -115,7 +115,7 @@ async function importFiles(scene: Scene, api: Api, app: Application): Promise<vo
     const exported = await api.fetch(`GET export?path=/files/app&format=${format}`);
     const file = base64(Buffer.from(await exported.arrayBuffer()));
     const request = { kind: 'import', path: `/files/${format}`, file, overwrite: false, prune: false };
-    await run(api, null, await plan(api, null, request));
+    await run(api, null, await plan(api, null, { ...request, includeAcls: true }));
   }
   scene.keep('the tree after imports of each format', await app.tree('/files'));
 }
