@@ -52,12 +52,12 @@ export function AclQuestion({ question, answer, onAnswer }: AclQuestionProps) {
         {sourceAcl && option('source', sourceAcl)}
         {option('other', typeof answer === 'object' ? answer : undefined)}
       </div>
-      {chosen === 'other' && <TypedAcl onAnswer={onAnswer} />}
+      {chosen === 'other' && <TypedAcl answer={answer} onAnswer={onAnswer} />}
     </Note>
   );
 }
 
-function TypedAcl({ onAnswer }: Pick<AclQuestionProps, 'onAnswer'>) {
+function TypedAcl({ answer, onAnswer }: Omit<AclQuestionProps, 'question'>) {
   const t = useTranslations('jobs.aclQuestion');
   const [text, setText] = useState('');
   const [isWrong, setWrong] = useState(false);
@@ -65,6 +65,11 @@ function TypedAcl({ onAnswer }: Pick<AclQuestionProps, 'onAnswer'>) {
     const acl = typedAcl(text);
     setWrong(acl === null);
     if (acl !== null) onAnswer(acl);
+  };
+  // The plan must never run with another ACL than the one in the field.
+  const change = (next: string): void => {
+    setText(next);
+    if (answer !== undefined) onAnswer(undefined);
   };
   // Elsewhere in a review, Enter runs the plan.
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -76,7 +81,7 @@ function TypedAcl({ onAnswer }: Pick<AclQuestionProps, 'onAnswer'>) {
   return (
     <div className="flex flex-col items-start gap-2 ps-5 *:first:self-stretch">
       <Field label={t('field')} help={t('help')} error={isWrong ? t('wrong') : undefined}>
-        <Input mono value={text} onChange={(event) => setText(event.target.value)} onKeyDown={onKeyDown} />
+        <Input mono value={text} onChange={(event) => change(event.target.value)} onKeyDown={onKeyDown} />
       </Field>
       <Button onClick={submit}>{t('use')}</Button>
     </div>

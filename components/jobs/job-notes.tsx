@@ -102,7 +102,6 @@ function useOutcomeNotes(view: JobView): Entry[] {
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
     counted('madePersistent', view.madePersistent),
     view.move && counted('keptAcls', keptAcls?.count, keptAcls?.listed),
-    view.kind === 'import' && counted('otherAcls', keptAcls?.count, keptAcls?.listed, { tone: 'note' }),
     counted('live.changed', liveSources?.changed, [], { tone: 'note' }),
     counted('live.gone', liveSources?.gone, [], { tone: 'note' }),
   ];

@@ -116,7 +116,6 @@ export function JobWindow(props: JobWindowProps) {
       options={
         <>
           {plan && <JobOptions {...props} view={plan} form={form} />}
-          {!hasBegun && props.aclChoices}
           {!hasBegun && props.counterChoice}
         </>
       }
@@ -149,6 +148,7 @@ export function JobWindow(props: JobWindowProps) {
         <ErrorNote error={error} onRetry={isApiError(error, 'NODE_EXISTS') ? undefined : props.onRetry} />
       )}
       {(isApiError(error, 'NODE_EXISTS') || view?.error?.code === 'NODE_EXISTS') && requestForm?.ifTaken}
+      {!hasBegun && props.aclChoices}
       {isPlanning && (
         <Planning read={view?.read ?? 0} expected={view?.expected ?? null} speed={view?.speed} />
       )}

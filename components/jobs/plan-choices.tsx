@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { Note } from '@/components/review/note';
 import type { ParentFacts } from '@/components/review/parent-notes';
 import { EscapesChoice, RadioChoice } from '@/components/review/readings';
 import { Detail } from '@/components/ui/detail';
@@ -81,7 +82,7 @@ export function choicesOf(
         {question && (
           <AclQuestion question={question} answer={newAcl} onAnswer={(next) => onChoose({ newAcl: next })} />
         )}
-        {offersAcls && <IncludeAcls isOn={includeAcls === true} onChoose={onChoose} />}
+        {offersAcls && <IncludeAcls kept={view?.keptAcls} isOn={includeAcls === true} onChoose={onChoose} />}
       </>
     ),
     counterChoice: (view?.unnumbered !== undefined || 'counters' in options) && (
@@ -120,11 +121,19 @@ function KeepCounters({ isOn, onChoose }: Pick<PlanChoicesProps, 'onChoose'> & {
   );
 }
 
-function IncludeAcls({ isOn, onChoose }: Pick<PlanChoicesProps, 'onChoose'> & { readonly isOn: boolean }) {
+interface IncludeAclsProps extends Pick<PlanChoicesProps, 'onChoose'> {
+  readonly kept: JobView['keptAcls'];
+  readonly isOn: boolean;
+}
+
+function IncludeAcls({ kept, isOn, onChoose }: IncludeAclsProps) {
   const t = useTranslations('jobs');
   return (
-    <Switch checked={isOn} onChange={(isIncluded) => onChoose({ includeAcls: isIncluded || undefined })}>
-      {t('includeAcls')}
-    </Switch>
+    <div className="flex flex-col gap-1">
+      {kept && <Note tone="note" text={t('otherAcls', { count: kept.count })} paths={kept.listed} />}
+      <Switch checked={isOn} onChange={(isIncluded) => onChoose({ includeAcls: isIncluded || undefined })}>
+        {t('includeAcls')}
+      </Switch>
+    </div>
   );
 }

@@ -95,7 +95,7 @@ test('does not delete a znode that has a remaining child, or whose ACL has chang
   const dry = await zkData('apply', file, '--server', `127.0.0.1:${members[1]!.port}`, '--dry-run');
   expect(dry.out.trimEnd().split('\n').sort()).toEqual([
     '0 changes possible, 2 left out',
-    'delete /few/closed: not done, somebody changed it since',
+    'delete /few/closed: not done, it has changed since the comparison',
     'delete /few/filled: not done, it has children',
   ]);
 });

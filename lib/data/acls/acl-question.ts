@@ -60,6 +60,6 @@ export function aclQuestionText(
   const problem =
     why === 'unknown'
       ? `The source does not have the whole ACL of ${paths}`
-      : `No parent or sibling in the target has a readable ACL that fits ${paths}`;
+      : `No parent or sibling in the target shows which ACL ${paths} should get`;
   return `${problem}. Use ${new Intl.ListFormat('en', { type: 'disjunction' }).format(choices)}.`;
 }

@@ -51,6 +51,8 @@ export interface AclDecision {
     readonly isProtectable: boolean;
     readonly isProtected: boolean;
   };
+  /** The user's choice lets everyone read or write a value that the source protects. */
+  readonly opens?: boolean;
   /** Why the rule has no answer. `acl` is then the user's choice, if the request has one that applies. */
   readonly question?: 'noRelative' | 'unknown';
 }
@@ -116,7 +118,8 @@ export class NewAcls {
     if (own === null) decision = this.withoutSource(parent);
     else if (isMapped && parent !== null) decision = await this.fromRelatives(own, parent, planned);
     else decision = (await this.asCopy(own, parent, planned)) ?? (await this.fromSource(own, existing));
-    if (decision.question !== undefined) decision = { ...decision, parent, acl: this.chosen(own, parent) };
+    if (decision.question !== undefined)
+      decision = { ...decision, parent, ...(await this.chosen(own, parent)) };
     const isProtected = decision.exposure?.isProtected === true;
     if (origin !== 'explicit')
       this.planned.set(path, { path, acl: decision.acl, isNew: true, source: own ?? undefined, isProtected });
@@ -218,10 +221,18 @@ export class NewAcls {
     return (await this.relatives)?.of(path);
   }
 
-  private chosen(own: Entries | null, parent: TargetParent | null): Entries | null {
+  private async chosen(
+    own: Entries | null,
+    parent: TargetParent | null,
+  ): Promise<Omit<AclDecision, 'parent'>> {
     const { newAcl = null } = this.options;
-    if (newAcl === 'parent') return usableAclOf(parent);
-    if (newAcl === 'source') return own === null ? presets.open : isWholeAcl(own) ? own : null;
-    return newAcl;
+    if (newAcl === 'source') {
+      if (own === null || !isWholeAcl(own)) return { acl: own === null ? presets.open : null };
+      // One answer covers all znodes of the question, so it must not open one below a protected parent unnoticed.
+      const { acl, exposure } = await this.fromSource(own, parent);
+      return { acl: acl ?? own, exposure };
+    }
+    const acl = newAcl === 'parent' ? usableAclOf(parent) : newAcl;
+    return { acl, opens: own !== null && isMoreOpen(acl, own) };
   }
 }

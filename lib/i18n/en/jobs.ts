@@ -217,7 +217,7 @@ export const jobs = {
   includeAcls: 'Include the ACLs of the file',
   aclQuestion: {
     noRelative:
-      'Choose the ACL of {count, plural, one {# new znode} other {# new znodes}}. No parent or sibling in the target has a readable ACL that fits:',
+      'Choose the ACL of {count, plural, one {# new znode} other {# new znodes}}. No parent or sibling in the target shows which one fits:',
     unknown:
       'The source lacks the whole ACL of {count, plural, one {# znode. Choose one to create it} other {# znodes. Choose one to create them}}:',
     label: 'ACL of the new znodes',

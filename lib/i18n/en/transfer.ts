@@ -43,7 +43,7 @@ export const transfer = {
   toHelp:
     'A backup’s subtree is restored at this path. The paths and keys of other files are created under it.',
   toWrong: 'Enter a valid path.',
-  overwrite: 'Replace values and ACLs that differ',
+  overwrite: 'Overwrite znodes that differ',
   prune: 'Delete znodes that are not in the file',
   exports: {
     label: 'Exports',

@@ -44,7 +44,7 @@ export const transfer: Translation<typeof source> = {
   to: '目标路径',
   toHelp: '备份中的子树直接恢复到该路径；其他文件中的路径和键会创建在该路径下。',
   toWrong: '请输入有效的路径。',
-  overwrite: '覆盖不一致的数据和 ACL',
+  overwrite: '覆盖不一致的节点',
   prune: '删除文件中没有的节点',
   exports: {
     label: '导出',

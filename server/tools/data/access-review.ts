@@ -52,6 +52,11 @@ export class AccessReview {
     this.planned.set(path, after);
   }
 
+  /** Records a new znode that is more open than its source. */
+  noteOpened(path: string, source: Entries, acl: Entries): void {
+    this.tally.add(path, source, acl);
+  }
+
   async create(path: string, acl: Entries): Promise<void> {
     if (this.found.size >= cachedMax) this.found.clear();
     const above = await this.nearest(parentPath(path));

@@ -61,6 +61,7 @@ export class LiveNewAcls {
     // `requireDecided` will fail. Until then, all znodes that need an answer are collected.
     if (acl === null) return question === 'unknown' ? null : [];
     if (question === undefined && !isSameAcl(acl, own ?? presets.open)) this.replaced += 1;
+    if (decision.opens === true) this.access.noteOpened(path, own!, acl);
     await this.access.create(path, acl);
     return acl;
   }

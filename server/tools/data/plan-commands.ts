@@ -33,8 +33,8 @@ const conflictTexts = {
   NONODE: 'it is gone',
   // Only the Stat is read, so only a delete can be found to be done.
   done: 'it is gone',
-  CHANGED: 'somebody changed it since',
-  BADVERSION: 'somebody changed it since',
+  CHANGED: 'it has changed since the comparison',
+  BADVERSION: 'it has changed since the comparison',
 } as const;
 
 /** What a dry run would have changed by now. */
@@ -139,6 +139,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   let broken = 0;
   try {
     if (options.to === undefined) await requirePlannedTarget(file, head, cluster);
+    if (options.server === undefined) out.line(`into ${cluster.name}, ${root}`);
     const access = await accessOf(file, root, cluster);
     const { parents, ancestors } = await parentsOf(file, root, cluster, access);
     access.print(out);
@@ -158,6 +159,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
         const why = await cluster
           .run((client) => apply(client, path, line, dry))
           .catch((error: unknown) => {
+            if (isKeeperError(error, 'NOAUTH')) return 'the member answered NOAUTH (--auth)';
             if (isKeeperError(error)) return `the member answered ${error.code}`;
             throw error;
           });

@@ -59,6 +59,12 @@ test.each([
     within(dialog).getByText(/^Enter scheme:id:permissions/);
     await expectWaiting();
     await user.clear(field);
+    await user.type(field, 'world:anyone:cdrwa{Enter}');
+    await within(dialog).findByText(/^A protected znode is opened/);
+    // An edit withdraws the earlier answer.
+    await user.clear(field);
+    await waitFor(() => expect(dialog.querySelector('[data-confirm]')).toBeNull());
+    await expectWaiting();
     await user.paste(`digest:db-live:${hash}:cdrwa,ip:127.0.0.1:cdrwa`);
     await user.keyboard('{Enter}');
   }

@@ -93,6 +93,10 @@ export class AccessCheck {
     const isForeign = this.origin === 'elsewhere';
     const isMovedIn = this.origin === 'move' && (args.source ?? item).cluster !== item.cluster;
     if (parent !== null && (isForeign || isMovedIn)) await this.compareWithParent(path, acl, decision);
+    if (decision.opens === true) {
+      this.add(item, own, acl, checks);
+      return acl;
+    }
     // The users of another tree never had access here, so they lose none, unless their ACL comes along and is changed.
     if (isForeign && decision.exposure?.isProtected !== true) return acl;
     if (!isWholeAcl(own)) return acl;
@@ -149,24 +153,22 @@ export class AccessCheck {
     const parent = await this.nearest(parentPath(path));
     if (parent === null || parent.isHidden === true) return;
     if (parent.acl === null) this.parentTally.add(path, null, []);
-    else if (!isSameAcl(acl, parent.acl)) this.parentTally.add(path, parent.acl, acl);
+    else if (!isSameAcl(acl, parent.acl)) this.parentTally.add(path, parent.acl, asStored(acl, this.checks!));
   }
 
   private add(
     { path, args }: NewItem,
     before: readonly AclEntry[] | null,
     after: readonly AclEntry[],
-    { acls }: ItemChecks,
+    checks: ItemChecks,
   ): void {
-    // Before 3.7, members do not report all identities for which `auth` is short.
-    const stored = (acl: readonly AclEntry[]): AclEntry[] =>
-      acl.flatMap((entry) => (acls.asStored([entry]).length > 0 ? acls.asStored([entry]) : entry));
+    const { acls } = checks;
     const isShown = (acl: readonly AclEntry[] | null): boolean =>
       acl !== null && (acls.grants(aclOf(acl), 'READ') || acls.grants(aclOf(acl), 'ADMIN'));
     const isRecorded = this.options.isRecorded === true || args.isRecorded === true;
     if (isRecorded && !(isShown(before) && isShown(after)))
       this.tally.add(path, before?.filter(admitsEveryone) ?? null, after.filter(admitsEveryone), true);
-    else this.tally.add(path, before && stored(before), stored(after));
+    else this.tally.add(path, before && asStored(before, checks), asStored(after, checks));
   }
 
   private async nearest(path: string): Promise<TargetParent | null> {
@@ -174,6 +176,10 @@ export class AccessCheck {
     return this.last.nearest;
   }
 }
+
+/** Before 3.7, members do not report all identities for which `auth` is short. */
+const asStored = (acl: readonly AclEntry[], { acls }: ItemChecks): AclEntry[] =>
+  acl.flatMap((entry) => (acls.asStored([entry]).length > 0 ? acls.asStored([entry]) : entry));
 
 async function nearestExisting(path: string, checks: ItemChecks): Promise<TargetParent | null> {
   if (isSystem(checks.cluster.chroot + path)) return null;
