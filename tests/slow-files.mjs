@@ -5,8 +5,8 @@ export const slowFiles = {
   api: '*',
   components: `
     editing/model editing/stored-style pages/acl-question pages/add-cluster pages/alerts
-    pages/all-watches pages/audit pages/changes pages/defaults pages/job-reviews pages/locks pages/metrics pages/registry
-    pages/reviews pages/unread-lists recovery/advice`,
+    pages/all-watches pages/audit pages/changes pages/defaults pages/job-reviews pages/locks
+    pages/metrics pages/registry pages/reviews pages/unread-lists recovery/advice`,
   fuzz: 'fuzz',
   'lib/access': 'prefix-patterns',
   'lib/archive': 'generation',

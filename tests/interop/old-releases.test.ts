@@ -186,7 +186,7 @@ describe.each(['apache 3.4', 'apache 3.4.14'] as const)('%s', (kind) => {
     await client.setACL('/old', acl, -1);
     const dir = consoleOver(port);
     const backup = await exported('/old', 'backup');
-    expect(await zkDataWrites({ port, dir }, 'restore', backup, { to: '/old-2' })).toMatchObject({
+    expect(await zkDataWrites({ port, dir }, 'restore', backup, { to: '/old-2', acls: true })).toMatchObject({
       problems: 0,
       output: expect.stringContaining('Until then, anyone may'),
     });

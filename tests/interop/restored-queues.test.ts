@@ -96,7 +96,7 @@ test('zkData restore continues after kill -9, and a consumer never sees another 
   const file = path.join(dir, 'killed.jsonl.gz');
   writeFileSync(file, backup);
   const words = ['restore', file, '--server', `127.0.0.1:${port()}`, '--to', '/again', '--pace', '2000'];
-  const child = startChild(path.join(root, 'server/bin/zkData'), words);
+  const child = startChild(path.join(root, 'server/bin/zkData'), [...words, '--acls']);
   const seen = new Set<string>();
   await until('the counter is advancing', async () => {
     if ((await client.exists('/again')).value === null) return undefined;
@@ -106,7 +106,9 @@ test('zkData restore continues after kill -9, and a consumer never sees another 
   }).finally(() => child.kill());
   expect([...seen]).toEqual([itemPath('/again', 19_999)]);
   expect((await client.getACL('/again')).value.acl).toHaveLength(2);
-  expect(await zkDataWrites({ port: port(), dir }, 'restore', backup, { to: '/again' })).toMatchObject({
+  expect(
+    await zkDataWrites({ port: port(), dir }, 'restore', backup, { to: '/again', acls: true }),
+  ).toMatchObject({
     problems: 0,
   });
   await client.sync('/again');

@@ -27,7 +27,13 @@ const scene = superuserScene('finish-steps');
 const { READ, CREATE, DELETE, ADMIN } = permissions;
 const aclAt = async (path: string) => (await scene.client.getACL(path)).value.acl;
 const copying = (from: string, to: string) =>
-  ({ kind: 'copyTree', from: { cluster: 'root', paths: [from] as string[] }, to, into: false }) as const;
+  ({
+    kind: 'copyTree',
+    from: { cluster: 'root', paths: [from] as string[] },
+    to,
+    into: false,
+    includeAcls: true,
+  }) as const;
 const rowsOf = async (query: Record<string, string>, cluster = 'c'): Promise<ChangeRow[]> =>
   (await callRoute(changes.GET, 'GET', cluster, { query })).body.changes;
 
@@ -92,7 +98,7 @@ test.each(['multi', 'setACL'] as const)(
     const hidden = [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }];
     await makeQueue(scene.client, from, 4, 1);
     for (const path of [from, itemPath(from, 3)]) await scene.client.setACL(path, hidden, -1);
-    const planned = await plan({ ...copying(from, to), includeAcls: true }, 'lossy');
+    const planned = await plan(copying(from, to), 'lossy');
     scene.proxy.cutAtReplyTo(ops[op].code);
     const connections = scene.proxy.accepted();
     expect(await run(planned)).toMatchObject({ state: 'done', faults: [] });
