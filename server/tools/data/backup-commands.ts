@@ -115,6 +115,25 @@ export function addBackupCommands(
         if ((await runRestore(file, options, out)) > 0) markFailed();
       }),
     );
+  addApplyCommand(zkData, authOf, { out, markFailed });
+  zkData
+    .command('check-backup')
+    .description('verify backups: checksums, counts, unread znodes, age, lost data')
+    .argument('<place...>', 'backups, or folders of them')
+    .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
+    .option('--fail-on-deletions', 'also exit with 1 if clients have deleted most znodes')
+    .action((locations: string[], options: CheckOptions) =>
+      withReadableErrors(async () => {
+        if ((await runCheckBackup(locations, options, out)) > 0) markFailed();
+      }),
+    );
+}
+
+function addApplyCommand(
+  zkData: Command,
+  authOf: AuthParser,
+  { out, markFailed }: Pick<CommandShell, 'out' | 'markFailed'>,
+): void {
   withClientOptions(
     zkData
       .command('apply')
@@ -135,17 +154,6 @@ export function addBackupCommands(
     .action((file: string, options: ApplyOptions) =>
       withReadableErrors(async () => {
         if ((await runApply(file, options, out)) > 0) markFailed();
-      }),
-    );
-  zkData
-    .command('check-backup')
-    .description('verify backups: checksums, counts, unread znodes, age, lost data')
-    .argument('<place...>', 'backups, or folders of them')
-    .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
-    .option('--fail-on-deletions', 'also exit with 1 if clients have deleted most znodes')
-    .action((locations: string[], options: CheckOptions) =>
-      withReadableErrors(async () => {
-        if ((await runCheckBackup(locations, options, out)) > 0) markFailed();
       }),
     );
 }
