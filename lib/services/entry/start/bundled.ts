@@ -65,5 +65,7 @@ export async function stopBundled(): Promise<BundledResponse> {
       'The console cannot store that the servers stay stopped, so they still run.',
     );
   });
+  // The reply must not precede the end of the second connections.
+  await activateFormClusters();
   return bundledView();
 }
