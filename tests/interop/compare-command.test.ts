@@ -153,8 +153,11 @@ test('a plan that leaves a new znode open below a protected parent needs a choic
   const file = path.join(dir, 'asked.jsonl');
   const compare = ['compare', ...members.map(({ port }) => `127.0.0.1:${port}/asked`), '--plan', file];
   expect(await zkData(...compare)).toMatchObject({ code: 2, errors: expect.stringContaining('--new-acl') });
+  const kept = await zkData(...compare.with(-1, `${file}.kept`), '--new-acl', 'source');
+  expect(kept.out).toContain('The ACL of 1 new znode comes from a parent or siblings in the target.');
+  expect(await readFile(`${file}.kept`, 'utf8')).not.toContain('anyone');
   for (const args of [
-    [...compare, '--new-acl', 'source'],
+    [...compare, '--new-acl', 'world:anyone:cdrwa'],
     ['apply', file],
   ])
     expect((await zkData(...args)).out).toContain(

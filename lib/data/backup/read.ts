@@ -204,23 +204,23 @@ export async function backupHeadOf(file: Chunks): Promise<BackupHead | null> {
   return backupHead.safeParse(await firstObjectOf(file)).data ?? null;
 }
 
-export interface FirstZnode extends Pick<BackupNode, 'path' | 'acl'> {
-  readonly head: BackupHead;
-  readonly ctime: number | undefined;
+export interface FirstZnode {
+  readonly path: string;
+  readonly ctime: number;
 }
 
-/** Returns the first saved znode other than ZooKeeper's root, with its full path. The rest of the file may be missing. */
+/** Returns the first znode below ZooKeeper's root that was saved with its time. The rest of the file may be missing. */
 export async function firstZnodeOf(file: Chunks): Promise<FirstZnode | null> {
-  let head: BackupHead | undefined;
+  let root: string | undefined;
   try {
     for await (const batch of readLineBatches(file))
       for (const text of batch.filter((line) => line.trim() !== '')) {
         const json = jsonOf(text, 1);
-        const node = head && backupNode.safeParse(json).data;
-        head ??= backupHead.parse(json);
-        const path = absolutePath(head.root, node?.path ?? '');
-        if (node !== undefined && path !== '/')
-          return { head, path, acl: node.acl, ctime: creationTimeOf(node) };
+        const node = root === undefined ? undefined : backupNode.safeParse(json).data;
+        root ??= backupHead.parse(json).root;
+        const path = absolutePath(root, node?.path ?? '');
+        const ctime = node && creationTimeOf(node);
+        if (ctime !== undefined && path !== '/') return { path, ctime };
       }
   } catch {
     // The file has another format, or its first value is longer than this part of it.

@@ -1,6 +1,6 @@
 import { isIgnored } from '@/lib/api/ignored-paths';
-import { topmost } from '@/lib/data/subtree/roots';
-import { absolutePath, isDescendant, isWithin, parentPath, pathSuffix } from '@/lib/protocol/path';
+import { isWithinAny, topmost } from '@/lib/data/subtree/roots';
+import { absolutePath, isDescendant, isWithin, pathSuffix } from '@/lib/protocol/path';
 
 /**
  * What a backup or an export covers. Inside its scope, a znode that the file lacks did not exist, unless it is `unread`.
@@ -15,12 +15,6 @@ export interface ScopeFacts {
   readonly paths: readonly string[];
   /** Path patterns as in roles. Each excludes whole subtrees. */
   readonly exclude: readonly string[];
-}
-
-function isWithinAny(path: string, roots: ReadonlySet<string>): boolean {
-  if (roots.has('/')) return true;
-  for (let at = path; at !== '/'; at = parentPath(at)) if (roots.has(at)) return true;
-  return false;
 }
 
 /** Whether a file's first line declares that it lacks this znode. The path is relative to the root. */

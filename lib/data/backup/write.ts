@@ -8,6 +8,7 @@ import { topmost } from '@/lib/data/subtree/roots';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
+import type { Anchor } from './anchors';
 import { backupVersion, type BackupHead, type BackupNode } from './format';
 import type { Quotas } from './quotas';
 
@@ -30,6 +31,7 @@ export interface BackupExtras {
   readonly hasKinds: boolean;
   /** Null if they could not be read. */
   readonly quotas: Quotas | null;
+  readonly anchors?: readonly Anchor[];
 }
 
 export const missingIn = ({ hasKinds, quotas }: BackupExtras): BackupPart[] => [
@@ -130,6 +132,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
     at,
     zxid: source.zxid ?? undefined,
     startZxid: source.startZxid,
+    anchors: source.anchors,
     missing: missingIn(source),
   };
   yield hashed(`${JSON.stringify(head)}\n`);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { certainty } from '@/lib/api/certainty';
 import { aclEntry, base64, hexId, znodePath, type AclEntry } from '@/lib/api/common';
 import { sequenceMax } from '@/lib/base/sequence-numbers';
+import { anchor } from '@/lib/data/backup/anchors';
 import { BackupError } from '@/lib/data/backup/error';
 import { requireLinePath } from '@/lib/data/backup/line-path';
 import { readLineBatches, type Chunks } from '@/lib/data/backup/text-lines';
@@ -27,7 +28,7 @@ const planHead = z.object({
   /** The target: the console's id for it, or its members if zkData made the plan. */
   cluster: z.string().default(''),
   /** A znode by which zkData recognizes the target at any address. */
-  anchor: z.object({ path: znodePath, czxid: hexId, ctime: z.number() }).optional(),
+  anchor: anchor.optional(),
   root: znodePath,
   at: z.string().default(''),
   /** Set if the plan was made from a history that may be incomplete. */

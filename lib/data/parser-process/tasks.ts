@@ -169,9 +169,10 @@ export const tasks = {
     return async (file: ImportFile) => {
       const head = await headOf(file);
       const plan = await planHeadOf([head]);
-      const known = plan ?? (await backupHeadOf([head]));
+      const backup = await backupHeadOf([head]);
+      const known = plan ?? backup;
       const root = known?.root ?? csvRootOf(head) ?? migratorRootOf(head);
-      return { plan, root, cluster: known?.cluster || null, first: await firstZnodeOf([head]) };
+      return { plan, backup, root, cluster: known?.cluster || null, first: await firstZnodeOf([head]) };
     };
   },
 };

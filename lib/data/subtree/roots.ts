@@ -25,3 +25,10 @@ export function commonAncestorOf(roots: readonly string[]): string {
   }
   return parts.slice(0, length).join('/') || '/';
 }
+
+/** Whether the path is one of the roots, or is below one. */
+export function isWithinAny(path: string, roots: ReadonlySet<string>): boolean {
+  if (roots.size === 0) return false;
+  for (let at = path; at !== '/'; at = parentPath(at)) if (roots.has(at)) return true;
+  return roots.has('/');
+}

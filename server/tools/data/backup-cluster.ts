@@ -17,6 +17,7 @@ import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { backupText, missingIn, type BackupSource } from '@/lib/data/backup/write';
 import { pathError } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { readAnchors } from '@/lib/data/backup/anchors';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { membersSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -86,7 +87,7 @@ export async function runBackup(
   const exclusion = exclusionFaultOf(paths, exclude);
   if (exclusion !== null) throw new StorageError(`${exclusionFaultText(exclusion)}.`);
   const cluster = openClusterClient(options, true);
-  const tree = membersSource({ run: cluster.run, reads: cluster.pace });
+  const { tree } = cluster;
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
   const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
@@ -108,6 +109,7 @@ export async function runBackup(
       paths,
       exclude,
       startZxid,
+      anchors: await readAnchors(tree, root),
       hasKinds: false,
       quotas,
       nodes: nodes(),

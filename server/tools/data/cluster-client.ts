@@ -3,6 +3,7 @@ import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { Pacer } from '@/lib/data/subtree/pace';
+import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { digestId } from '@/lib/services/core/acls/digest';
 import type { AclIdentity } from '@/lib/services/core/acls/lockout';
 import { readTextFile } from '@/lib/store/files/text-file';
@@ -33,8 +34,12 @@ export interface ClusterClientHandle {
   /** The connection string, without secrets. */
   readonly name: string;
   readonly pace: Pacer;
+  /** For bulk reads at that pace. */
+  readonly tree: TreeSource;
   /** The identities that the client logs in with, as far as it knows them. */
   readonly logins: readonly AclIdentity[];
+  /** It sends no credentials and no certificate. */
+  readonly isAnonymous: boolean;
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   /** Tries `multiRead` once, so that walks can use it. A member without it closes the connection, and the session resumes. */
   readonly tryMultiRead: () => Promise<void>;
@@ -97,17 +102,21 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
   });
   client.connect();
   let isClosed = false;
+  const reads = new Pacer(pace);
+  const run: ClusterClientHandle['run'] = (work) => {
+    const deadline = Date.now() + silenceMsMax;
+    return retryOnConnectionLoss(
+      () => work(client),
+      () => isClosed || Date.now() >= deadline,
+    );
+  };
   return {
     name: formatConnectionString(connection),
-    pace: new Pacer(pace),
+    pace: reads,
     logins: [...digestLogins(credentials), ...saslLogins, ...(tls?.cert ? [{ scheme: 'x509', id: '' }] : [])],
-    run(work) {
-      const deadline = Date.now() + silenceMsMax;
-      return retryOnConnectionLoss(
-        () => work(client),
-        () => isClosed || Date.now() >= deadline,
-      );
-    },
+    isAnonymous: credentials.length === 0 && sasl === null && !tls?.cert,
+    run,
+    tree: membersSource({ run, reads }),
     tryMultiRead: () =>
       client.multiGetData(['/']).then(
         () => undefined,

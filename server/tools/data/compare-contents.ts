@@ -16,10 +16,10 @@ import { savedPathsOf } from '@/lib/data/compare/saved-paths';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import { pairsOf, SortedSide, type Pair } from '@/lib/data/compare/store/sorted-side';
 import { relationOf } from '@/lib/data/compare/value-relation';
+import { isWithinAny } from '@/lib/data/subtree/roots';
 import { StorageError } from '@/server/storage/errors';
 import { localSourceOf, openSource, type Source, type SourceOptions } from './compare-sources';
 import type { LineOutput } from './output';
-import { isUnread } from './run-compare';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
 
@@ -82,7 +82,7 @@ function readSide(name: string, source: Source, sorted: SortedSide): ReadSide {
     root,
     isMissing: unread.size === 0 && scope.covers('/') && sorted.isEmpty,
     covers: (path) => scope.covers(path),
-    sees: (path) => unread.size === 0 || !isUnread(path, unread),
+    sees: (path) => !isWithinAny(path, unread),
   };
 }
 
@@ -146,7 +146,7 @@ function listDifferences(
     onPair?.(pair);
     if (!usage.isSettled) for (const probe of usage.see(pair)) usage.noteMatched(matchingRules(probe, rules));
     const counted = scope.next(pair);
-    if (counted === null || (unread.size > 0 && isUnread(path, unread))) return;
+    if (counted === null || isWithinAny(path, unread)) return;
     const verdict = verdictOf(counted, rules, hasAcls, counts);
     const { values } = verdict;
     const relation =

@@ -5,6 +5,7 @@ import { formatConnectionString, parseConnectionString } from '@/lib/base/connec
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { unknownAcl } from '@/lib/data/acls/new-acls';
 import { Relatives } from '@/lib/data/acls/relatives';
+import { readAnchors } from '@/lib/data/backup/anchors';
 import type { ContentDifference } from '@/lib/data/compare/contents';
 import { planZnodeSync } from '@/lib/data/compare/plan';
 import {
@@ -18,7 +19,6 @@ import type { CompareRules } from '@/lib/data/compare/rules';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import { copiedCounters, ParentCounters, wantedStep, withKeptCounter } from '@/lib/data/subtree/counter-plan';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
-import { membersSource } from '@/lib/data/subtree/source';
 import { absolutePath, parentPath, pathDepth } from '@/lib/protocol/path';
 import { StorageError } from '@/server/storage/errors';
 import { AccessReview, liveAcls } from './access-review';
@@ -26,7 +26,6 @@ import { openClusterClient, paceDefault, type ClusterClientHandle, type Credenti
 import type { SideContent } from './compare-contents';
 import { LiveNewAcls } from './live-new-acls';
 import type { LineOutput } from './output';
-import { readAnchor } from './plan-target';
 import { counted } from './progress';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
@@ -146,7 +145,7 @@ export class ComparePlan {
         ...of(['set', 'acl']),
         ...this.deletable(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
       ];
-      const anchor = await readAnchor(cluster, root);
+      const [anchor] = await readAnchors(cluster.tree, root);
       const text = [
         planHeadLine({ cluster: server, root, at: new Date().toISOString(), anchor }),
         ...ordered.map(planLineText),
@@ -201,7 +200,7 @@ export class ComparePlan {
     const cluster = this.connect(this.sides[0]);
     try {
       const paths = creates.map(({ path }) => path);
-      const stats = await readZnodeStats(membersSource({ run: cluster.run, reads: cluster.pace }), paths);
+      const stats = await readZnodeStats(cluster.tree, paths);
       for (const [index, stat] of stats.entries()) {
         counters.noteChild(paths[index]!, true);
         if (stat !== null && stat !== 'hidden') counters.noteSource(paths[index]!, nextSequence(stat));

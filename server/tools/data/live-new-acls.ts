@@ -60,7 +60,8 @@ export class LiveNewAcls {
     const { acl, question } = decision;
     // `requireDecided` will fail. Until then, all znodes that need an answer are collected.
     if (acl === null) return question === 'unknown' ? null : [];
-    if (question === undefined && !isSameAcl(acl, own ?? presets.open)) this.replaced += 1;
+    const isChosen = question !== undefined && decision.exposure?.isProtected !== true;
+    if (!isChosen && !isSameAcl(acl, own ?? presets.open)) this.replaced += 1;
     if (decision.opens === true) this.access.noteOpened(path, own!, acl);
     await this.access.create(path, acl);
     return acl;

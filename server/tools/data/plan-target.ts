@@ -1,44 +1,10 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
+import { anchorsAt } from '@/lib/data/backup/anchors';
 import type { PlanHead } from '@/lib/data/compare/plan-file';
-import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
-import { membersSource } from '@/lib/data/subtree/source';
-import { isKeeperError } from '@/lib/protocol/errors';
-import { ancestorPaths, isSystem, joinPath } from '@/lib/protocol/path';
-import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import type { ClusterClientHandle } from './cluster-client';
 
-/**
- * Keeps a plan to the ensemble that it was made for. An ensemble has many addresses, and `localhost` is another one on
- * each machine, so the plan also names a znode that only this ensemble has with that zxid and time.
- */
-
-type Anchor = NonNullable<PlanHead['anchor']>;
-
-const candidatesMax = 20;
-
-async function anchorsAt(cluster: ClusterClientHandle, paths: readonly string[]): Promise<Anchor[]> {
-  const stats = await readZnodeStats(membersSource({ run: cluster.run, reads: cluster.pace }), paths);
-  return stats.flatMap((stat, index) =>
-    stat === null || stat === 'hidden' || stat.czxid === 0n || stat.ephemeralOwner !== 0n
-      ? []
-      : [{ path: paths[index]!, czxid: formatZxid(stat.czxid), ctime: Number(stat.ctime) }],
-  );
-}
-
-/** Prefers the topmost znode above the root, which lasts longest. An empty ensemble has none. */
-export async function readAnchor(cluster: ClusterClientHandle, root: string): Promise<Anchor | undefined> {
-  const [above] = await anchorsAt(cluster, [...ancestorPaths(root), root]);
-  if (above !== undefined) return above;
-  const names = await cluster
-    .run(async (client) => (await client.getChildren('/')).value.children)
-    .catch((error: unknown) => {
-      if (isKeeperError(error, 'NOAUTH')) return [];
-      throw error;
-    });
-  const others = names.map((name) => joinPath('/', name)).filter((path) => !isSystem(path));
-  return (await anchorsAt(cluster, others.slice(0, candidatesMax)))[0];
-}
+/** Keeps a plan to the ensemble that it was made for. That has many addresses, and `localhost` is another one on each machine. */
 
 /** The console names its own id for the cluster, which is not an address. */
 const hasServer = ({ cluster }: PlanHead): boolean => /:\d+$/.test(cluster);
@@ -64,7 +30,7 @@ export async function requirePlannedTarget(
 ): Promise<void> {
   if (!hasServer(head)) return;
   const { anchor } = head;
-  const [now] = anchor === undefined ? [] : await anchorsAt(cluster, [anchor.path]);
+  const [now] = anchor === undefined ? [] : await anchorsAt(cluster.tree, [anchor.path]);
   if (
     now === undefined
       ? sharesMember(head.cluster, cluster.name)

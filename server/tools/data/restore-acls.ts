@@ -3,13 +3,16 @@ import { isProtectedAcl } from '@/lib/api/access-rules';
 import type { AclOptions } from '@/lib/api/job-requests';
 import { isSameAcl, isWholeAcl, unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
 import { Relatives, type Entries } from '@/lib/data/acls/relatives';
-import { creationTimeOf, type BackupHead, type BackupNode } from '@/lib/data/backup/format';
-import { openBackup } from '@/lib/data/backup/read';
-import { isOfOtherTree, precedesBackup } from '@/lib/data/backup/same-tree';
+import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
+import { firstZnodeOf, openBackup } from '@/lib/data/backup/read';
+import { relationOf } from '@/lib/data/backup/same-tree';
+import { headOf } from '@/lib/data/imports/file-parts';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
-import { membersSource } from '@/lib/data/subtree/source';
+import { isWithinAny } from '@/lib/data/subtree/roots';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { absolutePath, ancestorPaths } from '@/lib/protocol/path';
+import { StorageError } from '@/server/storage/errors';
 import type { AccessReview } from './access-review';
 import type { ClusterClientHandle } from './cluster-client';
 import { LiveNewAcls } from './live-new-acls';
@@ -35,7 +38,7 @@ export interface RestoreEnds {
 
 /** Yields the saved znodes that exist in the target. */
 async function* sharedZnodes({ file, target, cluster }: RestoreEnds) {
-  const tree = membersSource({ run: cluster.run, reads: cluster.pace });
+  const { tree } = cluster;
   if ((await readZnodes(tree, [target], {}))[0] === null) return;
   for await (const { nodes } of (await openBackup(createReadStream(file))).batches) {
     const paths = nodes.map(({ node }) => absolutePath(target, node.path));
@@ -44,35 +47,38 @@ async function* sharedZnodes({ file, target, cluster }: RestoreEnds) {
   }
 }
 
-/** Whether the saved subtrees were deleted from the protected znode above them, as far as its Stat can show. */
-async function fitsAncestor({ head, target, cluster }: RestoreEnds): Promise<boolean> {
-  const tree = membersSource({ run: cluster.run, reads: cluster.pace });
-  const above = (await readZnodes(tree, ancestorPaths(target), { acl: true })).findLast(
-    (node) => node !== null,
-  );
-  if (!above?.stat || !isProtectedAcl(aclView(above.acl ?? []))) return true;
-  return !precedesBackup(above.stat.pzxid, head);
+/** Returns a protected znode of the target that the saved ACLs would change, or get a child with other users. */
+async function contestedZnode(ends: RestoreEnds): Promise<string | null> {
+  const { file, head, cluster } = ends;
+  const isProtected = ({ acl }: WalkedZnode): boolean => isProtectedAcl(aclView(acl ?? []));
+  for await (const { node, now } of sharedZnodes(ends))
+    if (isProtected(now) && !hasSameAcl(node, now)) return now.path;
+  const tops = new Set<string>();
+  for await (const { nodes } of (await openBackup(createReadStream(file))).batches)
+    for (const { node } of nodes) {
+      const path = absolutePath(head.root, node.path);
+      if (isWithinAny(path, tops)) continue;
+      tops.add(path);
+      const chain = await readZnodes(cluster.tree, [...ancestorPaths(path), path], { acl: true });
+      const nearest = chain.findLast((one) => one !== null);
+      if (nearest && nearest.path !== path && isProtected(nearest) && !hasSameAcl(node, nearest))
+        return nearest.path;
+    }
+  return null;
 }
 
-/**
- * A backup that goes to its own path is a restore, also into a new ensemble, unless the znodes there show another tree
- * with other ACLs. With `--to`, they must show that it is the same tree.
- */
+/** Where nothing shows the origin, as in a new ensemble, the saved ACLs are written only if they displace no protection. */
 async function originOf(ends: RestoreEnds, hasTo: boolean): Promise<AclOrigin> {
-  if (ends.head.root !== ends.target) return 'elsewhere';
-  let isFirst = true;
-  let isOther = false;
-  let hasOtherAcl = false;
-  for await (const { node, now } of sharedZnodes(ends)) {
-    hasOtherAcl ||= !hasSameAcl(node, now);
-    // Every ensemble has the same root.
-    if (now.path === '/' || now.stat === null) continue;
-    if (isFirst && Number(now.stat.ctime) === creationTimeOf(node)) return 'backup';
-    isFirst = false;
-    isOther ||= isOfOtherTree(now.stat, creationTimeOf(node), ends.head);
-    if (isOther && hasOtherAcl) return 'elsewhere';
-  }
-  return hasTo || (isFirst && !(await fitsAncestor(ends))) ? 'elsewhere' : 'backup';
+  const { file, head, target, cluster } = ends;
+  if (head.root !== target) return 'elsewhere';
+  const relation = await relationOf(head, await firstZnodeOf([await headOf(file)]), cluster.tree);
+  if (relation === 'same') return 'backup';
+  if (relation === 'other' || hasTo) return 'elsewhere';
+  const contested = await contestedZnode(ends);
+  if (contested === null) return 'backup';
+  throw new StorageError(
+    `Nothing was written. ${contested} is protected by another ACL than the backup has, and nothing shows whether the backup is from this ensemble. Add --acls to write the saved ACLs, or --no-acls to follow those of the target.`,
+  );
 }
 
 async function relativesOf(ends: RestoreEnds): Promise<Relatives> {

@@ -1,6 +1,7 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { isWithinAny } from '@/lib/data/subtree/roots';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import { compareTrees, type ComparedTree, type TreeDifference, type NodeRecord } from './compare';
@@ -130,7 +131,7 @@ async function compareSides(
       : await loadTree(liveRecords(held.client, (path) => void refused.add(path)));
   let found = 0;
   const { compared } = await compareTrees(tree, recordsOf(other), (difference) => {
-    if (difference.kind !== 'differs' && isUnread(difference.path, refused)) return;
+    if (difference.kind !== 'differs' && isWithinAny(difference.path, refused)) return;
     found += 1;
     const shown = isSwapped ? swapped(difference) : difference;
     out.line(isJson ? JSON.stringify(shown) : differenceText(shown));
@@ -140,10 +141,4 @@ async function compareSides(
   if (isJson) out.line(JSON.stringify({ kind: 'end', differences: found, compared }));
   else out.line(found === 0 ? `Nothing differs in ${compared} znodes.` : `${found} znodes differ.`);
   return found + refused.size;
-}
-
-/** Whether a znode, or one above it, could not be read. */
-export function isUnread(path: string, refused: ReadonlySet<string>): boolean {
-  for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (refused.has(at)) return true;
-  return refused.has('/');
 }

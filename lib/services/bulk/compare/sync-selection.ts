@@ -4,6 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import { selectedSubtreeOf } from '@/lib/api/sync-paths';
 import { missingSourceText } from '@/lib/data/compare/missing-roots';
+import { isWithinAny } from '@/lib/data/subtree/roots';
 import { parentPath } from '@/lib/protocol/path';
 import type { Comparison } from './comparison';
 import type { FoundList } from './found-list';
@@ -15,12 +16,6 @@ type Selection = Pick<JobRequestOf<'bringOver'>, 'lists' | 'paths'>;
 export function requireSource({ view: { left, right } }: Comparison, { lists }: Selection): void {
   if (left.isMissing && lists.includes('right'))
     throw new ApiError('BAD_REQUEST', missingSourceText(sideText(left), sideText(right)));
-}
-
-function isWithinAny(path: string, roots: ReadonlySet<string>): boolean {
-  for (let at = path; roots.size > 0; at = parentPath(at))
-    if (roots.has(at) || at === '/') return roots.has(at);
-  return false;
 }
 
 /** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */

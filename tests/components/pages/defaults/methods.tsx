@@ -178,21 +178,14 @@ async function expectNoDefaultServer(): Promise<void> {
 }
 let checkedApply: Promise<void> | undefined;
 
-const throughZkData: Method = async ({ servers, dir }, { kind, from, to }, backup) => {
+const throughZkData: Method = async ({ servers, dir }, { from, to }, backup) => {
   const file = path.join(dir, 'file');
   const auth = ['--auth', `digest:${loginOf('console')}`];
   await (backup === null ? rm(file, { force: true }) : writeFile(file, backup));
   const { exit, output } = await zkData(
     ...(backup === null
       ? ['compare', servers.source + from, servers.target + to, '--plan', file]
-      : [
-          'restore',
-          file,
-          '--server',
-          servers.target,
-          '--overwrite',
-          ...(kind === 'import' ? ['--to', to] : []),
-        ]),
+      : ['restore', file, '--server', servers.target, '--overwrite', ...(from !== to ? ['--to', to] : [])]),
     ...auth,
   );
   if (exit === 2) {

@@ -1,4 +1,5 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
 
 /** The znodes of a whole server as plain data, which is planted and read without the console. */
@@ -9,7 +10,10 @@ export interface Znode {
   readonly acl: string;
 }
 
-/** By path. It has neither `/` nor `/zookeeper`. */
+/** Like the other applications of a real ensemble, it outlasts the trees. */
+const neighbor = '/another-application';
+
+/** By path. It has neither `/`, `/zookeeper` nor the neighbor. */
 export type Tree = Readonly<Record<string, Znode>>;
 
 export const loginOf = (user: string): string => `${user}:password-of-${user}`;
@@ -37,7 +41,7 @@ export async function readTree(client: ZooKeeperClient, path = '/'): Promise<Tre
   const { children } = (await client.getChildren(path)).value;
   const paths = children.map((name) => `${path === '/' ? '' : path}/${name}`);
   const subtrees = paths
-    .filter((child) => child !== '/zookeeper')
+    .filter((child) => child !== '/zookeeper' && child !== neighbor)
     .map(async (child) => {
       const [data, acl, below] = await Promise.all([
         client.getData(child),
@@ -55,6 +59,8 @@ export async function readTree(client: ZooKeeperClient, path = '/'): Promise<Tre
 
 /** Replaces all znodes. A session's requests run in order, so none waits for the one before it. */
 export async function plantTree(client: ZooKeeperClient, tree: Tree): Promise<void> {
+  if ((await client.exists(neighbor)).value === null)
+    await client.create(neighbor, null, openAcl, 'persistent');
   const old = pathsOf(await readTree(client)).reverse();
   await Promise.all(old.map((path) => client.delete(path, -1)));
   const counters = new Map<string, number>();

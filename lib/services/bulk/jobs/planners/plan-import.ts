@@ -3,18 +3,16 @@ import { ApiError } from '@/lib/api/errors';
 import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isSameAcl, isWholeAcl, unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
-import { aclOf, aclView } from '@/lib/protocol/acl';
+import { unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
+import { aclView } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { absolutePath, isDescendant, pathError } from '@/lib/protocol/path';
+import { absolutePath, isDescendant } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
-import type { FirstZnode } from '@/lib/data/backup/read';
-import { isOfOtherTree } from '@/lib/data/backup/same-tree';
+import { relationOf } from '@/lib/data/backup/same-tree';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../../transfer/stage';
@@ -216,18 +214,6 @@ async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
     );
 }
 
-/** Two consoles often have the same id for different ensembles. Another znode with another ACL at a saved path shows that. */
-async function isOtherZnode(
-  cluster: ClusterSettings,
-  saved: FirstZnode | null,
-  plan: PlanBuilder,
-): Promise<boolean> {
-  if (saved === null || !isWholeAcl(saved.acl) || pathError(saved.path) !== null) return false;
-  const { stat, acl } = await (await plan.checksOf(cluster.id)).read(saved.path);
-  if (stat === null || acl === null || !isOfOtherTree(stat, saved.ctime, saved.head)) return false;
-  return !isSameAcl(aclView(acl), saved.acl) && !isTemporaryAcl(acl, aclOf(saved.acl));
-}
-
 export const importPlanner: Planner<ImportRequest> = {
   // A file that is imported above its own path would overwrite that ancestor, and spill its children into it.
   async target(cluster, request) {
@@ -256,17 +242,21 @@ export const importPlanner: Planner<ImportRequest> = {
   async plan(cluster, request, plan) {
     const file = fileOf(cluster, request);
     const head = await fileHead(file);
-    const isOwnCluster =
-      plan.facts.restoredTo !== undefined ||
-      (head.cluster === cluster.id && !(await isOtherZnode(cluster, head.first, plan)));
+    const hasOwnId = head.cluster === cluster.id;
     const isOwnPath = head.root !== null && absolutePath(head.root, request.subtree ?? '/') === request.path;
     if (head.plan === null) {
-      const isBackup = head.cluster !== null && request.asItIs !== true;
-      const origin = isBackup && isOwnCluster && isOwnPath ? 'backup' : 'elsewhere';
-      return planImport(cluster, { ...request, file, origin, isBackup }, plan);
+      const backup = request.asItIs === true ? null : head.backup;
+      let isRestore = backup !== null && isOwnPath;
+      if (isRestore && plan.facts.restoredTo === undefined) {
+        // Two consoles often have the same id for different ensembles, so the znodes count for more.
+        const relation = await relationOf(backup!, head.first, await plan.treeOf(cluster));
+        isRestore = relation === 'unknown' ? hasOwnId : relation === 'same';
+      }
+      const origin = isRestore ? 'backup' : 'elsewhere';
+      return planImport(cluster, { ...request, file, origin, isBackup: backup !== null }, plan);
     }
     // A plan has the ACLs that were reviewed for its target. zkData's plans name no cluster of the console.
-    const isForHere = isOwnPath && (isOwnCluster || !knownClusters().some(({ id }) => id === head.cluster));
+    const isForHere = isOwnPath && (hasOwnId || !knownClusters().some(({ id }) => id === head.cluster));
     plan.access = new AccessCheck({ ...request, origin: isForHere ? 'explicit' : 'elsewhere' });
     return planSaved(cluster, { file, path: request.path }, plan);
   },

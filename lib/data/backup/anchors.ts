@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { hexId, znodePath } from '@/lib/api/common';
+import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { isSystem, isWithin, joinPath } from '@/lib/protocol/path';
+import { formatZxid } from '@/lib/protocol/zxid';
+
+/**
+ * An ensemble has no name, and its addresses change. So a backup and a plan name top-level znodes, which last long, and
+ * which only that ensemble has with their zxid and time.
+ */
+
+export const anchor = z.object({ path: znodePath, czxid: hexId, ctime: z.number() });
+export type Anchor = z.infer<typeof anchor>;
+
+const candidatesMax = 20;
+/** A longer list of children is not worth reading for this. */
+const listedMax = 10_000;
+
+/** Returns those of the znodes that exist, and can tell ensembles apart. */
+export async function anchorsAt(tree: TreeSource, paths: readonly string[]): Promise<Anchor[]> {
+  return (await readZnodeStats(tree, paths)).flatMap((stat, index) =>
+    stat === null || stat === 'hidden' || stat.czxid === 0n || stat.ephemeralOwner !== 0n
+      ? []
+      : [{ path: paths[index]!, czxid: formatZxid(stat.czxid), ctime: Number(stat.ctime) }],
+  );
+}
+
+async function topLevelPaths(tree: TreeSource): Promise<string[]> {
+  const [root] = await readZnodeStats(tree, ['/']);
+  if (!root || root === 'hidden' || root.numChildren > listedMax) return [];
+  const names = await tree.children('/').catch((error: unknown) => {
+    if (isKeeperError(error, 'NOAUTH')) return null;
+    throw error;
+  });
+  return (names ?? []).map((name) => joinPath('/', name)).sort();
+}
+
+/** Returns the top-level znode that holds `root`, and the oldest other one. An empty ensemble has none. */
+export async function readAnchors(
+  tree: TreeSource,
+  root: string,
+  sees: (path: string) => boolean = () => true,
+): Promise<Anchor[]> {
+  const own = root === '/' ? [] : [root.split('/', 2).join('/')];
+  const others = (await topLevelPaths(tree)).filter((path) => !isSystem(path) && !isWithin(root, path));
+  const found = await anchorsAt(tree, [...own, ...others].filter(sees).slice(0, candidatesMax));
+  const holders = found.filter(({ path }) => isWithin(root, path));
+  const byAge = found.slice(holders.length).sort((one, other) => one.ctime - other.ctime);
+  return [...holders, ...byAge.slice(0, 1)];
+}
