@@ -100,6 +100,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
     },
     view.guessedEncoding !== undefined && { text: t('guessedEncoding', { encoding: view.guessedEncoding }) },
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
+    counted('aclQuestion.unreadable', view.aclQuestion?.unreadable),
     counted('madePersistent', view.madePersistent),
     view.move && counted('keptAcls', keptAcls?.count, keptAcls?.listed),
     counted('live.changed', liveSources?.changed, [], { tone: 'note' }),
@@ -170,7 +171,13 @@ function forecastNotes(view: JobView, t: Texts, locale: Parameters<typeof format
       counted('undo.byOthers', view.items, [], { tone: 'note' }),
     counted('copy.parents', newParents?.length, newParents, {
       tone: 'note',
-      next: t(kind === 'restore' ? 'parentsRestored' : 'copy.parentsHow'),
+      next: t(
+        kind === 'restore'
+          ? 'parentsRestored'
+          : kind === 'import' || kind === 'bringOver'
+            ? 'parentsImplied'
+            : 'copy.parentsHow',
+      ),
     }),
     view.lacksAcls &&
       !(view.exposed ?? view.aclQuestion) &&

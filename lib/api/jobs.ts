@@ -131,7 +131,7 @@ export const jobView = z.object({
       count: z.int(),
       parent: z.string(),
       isUsed: z.boolean(),
-      /** The ACL that the first gets from its relatives, without hashes. */
+      /** The ACL that they get from their relatives, without hashes. Absent unless it is the same for all. */
       acl: z.array(aclEntry).optional(),
     })
     .optional(),
@@ -145,6 +145,8 @@ export const jobView = z.object({
       parentAcl: z.array(aclEntry).optional(),
       sourceAcl: z.array(aclEntry).optional(),
       isAnswered: z.boolean(),
+      /** How many of them the console cannot read under the chosen ACL. */
+      unreadable: z.int().optional(),
     })
     .optional(),
   /** For znodes from another tree: who gains and loses access, compared with the existing znode above each. */

@@ -40,6 +40,11 @@ export class AclQuestion {
     this.isBlocking ||= acl === null;
   }
 
+  /** Records that the console could not read a znode under the chosen ACL. */
+  noteUnreadable(): void {
+    this.found!.unreadable = (this.found!.unreadable ?? 0) + 1;
+  }
+
   view(): AclQuestionView | undefined {
     return this.found;
   }

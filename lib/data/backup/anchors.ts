@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { hexId, znodePath } from '@/lib/api/common';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
@@ -14,11 +15,11 @@ import { formatZxid } from '@/lib/protocol/zxid';
 export const anchor = z.object({ path: znodePath, czxid: hexId, ctime: z.number() });
 export type Anchor = z.infer<typeof anchor>;
 
-const candidatesMax = 20;
+const fingerprintsMax = 4;
 /** A longer list of children is not worth reading for this. */
-const listedMax = 10_000;
+const listedMax = 1_000;
 
-/** Returns those of the znodes that exist, and can tell ensembles apart. */
+/** Returns those of the znodes that exist, and can identify an ensemble. */
 export async function anchorsAt(tree: TreeSource, paths: readonly string[]): Promise<Anchor[]> {
   return (await readZnodeStats(tree, paths)).flatMap((stat, index) =>
     stat === null || stat === 'hidden' || stat.czxid === 0n || stat.ephemeralOwner !== 0n
@@ -34,19 +35,22 @@ async function topLevelPaths(tree: TreeSource): Promise<string[]> {
     if (isKeeperError(error, 'NOAUTH')) return null;
     throw error;
   });
-  return (names ?? []).map((name) => joinPath('/', name)).sort();
+  return (names ?? []).map((name) => joinPath('/', name));
 }
 
-/** Returns the top-level znode that holds `root`, and the oldest other one. An empty ensemble has none. */
-export async function readAnchors(
-  tree: TreeSource,
-  root: string,
-  sees: (path: string) => boolean = () => true,
-): Promise<Anchor[]> {
+/** Returns the top-level znode that holds `root`, and then the others, oldest first. An empty ensemble has none. */
+export async function readAnchors(tree: TreeSource, root: string): Promise<Anchor[]> {
   const own = root === '/' ? [] : [root.split('/', 2).join('/')];
   const others = (await topLevelPaths(tree)).filter((path) => !isSystem(path) && !isWithin(root, path));
-  const found = await anchorsAt(tree, [...own, ...others].filter(sees).slice(0, candidatesMax));
+  const found = await anchorsAt(tree, [...own, ...others]);
   const holders = found.filter(({ path }) => isWithin(root, path));
-  const byAge = found.slice(holders.length).sort((one, other) => one.ctime - other.ctime);
-  return [...holders, ...byAge.slice(0, 1)];
+  return [...holders, ...found.slice(holders.length).sort((one, other) => one.ctime - other.ctime)];
 }
+
+/** The reader of a backup may have no permission for the rest of the tree, so it gets neither names nor Stats. */
+export const fingerprintOf = ({ path, czxid, ctime }: Anchor): string =>
+  hash('sha256', `${path}\n${czxid}\n${ctime}`).slice(0, 16);
+
+/** Returns the `anchors` of a backup's first line. */
+export const readFingerprints = async (tree: TreeSource, root: string): Promise<string[]> =>
+  (await readAnchors(tree, root)).slice(0, fingerprintsMax).map(fingerprintOf);

@@ -4,7 +4,6 @@ import { aclEntry, base64, hexId } from '@/lib/api/common';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { pathError } from '@/lib/protocol/path';
 import { isLimitsText } from '@/lib/protocol/quota';
-import { anchor } from './anchors';
 
 /**
  * The backup format: gzipped JSON lines. docs/operate/backups.md describes it for other programs.
@@ -41,8 +40,8 @@ export const backupHead = z.object({
   zxid: hexId.optional().catch(undefined),
   /** For a backup from members: their last transaction when it began. */
   startZxid: hexId.optional().catch(undefined),
-  /** Znodes by which a restore recognizes the ensemble. */
-  anchors: z.array(anchor).max(10).optional().catch(undefined),
+  /** Fingerprints of top-level znodes, by which a restore recognizes the ensemble (`anchors.ts`). */
+  anchors: z.array(z.string()).optional().catch(undefined),
   /** What the source could not report. */
   missing: z.array(backupPart).optional().catch(undefined),
 });

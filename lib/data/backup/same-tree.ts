@@ -1,31 +1,27 @@
-import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { pathError } from '@/lib/protocol/path';
+import { anchorsAt, fingerprintOf, readAnchors, type Anchor } from './anchors';
 import type { BackupHead } from './format';
 import type { FirstZnode } from './read';
 
-/** `unknown`: the znodes that could tell are missing or were created later, as in a new ensemble. */
-export type TreeRelation = 'same' | 'other' | 'unknown';
+/** `new`: no znode was found that is older than the backup. `unknown`: there are some, but the backup has no anchors. */
+export type TreeRelation = 'same' | 'other' | 'new' | 'unknown';
 
 /**
- * Finds out whether a backup came from this tree, by its first znode and its anchors. One that still exists proves it. A
- * znode that was at such a path when the backup was made, and is another one, proves the opposite.
+ * Finds out whether a backup came from this tree. Its first znode, or one of its anchors, proves that by still existing.
+ * Otherwise, a znode that is older than the backup and should have been among them proves the opposite.
  */
 export async function relationOf(
-  { at, anchors = [] }: BackupHead,
+  { root, at, anchors }: BackupHead,
   first: FirstZnode | null,
   tree: TreeSource,
 ): Promise<TreeRelation> {
-  const saved = [...(first === null ? [] : [first]), ...anchors].filter(
-    ({ path }) => pathError(path) === null,
-  );
-  const stats = await readZnodeStats(
-    tree,
-    saved.map(({ path }) => path),
-  );
-  const times = stats.flatMap((stat, index) =>
-    stat === null || stat === 'hidden' ? [] : [{ now: Number(stat.ctime), was: saved[index]!.ctime }],
-  );
-  if (times.some(({ now, was }) => now === was)) return 'same';
-  return times.some(({ now }) => now < Date.parse(at)) ? 'other' : 'unknown';
+  const [saved] = first === null || pathError(first.path) !== null ? [] : await anchorsAt(tree, [first.path]);
+  if (saved !== undefined && saved.ctime === first!.ctime) return 'same';
+  const tops = await readAnchors(tree, pathError(root) === null ? root : '/');
+  if (tops.some((top) => anchors?.includes(fingerprintOf(top)))) return 'same';
+  const isOlder = ({ ctime }: Anchor): boolean => ctime < Date.parse(at);
+  if (saved !== undefined && isOlder(saved)) return 'other';
+  if (!tops.some(isOlder)) return 'new';
+  return anchors === undefined ? 'unknown' : 'other';
 }

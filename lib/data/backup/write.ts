@@ -8,7 +8,6 @@ import { topmost } from '@/lib/data/subtree/roots';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
-import type { Anchor } from './anchors';
 import { backupVersion, type BackupHead, type BackupNode } from './format';
 import type { Quotas } from './quotas';
 
@@ -31,7 +30,7 @@ export interface BackupExtras {
   readonly hasKinds: boolean;
   /** Null if they could not be read. */
   readonly quotas: Quotas | null;
-  readonly anchors?: readonly Anchor[];
+  readonly anchors?: readonly string[];
 }
 
 export const missingIn = ({ hasKinds, quotas }: BackupExtras): BackupPart[] => [

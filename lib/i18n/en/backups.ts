@@ -103,7 +103,7 @@ export const backups = {
   restore: {
     incomplete: 'This backup is incomplete. The plan lists the znodes that it lacks.',
     title: 'Restore backup',
-    prune: 'Delete znodes that are not in the backup',
+    prune: 'Delete znodes that are not in the backup, within its saved paths',
     toHelp: 'Keep the original path to restore in place, or enter another one to get a copy.',
   },
   form: {

@@ -161,7 +161,7 @@ export const jobs = {
     quotaNested: 'only its quota, because a quota exists above or below it',
     quotaUnsupported: 'only its quota, because the console cannot set one here, for example in a chroot',
     quotaRole: 'only its quota, because your role may not edit its parent and /zookeeper/quota',
-    unread: 'the export left it out',
+    unread: 'the file names it, but does not have it',
     junk: 'metadata of the operating system or an editor',
     link: 'a symbolic link',
     exists: 'another znode exists there now',
@@ -171,7 +171,7 @@ export const jobs = {
     hasChildren: 'has children that are not deleted',
     uncertain: 'its earlier state is not known exactly',
     aclUncertain: 'its ACL is kept, because the time of its change is unknown',
-    noParent: 'its parent does not exist or is ephemeral',
+    noParent: 'its parent is missing, left out or ephemeral',
     oldPathTaken: 'stays, because its old path or a parent’s has a different znode',
     onlyCopy: 'stays, because its original was deleted',
     staysAtNewPath: 'not restored, because it stays at its new path',
@@ -190,6 +190,7 @@ export const jobs = {
     'Members accept requests of up to {limit, number} bytes (jute.maxbuffer), including the path and the ACL. If these members have another limit, set juteMaxBuffer in zoodeck.yaml.',
   oversizedBytes: '{bytes, number} bytes',
   unknownKinds: 'Without the recorder, containers and TTL znodes are copied and restored as persistent ones.',
+  parentsImplied: 'They have no value, and are open to everyone unless a znode above them is protected.',
   parentsRestored:
     'A parent that the job saved gets its value and ACL back. Any other has no value, and gets the ACL of its first child.',
   partlyDone: 'Partly done: {done, number} of {total, plural, one {# change} other {# changes}}',
@@ -220,6 +221,8 @@ export const jobs = {
       'Choose the ACL of {count, plural, one {# new znode} other {# new znodes}}. No parent or sibling in the target shows which one fits:',
     unknown:
       'The source lacks the whole ACL of {count, plural, one {# znode. Choose one to create it} other {# znodes. Choose one to create them}}:',
+    unreadable:
+      'With the chosen ACL, the console cannot read {count, plural, one {# new znode} other {# new znodes}}.',
     label: 'ACL of the new znodes',
     parent: 'Use the ACL of {count, plural, one {its parent} other {each parent, such as}}',
     source: 'Use {count, plural, one {its ACL in the source} other {each ACL of the source, such as}}',

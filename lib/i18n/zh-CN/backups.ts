@@ -100,7 +100,7 @@ export const backups: Translation<typeof source> = {
   restore: {
     incomplete: '此备份不完整，缺少的节点会在计划中列出。',
     title: '恢复备份',
-    prune: '删除备份中没有的节点',
+    prune: '删除备份中没有的节点（仅限已备份的路径）',
     toHelp: '不改路径则原地恢复；填写其他路径，则恢复到新位置。',
   },
   form: {

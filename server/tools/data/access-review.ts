@@ -2,6 +2,7 @@ import { exposedPermission } from '@/lib/api/access-rules';
 import { AccessTally } from '@/lib/api/access-tally';
 import type { AccessRow } from '@/lib/api/acl-change';
 import type { AclEntry } from '@/lib/api/common';
+import { admitsEveryone } from '@/lib/base/everyone';
 import type { TargetParent } from '@/lib/data/acls/new-acls';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
@@ -54,7 +55,7 @@ export class AccessReview {
 
   /** Records a new znode that is more open than its source. */
   noteOpened(path: string, source: Entries, acl: Entries): void {
-    this.tally.add(path, source, acl);
+    this.tally.add(path, source.filter(admitsEveryone), acl.filter(admitsEveryone));
   }
 
   async create(path: string, acl: Entries): Promise<void> {

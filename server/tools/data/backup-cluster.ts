@@ -17,7 +17,7 @@ import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { backupText, missingIn, type BackupSource } from '@/lib/data/backup/write';
 import { pathError } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { readAnchors } from '@/lib/data/backup/anchors';
+import { readFingerprints } from '@/lib/data/backup/anchors';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { membersSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -109,7 +109,7 @@ export async function runBackup(
       paths,
       exclude,
       startZxid,
-      anchors: await readAnchors(tree, root),
+      anchors: await readFingerprints(tree, root),
       hasKinds: false,
       quotas,
       nodes: nodes(),

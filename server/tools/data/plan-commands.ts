@@ -6,13 +6,13 @@ import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { absolutePath, parentPath } from '@/lib/protocol/path';
-import { authenticating } from '@/lib/services/core/acls/lockout';
 import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { StorageError } from '@/server/storage/errors';
 import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import { LiveNewAcls, type NewZnode } from './live-new-acls';
 import type { LineOutput } from './output';
+import { requirePermitted } from './plan-permissions';
 import { requirePlannedTarget, serverOf } from './plan-target';
 import { counted } from './progress';
 import { readLiveZnode } from './restore-node';
@@ -123,28 +123,6 @@ async function accessOf(file: string, root: string, cluster: ClusterClientHandle
   return access;
 }
 
-const neededFor = { create: 'CREATE', delete: 'DELETE', set: 'WRITE', acl: 'ADMIN' } as const;
-
-/** A forgotten `--auth` would make only the open half of a plan. With any credentials, only the members can decide. */
-async function requireOpenToAnonymous(file: string, root: string, access: AccessReview): Promise<void> {
-  for await (const lines of planLines(fs.createReadStream(file)))
-    for (const { op, path: relative } of lines) {
-      if (op === 'counter') continue;
-      const path = absolutePath(root, relative);
-      const guard = op === 'create' || op === 'delete' ? parentPath(path) : path;
-      const { path: found, acl } = await access.nearest(guard);
-      const grants = (acl ?? []).filter(({ permissions }) => permissions.includes(neededFor[op]));
-      // The client's address may match, and a provider that is not built in may admit anyone.
-      if (found !== guard || grants.some(({ scheme }) => !authenticating.includes(scheme))) continue;
-      const denied = acl?.length
-        ? `gives ${neededFor[op]} only to users who log in`
-        : 'cannot be read without a login';
-      throw new StorageError(
-        `Nothing was changed. The ACL of ${guard} ${denied}. Add --auth or --auth-file.`,
-      );
-    }
-}
-
 const words = { create: 'create', set: 'set value', acl: 'set ACL', delete: 'delete' } as const;
 
 /** Returns how many changes were not made, including counters that stay behind a new child. */
@@ -163,7 +141,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   try {
     if (options.to === undefined) await requirePlannedTarget(file, head, cluster);
     if (options.server === undefined) out.line(`into ${cluster.name}, ${root}`);
-    if (cluster.isAnonymous) await requireOpenToAnonymous(file, root, new AccessReview(liveAcls(cluster)));
+    await requirePermitted(file, root, cluster);
     const access = await accessOf(file, root, cluster);
     const { parents, ancestors } = await parentsOf(file, root, cluster, access);
     access.print(out);

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { isProtectedAcl } from '@/lib/api/access-rules';
 import type { AclOptions } from '@/lib/api/job-requests';
+import { admitsEveryone } from '@/lib/base/everyone';
 import { isSameAcl, isWholeAcl, unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
 import { Relatives, type Entries } from '@/lib/data/acls/relatives';
 import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
@@ -67,7 +68,19 @@ async function contestedZnode(ends: RestoreEnds): Promise<string | null> {
   return null;
 }
 
-/** Where nothing shows the origin, as in a new ensemble, the saved ACLs are written only if they displace no protection. */
+/** Returns the first saved znode that would bring a user into the target. */
+async function znodeWithUsers({ file, head }: RestoreEnds): Promise<string | null> {
+  for await (const { nodes } of (await openBackup(createReadStream(file))).batches) {
+    const found = nodes.find(({ node }) => node.acl?.every(admitsEveryone) === false);
+    if (found !== undefined) return absolutePath(head.root, found.node.path);
+  }
+  return null;
+}
+
+/**
+ * Where nothing shows the origin, as in a new ensemble, the saved ACLs are written only if they displace no protection. An
+ * ensemble that was in use before the backup gets no users without a request either.
+ */
 async function originOf(ends: RestoreEnds, hasTo: boolean): Promise<AclOrigin> {
   const { file, head, target, cluster } = ends;
   if (head.root !== target) return 'elsewhere';
@@ -75,9 +88,14 @@ async function originOf(ends: RestoreEnds, hasTo: boolean): Promise<AclOrigin> {
   if (relation === 'same') return 'backup';
   if (relation === 'other' || hasTo) return 'elsewhere';
   const contested = await contestedZnode(ends);
-  if (contested === null) return 'backup';
+  const withUsers = contested === null && relation === 'unknown' ? await znodeWithUsers(ends) : null;
+  if (contested === null && withUsers === null) return 'backup';
+  const reason =
+    contested === null
+      ? `The saved ACL of ${withUsers} names users`
+      : `${contested} is protected by another ACL than the backup has`;
   throw new StorageError(
-    `Nothing was written. ${contested} is protected by another ACL than the backup has, and nothing shows whether the backup is from this ensemble. Add --acls to write the saved ACLs, or --no-acls to follow those of the target.`,
+    `Nothing was written. ${reason}, and nothing shows whether the backup is from this ensemble. Add --acls to write the saved ACLs, or --no-acls to follow those of the target.`,
   );
 }
 

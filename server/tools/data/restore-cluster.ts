@@ -139,6 +139,7 @@ class Restore {
         const node = await this.acls.plan(path, saved, now, isImplied);
         const kind = this.classify({ path, node }, now);
         found.add(kind, path);
+        if (isImplied && now === null) found.add('parent', path);
         this.kinds.note(path, node, kind === 'create');
         this.quotas.note(path, node.quota);
         if (this.options.overwrite === true && kind === 'differs' && differenceOf(node, now!)!.acl)

@@ -2,7 +2,16 @@ import type { LineOutput } from './output';
 import { counted } from './progress';
 import type { LeftOut, Tally } from './restore-plan';
 
-export type Found = LeftOut | 'create' | 'same' | 'hidden' | 'differs' | 'ofSession' | 'unread' | 'excluded';
+export type Found =
+  | LeftOut
+  | 'create'
+  | 'parent'
+  | 'same'
+  | 'hidden'
+  | 'differs'
+  | 'ofSession'
+  | 'unread'
+  | 'excluded';
 export type Done = 'created' | 'replaced' | 'same' | 'hidden' | 'differs' | 'failed';
 
 const number = (value: number): string => value.toLocaleString('en');
@@ -21,6 +30,7 @@ export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutp
     if (found.of(kind) > 0) out.line(`  ${number(found.of(kind))} ${text}: ${found.names(kind)}`);
   };
   out.line(`  ${number(found.of('create'))} to create, ${number(found.of('same'))} unchanged`);
+  named('parent', 'missing above the saved paths, and created open unless a znode above is protected');
   named('differs', overwrite ? 'to replace' : 'with a different value or ACL');
   named('hidden', 'that exist and may not be read, so their values are not compared (--auth)');
   named('ofSession', 'blocked by an existing ephemeral znode');

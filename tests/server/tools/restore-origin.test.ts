@@ -95,6 +95,15 @@ test('staging’s user does not come along below an open parent', async () => {
   expect((await prod.client.exists('/config/orders')).value).toBeNull();
 });
 
+test('an older ensemble without any of the saved top-level znodes gets no user of the backup', async () => {
+  await plant(prod, { '/other': openAcl });
+  await plant(staging, { '/app': aclOf('test') });
+  const file = await backup(staging, '/app');
+  await expect(restore(file, prod)).rejects.toThrow('--new-acl');
+  await expect(restore(withoutAnchors(file), prod)).rejects.toThrow(/\/app names users.*--acls/);
+  expect((await prod.client.exists('/app')).value).toBeNull();
+});
+
 test('a deleted subtree comes back open below its own protected parent', async () => {
   await plant(prod, { '/other': openAcl, '/dubbo': openAcl });
   await prod.client.setACL('/', aclOf(), -1);
@@ -126,17 +135,21 @@ test('a backup of unknown origin displaces no protection until the user decides'
   expect(await aclAt(prod, '/config/orders')).toEqual(openAcl);
 });
 
+const readable = [...aclOf(), { ...openAcl[0]!, perms: 1 }];
+
 test.each([
-  ['gives CREATE only to users who log in', [...aclOf(), { ...openAcl[0]!, perms: 1 }]],
-  ['cannot be read without a login', aclOf()],
-])('without credentials, no part of a plan runs if an ACL %s', async (text, acl) => {
+  { who: 'no user', logins: [], acl: readable, text: 'does not grant CREATE' },
+  { who: 'no user', logins: [], acl: aclOf(), text: 'cannot be read' },
+  { who: 'another user', logins: ['digest:test:example'], acl: readable, text: 'does not grant CREATE' },
+])('no part of a plan runs as $who if an ACL $text', async ({ logins, acl, text }) => {
+  const wrong = logins.map((login) => parseCredential(login)!);
   await plant(prod, { '/closed': acl });
   const file = path.join(folder, 'plan.jsonl');
   const create = (at: string) =>
     planLineText({ op: 'create', path: at, acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }] });
   const head = planHeadLine({ cluster: '', root: '/', at: '' });
   writeFileSync(file, head + create('/open') + create('/closed/new') + planEndLine);
-  await expect(runApply(file, { ...optionsOf(prod), auth: [] }, new Lines(1))).rejects.toThrow(
+  await expect(runApply(file, { ...optionsOf(prod), auth: wrong }, new Lines(1))).rejects.toThrow(
     `/closed ${text}`,
   );
   expect((await prod.client.exists('/open')).value).toBeNull();

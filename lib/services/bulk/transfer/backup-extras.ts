@@ -1,7 +1,7 @@
 import 'server-only';
 import type { Visibility } from '@/lib/access/visibility';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { readAnchors } from '@/lib/data/backup/anchors';
+import { readFingerprints } from '@/lib/data/backup/anchors';
 import { readQuotas } from '@/lib/data/backup/quotas';
 import type { BackupExtras } from '@/lib/data/backup/write';
 import type { TreeSource } from '@/lib/data/subtree/source';
@@ -19,7 +19,7 @@ export async function readBackupExtras(
   const hasKinds = tree.origin.source === 'recorder' && !notes.includes('noKinds');
   // The console does not read outside of a chroot, where the quotas are.
   const quotas = cluster.chroot === '' && !notes.includes('noQuotas') ? await readQuotas(tree, root) : null;
-  const anchors = await readAnchors(tree, root, visibility && ((path) => visibility.sees(path)));
+  const anchors = await readFingerprints(tree, root);
   if (quotas === null || visibility === undefined) return { hasKinds, anchors, quotas };
   // As on the tree page, a quota is shown only to users who may read its whole subtree.
   return { hasKinds, anchors, quotas: new Map([...quotas].filter(([path]) => visibility.seesBelow(path))) };

@@ -48,6 +48,7 @@ export class AccessCheck {
   private readonly question = new AclQuestion();
   private exposed: JobView['exposed'];
   private inheritance: JobView['inheritance'];
+  private firstRelative: readonly AclEntry[] | undefined;
   /** Those of the cluster of the current create. */
   private checks: ItemChecks | undefined;
   /** Most items have the same parent as the one before. */
@@ -90,11 +91,13 @@ export class AccessCheck {
     // The plan will fail. Until then, it collects all znodes that need an answer.
     if (acl === null) return decision.question === 'unknown' ? null : (own ?? []);
     if (parent !== null && parent.isHidden !== true) this.noteDecision(decision, parent);
+    if (decision.question !== undefined && !checks.acls.grants(aclOf(acl), 'READ'))
+      this.question.noteUnreadable();
     const isForeign = this.origin === 'elsewhere';
     const isMovedIn = this.origin === 'move' && (args.source ?? item).cluster !== item.cluster;
     if (parent !== null && (isForeign || isMovedIn)) await this.compareWithParent(path, acl, decision);
     if (decision.opens === true) {
-      this.add(item, own, acl, checks);
+      this.add(item, own!.filter(admitsEveryone), acl.filter(admitsEveryone), checks);
       return acl;
     }
     // The users of another tree never had access here, so they lose none, unless their ACL comes along and is changed.
@@ -125,7 +128,10 @@ export class AccessCheck {
   private noteDecision({ acl, relative, exposure }: AclDecision, parent: TargetParent): void {
     if (relative !== undefined) {
       const isUsed = acl === relative;
-      (this.inheritance ??= { count: 0, parent: parent.path, isUsed, acl: shownAcl(relative) }).count += 1;
+      this.firstRelative ??= relative;
+      const found = (this.inheritance ??= { count: 0, parent: parent.path, isUsed, acl: shownAcl(relative) });
+      found.count += 1;
+      if (!isSameAcl(relative, this.firstRelative)) found.acl = undefined;
     }
     if (exposure !== undefined) {
       const { permission, isProtectable, isProtected } = exposure;

@@ -250,7 +250,7 @@ export const importPlanner: Planner<ImportRequest> = {
       if (isRestore && plan.facts.restoredTo === undefined) {
         // Two consoles often have the same id for different ensembles, so the znodes count for more.
         const relation = await relationOf(backup!, head.first, await plan.treeOf(cluster));
-        isRestore = relation === 'unknown' ? hasOwnId : relation === 'same';
+        isRestore = relation === 'same' || (relation !== 'other' && hasOwnId);
       }
       const origin = isRestore ? 'backup' : 'elsewhere';
       return planImport(cluster, { ...request, file, origin, isBackup: backup !== null }, plan);

@@ -192,3 +192,14 @@ test('a sync needs no Admin on the left side, and names the users of a parent wh
     ['test'],
   ]);
 });
+
+test('a plan names one ACL for new znodes only if all get it, and counts those that an answer hides', async () => {
+  await plant('main', { '/mix': aclOf('test'), '/mix/a': aclOf('test'), '/mix/a/new': aclOf('test') });
+  await plant('main', { '/mix/new': aclOf('test'), '/mix/secret': [entryOf('audit'), ...ownAcl(1)] });
+  await plant('far', { '/mix': aclOf('live'), '/mix/a': aclOf('audit') });
+  const { id: comparison } = await compared('/mix');
+  const newAcl = [{ scheme: 'sasl', id: 'orders', permissions: ['READ' as const] }];
+  const plan = await planned({ kind: 'bringOver', path: '/mix', comparison, lists: ['left'], newAcl });
+  expect(plan.inheritance).toEqual({ count: 2, parent: '/mix/a', isUsed: true });
+  expect(plan.aclQuestion).toMatchObject({ listed: ['/mix/secret'], isAnswered: true, unreadable: 1 });
+});

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
 import { aclView } from '@/lib/protocol/acl';
+import { presets } from '@/lib/api/acl-rules';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { Random } from '../../../../sim/random';
@@ -63,7 +64,7 @@ test.each(['before', 'after'])(
 test('the undo of an undo keeps a container that the job created', async () => {
   const lines = [
     { format: 'zoodeck', version: 2, root: '/' },
-    { path: '', data: null, acl: null, container: true },
+    { path: '', data: null, acl: presets.open, container: true },
     { end: true, nodes: 1 },
   ];
   const file = Buffer.from(lines.map((line) => JSON.stringify(line)).join('\n')).toString('base64');
