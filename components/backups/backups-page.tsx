@@ -10,14 +10,13 @@ import { lazyComponent } from '@/components/ui/lazy';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
-import { backupNameMax } from '@/lib/api/limits';
 import { scheduleZoneOf } from '@/lib/base/backup-times';
 import { useBackups, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
 import { useCluster } from '@/lib/queries/clusters';
 import { useHomePath, usePermissions } from '@/lib/queries/permissions';
 import { BucketPanels } from './bucket-panels';
 import { RecoveryPanel } from './recovery-panel';
-import { scheduleFormOf, settingsOf, type ScheduleForm } from './schedule-form';
+import { scheduleFormOf, suggestedName, settingsOf, type ScheduleForm } from './schedule-form';
 import { SchedulePanel } from './schedule-panel';
 
 const ScheduleDialog = lazyComponent(() =>
@@ -54,7 +53,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
   const schedule = typeof open === 'string' ? null : open;
   const formOf = (isManual: boolean): ScheduleForm => {
     const paths = path ?? home ?? '/';
-    const name = paths === '/' ? t('wholeTree') : paths.slice(0, backupNameMax);
+    const name = suggestedName(paths, t('wholeTree'));
     const form = scheduleFormOf(schedule, {
       name,
       paths,

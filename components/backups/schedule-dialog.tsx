@@ -12,7 +12,7 @@ import { excludeMax } from '@/lib/api/backup-exclusions';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
 import { backupKeepMax, backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { useBackupStep } from '@/lib/queries/backups';
-import { scheduleFormErrorsOf, pathsOf, settingsOf, type ScheduleForm } from './schedule-form';
+import { scheduleFormErrorsOf, pathsOf, settingsOf, suggestedName, type ScheduleForm } from './schedule-form';
 import { TimesFields } from './times-fields';
 
 type Locations = Pick<BackupsResponse, 'folders' | 'destinations'>;
@@ -32,7 +32,14 @@ export function ScheduleDialog({ cluster, schedule, initial, locations, onClose 
   const common = useTranslations('common');
   const toast = useToast();
   const step = useBackupStep(cluster);
+  const wholeTree = useTranslations('backups')('wholeTree');
   const [form, setForm] = useState(initial);
+  const change = (fields: Partial<ScheduleForm>): void =>
+    setForm((now) => {
+      const isSuggested = schedule === null && now.name === suggestedName(now.paths, wholeTree);
+      const name = isSuggested ? suggestedName(fields.paths ?? now.paths, wholeTree) : now.name;
+      return { ...now, name, ...fields };
+    });
   const first = useRef<HTMLInputElement>(null);
   const errors = scheduleFormErrorsOf(form);
   const ready =
@@ -77,7 +84,7 @@ export function ScheduleDialog({ cluster, schedule, initial, locations, onClose 
         {step.error !== null && <ErrorNote error={step.error} />}
         <ScheduleFields
           form={form}
-          onForm={(change) => setForm((now) => ({ ...now, ...change }))}
+          onForm={change}
           isNew={schedule === null}
           locations={locations}
           first={first}

@@ -8,7 +8,7 @@ import {
 import { isZone } from '@/lib/base/format';
 import { exclusionFaultOf, type ExclusionFault } from '@/lib/api/backup-exclusions';
 import type { BackupSettings } from '@/lib/api/backups';
-import { backupKeepMax, backupPathsMax } from '@/lib/api/limits';
+import { backupKeepMax, backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { pathError } from '@/lib/protocol/path';
 
 /** The values of the schedule form, as text that may still be invalid. */
@@ -118,4 +118,10 @@ export function settingsOf(form: ScheduleForm): BackupSettings {
     ...(destination === undefined ? { folder } : { destination }),
     keep: Number(keep),
   };
+}
+
+/** The name that a new schedule has until the user types one. */
+export function suggestedName(paths: string, wholeTree: string): string {
+  const listed = linesOf(paths);
+  return listed.includes('/') ? wholeTree : listed.join(', ').slice(0, backupNameMax);
 }

@@ -73,7 +73,9 @@ export function AdviceNotes({ advice, plan, path: named, onParentAcl, textChoice
       )}
       {lostCount > 0 && (
         <Note
-          text={t('jobs.lost', { count: lostCount })}
+          text={t(plan?.undoes === undefined && plan?.kind !== 'restore' ? 'jobs.lost' : 'jobs.lostByUndo', {
+            count: lostCount,
+          })}
           paths={lost.map(({ path, why }) => ({ path, note: t(`jobs.lostWhy.${why}`) }))}
         />
       )}

@@ -188,6 +188,13 @@ test('one click creates a first backup, and a new schedule uses the viewer’s t
   await page.getByText('Manual', { exact: true }).waitFor();
   await page.getByRole('button', { name: 'Add schedule' }).click();
   expect(await page.getByRole('dialog').getByLabel('Time zone').inputValue()).toBe('Asia/Tokyo');
+  const name = page.getByRole('dialog').getByLabel('Name', { exact: true });
+  const subtrees = page.getByRole('dialog').getByLabel('Subtrees', { exact: true });
+  await subtrees.fill('/app\n/cfg');
+  expect(await name.inputValue()).toBe('/app, /cfg');
+  await name.fill('Settings');
+  await subtrees.fill('/cfg');
+  expect(await name.inputValue()).toBe('Settings');
   expect(faults).toEqual([]);
   await close();
 });

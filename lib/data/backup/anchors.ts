@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { hexId, znodePath } from '@/lib/api/common';
+import type { Member } from '@/lib/base/connection-string';
 import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -9,7 +10,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 
 /**
  * An ensemble has no name, and its addresses change. So a backup and a plan name top-level znodes, which last long, and
- * which only that ensemble has with their zxid and time.
+ * which only that ensemble, and any copy of its data folder, has with their zxid and time.
  */
 
 export const anchor = z.object({ path: znodePath, czxid: hexId, ctime: z.number() });
@@ -48,9 +49,24 @@ export async function readAnchors(tree: TreeSource, root: string): Promise<Ancho
 }
 
 /** The reader of a backup may have no permission for the rest of the tree, so it gets neither names nor Stats. */
-export const fingerprintOf = ({ path, czxid, ctime }: Anchor): string =>
-  hash('sha256', `${path}\n${czxid}\n${ctime}`).slice(0, 16);
+const fingerprint = (...parts: readonly (string | number)[]): string =>
+  hash('sha256', parts.join('\n')).slice(0, 16);
 
-/** Returns the `anchors` of a backup's first line. */
-export const readFingerprints = async (tree: TreeSource, root: string): Promise<string[]> =>
-  (await readAnchors(tree, root)).slice(0, fingerprintsMax).map(fingerprintOf);
+export const fingerprintOf = ({ path, czxid, ctime }: Anchor): string => fingerprint(path, czxid, ctime);
+
+export const addressFingerprintOf = ({ host, port }: Member): string => fingerprint(host.toLowerCase(), port);
+
+/** The fields of a backup's first line by which a restore recognizes the ensemble. */
+export interface Fingerprints {
+  readonly anchors: readonly string[];
+  readonly members: readonly string[];
+}
+
+export async function readFingerprints(
+  tree: TreeSource,
+  root: string,
+  members: readonly Member[],
+): Promise<Fingerprints> {
+  const anchors = (await readAnchors(tree, root)).slice(0, fingerprintsMax);
+  return { anchors: anchors.map(fingerprintOf), members: members.map(addressFingerprintOf) };
+}

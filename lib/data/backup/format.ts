@@ -42,6 +42,8 @@ export const backupHead = z.object({
   startZxid: hexId.optional().catch(undefined),
   /** Fingerprints of top-level znodes, by which a restore recognizes the ensemble (`anchors.ts`). */
   anchors: z.array(z.string()).optional().catch(undefined),
+  /** Fingerprints of the members' addresses, which a copy of their data folder does not share. */
+  members: z.array(z.string()).optional().catch(undefined),
   /** What the source could not report. */
   missing: z.array(backupPart).optional().catch(undefined),
 });

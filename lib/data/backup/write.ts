@@ -8,6 +8,7 @@ import { topmost } from '@/lib/data/subtree/roots';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
+import type { Fingerprints } from './anchors';
 import { backupVersion, type BackupHead, type BackupNode } from './format';
 import type { Quotas } from './quotas';
 
@@ -30,7 +31,7 @@ export interface BackupExtras {
   readonly hasKinds: boolean;
   /** Null if they could not be read. */
   readonly quotas: Quotas | null;
-  readonly anchors?: readonly string[];
+  readonly fingerprints?: Fingerprints;
 }
 
 export const missingIn = ({ hasKinds, quotas }: BackupExtras): BackupPart[] => [
@@ -131,7 +132,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
     at,
     zxid: source.zxid ?? undefined,
     startZxid: source.startZxid,
-    anchors: source.anchors,
+    ...source.fingerprints,
     missing: missingIn(source),
   };
   yield hashed(`${JSON.stringify(head)}\n`);

@@ -199,6 +199,7 @@ export const jobs = {
   unanswered:
     '{count, plural, one {# change was} other {# changes were}} sent without a reply, and {count, plural, one {is} other {are}} not counted yet. The console finds out the result as soon as the cluster answers.',
   lost: 'Undo will not work for {count, plural, one {# znode} other {# znodes}}:',
+  lostByUndo: 'After this undo, {count, plural, one {# znode} other {# znodes}} cannot be changed back:',
   lostWhy: {
     belowLost: 'its parent cannot be restored',
     requestLimit: 'creating it would exceed jute.maxbuffer',

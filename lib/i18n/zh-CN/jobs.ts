@@ -192,6 +192,7 @@ export const jobs: Translation<typeof source> = {
   notAttempted: '{faults, number} 条失败，{count, number} 条未执行。',
   unanswered: '{count, number} 条变更已发出但未收到响应，暂未计入。集群恢复响应后，控制台会立即确认结果。',
   lost: '{count, number} 个节点的变更将无法撤销：',
+  lostByUndo: '本次撤销后，{count, number} 个节点将无法再恢复到当前状态：',
   lostWhy: {
     belowLost: '父节点无法恢复',
     requestLimit: '创建请求会超过 jute.maxbuffer',

@@ -109,7 +109,7 @@ export async function runBackup(
       paths,
       exclude,
       startZxid,
-      anchors: await readFingerprints(tree, root),
+      fingerprints: await readFingerprints(tree, root, cluster.members),
       hasKinds: false,
       quotas,
       nodes: nodes(),

@@ -1,4 +1,4 @@
-import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
+import { formatConnectionString, parseConnectionString, type Member } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
@@ -33,6 +33,7 @@ export interface ClusterClientOptions {
 export interface ClusterClientHandle {
   /** The connection string, without secrets. */
   readonly name: string;
+  readonly members: readonly Member[];
   readonly pace: Pacer;
   /** For bulk reads at that pace. */
   readonly tree: TreeSource;
@@ -112,6 +113,7 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
   };
   return {
     name: formatConnectionString(connection),
+    members: connection.members,
     pace: reads,
     logins: [...digestLogins(credentials), ...saslLogins, ...(tls?.cert ? [{ scheme: 'x509', id: '' }] : [])],
     isAnonymous: credentials.length === 0 && sasl === null && !tls?.cert,

@@ -84,9 +84,14 @@ async function znodeWithUsers({ file, head }: RestoreEnds): Promise<string | nul
 async function originOf(ends: RestoreEnds, hasTo: boolean): Promise<AclOrigin> {
   const { file, head, target, cluster } = ends;
   if (head.root !== target) return 'elsewhere';
-  const relation = await relationOf(head, await firstZnodeOf([await headOf(file)]), cluster.tree);
+  const relation = await relationOf(
+    head,
+    await firstZnodeOf([await headOf(file)]),
+    cluster.tree,
+    cluster.members,
+  );
   if (relation === 'same') return 'backup';
-  if (relation === 'other' || hasTo) return 'elsewhere';
+  if (relation === 'other' || (hasTo && relation !== 'sameData')) return 'elsewhere';
   const contested = await contestedZnode(ends);
   const withUsers = contested === null && relation === 'unknown' ? await znodeWithUsers(ends) : null;
   if (contested === null && withUsers === null) return 'backup';

@@ -32,6 +32,8 @@ interface Warning {
   readonly parentAcl?: readonly Acl[];
 }
 
+const irreversible = /Undo will not work/;
+
 const oldValue = '{"limit":1}';
 const all = ['set', 'create', 'copy', 'delete', 'acl'] as const;
 const closed = [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }];
@@ -66,17 +68,17 @@ const warnings: Record<string, Warning> = {
   'an ACL that the history cannot keep': {
     effects: ['delete', 'acl'],
     oldAcl: [...openAcl, ...longAcl],
-    text: /Undo will not work/,
+    text: irreversible,
   },
   'a value that an undo cannot write': {
     effects: ['set'],
     oldValue: oldValue.padEnd(19_990),
-    text: /Undo will not work/,
+    text: irreversible,
   },
   'a znode that an undo cannot delete': {
     effects: ['create', 'copy'],
     parentAcl: [{ ...openAcl[0]!, perms: 23 }],
-    text: /Undo will not work/,
+    text: irreversible,
   },
   'advice that fails to load': { effects: all, text: /could not be loaded/ },
 };
@@ -160,7 +162,10 @@ describe.each(Object.entries({ ...jobMethods, ...dialogMethods }))('%s', (method
     .filter((name) => method !== 'aclChange' || warnings[name]!.oldAcl !== closed);
   test.each(names)('warns of %s, also after an early confirmation', async (name) => {
     const { place, release, expectUnchanged, expectWritten } = await arrange(name);
-    const { text, parentAcl } = warnings[name]!;
+    const { text: usual, parentAcl } = warnings[name]!;
+    // In the review of an undo, the usual words would say that this undo fails.
+    const isOfUndo = ['restore', 'undoChanges'].includes(method) && usual === irreversible;
+    const text = isOfUndo ? /After this undo, 1 znode cannot be changed back/ : usual;
     await start(place);
     await userEvent.click(await confirmButton(false));
     await expectUnchanged();

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -72,7 +72,7 @@ async function backup(from: Ensemble, root: string): Promise<string> {
 function withoutAnchors(file: string): string {
   const lines = gunzipSync(readFileSync(file)).toString().trimEnd().split('\n');
   const dropped = (key: string, value: unknown) =>
-    ['anchors', 'paths', 'sha256'].includes(key) ? undefined : value;
+    ['anchors', 'members', 'paths', 'sha256'].includes(key) ? undefined : value;
   writeFileSync(file, lines.map((line) => `${JSON.stringify(JSON.parse(line), dropped)}\n`).join(''));
   return file;
 }
@@ -102,6 +102,24 @@ test('an older ensemble without any of the saved top-level znodes gets no user o
   await expect(restore(file, prod)).rejects.toThrow('--new-acl');
   await expect(restore(withoutAnchors(file), prod)).rejects.toThrow(/\/app names users.*--acls/);
   expect((await prod.client.exists('/app')).value).toBeNull();
+});
+
+test('a backup of a copied data folder does not open the original', async () => {
+  await plant(prod, { '/app': aclOf('live') });
+  cpSync(path.join(folder, 'prod'), path.join(folder, 'copy'), {
+    recursive: true,
+    filter: (file) => !/lock/i.test(file),
+  });
+  const server = await startInProcess(path.join(folder, 'copy'), { forceSync: 'no' });
+  const copy = { server, client: connectTo(server.port, { credentials: auth }) };
+  try {
+    await copy.client.setACL('/app', openAcl, -1);
+    await expect(restore(await backup(copy, '/app'), prod)).rejects.toThrow('/app is protected');
+    expect(await aclAt(prod, '/app')).toEqual(aclOf('live'));
+  } finally {
+    copy.client.close();
+    await server.close();
+  }
 });
 
 test('a deleted subtree comes back open below its own protected parent', async () => {

@@ -19,8 +19,12 @@ export async function readBackupExtras(
   const hasKinds = tree.origin.source === 'recorder' && !notes.includes('noKinds');
   // The console does not read outside of a chroot, where the quotas are.
   const quotas = cluster.chroot === '' && !notes.includes('noQuotas') ? await readQuotas(tree, root) : null;
-  const anchors = await readFingerprints(tree, root);
-  if (quotas === null || visibility === undefined) return { hasKinds, anchors, quotas };
+  const fingerprints = await readFingerprints(tree, root, cluster.members);
+  if (quotas === null || visibility === undefined) return { hasKinds, fingerprints, quotas };
   // As on the tree page, a quota is shown only to users who may read its whole subtree.
-  return { hasKinds, anchors, quotas: new Map([...quotas].filter(([path]) => visibility.seesBelow(path))) };
+  return {
+    hasKinds,
+    fingerprints,
+    quotas: new Map([...quotas].filter(([path]) => visibility.seesBelow(path))),
+  };
 }

@@ -43,7 +43,7 @@ async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
     ...scopeFields(content),
     at: new Date(clock.now()).toISOString(),
     zxid: zxid ?? undefined,
-    anchors: extras.anchors,
+    ...extras.fingerprints,
     missing: missingIn(extras),
   };
   await emit(`${JSON.stringify(head)}\n`);

@@ -249,8 +249,9 @@ export const importPlanner: Planner<ImportRequest> = {
       let isRestore = backup !== null && isOwnPath;
       if (isRestore && plan.facts.restoredTo === undefined) {
         // Two consoles often have the same id for different ensembles, so the znodes count for more.
-        const relation = await relationOf(backup!, head.first, await plan.treeOf(cluster));
-        isRestore = relation === 'same' || (relation !== 'other' && hasOwnId);
+        const relation = await relationOf(backup!, head.first, await plan.treeOf(cluster), cluster.members);
+        const isOther = relation === 'other' || (relation === 'sameData' && backup!.members !== undefined);
+        isRestore = relation === 'same' || (hasOwnId && !isOther);
       }
       const origin = isRestore ? 'backup' : 'elsewhere';
       return planImport(cluster, { ...request, file, origin, isBackup: backup !== null }, plan);
