@@ -80,7 +80,13 @@ interface ProblemDescriptor {
   readonly isOfTask?: true;
 }
 
-const lensFinding = { figure: 'count', page: 'systems', verdict: 'none', place: null } as const;
+const lensFinding = {
+  figure: 'count',
+  page: 'systems',
+  verdict: 'none',
+  place: null,
+  subject: 'target',
+} as const;
 const slowness = {
   figure: 'millis',
   page: 'metrics',
@@ -391,12 +397,15 @@ export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, ProblemDescriptor>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
-/** Distinguishes problems of the same kind: by their check or target, or else by their member. */
-export const subjectOf = (problem: {
+interface Subjects {
   readonly member: string | null;
   readonly check?: string | undefined;
   readonly target?: string | undefined;
-}): string | null => problem.check ?? problem.target ?? problem.member;
+}
+
+/** Distinguishes problems of the same kind: by their check and target, or else by their member. A check's name is one line. */
+export const subjectOf = ({ member, check, target }: Subjects): string | null =>
+  check !== undefined && target !== undefined ? `${check}\n${target}` : (check ?? target ?? member);
 
 export type ConsoleKind = {
   [Kind in ProblemKind]: (typeof kinds)[Kind] extends { readonly isOfConsole: true } ? Kind : never;

@@ -45,8 +45,16 @@ export const problem = z.object({
   member: z.string().nullable(),
   /** The name of the check, for that kind. */
   check: z.string().optional(),
-  /** The name of the alert target, backup schedule, background task or file that it is about. */
+  /** What it is about: an application, a broker, a topic, a check's znode, an alert target, a backup schedule, a task or a file. */
   target: z.string().optional(),
+  /** The name of the Dubbo application or the registered service that it is about. */
+  application: z.string().optional(),
+  /** Set if its `target` serves nobody. */
+  isDown: z.literal(true).optional(),
+  /** The number of consumers, partitions or shards that suffer. */
+  affected: z.int().optional(),
+  /** The znodes of its `target`. Roles and the `paths` of alert targets are matched against them. */
+  paths: z.array(z.string()).optional(),
   /** When the problem began, within the range of the console's samples. */
   since: epochMs,
   /** The abnormal value: milliseconds, a count or bytes. */
@@ -79,7 +87,13 @@ export const difference = z.object({
 export type Difference = z.infer<typeof difference>;
 
 /** POST /silences: suppresses a problem's alerts. A past `until` ends the silence. For a check or target, `member` is its name. */
-export const silence = z.strictObject({ kind: problemKind, member: z.string().nullable(), until: epochMs });
+export const silence = z.strictObject({
+  kind: problemKind,
+  member: z.string().nullable(),
+  /** For a check: one of its znodes. Without it, the silence covers all. */
+  target: z.string().optional(),
+  until: epochMs,
+});
 export type Silence = z.infer<typeof silence>;
 export const silencesResponse = z.object({ silences: z.array(silence) });
 

@@ -76,9 +76,23 @@ export interface LensReader extends LensTools {
   readonly withoutRole: () => LensReader;
 }
 
+/** What a person would name. The findings of one subject form one problem, with its own alert. */
+export interface Subject {
+  /** `order-service`, `broker 3` or `topic orders`. It is the same in all languages, and in every round. */
+  readonly name: string;
+  /** The name is that of a Dubbo application or a registered service. */
+  readonly isApplication?: boolean;
+}
+
 export interface Finding {
   /** Identifies the finding within its root, across rounds. */
   readonly kind: string;
+  /** By default, the finding is about its root. */
+  readonly subject?: Subject;
+  /** Its subject serves nobody. */
+  readonly isDown?: boolean;
+  /** The number of consumers, partitions or shards that suffer. It ranks the problems. */
+  readonly affected?: number;
   readonly tone: Tone;
   readonly is: LocalizedText;
   /** If its last sentence ends with a colon, that sentence appears only together with the command. */
