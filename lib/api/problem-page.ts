@@ -16,7 +16,7 @@ export const targetsPage = (cluster: string): string => address(cluster, 'alerts
 export const watchPage = (cluster: string, path: string): string => address(cluster, 'changes', { path });
 
 /** Returns the page with the evidence for a problem. */
-export function problemPage(cluster: string, { kind, member, origin, words }: Problem): string {
+export function problemPage(cluster: string, { kind, member, origin, words, target }: Problem): string {
   const { page, query } = problemKinds[kind];
   const path = origin?.place?.path;
   const link = (to: string, usual?: PageQuery): string =>
@@ -34,7 +34,7 @@ export function problemPage(cluster: string, { kind, member, origin, words }: Pr
     case 'usage':
       return link(page, { path });
     case 'systems':
-      return link(page, { system: kind, root: path });
+      return link(page, { system: kind, root: path, target: target === path ? null : target });
     case 'settings':
       return '/settings/clusters';
     case 'storage':

@@ -82,6 +82,10 @@ export interface Subject {
   readonly name: string;
   /** The name is that of a Dubbo application or a registered service. */
   readonly isApplication?: boolean;
+  /** The application that it belongs to, if it is not one itself. */
+  readonly application?: string;
+  /** Its znodes, by default the finding's `path`. A role that may read one of them learns the name, and that it has a problem. */
+  readonly paths?: readonly string[];
 }
 
 export interface Finding {

@@ -29,9 +29,11 @@ test('no command starts Solr, which could give it the wrong ZooKeeper', () => {
   expect(commands.filter(({ line }) => line.includes('solr start'))).toEqual([]);
 });
 
+const ofRoot = { target: '/', subject: null, application: null, affected: null, paths: [] };
+
 test('a problem’s advice puts the data loss warning before the command', () => {
   const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
-  const systems = [{ ...finding, system: 'kafka', label: 'Kafka', root: '/', since: 0 }];
+  const systems = [{ ...finding, ...ofRoot, system: 'kafka', label: 'Kafka', root: '/', since: 0 }];
   const [{ words }] = systemProblems({ systems } as never) as never as [{ words: Record<string, string> }];
   expect(words.nextEn).toMatch(
     /can lose data\. An unclean election can lose messages\.\) kafka-leader-election\.sh .* unclean/,
@@ -43,7 +45,7 @@ test('pages get the command and advice separately, and the application name appe
   const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
   const problemOf = (label: string, is = finding.is) =>
     systemProblems({
-      systems: [{ ...finding, is, system: 'kafka', label, root: '/k', since: 0 }],
+      systems: [{ ...finding, ...ofRoot, is, system: 'kafka', label, root: '/k', since: 0 }],
     } as never)[0]!;
   expect(problemFigures(problemOf('Kafka'), 'en').advice).toBe(finding.next.en);
   expect(problemCommand(problemOf('Kafka'), 'zh-CN')).toEqual({

@@ -58,7 +58,9 @@ const subtreesMax = 20;
 
 /** The alert of a system is about all its findings, not only the one that it shows. */
 function withFindings(cluster: ClusterSettings, system: System, condition: Condition): Condition {
-  const findings = systemFindings(cluster).filter((one) => one.system === system);
+  const findings = systemFindings(cluster).filter(
+    (one) => one.system === system && one.target === condition.target,
+  );
   const paths = [...new Set(findings.flatMap(({ from }) => from ?? []))].sort();
   const isWhole =
     paths.length === 0 || paths.length > subtreesMax || findings.some(({ from }) => from === null);

@@ -25,8 +25,9 @@ function byUrgency(left: Problem, right: Problem): number {
 /** Sorts problems for display, and drops those that only follow from another one. */
 export function ranked(problems: readonly Problem[]): Problem[] {
   const found = withReaders(problems);
+  const causes = found.filter(({ kind }) => ruleOf(kind)?.explains ?? ruleOf(kind)?.explainsAll);
   const isEffect = ({ kind, member }: Problem) =>
-    found.some((other) => {
+    causes.some((other) => {
       const { explains = [], explainsAll = [] } = ruleOf(other.kind) ?? {};
       return (
         explainsAll.includes(kind) || (member !== null && other.member === member && explains.includes(kind))

@@ -2,57 +2,18 @@ import 'server-only';
 import type { System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
-import type { Command } from '@/lib/lenses/command';
 import type { LocalizedText } from '@/lib/lenses/lens';
 import { affects } from '@/lib/lenses/unread';
 import { unreadClause } from '@/lib/lenses/unread-notes';
 import { nodeName, parentPath } from '@/lib/protocol/path';
-import type { SeenFinding } from './open-findings';
 import { clusterLenses } from './rounds';
 import type { SeenRoot } from './seen-root';
+import type { SystemFinding } from './system-findings';
 
 /** The lens findings that need action. They become problems of the cluster. */
 
-export interface SystemFinding {
-  readonly system: System;
-  /** `Kafka (/prod)` */
-  readonly label: string;
-  readonly root: string;
-  readonly tone: 'warn' | 'danger';
-  readonly since: number;
-  readonly is: LocalizedText;
-  readonly next: LocalizedText;
-  readonly command: Command | null;
-  readonly unchecked: SeenFinding['unchecked'];
-  /** The subtrees that it derives from, or null for all of the system. */
-  readonly from: readonly string[] | null;
-}
-
-/** They are stored with an alert. */
-const sourcesMax = 20;
-
-function labelOf({ lens, path, report }: SeenRoot, { is }: SeenFinding): string {
-  // Many findings already name their root, by its path or by its title.
-  const isNamed = [path, report?.title ?? path].some((name) => is.en.includes(name));
-  return isNamed || path === '/' ? lens.name : `${lens.name} (${path})`;
-}
-
-export function systemFindings(cluster: ClusterSettings): SystemFinding[] {
-  const roots = clusterLenses.made(cluster.id)?.list() ?? [];
-  return roots.flatMap((root) =>
-    root.findings.flatMap((finding) => {
-      const { tone, is, next, command, since, seen, unchecked } = finding;
-      if (tone === 'note') return [];
-      const { lens, path } = root;
-      const label = labelOf(root, finding);
-      const from = finding.from !== undefined && finding.from.length <= sourcesMax ? finding.from : null;
-      const began = since ?? seen;
-      return [
-        { system: lens.system, label, root: path, tone, since: began, is, next, command, unchecked, from },
-      ];
-    }),
-  );
-}
+export const systemFindings = (cluster: ClusterSettings): readonly SystemFinding[] =>
+  clusterLenses.made(cluster.id)?.findings ?? [];
 
 function whyRootUnchecked(root: SeenRoot, from: readonly string[] | null): LocalizedText | null {
   const { path, report, fault, isPending } = root;

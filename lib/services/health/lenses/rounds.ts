@@ -30,6 +30,7 @@ import { RootReader } from './root-reader';
 import { msPerRead, ScanSchedule } from './scan-schedule';
 import type { SeenLists } from './seen-lists';
 import type { SeenRoot } from './seen-root';
+import { findingsOfRoots, type SystemFinding } from './system-findings';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
@@ -56,6 +57,8 @@ interface Due {
 
 export class ClusterLenses {
   private seen = new Map<string, SeenRoot>();
+  /** Those of all roots that need action. */
+  findings: readonly SystemFinding[] = [];
   readonly roots = new KnownRoots();
   /** New roots whose verdict is pending. The next check comes early, and reads them again. */
   private followUps: ReadonlySet<string> = new Set();
@@ -259,6 +262,7 @@ export class ClusterLenses {
       this.failure =
         isConnectionFault(error) || isKeeperError(error) || isApiError(error) ? null : (error as Error);
     }
+    this.findings = findingsOfRoots(this.list(), this.findings);
     this.znodes.endRound();
     this.isScanning = false;
     // Without any system, the session may close when the last viewer leaves.

@@ -1,11 +1,12 @@
-import { systems, type System } from '@/lib/base/systems';
+import type { System } from '@/lib/base/systems';
 import type { ProblemOf } from '@/lib/api/problems';
+import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
-import type { SystemFinding } from '../../../lenses/problems';
+import { problemKeyOf, type SystemFinding } from '../../../lenses/system-findings';
 import type { ProblemDetector } from '../../facts/facts';
 
-/** Reports one problem for each system with findings, based on its worst finding. Pure. */
+/** Reports one problem for each subject of a system, based on its worst finding. Pure. */
 
 const tones = { danger: 0, warn: 1 } as const;
 
@@ -29,28 +30,39 @@ function commandWords({ next, command }: SystemFinding): Record<string, string> 
   };
 }
 
-/** A finding that names its system needs no label before it, at most its root after it. */
-function namedIn({ label, is }: SystemFinding): 'yes' | 'root' | 'no' {
+const beginsWithSubject = ({ subject, application, is }: SystemFinding): boolean =>
+  [subject, application].some((name) => name !== null && is.en.toLowerCase().startsWith(name.toLowerCase()));
+
+/** A finding that begins with its subject or names its system needs no label before it, at most its root after it. */
+function namedIn(finding: SystemFinding): 'yes' | 'root' | 'no' {
+  const { label, is } = finding;
   const name = label.split(' (')[0]!;
-  if (![is.en, is.zh].every((text) => text.includes(name))) return 'no';
+  if (!beginsWithSubject(finding) && ![is.en, is.zh].every((text) => text.includes(name))) return 'no';
   return label === name ? 'yes' : 'root';
 }
 
 const byUrgency = (left: SystemFinding, right: SystemFinding): number =>
   tones[left.tone] - tones[right.tone] ||
   Number(left.unchecked !== null) - Number(right.unchecked !== null) ||
+  Number(right.isDown) - Number(left.isDown) ||
+  (right.affected ?? 0) - (left.affected ?? 0) ||
   left.since - right.since;
 
-/** Returns null if there are no findings. */
+/** `found` have the same target. Returns null if there are no findings. */
 export function systemProblemOf(system: System, found: readonly SystemFinding[]): ProblemOf<System> | null {
   const [worst] = [...found].sort(byUrgency);
   if (worst === undefined) return null;
-  const { tone, since, root, label, is, unchecked } = worst;
+  const { target, subject, application, affected, tone, since, root, label, is, unchecked } = worst;
   const advice = adviceOf(worst);
   return {
     kind: system,
     tone,
     member: null,
+    target,
+    ...(application !== null && { application }),
+    ...(worst.isDown && { isDown: true }),
+    ...(affected !== null && { affected }),
+    paths: [...new Set([worst, ...found].flatMap(({ paths }) => paths))],
     since,
     value: found.length,
     against: null,
@@ -63,7 +75,7 @@ export function systemProblemOf(system: System, found: readonly SystemFinding[])
       nextEn: advice.en,
       nextZh: advice.zh,
       ...commandWords(worst),
-      others: found.length > 1 ? String(found.length - 1) : 'no',
+      others: subject === null && found.length > 1 ? String(found.length - 1) : 'no',
     },
     origin: { place: { path: root, count: 0, watches: null }, client: null },
     ...(unchecked && { unchecked }),
@@ -71,10 +83,4 @@ export function systemProblemOf(system: System, found: readonly SystemFinding[])
 }
 
 export const systemProblems: ProblemDetector<System> = ({ systems: findings }) =>
-  systems.flatMap(
-    (system) =>
-      systemProblemOf(
-        system,
-        findings.filter((one) => one.system === system),
-      ) ?? [],
-  );
+  [...groupBy(findings, problemKeyOf).values()].flatMap((own) => systemProblemOf(own[0]!.system, own) ?? []);
