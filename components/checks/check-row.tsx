@@ -17,6 +17,7 @@ import { CheckResultSummary } from './result';
 interface CheckRowProps {
   readonly cluster: string;
   readonly view: CheckView;
+  readonly linkedZnode: string | null;
   readonly onEdit: () => void;
   readonly onRemove: () => void;
 }
@@ -29,7 +30,7 @@ function toneOf({ result, check: { severity } }: CheckView): Tone {
   return result.state === 'unread' ? 'warn' : severity;
 }
 
-export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
+export function CheckRow({ cluster, view, linkedZnode, onEdit, onRemove }: CheckRowProps) {
   const t = useTranslations('checks');
   const { check, result, since, isConfigured } = view;
   const { name } = check;
@@ -77,7 +78,7 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
         {result?.state === 'passing' && <span>{t('result.passing', { total: result.total })}</span>}
       </p>
       {result !== null && result.state !== 'passing' && (
-        <CheckResultSummary cluster={cluster} result={result} />
+        <CheckResultSummary cluster={cluster} result={result} linkedZnode={linkedZnode} />
       )}
     </li>
   );

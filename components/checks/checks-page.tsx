@@ -25,6 +25,9 @@ const newCheckParams = {
   everyoneCan: parseAsStringLiteral(['read', 'nothing'] as const),
 };
 
+/** The problem of one znode links to its check. */
+const linkedParams = { check: parseAsString, znode: parseAsString };
+
 interface ChecksPageProps {
   readonly cluster: string;
   /** The header and the tabs of the Alerts page. */
@@ -40,7 +43,9 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
   const mayAdd = permissions.has('edit');
   const add = useRef<HTMLButtonElement>(null);
   const [{ path, everyoneCan }, setNew] = useQueryStates(newCheckParams);
+  const [linked] = useQueryStates(linkedParams);
   const [chosen, setChosen] = useState<CheckView | 'new' | null>(null);
+  const isLinked = ({ check }: CheckView): boolean => check.name === linked.check;
   const open = chosen ?? (path !== null && mayAdd ? 'new' : null);
   const close = (): void => {
     setChosen(null);
@@ -80,15 +85,18 @@ export function ChecksPage({ cluster, frame: Frame }: ChecksPageProps) {
           }
         >
           <ul aria-label={t('title')} className="divide-y divide-line">
-            {data.checks.map((view) => (
-              <CheckRow
-                key={view.id}
-                cluster={cluster}
-                view={view}
-                onEdit={() => setChosen(view)}
-                onRemove={() => remove(view)}
-              />
-            ))}
+            {[...data.checks]
+              .sort((left, right) => Number(isLinked(right)) - Number(isLinked(left)))
+              .map((view) => (
+                <CheckRow
+                  key={view.id}
+                  cluster={cluster}
+                  view={view}
+                  linkedZnode={isLinked(view) ? linked.znode : null}
+                  onEdit={() => setChosen(view)}
+                  onRemove={() => remove(view)}
+                />
+              ))}
           </ul>
         </Panel>
       )}

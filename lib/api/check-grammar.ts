@@ -44,6 +44,8 @@ export const checkPathError = (text: string): string | null =>
 /** The path up to its first `*`. A check reads nothing outside of it. */
 export const rootOf = (path: string): string => path.replace(/\/\*.*/s, '') || '/';
 
+export const hasWildcard = (path: string): boolean => rootOf(path) !== path;
+
 const stars = (path: string): number => path.split('*').length - 1;
 
 export interface OtherClusterPath {

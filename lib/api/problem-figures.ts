@@ -62,6 +62,7 @@ export function problemFigures(problem: Problem, locale: string, as: 'page' | 'p
     standalone: 'no',
     shared: 'no',
     time: 'no',
+    hasZnode: 'no',
     ...words,
     brief: as === 'brief' ? 'yes' : 'no',
     ...(isChinese &&

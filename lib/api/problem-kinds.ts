@@ -269,7 +269,15 @@ const kinds = {
   druid: lensFinding,
   flink: lensFinding,
   /** A user-defined check fails, or cannot read its znodes. */
-  check: { figure: 'count', page: 'checks', verdict: 'none', place: null, subject: 'check' },
+  check: {
+    figure: 'count',
+    page: 'checks',
+    query: ({ words }) =>
+      words?.['znode'] === undefined ? {} : { check: words['check'], znode: words['znode'] },
+    verdict: 'none',
+    place: null,
+    subject: 'check',
+  },
   /** An ACL denies access to a subtree for the console, and for applications without the required user. */
   closedSubtree: { figure: 'count', page: 'tree', verdict: 'none', place: null },
   /** A saved comparison finds differences that no rule allows. */

@@ -34,7 +34,9 @@ test.each(memberKinds)(
     await dialog.waitFor({ state: 'detached' });
     expect(await axeFaults(page)).toEqual([]);
     await page.getByRole('link', { name: 'Overview' }).click();
-    await problemsOn(page).getByText('The check “Each app has a leader” fails for 1 of 2 znodes').waitFor();
+    await problemsOn(page)
+      .getByText('/app/<b>/leader is missing. The check “Each app has a leader” fails')
+      .waitFor();
     await page.goBack();
     await scene.writers[kind].create('/app/<b>/leader');
     await page.getByRole('button', { name: 'Remove Each app has a leader' }).click();

@@ -118,16 +118,27 @@ async function verdictBelow(
   roots: readonly string[],
   tree: CheckedTree,
 ): Promise<CheckVerdict> {
-  const passed = { total: roots.length, wrong: 0, unread: 0, findings: [] };
+  const passed: CheckVerdict = {
+    total: roots.length,
+    wrong: 0,
+    unread: 0,
+    findings: [],
+    firstUnread: null,
+    failures: new Map(),
+    unjudged: new Set(),
+  };
   if (everyoneCan === undefined || roots.length === 0) return passed;
   try {
     return await tree.openZnodes(roots, everyoneCan);
   } catch (error) {
     if (!(error instanceof UnreadableError)) throw error;
+    const firstUnread = { path: roots[0]!, is: error.words, isUnread: true };
     return {
       ...passed,
       unread: roots.length,
-      findings: [{ path: roots[0]!, is: error.words, isUnread: true }],
+      findings: [firstUnread],
+      firstUnread,
+      unjudged: new Set(roots),
     };
   }
 }
@@ -146,11 +157,16 @@ export async function evaluateCheck(check: Check, context: CheckContext): Promis
   const findings = [...own, ...below.findings].sort(
     (left, right) => Number(left.isUnread) - Number(right.isUnread),
   );
-  const unread = own.filter(({ isUnread }) => isUnread).length;
+  const unread = own.filter(({ isUnread }) => isUnread);
+  const failing = own.filter(({ isUnread }) => !isUnread);
+  const skipped = check.expect.everyoneCan === undefined ? unread : [...unread, ...results.flat()];
   return {
     total: own.length + below.total,
-    wrong: own.length - unread + below.wrong,
-    unread: unread + below.unread,
+    wrong: failing.length + below.wrong,
+    unread: unread.length + below.unread,
     findings: findings.slice(0, findingsMax),
+    firstUnread: unread[0] ?? below.firstUnread,
+    failures: new Map([...failing.map(({ path, is }) => [path, is] as const), ...below.failures]),
+    unjudged: new Set([...skipped.map(({ path }) => path), ...below.unjudged]),
   };
 }

@@ -4,6 +4,8 @@ import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 
 export const findingsMax = 20;
+/** Only a check of ACLs can exceed this, because all other findings need a read of their own. */
+export const failuresMax = 5_000;
 
 export interface CheckFinding {
   readonly path: string;
@@ -17,6 +19,11 @@ export interface CheckVerdict {
   readonly unread: number;
   /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
   readonly findings: readonly CheckFinding[];
+  readonly firstUnread: CheckFinding | null;
+  /** The findings of all failing znodes by their paths, up to `failuresMax` for ACLs. */
+  readonly failures: ReadonlyMap<string, LocalizedText>;
+  /** The subtrees in which more znodes may fail than `failures` lists. */
+  readonly unjudged: ReadonlySet<string>;
 }
 
 /** How a check reads a tree. Each method may throw `UnreadableError`. */

@@ -49,6 +49,7 @@ export const checks = {
       '{wrong, plural, one {# of {total, plural, one {# znode} other {# znodes}} fails} other {# of {total, number} znodes fail}}{unread, plural, =0 {} other {, and # cannot be read}}',
     unread: '{unread, number} of {total, plural, one {# znode} other {# znodes}} cannot be read',
     more: 'and {count, number} more',
+    open: 'Open {path}',
   },
   form: {
     newTitle: 'Add check to {cluster}',

@@ -49,7 +49,7 @@ export const problems = {
   is: {
     tunnel: '{finding}',
     check:
-      'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
+      '{hasZnode, select, yes {{finding}. The check “{check}” fails} other {The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}}}',
     unlistedDown:
       '{shared, select, yes {The leader is missing {value} of {against} voters} other {Voters that the connection string omits are not in sync with the leader: {value} of {against} voters}}',
     twoQuorums:
@@ -202,7 +202,7 @@ export const problems = {
   next: {
     tunnel: '{advice}',
     check:
-      '{unread, select, yes {Give the console access to these znodes} other {Fix the znodes}}, or edit the check.',
+      '{unread, select, yes {Give the console access to these znodes} other {Fix the {hasZnode, select, yes {znode} other {znodes}}}}, or edit the check.',
     unlistedDown:
       '{shared, select, yes {Check which of the members behind this address is not running. List each member’s own address in} other {Add every voter to}} the connection string. The console can then name the missing ones and find the cause.',
     twoQuorums:

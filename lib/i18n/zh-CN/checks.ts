@@ -48,6 +48,7 @@ export const checks: Translation<typeof source> = {
       '{total, plural, other {# 个节点}}中有 {wrong, number} 个未通过{unread, plural, =0 {} other {，另有 # 个无法读取}}',
     unread: '{total, plural, other {# 个节点}}中有 {unread, number} 个无法读取',
     more: '另有 {count, number} 个',
+    open: '查看 {path}',
   },
   form: {
     newTitle: '为 {cluster} 添加检查',

@@ -46,7 +46,7 @@ export const problems: Translation<typeof source> = {
   is: {
     tunnel: '{finding}',
     check:
-      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个节点）} other {}}：{finding}',
+      '{hasZnode, select, yes {{finding}，检查“{check}”未通过} other {检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个节点）} other {}}：{finding}}}',
     unlistedDown:
       '{shared, select, yes {{against} 台投票服务器中有 {value} 台未与 Leader 同步} other {不在连接地址中的投票服务器未与 Leader 同步：{against} 台投票服务器中有 {value} 台}}',
     twoQuorums: '按各服务器配置的服务器列表，可能形成两个独立的多数派：一方是 {own}，另一方是 {others}',
@@ -194,7 +194,8 @@ export const problems: Translation<typeof source> = {
   },
   next: {
     tunnel: '{advice}',
-    check: '{unread, select, yes {请授予控制台访问这些节点的权限} other {请修正这些节点}}，或修改这项检查。',
+    check:
+      '{unread, select, yes {请授予控制台访问这些节点的权限} other {请修正{hasZnode, select, yes {该} other {这些}}节点}}，或修改这项检查。',
     unlistedDown:
       '{shared, select, yes {请检查这个地址后面的哪台服务器没有运行。把各服务器自己的地址} other {请把所有投票服务器}}加入连接地址，控制台才能指出是哪几台，并分析原因。',
     twoQuorums:

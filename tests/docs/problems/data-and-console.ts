@@ -38,7 +38,11 @@ export const dataAndConsoleProblems = {
     subject: 'rules',
     meaning: 'One of your [checks](../operate/checks.md) fails or cannot run.',
     severity: "The check's `severity`. At most a warning if it cannot run.",
-    cases: { 'It fails': {}, 'It cannot run': { unread: 'yes' } },
+    cases: {
+      'It fails': {},
+      'A znode that matches its `*` fails': { hasZnode: 'yes' },
+      'It cannot run': { unread: 'yes' },
+    },
   },
   closedSubtree: {
     subject: 'access',

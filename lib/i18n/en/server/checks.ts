@@ -15,6 +15,8 @@ export const checks = {
   open: 'Anyone can change {path}',
   readable: 'Anyone can read {path}',
   skipAcl: 'Anyone can change {path}, because the members ignore ACLs (skipACL)',
+  counted:
+    '{count, number} of them {count, plural, one {is} other {are}} only counted, because a check has at most {max, number} problems',
   unreadable: '{path} cannot be read: {why}',
   /** The `why` of `unreadable`. */
   why: {

@@ -10,6 +10,8 @@ export const whyUnchecked = {
   sessions: 'the console has no current list of the sessions',
   comparedData: 'the members’ data could not be compared',
   comparison: 'the comparison fails or cannot read some znodes',
+  notJudged: 'the check could not examine {path}',
+  onlyCounted: 'more than {max, number} znodes fail the check',
   hidden: 'the console may not read {path}',
   tooLong: '{path} has too many children to list',
   notListed: 'the console cannot list the children of {path}',

@@ -18,6 +18,7 @@ export const checks: Translation<typeof source> = {
   open: '任何人都可以修改 {path}',
   readable: '任何人都可以读取 {path}',
   skipAcl: '服务器不校验 ACL（skipACL），任何人都可以修改 {path}',
+  counted: '一项检查最多列出 {max, number} 个问题，其余 {count, number} 个节点只计数',
   unreadable: '无法读取 {path}：{why}',
   why: {
     matchLimit: '路径匹配的节点超过 {max} 个',

@@ -12,6 +12,8 @@ export const whyUnchecked: Translation<typeof source> = {
   sessions: '控制台没有最新的会话列表',
   comparedData: '无法比对各服务器的数据',
   comparison: '对比无法执行，或有节点读不到',
+  notJudged: '这项检查未能检查到 {path}',
+  onlyCounted: '未通过这项检查的节点超过 {max, number} 个',
   hidden: '控制台无权读取 {path}',
   tooLong: '{path} 的子节点过多，无法列出',
   notListed: '控制台无法列出 {path} 的子节点',

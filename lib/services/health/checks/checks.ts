@@ -13,11 +13,13 @@ import { rootOf } from '@/lib/api/check-grammar';
 import { isConnectionFault } from '@/lib/client/faults';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { noFailures } from '@/lib/data/checks/failure-starts';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalFirst } from '@/lib/services/core/journal/journal';
+import { problemsOfCheck } from '../diagnosis/detectors/znodes/failed-checks';
 import { trackedSince } from '../periods/tracked-periods';
 import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type CheckRun, runCheck } from './rounds';
@@ -27,18 +29,27 @@ import { otherSources, seesCheck } from './sources';
 
 export const checkScopeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
 
-function resultOf({ findings, ...ran }: CheckRun, locale: string): CheckResult {
+function resultOf({ at, total, wrong, unread, findings, reads }: CheckRun, locale: string): CheckResult {
   return {
-    ...ran,
-    state: ran.wrong > 0 ? 'failing' : ran.unread > 0 ? 'unread' : 'passing',
+    state: wrong > 0 ? 'failing' : unread > 0 ? 'unread' : 'passing',
+    at,
+    total,
+    wrong,
+    unread,
     findings: findings.map(({ path, is }) => ({ path, text: inLanguage(is, locale) })),
+    reads,
   };
 }
 
-function viewOf({ id }: ClusterSettings, { last, since, ...known }: KnownCheck, locale: string): CheckView {
+function viewOf(cluster: ClusterSettings, known: KnownCheck, locale: string): CheckView {
+  const { id, check, isConfigured, last, since } = known;
+  // Its problems may have begun before the console started.
+  const starts = problemsOfCheck(known).map((problem) => trackedSince(cluster.id, problem));
   return {
-    ...known,
-    since: since && trackedSince(id, { kind: 'check', member: null, check: known.check.name, since }),
+    id,
+    check,
+    isConfigured,
+    since: since && Math.min(since, ...starts),
     result: last && resultOf(last, locale),
   };
 }
@@ -118,6 +129,7 @@ export async function saveCheck(
     isConfigured: false,
     last: null,
     since: before?.since ?? null,
+    starts: before?.starts ?? noFailures,
   };
   journalFirst(() => putCheck(cluster.id, known.id, check));
   all.checks = [...others, known];

@@ -3,7 +3,7 @@ import type { EveryoneCan } from '@/lib/api/checks';
 import { detached } from '@/lib/base/detached';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { findingsMax, type CheckFinding, type CheckVerdict } from '@/lib/data/checks/tree';
+import { failuresMax, findingsMax, type CheckFinding, type CheckVerdict } from '@/lib/data/checks/tree';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
@@ -23,8 +23,9 @@ class Tally {
   total = 0;
   wrong = 0;
   unread = 0;
-  private readonly failing: CheckFinding[] = [];
+  private readonly failures = new Map<string, LocalizedText>();
   private readonly unreadable: CheckFinding[] = [];
+  private readonly unjudged = new Set<string>();
 
   constructor(private readonly forbidden: number) {}
 
@@ -34,12 +35,17 @@ class Tally {
     if (granted !== 0) this.fail(path, granted === permissions.READ ? 'checks.readable' : 'checks.open');
     else if (acl === null || !readable)
       this.skip(path, () => localize(isTooWide === true ? 'checks.why.tooWide' : 'checks.why.acl'));
+    if (acl === null || !readable) this.leaveOut(path);
   }
 
   fail(path: string, key: 'checks.readable' | 'checks.open' | 'checks.skipAcl'): void {
     this.wrong += 1;
-    if (this.failing.length < findingsMax)
-      this.failing.push({ path: detached(path), is: localize(key, { path }), isUnread: false });
+    if (this.failures.size < failuresMax) this.failures.set(detached(path), localize(key, { path }));
+    else this.leaveOut('/');
+  }
+
+  leaveOut(subtree: string): void {
+    this.unjudged.add(this.unjudged.size < failuresMax ? detached(subtree) : '/');
   }
 
   skip(path: string, why: () => LocalizedText): void {
@@ -50,8 +56,10 @@ class Tally {
   }
 
   get verdict(): CheckVerdict {
-    const { total, wrong, unread } = this;
-    return { total, wrong, unread, findings: [...this.failing, ...this.unreadable] };
+    const { total, wrong, unread, failures, unjudged, unreadable } = this;
+    const failing = [...failures].slice(0, findingsMax).map(([path, is]) => ({ path, is, isUnread: false }));
+    const findings = [...failing, ...unreadable];
+    return { total, wrong, unread, findings, firstUnread: unreadable[0] ?? null, failures, unjudged };
   }
 }
 
@@ -80,11 +88,12 @@ export async function findOpenZnodes(
     if (!(error instanceof OverLimit)) throw error;
     tally.total += 1;
     tally.skip(roots[0]!, () => localize('checks.why.subtreeLimit', { max }));
+    tally.leaveOut('/');
   }
   // Checks do not wait for a lost connection.
   if (tally.wrong > 0 || (await test.result(() => true)) !== 'skipped') return tally.verdict;
   const skipped = new Tally(0);
   skipped.total = 1;
   skipped.fail(roots[0]!, 'checks.skipAcl');
-  return skipped.verdict;
+  return { ...skipped.verdict, unjudged: tally.verdict.unjudged };
 }

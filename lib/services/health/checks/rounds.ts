@@ -1,6 +1,7 @@
 import 'server-only';
 import type { Check } from '@/lib/api/checks';
 import { evaluateCheck } from '@/lib/data/checks/evaluate';
+import { noFailures, startsAfter, type FailureStarts } from '@/lib/data/checks/failure-starts';
 import { UnreadableError, type CheckVerdict } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
 import { hourMs } from '@/lib/base/duration';
@@ -37,6 +38,7 @@ export interface KnownCheck {
   last: CheckRun | null;
   /** When it stopped passing. */
   since: number | null;
+  starts: FailureStarts;
 }
 
 /** Rejects if the cluster cannot be reached. The checks of a round share their trees. */
@@ -102,7 +104,8 @@ class ClusterChecks {
       .map((one) => ({ ...one, isConfigured: false }));
     this.checks = [...configured, ...stored].map((one) => {
       const before = this.checks.find(({ check }) => isSameSetting(check, one.check));
-      return { ...one, last: before?.last ?? null, since: before?.since ?? null };
+      const { last = null, since = null, starts = noFailures } = before ?? {};
+      return { ...one, last, since, starts };
     });
     this.loop.runIn(0);
   }
@@ -162,6 +165,7 @@ class ClusterChecks {
       const ran = await runCheck(this.cluster, known.check, trees, keptAcls);
       known.last = ran;
       known.since = ran.findings.length === 0 ? null : (known.since ?? ran.at);
+      known.starts = startsAfter(known.starts, ran, ran.at);
       this.isStale = false;
     } catch (error) {
       this.isStale = isTreeLost(error);

@@ -7,6 +7,7 @@ export interface MissingProblem {
   readonly member: string | null;
   readonly since: number;
   readonly check?: string | undefined;
+  readonly target?: string | undefined;
   /** The znodes or subtrees that it was found in, if they are known. */
   readonly from?: readonly string[] | undefined;
   /** False if it was only reported before the console restarted. */

@@ -1,11 +1,10 @@
 import 'server-only';
 import { isSystem } from '@/lib/base/systems';
-import { localize } from '@/lib/i18n/localize';
 import { followLock, whyLocksUnchecked } from '@/lib/services/ensemble/locks/lock-monitor';
-import { clusterChecks } from '../../checks/rounds';
 import { whySystemUnchecked } from '../../lenses/problems';
 import { whyQueueUnchecked } from '../facts/queue-monitor';
 import { whyQuotaUnchecked } from '../facts/quota-uses';
+import { checkGap } from './check-gap';
 import { comparisonGap } from './comparison-gap';
 import { largeZnodeGap } from './large-znode-gap';
 import {
@@ -28,12 +27,6 @@ import type { ReadingGap } from './reading-gap';
 /** A lens keeps the findings that it has seen until a reading shows that they are over. */
 const systemGap: ReadingGap = (cluster, { kind, from = null, isSeen }) =>
   isSeen || !isSystem(kind) ? null : whySystemUnchecked(cluster, kind, from);
-
-/** A check that cannot read its znodes is still reported, so only one without any result is missing. */
-const checkGap: ReadingGap = ({ id }, problem) => {
-  const known = clusterChecks.made(id)?.checks.find(({ check }) => check.name === problem.check);
-  return known?.last === null ? localize('whyUnchecked.notYet') : null;
-};
 
 const queueGap: ReadingGap = (cluster, { from: [path] = [] }, now) =>
   path === undefined ? null : whyQueueUnchecked(cluster, path, now);

@@ -206,7 +206,8 @@ test('each failing check has its own problem, alert and period, visible only wit
   await expect.poll(conditions).toMatchObject([
     {
       tone: 'danger',
-      text: expect.stringContaining('“leaders” fails for 1 of 3 znodes: /app/c/leader is missing'),
+      text: expect.stringContaining('/app/c/leader is missing. The check “leaders” fails'),
+      target: '/app/c/leader',
     },
     { tone: 'warn', text: expect.stringContaining('“flag” fails: The value of /conf/flag is "on"') },
   ]);
