@@ -58,6 +58,9 @@ const state = singleton('diskState', () => new DiskState());
 /** The result of the last check. */
 export const fullDisk = (): FullDisk | null => state().full;
 
+/** Whether a probe has succeeded since the console started, or since the disk was last full. */
+export const hasDiskAcceptedWrites = (): boolean => state().hasReserve;
+
 /** The disk counts as full while this database cannot be opened for writing. */
 export function watchDatabase(db: Db): void {
   if (accessOf(db) !== 'writable') state().databases.add(db);

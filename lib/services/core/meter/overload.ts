@@ -61,6 +61,7 @@ export class OverloadDetector {
 class OverloadMonitor {
   readonly detector = new OverloadDetector();
   current: Overload | null = null;
+  readonly measuresSince = clock.now();
   private readonly startedAt = performance.now();
   private beatAt = performance.now();
   readonly timer = setInterval(() => this.beat(), beatMs).unref();
@@ -90,6 +91,10 @@ const monitor = singleton<OverloadMonitor>('overload', () => {
 
 /** Returns null while the console keeps up. Measuring begins with the first call. */
 export const overload = (): Overload | null => monitor().current;
+
+/** Whether the console has measured itself for long enough to notice an overload. */
+export const isLoadMeasured = (now: number): boolean =>
+  Math.abs(now - monitor().measuresSince) >= startupMs + windowMs;
 
 /** Records that the console could not open a connection for lack of its own resources. */
 export const noteExhaustion = (): void => monitor().detector.noteExhaustion(performance.now());

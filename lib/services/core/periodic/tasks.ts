@@ -38,6 +38,9 @@ export interface TaskState {
   readonly failures: number;
 }
 
+/** The result of the last run. `pending`: a run has begun, and none has a result. */
+export type TaskOutcome = 'failed' | 'pending' | 'succeeded' | 'notRun';
+
 interface Entry {
   readonly tasks: Set<Task>;
   lastSuccessAt: number | null;
@@ -48,6 +51,12 @@ interface Entry {
 const entries = singleton('backgroundTasks', () => new Map<string, Entry>());
 /** Kept apart, because each diagnosis reads them and a large fleet has thousands of tasks. */
 const troubled = singleton('troubledTasks', () => new Set<Task>());
+
+function entryOf(name: string): Entry {
+  const entry = entries().get(name) ?? { tasks: new Set(), lastSuccessAt: null, failures: 0, logged: null };
+  entries().set(name, entry);
+  return entry;
+}
 
 const logAgainMs = 60 * minuteMs;
 
@@ -62,19 +71,21 @@ export class Task {
   private readonly entry: Entry;
   private failing: { since: number; count: number; error: unknown; isLasting: boolean } | null = null;
   private hangsSince: number | null = null;
+  private hasRun = false;
+  private hasSucceeded = false;
 
   constructor(
     private readonly name: string,
     private readonly options: TaskOptions = {},
   ) {
-    this.entry = entries().get(name) ?? { tasks: new Set(), lastSuccessAt: null, failures: 0, logged: null };
-    entries().set(name, this.entry);
+    this.entry = entryOf(name);
     this.entry.tasks.add(this);
   }
 
   /** Runs the work and reports its outcome. Never rejects. */
   async run(work: () => Promise<void> | void): Promise<void> {
     let stopWatching: (() => void) | undefined;
+    this.hasRun = true;
     try {
       const running = work();
       if (running !== undefined) stopWatching = this.watchForHang();
@@ -88,6 +99,7 @@ export class Task {
 
   succeeded(): void {
     this.entry.lastSuccessAt = clock.now();
+    this.hasSucceeded = true;
     this.failing = null;
     troubled().delete(this);
   }
@@ -127,6 +139,16 @@ export class Task {
     troubled().delete(this);
   }
 
+  get cluster(): string | null {
+    return this.options.cluster ?? null;
+  }
+
+  get outcome(): TaskOutcome {
+    if (this.failing !== null) return 'failed';
+    if (this.hasSucceeded) return 'succeeded';
+    return this.hasRun ? 'pending' : 'notRun';
+  }
+
   get trouble(): TaskFailure | null {
     if (this.hangsSince === null && !this.failing?.isLasting) return null;
     const { name, failing, hangsSince } = this;
@@ -157,6 +179,19 @@ export function taskStates(): TaskState[] {
   return [...entries()]
     .filter(([, { tasks }]) => tasks.size > 0)
     .map(([name, { lastSuccessAt, failures }]) => ({ name, lastSuccessAt, failures }));
+}
+
+/** For work that becomes a task only with its first failure. */
+export function noteSuccess(name: string): void {
+  entryOf(name).lastSuccessAt = clock.now();
+}
+
+/** Returns the worst outcome among the tasks of this name and cluster, or null if there is no such work now. */
+export function taskOutcome(name: string, cluster: string | null): TaskOutcome | null {
+  const { tasks = [], lastSuccessAt = null } = entries().get(name) ?? {};
+  const outcomes = [...tasks].filter((task) => task.cluster === cluster).map(({ outcome }) => outcome);
+  if (outcomes.length === 0) return cluster === null && lastSuccessAt !== null ? 'succeeded' : null;
+  return (['failed', 'pending', 'succeeded'] as const).find((one) => outcomes.includes(one)) ?? 'notRun';
 }
 
 /** Returns the tasks that keep failing or hang, in the order in which they began to. */

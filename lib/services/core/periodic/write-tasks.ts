@@ -1,7 +1,7 @@
 import 'server-only';
 import { onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
-import { Task } from './tasks';
+import { noteSuccess, Task } from './tasks';
 
 /**
  * Reports the writes that an event starts and that no loop repeats. Each kind becomes a task with its first failure, so
@@ -27,7 +27,9 @@ function taskOf(name: string): Task {
 export function reportedWrite<Result>(name: string, write: () => Result): Result {
   try {
     const result = write();
-    tasks().get(name)?.succeeded();
+    const task = tasks().get(name);
+    if (task === undefined) noteSuccess(name);
+    else task.succeeded();
     return result;
   } catch (error) {
     taskOf(name).countFailure(error);

@@ -120,6 +120,21 @@ export function readLogsFor(cluster: ClusterSettings, name: string | null): void
     if (name === null || name === memberName(member)) void refresh(cluster, member, problemEveryMs);
 }
 
+/** Whether the console has read enough of a member's log to know if it still refuses clients. */
+export function isLogCurrent(cluster: ClusterSettings, name: string, now: number): boolean {
+  const member = cluster.members.find((one) => memberName(one) === name);
+  if (member === undefined) return false;
+  const { read, pasted } = logOf(cluster, member);
+  const isOwn = (report: Report | undefined): report is Report =>
+    report !== undefined && report.fault === null && report.otherServer === null;
+  const isFresh = ({ at }: Report): boolean => now - at <= seriesValidMs;
+  if (isOwn(pasted) && isFresh(pasted)) return true;
+  return (
+    isOwn(read) &&
+    (isFresh(read) || (pasted === undefined && read.clues.every(({ series }) => series === null)))
+  );
+}
+
 function backgroundEveryMs(cluster: ClusterSettings, { read, trouble }: MemberLog): number {
   const { first, refusals, rest } = backgroundMs;
   const refuses = read?.clues.some(({ series }) => series !== null) === true;

@@ -14,7 +14,7 @@ import { every } from '@/lib/services/core/periodic/every';
 import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
 import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
-import { absenceChecker } from './absence';
+import { absenceChecker, consoleAbsenceChecker } from './absence';
 import type { Recovery } from './closing-message';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
@@ -115,8 +115,9 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
   const isReplaced = isOnStandby();
   const isConsoleOut = ongoingConsoleOutage(own);
+  const whyOwnUnchecked = consoleAbsenceChecker(own);
   const whyUnchecked = (alert: Condition): LocalizedText | null => {
-    if (alert.cluster === noCluster) return null;
+    if (alert.cluster === noCluster) return whyOwnUnchecked(alert);
     const cluster = diagnosed.get(alert.cluster);
     if (cluster === undefined) return localize('whyUnchecked.notDiagnosed');
     if (isOverloaded && !isApprovalKind(alert.kind)) return localize('whyUnchecked.overloaded');

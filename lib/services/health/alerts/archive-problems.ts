@@ -2,10 +2,15 @@ import 'server-only';
 import { shortened } from '@/lib/api/errors';
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { isOnStandby } from '@/lib/config/standby';
+import { localize } from '@/lib/i18n/localize';
 import { archiver } from '@/lib/services/bulk/archive/archiver';
+import { succession } from '@/lib/services/bulk/archive/succession';
+import { consoleFolder } from '@/lib/services/core/disk/disk-state';
+import { volumeOf } from '@/lib/store/files/reserve';
 
 /** The problems of the console's own archives. An archive that never ends is reported as a hanging task. */
 
@@ -54,4 +59,29 @@ export function consoleRestoredProblems(): ProblemOf<'consoleRestored'>[] {
   const savedAt = `${new Date(restored.archiveAt).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
   const words = { savedAt, hasAge: ageMs < 0 ? 'no' : 'yes', skipped: String(restored.skipped.length) };
   return [{ ...common, kind: 'consoleRestored', since: restored.at, value: Math.max(0, ageMs), words }];
+}
+
+const savesArchives = (): boolean => consoleHost().settings.archive !== undefined;
+
+/** Only the location shows whether another console uses it. */
+export function archiveLocationGap(): LocalizedText | null {
+  if (!savesArchives()) return null;
+  const { listing, failure } = succession();
+  if (failure !== null) return localize('whyUnchecked.archiveLocation');
+  return listing === null ? localize('whyUnchecked.notYet') : null;
+}
+
+/** A restart forgets the failure, but the stored state shows that the last attempt did not become an archive. */
+export function archiveFailingGap(): LocalizedText | null {
+  if (!savesArchives()) return null;
+  if (isOnStandby()) return localize('whyUnchecked.replaced');
+  const { attempts, last } = succession().state;
+  const isSaved = last !== null && last.name === (attempts[0] ?? last.name) && !archiver().summary().isSaving;
+  return archiveLocationGap() ?? (isSaved ? null : localize('whyUnchecked.archive'));
+}
+
+export function archiveSpaceGap(): LocalizedText | null {
+  if (!savesArchives()) return null;
+  if (isOnStandby()) return localize('whyUnchecked.replaced');
+  return volumeOf(consoleFolder()) === null ? localize('whyUnchecked.disk') : null;
 }

@@ -3,19 +3,30 @@ import type { ConfigurationStatus } from '@/lib/api/configuration';
 import { shortened } from '@/lib/api/errors';
 import { isConsoleKind, type ConsoleKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { reloader } from '@/lib/config/reloader';
+import { localize } from '@/lib/i18n/localize';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { overload } from '@/lib/services/core/meter/overload';
-import { diskProblemWithin, fillingDiskProblems, fullDiskProblems } from './disk-problems';
-import { heartbeatProblems } from './heartbeat';
+import { isLoadMeasured, overload } from '@/lib/services/core/meter/overload';
 import {
+  diskProblemWithin,
+  fillingDiskGap,
+  fillingDiskProblems,
+  fullDiskGap,
+  fullDiskProblems,
+} from './disk-problems';
+import { heartbeatProblems, isHeartbeatAccepted } from './heartbeat';
+import {
+  archiveFailingGap,
   archiveFailingProblems,
+  archiveLocationGap,
   archiveSharedProblems,
+  archiveSpaceGap,
   archiveSpaceProblems,
   consoleReplacedProblems,
   consoleRestoredProblems,
@@ -30,7 +41,8 @@ import {
 } from './stored-data-problems';
 import { activeTargets, seesTarget } from './targets';
 import { taskProblem } from '../diagnosis/detectors/console/failed-tasks';
-import { failingTasks } from '../tasks/task-troubles';
+import { isDatabaseChecked } from '../tasks/database-checks';
+import { failingTasks, whyTaskUnchecked } from '../tasks/task-troubles';
 import { PeriodStore } from '../periods/period-store';
 import { trackProblems } from '../periods/tracked-periods';
 
@@ -86,8 +98,35 @@ function targetProblems(): ProblemOf<'alertTargetFailing'>[] {
   });
 }
 
+/** An alert whose problem is no longer found. `isSeen` is false if it was only found before the console restarted. */
+interface MissingAlert {
+  readonly target?: string | undefined;
+  readonly isSeen: boolean;
+}
+
+/** Returns why no reading shows that the problem is over, or null if one does. */
+type ConsoleGap = (alert: MissingAlert, now: number) => LocalizedText | null;
+
+/** The console reads the cause before its first round of alerts, and reports the problem if it cannot. */
+const readAtStart: ConsoleGap = () => null;
+
+const overloadGap: ConsoleGap = ({ isSeen }, now) =>
+  isSeen || isLoadMeasured(now) ? null : localize('whyUnchecked.notYet');
+
+const databaseGap: ConsoleGap = ({ target = '' }) =>
+  isDatabaseChecked(target) ? null : localize('whyUnchecked.integrity');
+
+const targetGap: ConsoleGap = ({ target }) => {
+  const results = activeTargets().find(({ name }) => name === target)?.delivery.results;
+  return results?.view().lastResult === null ? localize('whyUnchecked.target') : null;
+};
+
+const heartbeatGap: ConsoleGap = () => (isHeartbeatAccepted() ? null : localize('whyUnchecked.heartbeat'));
+
 interface ConsoleRule<Kind extends ConsoleKind> {
   readonly detect: () => ProblemOf<Kind>[];
+  /** The reading without which its absence proves nothing. */
+  readonly needs: ConsoleGap;
   /** Returns what a caller without the `settings` permission sees on the pages of a cluster, or null for nothing. */
   readonly within: (problem: Problem, viewed: string) => Problem | null;
 }
@@ -97,32 +136,41 @@ const forReaders = (problem: Problem, viewed: string): Problem | null =>
 
 /** The server's half of the descriptors in lib/api/problem-kinds.ts, for the console's own problems. */
 const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
-  consoleDiskFull: { detect: fullDiskProblems, within: diskProblemWithin },
-  consoleDiskFilling: { detect: fillingDiskProblems, within: diskProblemWithin },
-  consoleOverloaded: { detect: overloadProblems, within: (problem) => problem },
-  databaseDamaged: { detect: databaseProblems, within: forReaders },
+  consoleDiskFull: { detect: fullDiskProblems, needs: fullDiskGap, within: diskProblemWithin },
+  consoleDiskFilling: { detect: fillingDiskProblems, needs: fillingDiskGap, within: diskProblemWithin },
+  consoleOverloaded: { detect: overloadProblems, needs: overloadGap, within: (problem) => problem },
+  databaseDamaged: { detect: databaseProblems, needs: databaseGap, within: forReaders },
   clusterFileLost: {
     detect: clusterFileProblems,
+    needs: readAtStart,
     within: (problem, viewed) => forReaders(withoutSecretFileNames(problem), viewed),
   },
   clustersDisabled: {
     detect: disabledClusterProblems,
+    needs: readAtStart,
     within: (problem) => disabledAmong(problem, (id) => currentPermissions(id).has('read')),
   },
   taskFailing: {
     detect: () => failingTasks(null).map((task) => taskProblem('taskFailing', task)),
+    needs: ({ target = '', isSeen }) => whyTaskUnchecked(target, null, isSeen),
     within: forReaders,
   },
   archiveFailing: {
     detect: archiveFailingProblems,
+    needs: archiveFailingGap,
     within: (problem) => ({ ...problem, words: { reason: 'no' } }),
   },
-  archiveShared: { detect: archiveSharedProblems, within: forReaders },
-  archiveSpaceLow: { detect: archiveSpaceProblems, within: forReaders },
-  consoleReplaced: { detect: consoleReplacedProblems, within: (problem) => problem },
-  consoleRestored: { detect: consoleRestoredProblems, within: forReaders },
+  archiveShared: { detect: archiveSharedProblems, needs: archiveLocationGap, within: forReaders },
+  archiveSpaceLow: { detect: archiveSpaceProblems, needs: archiveSpaceGap, within: forReaders },
+  consoleReplaced: {
+    detect: consoleReplacedProblems,
+    needs: archiveLocationGap,
+    within: (problem) => problem,
+  },
+  consoleRestored: { detect: consoleRestoredProblems, needs: readAtStart, within: forReaders },
   configurationInvalid: {
     detect: configurationProblems,
+    needs: readAtStart,
     within: (problem, viewed) =>
       currentPermissions(viewed).hasAll('read')
         ? { ...problem, value: 1, words: { atLine: 'no', errors: 'no' } }
@@ -130,6 +178,7 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
   },
   alertTargetFailing: {
     detect: targetProblems,
+    needs: targetGap,
     within: (problem, viewed) => {
       const active = activeTargets().find(({ name }) => name === problem.target);
       return active !== undefined && seesTarget(active.target, viewed) ? problem : null;
@@ -137,6 +186,7 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
   },
   heartbeatFailing: {
     detect: heartbeatProblems,
+    needs: heartbeatGap,
     within: (problem, viewed) => (currentPermissions(viewed).hasAll('read') ? problem : null),
   },
 };
@@ -144,6 +194,8 @@ const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
 /** The errors of the configuration file are left out, because they may quote it and these problems leave the console. */
 export const consoleProblems = (): Problem[] =>
   Object.values(consoleRules).flatMap(({ detect }): Problem[] => detect());
+
+export const consoleGapOf = (kind: ConsoleKind): ConsoleGap => consoleRules[kind].needs;
 
 /** Returns a problem as the caller may see it on the pages of a cluster, or null if it is hidden. */
 export function consoleProblemWithin(problem: Problem, viewed: string): Problem | null {

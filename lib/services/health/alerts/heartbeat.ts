@@ -108,6 +108,12 @@ export function heartbeatView(showsHost: boolean): HeartbeatView | null {
   return { host, everySeconds: settings.everyMs / 1_000, isPaused, sentAt, failing };
 }
 
+/** Whether the last request succeeded, or none is needed. */
+export function isHeartbeatAccepted(): boolean {
+  const { settings, sentAt, failing } = current().state;
+  return settings === undefined || (sentAt !== null && failing === null);
+}
+
 export function heartbeatProblems(): ProblemOf<'heartbeatFailing'>[] {
   const { failing, failures } = current().state;
   if (failing === null || failures < failuresMin) return [];

@@ -17,7 +17,7 @@ import {
   type FullDisk,
 } from '@/lib/services/core/disk/disk-state';
 import { resumeRecorders } from '@/lib/services/history/recorder/recorder-health';
-import { fillingOf, type Filling } from './filling';
+import { fillingOf, mayBecomeTrend, type Filling } from './filling';
 
 /** Checks the console's disk in the background. */
 
@@ -29,9 +29,14 @@ const readingsMax = 61;
 interface DiskReading {
   volume: Volume | null;
   filling: (Filling & { readonly since: number }) | null;
+  isTrendPending: boolean;
 }
 
-const lastReading = singleton<DiskReading>('diskMonitor', () => ({ volume: null, filling: null }));
+const lastReading = singleton<DiskReading>('diskMonitor', () => ({
+  volume: null,
+  filling: null,
+  isTrendPending: true,
+}));
 
 /** The result of the last check. */
 export const diskReading = (): Readonly<DiskReading> => lastReading();
@@ -67,6 +72,7 @@ export function startDiskMonitor(): void {
     own.volume = volumeOf(consoleFolder());
     if (own.volume !== null && checks++ % checksPerReading === 0) trend.push(own.volume.freeBytes);
     if (trend.length > readingsMax) trend.shift();
+    own.isTrendPending = mayBecomeTrend(trend);
     const filling = own.volume && fillingOf(own.volume, trend, own.filling !== null);
     own.filling = filling && { ...filling, since: own.filling?.since ?? clock.now() };
   };

@@ -27,6 +27,16 @@ function hoursLeft(freeByMinute: readonly number[]): number {
   return lossPerMinute > 0 ? before(0) / lossPerMinute / 60 : Infinity;
 }
 
+/** Whether there are too few readings for a trend, and they do not rule one out. */
+export function mayBecomeTrend(freeByMinute: readonly number[]): boolean {
+  const minutes = freeByMinute.length - 1;
+  if (minutes >= trendMinutesMin) return false;
+  if (minutes < 1) return true;
+  const free = freeByMinute.at(-1)!;
+  const lossPerHour = (60 * (freeByMinute[0]! - free)) / minutes;
+  return lossPerHour * endFactor * horizonHours > free;
+}
+
 export function fillingOf(
   volume: Volume,
   freeByMinute: readonly number[],

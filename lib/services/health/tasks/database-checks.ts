@@ -80,6 +80,7 @@ class DatabaseChecks {
   private readonly missingAt = readKnownDatabases(path.dirname(this.folder)).missingAt;
   private child: ChildProcess | null = null;
   private isStopped = false;
+  private hasLooked = false;
   private restUntil = 0;
   private turn = 0;
 
@@ -105,6 +106,7 @@ class DatabaseChecks {
       else this.removedSince.delete(name);
       if (seen !== null && !this.removedSince.has(name)) found.push(seen);
     }
+    this.hasLooked = true;
     // A database that is gone while in use is left for the next start to find.
     if (this.removedSince.size === 0 && !this.isStopped)
       recordDatabases(path.dirname(this.folder), clock.now());
@@ -165,6 +167,16 @@ class DatabaseChecks {
     });
   }
 
+  isChecked(name: string): boolean {
+    const isAbsent = this.hasLooked && !this.inodes.has(name);
+    return isAbsent || this.plan.hasResult(path.join(this.folder, name));
+  }
+
+  isHistoryChecked(id: string): boolean {
+    const files = this.histories.get(id);
+    return files?.every(({ file }) => isSetAsideName(file) || this.plan.hasResult(file)) === true;
+  }
+
   historyOf(id: string, now: number): DamagedHistory[] {
     return (this.histories.get(id) ?? []).flatMap(({ file, changedAt }) => {
       const isSetAside = isSetAsideName(file);
@@ -196,6 +208,11 @@ export function startCheckingDatabases(): void {
 }
 
 export const damagedDatabases = (): DamagedDatabase[] => checks().databases;
+
+/** Whether a check has read this database since the console started, or it does not exist. */
+export const isDatabaseChecked = (name: string): boolean => checks().isChecked(name);
+
+export const isHistoryChecked = ({ id }: ClusterSettings): boolean => checks().isHistoryChecked(id);
 
 export const damagedHistory = ({ id }: ClusterSettings, now: number): DamagedHistory[] =>
   checks().historyOf(id, now);

@@ -23,6 +23,7 @@ interface Checked {
   readonly at: number;
   readonly ms: number;
   readonly damagedSince: number | null;
+  readonly wasRead: boolean;
 }
 
 export class IntegrityPlan {
@@ -45,7 +46,13 @@ export class IntegrityPlan {
   note({ file, version }: SeenFile, { integrity, ms }: IntegrityResult, now: number): void {
     const before = this.checked.get(file)?.damagedSince ?? null;
     const damagedSince = { sound: null, damaged: before ?? now, unread: before }[integrity];
-    this.checked.set(file, { version: integrity === 'unread' ? '' : version, at: now, ms, damagedSince });
+    const isRead = integrity !== 'unread';
+    const wasRead = isRead || this.hasResult(file);
+    this.checked.set(file, { version: isRead ? version : '', at: now, ms, damagedSince, wasRead });
+  }
+
+  hasResult(file: string): boolean {
+    return this.checked.get(file)?.wasRead === true;
   }
 
   damagedSince(file: string): number | null {

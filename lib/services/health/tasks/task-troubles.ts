@@ -1,6 +1,13 @@
 import 'server-only';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import { localize } from '@/lib/i18n/localize';
 import { failureCauseOf, type FailureCause } from '@/lib/services/core/periodic/failure-cause';
-import { isOfFullDisk, taskTroubles, type TaskFailure } from '@/lib/services/core/periodic/tasks';
+import {
+  isOfFullDisk,
+  taskOutcome,
+  taskTroubles,
+  type TaskFailure,
+} from '@/lib/services/core/periodic/tasks';
 import { isDamageCode } from '@/lib/store/sqlite/integrity';
 import { damagedDatabases } from './database-checks';
 
@@ -23,4 +30,17 @@ export function failingTasks(cluster: string | null): FailingTask[] {
       found.set(name, { name, state, since, ...failureCauseOf(error) });
   }
   return [...found.values()];
+}
+
+/**
+ * Returns why nothing shows that a task works again, or null. A task that this process has stopped has no problem. After
+ * a restart, a missing task may only be waiting for its first run.
+ */
+export function whyTaskUnchecked(
+  name: string,
+  cluster: string | null,
+  isSeen: boolean,
+): LocalizedText | null {
+  const outcome = taskOutcome(name, cluster);
+  return outcome === 'succeeded' || (outcome === null && isSeen) ? null : localize('whyUnchecked.task');
 }

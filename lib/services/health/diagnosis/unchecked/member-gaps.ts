@@ -15,7 +15,7 @@ import { settingsCoverage } from '@/lib/services/ensemble/members/settings-monit
 import { needsEphemerals } from '../analysis/large-sessions';
 import { busiestHostsOf } from '../facts/impact-facts';
 import { sessionMonitorOf } from '../facts/session-facts';
-import type { ReadingGap } from './reading-gap';
+import type { MissingProblem, ReadingGap } from './reading-gap';
 
 /** The gaps in what the members report. A member that does not answer at all is an outage instead. */
 
@@ -23,12 +23,12 @@ type Metric = {
   [Name in keyof ProbeReading]-?: ProbeReading[Name] extends number | null ? Name : never;
 }[keyof ProbeReading];
 
-const answering = (cluster: ClusterSettings, member: string | null): MemberTrail[] =>
+export const answering = (cluster: ClusterSettings, member: string | null): MemberTrail[] =>
   trailsOf(cluster).filter(({ name, readings }) => (member ?? name) === name && readings.at(-1)?.up === true);
 
 /** For problems that only this metric can show. */
 export const metricGap =
-  (metric: Metric): ReadingGap =>
+  (metric: Metric | 'zxid'): ReadingGap =>
   (cluster, { member }) => {
     const values = answering(cluster, member).map(({ readings }) => readings.at(-1)![metric]);
     return values.length > 0 && values.every((value) => value === null)
@@ -39,14 +39,18 @@ export const metricGap =
 /** The detectors of a trend need up to this long to find it again. */
 const trendMs = 4 * minuteMs;
 
+/** Whether the console has restarted too recently to find a trend again. */
+export const isEarly = ({ isSeen }: MissingProblem, { readings }: MemberTrail, now: number): boolean =>
+  !isSeen && now - readings[0]!.at < trendMs;
+
 /** After a restart of the console, a metric that still rises may continue the trend. */
 export const trendGap =
   (metric: Metric): ReadingGap =>
   (cluster, problem, now) => {
-    const mayContinue = ({ readings }: MemberTrail): boolean =>
-      now - readings[0]!.at < trendMs && (readings.at(-1)![metric] ?? 0) > (readings[0]![metric] ?? Infinity);
-    if (!problem.isSeen && answering(cluster, problem.member).some(mayContinue))
-      return localize('whyUnchecked.notYet');
+    const mayContinue = (trail: MemberTrail): boolean =>
+      isEarly(problem, trail, now) &&
+      (trail.readings.at(-1)![metric] ?? 0) > (trail.readings[0]![metric] ?? Infinity);
+    if (answering(cluster, problem.member).some(mayContinue)) return localize('whyUnchecked.notYet');
     return metricGap(metric)(cluster, problem, now);
   };
 

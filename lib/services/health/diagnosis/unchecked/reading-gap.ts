@@ -12,6 +12,8 @@ export interface MissingProblem {
   readonly from?: readonly string[] | undefined;
   /** False if it was only reported before the console restarted. */
   readonly isSeen: boolean;
+  /** Reads the words of its stored period, which may say where it was found. */
+  readonly lastWords: () => Readonly<Partial<Record<string, string>>>;
 }
 
 /** Returns why no reading shows that the problem is over, or null if one does. It may start that reading. */

@@ -5,8 +5,10 @@ import { whySystemUnchecked } from '../../lenses/problems';
 import { whyQueueUnchecked } from '../facts/queue-monitor';
 import { whyQuotaUnchecked } from '../facts/quota-uses';
 import { checkGap } from './check-gap';
+import { failedLoginsGap, memberSessionGap, refusedSessionsGap, rejectionsGap } from './admission-gaps';
 import { comparisonGap } from './comparison-gap';
 import { largeZnodeGap } from './large-znode-gap';
+import { answerTimesGap, meanTimeGap, writeLatencyGap } from './latency-gaps';
 import {
   certificateGap,
   comparedDataGap,
@@ -21,6 +23,8 @@ import {
   trendGap,
 } from './member-gaps';
 import type { ReadingGap } from './reading-gap';
+import { allRolesGap, answersGap, progressGap, quietPeriodGap, rolesGap, zxidsGap } from './service-gaps';
+import { backupGap, historyGap, recorderGap, taskGap } from './task-gaps';
 
 /** The readings that `needs` names in problem-rules.ts, each with the test for whether it is missing. */
 
@@ -41,7 +45,29 @@ const locksGap: ReadingGap = (cluster, { from }) => {
 
 const quotasGap: ReadingGap = (cluster, { from }) => whyQuotaUnchecked(cluster, from?.[0]);
 
+/** The problem is derived from the console's own records, which last across restarts. */
+const noGap: ReadingGap = () => null;
+
 export const readingGaps = {
+  storedRecord: noGap,
+  answers: answersGap,
+  roles: rolesGap,
+  allRoles: allRolesGap,
+  progress: progressGap,
+  quietPeriod: quietPeriodGap,
+  zxids: zxidsGap,
+  answerTimes: answerTimesGap,
+  writeLatency: writeLatencyGap,
+  fsyncTimes: meanTimeGap('fsync'),
+  readTimes: meanTimeGap('read'),
+  rejections: rejectionsGap,
+  failedLogins: failedLoginsGap,
+  refusedSessions: refusedSessionsGap,
+  memberSession: memberSessionGap,
+  task: taskGap,
+  backup: backupGap,
+  recorder: recorderGap,
+  history: historyGap,
   system: systemGap,
   check: checkGap,
   comparison: comparisonGap,
@@ -61,8 +87,8 @@ export const readingGaps = {
   followers: metricGap('syncedFollowers'),
   answerBytes: metricGap('answerBytes'),
   connects: metricGap('connects'),
-  fsyncCount: metricGap('fsyncCount'),
-  readCount: metricGap('readCount'),
+  epoch: metricGap('zxid'),
+  failedHandshakes: metricGap('failedHandshakes'),
   openFiles: metricGap('openFiles'),
   notifications: metricGap('notifications'),
   connections: metricGap('connections'),

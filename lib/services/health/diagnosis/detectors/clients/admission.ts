@@ -32,6 +32,9 @@ const problemOf = (kind: Kind, figures: Figures): ProblemOf<Kind> => ({
   ...figures,
 });
 
+/** Only the log can show the end of a problem that no counter shows. */
+const inLog = { seenIn: 'log' } as const;
+
 const servingMembers = ({ availability }: Facts): JudgedMember[] =>
   availability.members.filter(({ contact, isRemoved }) => contact.kind === 'serves' && !isRemoved);
 
@@ -79,7 +82,8 @@ function clientsAhead(facts: Facts): ProblemOf<Kind>[] {
     value: found.reduce((sum, { count }) => sum + count, 0),
     tone: isCertain && hasNoClients(facts) ? 'danger' : 'warn',
   });
-  const words = { members: found.map(({ name }) => name).join(', ') };
+  const members = found.map(({ name }) => name).join(', ');
+  const words = { members, ...(found.every((one) => one.seen === null) && inLog) };
   const seen = found.map((one) => one.seen);
   const hypotheses: Hypothesis[] = [
     { cause: 'clientAhead', proof: isCertain ? seen : [] },
@@ -98,8 +102,8 @@ function rejections({ readings }: JudgedMember): { since: number; count: number 
 
 function refusesClients(one: JudgedMember, { logs }: Facts): ProblemOf<Kind>[] {
   const { name: member } = one;
-  const found =
-    rejections(one) ?? loggedRefusals(logs, member, ['connectionLimit', 'totalLimit', 'throttled']);
+  const counted = rejections(one);
+  const found = counted ?? loggedRefusals(logs, member, ['connectionLimit', 'totalLimit', 'throttled']);
   if (found === null) return [];
   const problem = problemOf('refusesClients', {
     member,
@@ -118,7 +122,8 @@ function refusesClients(one: JudgedMember, { logs }: Facts): ProblemOf<Kind>[] {
     { cause: 'throttled' },
     { cause: 'openFiles', needsLog: true },
   ];
-  return [withReasoning(problem, [connectionLimit(one)], hypotheses, ofHosts)];
+  const sourced = counted === null ? { ...problem, words: inLog } : problem;
+  return [withReasoning(sourced, [connectionLimit(one)], hypotheses, ofHosts)];
 }
 
 /** Rejecting a wrong password is the member's job. It is a fault if clients do not try to log in, or none succeeds. */
@@ -136,7 +141,7 @@ function refusedLogins(
   if (found === null) return [];
   const tone = failedLogin === null && (required !== null || hasNoClients(facts)) ? 'warn' : 'note';
   const problem = problemOf('refusedLogins', { member, since: found.since, value: found.count, tone });
-  const words = { why: required === null ? 'wrong' : 'required' };
+  const words = { why: required === null ? 'wrong' : 'required', ...((required !== null || !hint) && inLog) };
   const hypotheses: Hypothesis[] = [
     { cause: 'wrongCredentials' },
     { cause: 'loginRequired', needsLog: true },
