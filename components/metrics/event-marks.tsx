@@ -10,7 +10,7 @@ import { usePhone } from '@/components/ui/use-phone';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { TimeRange, PlotMargin } from './chart-data';
-import { isElection, markGroups } from './summary-data';
+import { markGroups } from './summary-data';
 import { timelineKindStyles } from './timeline/kinds';
 import { useTimelineEntryText } from './timeline/use-entry-text';
 
@@ -27,7 +27,7 @@ const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
 const listedMax = 5;
 
 const rankOf = (entry: TimelineEntry): number =>
-  isElection(entry) ? 0 : entry.kind === 'member' && entry.what === 'away' ? 1 : 2;
+  entry.kind === 'leader' ? 0 : entry.kind === 'member' && entry.what === 'away' ? 1 : 2;
 
 /** An icon above each group of marks. It names the events, and selects their time. */
 export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarksProps) {

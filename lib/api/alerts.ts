@@ -34,6 +34,9 @@ export const alertTargetView = z.object({
   addresses: z.array(z.string()),
   /** The minimum severity. */
   least: z.enum(['warn', 'danger']),
+  /** The patterns that it is limited to, or null if it has none. */
+  paths: z.array(z.string()).nullable(),
+  applications: z.array(z.string()).nullable(),
   /** False if the target is limited to other clusters. */
   coversCluster: z.boolean(),
   /** The last attempt since the console started, or null if there was none. */

@@ -10,6 +10,8 @@ function address(cluster: string, page: string, query: PageQuery = {}): string {
   return `/c/${encodeURIComponent(cluster)}/${page}${search}`;
 }
 
+export const alertsPage = (cluster: string): string => address(cluster, 'alerts');
+
 export const targetsPage = (cluster: string): string => address(cluster, 'alerts', { tab: 'targets' });
 
 /** Its recipients may have no such watch, so this is the Changes page. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { accessPatternError } from '@/lib/access/path-pattern';
 import { clustersMax } from '@/lib/api/clusters';
 import { secretReference } from './fields';
 import { Secret } from './secret';
@@ -17,6 +18,22 @@ const url = z
   .string()
   .max(2_000)
   .refine((text) => webhookUrlError(text) === null, { error: notUsable });
+const pathPattern = z
+  .string()
+  .max(10_000)
+  .superRefine((text, context) => {
+    const fault = accessPatternError(text);
+    if (fault !== null)
+      context.addIssue({ code: 'custom', message: `must be a path such as /app/orders/**: ${fault}` });
+  });
+const applicationPattern = z
+  .string()
+  .trim()
+  .max(500)
+  .regex(/^([^*/]+\*?|\*)$/, { error: 'must be the name of an application, which may end with *' });
+/** With an empty list, the target would silently get no application's alert. */
+const limitList = (item: z.ZodType<string>) =>
+  z.array(item).min(1, { error: 'must have at least one entry; omit it to send everything' }).max(1_000);
 const common = {
   name: z
     .string()
@@ -26,6 +43,8 @@ const common = {
     .optional(),
   /** Cluster ids. The default is all clusters. */
   clusters: z.array(z.string()).max(clustersMax).optional(),
+  paths: limitList(pathPattern).optional(),
+  applications: limitList(applicationPattern).optional(),
   /** The minimum severity. */
   least: z.enum(['warn', 'danger']).default('warn'),
 };
@@ -145,6 +164,9 @@ interface CommonSettings {
   readonly hasSecretUrl?: boolean;
   /** Null for all. */
   readonly clusters: readonly string[] | null;
+  /** Patterns as in roles. With either of the two, the target gets only the problems that match one. */
+  readonly paths?: readonly string[];
+  readonly applications?: readonly string[];
   readonly least: 'warn' | 'danger';
 }
 
@@ -188,7 +210,15 @@ export function alertTargetOf(
   const written = urlsOf(entry);
   const hasSecretUrl = entry.type !== 'email' && written.length === 0;
   const isToken = entry.type === 'alertmanager' && entry.username === undefined;
-  const common = { name: entry.name, hasSecretUrl, clusters: entry.clusters ?? null, least: entry.least };
+  const { name, clusters = null, paths, applications, least } = entry;
+  const common = {
+    name,
+    hasSecretUrl,
+    clusters,
+    ...(paths && { paths }),
+    ...(applications && { applications }),
+    least,
+  };
   const hasSecret = entry.secretEnv !== undefined || entry.secretFile !== undefined;
   const validate = hasSecretUrl ? webhookUrlError : isToken ? tokenError : undefined;
   const text = hasSecret ? secretOf(entry, validate) : null;

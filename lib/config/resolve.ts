@@ -222,7 +222,14 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueColle
 
 function alertsOf(inputs: ConfigInputs, collect: ConfigIssueCollector): ConsoleSettings['alerts'] {
   return (inputs.file?.content.alerts ?? []).flatMap((entry, index) => {
-    const owned = ownedBy(inputs, { ...entry, name: undefined, clusters: undefined, least: undefined });
+    const owned = ownedBy(inputs, {
+      ...entry,
+      name: undefined,
+      clusters: undefined,
+      paths: undefined,
+      applications: undefined,
+      least: undefined,
+    });
     const target = alertTargetOf(entry, (reference, validate) =>
       secretOf(reference, `alerts[${index}]`, owned, collect, validate),
     );

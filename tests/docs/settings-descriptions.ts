@@ -323,6 +323,8 @@ export const descriptions: Descriptions = {
     urls: 'URLs of all instances of a highly available Alertmanager.',
     ...secret("the URL if there is no `url`, or else the password or Alertmanager's bearer token"),
     clusters: 'Ids of the clusters to report; all clusters if omitted.',
+    paths: 'Limits the target to the problems of these znodes, with the patterns of roles.',
+    applications: 'Limits the target to the problems of these applications; a name may end with `*`.',
     least: 'Lowest severity to send.',
     to: 'Recipients; required for `email`.',
     from: 'Sender; required for `email`.',

@@ -7,6 +7,9 @@ export interface ReceivedAlert {
   readonly tone: string;
   readonly cluster: string;
   readonly kind: string;
+  readonly check?: string;
+  readonly target?: string;
+  readonly since: string;
   readonly label: string;
   readonly text: string;
   readonly link: string;

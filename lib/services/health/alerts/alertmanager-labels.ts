@@ -1,4 +1,5 @@
 import { silenceSubject } from '@/lib/api/problem-kinds';
+import { isSystem } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noCluster, type Condition } from './rounds';
 import type { ClusterSilence } from './silences';
@@ -71,9 +72,11 @@ export function postableAlert(condition: Condition, names: ClusterNames, console
 }
 
 /** Returns the labels of the alerts that a silence covers. An empty value matches an absent label. */
-export function silencedLabels({ cluster, kind, member }: ClusterSilence, console: string): Labels {
-  const subject = silenceSubject(kind);
-  return { ...(cluster === noCluster ? { console } : { cluster }), kind, [subject]: member ?? '' };
+export function silencedLabels({ cluster, kind, member, target }: ClusterSilence, console: string): Labels {
+  // No alert of a system has a member, so this matches all its subjects.
+  const subject = member === null && isSystem(kind) ? 'member' : silenceSubject(kind);
+  const labels = { kind, [subject]: member ?? '', ...(target !== undefined && { target }) };
+  return { ...(cluster === noCluster ? { console } : { cluster }), ...labels };
 }
 
 export const fingerprintOf = (labels: Labels): string =>

@@ -1,6 +1,8 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
+import { silenceCovers } from '@/lib/api/silences';
+import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -20,7 +22,7 @@ import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
 import { ongoingConsoleOutage, ongoingOutage, worksAgain } from './ongoing-outage';
-import { keyOf, noCluster, type Condition } from './rounds';
+import { noCluster, type Condition } from './rounds';
 import { activeSilences, type ClusterSilence } from './silences';
 import { disabledAmong } from './stored-data-problems';
 import { activeTargets } from './targets';
@@ -41,11 +43,15 @@ interface Diagnosed {
 /** An outage may pause for a moment when it changes its kind. */
 const sameOutageMs = 5_000;
 
+const isRecentLoss = ({ kind, since }: Condition): boolean =>
+  kind === 'dataLost' && clock.now() - since < 600_000;
+
 function recoveryOf(cluster: ClusterSettings, current: readonly Condition[]): Recovery {
   const { members, quorum } = availabilityNow(cluster);
   return {
     works: worksAgain(members, current),
     isStandalone: quorum.mode === 'standalone',
+    failure: quorum.writes === 'no' ? 'down' : current.some(isRecentLoss) ? 'dataLost' : undefined,
     downtimes: () =>
       hasEnded(cluster) ? [] : unionOf(impactRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),
   };
@@ -111,8 +117,9 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const { conditions, diagnosed } = await collect(covered, isOverloaded);
   const now = clock.now();
   const silences = readSilences(now);
-  const silenced = new Set(silences?.map(keyOf));
-  const isSilenced = (condition: Condition): boolean => silenced.has(keyOf(condition));
+  const silenced = groupBy(silences ?? [], ({ cluster }) => cluster);
+  const isSilenced = (condition: Condition): boolean =>
+    silenced.get(condition.cluster)?.some((one) => silenceCovers(one, condition)) === true;
   const isReplaced = isOnStandby();
   const isConsoleOut = ongoingConsoleOutage(own);
   const whyOwnUnchecked = consoleAbsenceChecker(own);

@@ -30,6 +30,7 @@ function conditionOf(job: JobRecord, now: number): Condition[] {
     cluster: job.cluster,
     member: null,
     since: asked.at,
+    paths: [job.path],
     ...linkTo(jobPage(job.cluster, job.id)),
   };
   const why = asked.note === null ? '' : ` Reason: ${asked.note}.`;

@@ -1,7 +1,8 @@
 import type { Span } from '@/lib/api/availability';
 import { formatDuration } from '@/lib/base/format';
+import { totalOutages } from './alert-state';
 import { pastSentenceOf } from './past-sentences';
-import { totalOutages, type Condition, type Lifetime, type Notice } from './rounds';
+import type { Condition, Lifetime, Notice } from './rounds';
 
 /** Writes the message that reports the end of an incident to people. Pure. */
 
@@ -10,6 +11,8 @@ export interface Recovery {
   /** Whether the alert's member or cluster serves, and the cluster has no other outage. */
   readonly works: (alert: Condition) => boolean;
   readonly isStandalone: boolean;
+  /** ZooKeeper's own failure, if one lasts. */
+  readonly failure?: 'down' | 'dataLost' | undefined;
   /** The recorded times in which no client could write. */
   readonly downtimes: () => readonly Span[];
 }
@@ -28,7 +31,7 @@ const silences: readonly string[] = ['tunnel', 'noneAnswers', 'outOfReach'];
 /** Alerts see a start and an end up to two rounds later or earlier than the probes. */
 const slackMs = 20_000;
 
-const durationText = (ms: number): string =>
+export const durationText = (ms: number): string =>
   ms < 119_500 ? `${Math.max(1, Math.round(ms / 1_000))} s` : formatDuration(ms, 'en');
 
 /** Returns the recorded downtime that the alert was about. It is more exact than the rounds of the alerts. */

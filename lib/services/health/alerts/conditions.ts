@@ -2,24 +2,33 @@ import 'server-only';
 import type { Viewer } from '@/lib/access/viewer';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
+import { groupBy } from '@/lib/base/group-by';
 import { isSystem, type System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { systemProblemOf } from '../diagnosis/detectors/znodes/systems';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { ruleOf } from '../diagnosis/problem-rules';
 import { systemFindings } from '../lenses/problems';
+import type { SystemFinding } from '../lenses/system-findings';
 import { shortNamesOf } from '../recovery/short-names';
 import { approvalConditions } from './approval-alerts';
+import { isMemberFailure } from './incident-messages';
 import { linkTo } from './links';
 import type { Condition } from './rounds';
-import { nextStepOf, sentenceOf, shortTextOf } from './sentences';
+import { alertTextOf, shortTextOf } from './sentences';
 
 /** Returns the znodes that a problem of single znodes or locks is about. */
 function znodesOf({ kind, origin, words }: Problem): string[] | undefined {
   const reveals = ruleOf(kind)?.reveals;
   if (reveals !== 'znode' && reveals !== 'clients') return undefined;
   return words?.['paths']?.split(', ') ?? (origin?.place ? [origin.place.path] : undefined);
+}
+
+function degreeOf({ kind, value, isDown }: Problem): number | undefined {
+  if (kind === 'unlistedDown') return value;
+  return isSystem(kind) ? Number(isDown === true) : undefined;
 }
 
 /** `page` is the page with the evidence. */
@@ -29,8 +38,11 @@ export function conditionOf(
   page = problemPage(cluster, problem),
   shortNames: Readonly<Record<string, string>> = {},
 ): Condition {
-  const { kind, tone, member, check, target, since, unchecked } = problem;
+  const { kind, tone, member, check, target, since, unchecked, application, isDown, affected, origin } =
+    problem;
   const from = znodesOf(problem);
+  const paths = problem.paths ?? from ?? (origin?.place ? [origin.place.path] : undefined);
+  const degree = degreeOf(problem);
   const nameOf = (address: string): string => shortNames[address] ?? address;
   return {
     cluster,
@@ -42,8 +54,10 @@ export function conditionOf(
     ...(kind === 'check' && problem.words?.['unread'] === 'yes' && { cannotRun: true }),
     ...(from !== undefined && { from }),
     ...(unchecked !== undefined && { unchecked }),
+    ...(paths !== undefined && { paths }),
+    ...(degree !== undefined && { degree, application, isDown, affected }),
     since,
-    text: `${sentenceOf(problem)}. ${nextStepOf(problem)}`,
+    text: alertTextOf(problem),
     shortText: shortTextOf(problem, nameOf),
     ...(member !== null && { shortName: nameOf(member) }),
     ...linkTo(page),
@@ -56,11 +70,10 @@ export const conditionsOf = (cluster: ClusterSettings, viewer?: Viewer): Conditi
 /** With more subtrees, an alert depends on all of its system. */
 const subtreesMax = 20;
 
-/** The alert of a system is about all its findings, not only the one that it shows. */
-function withFindings(cluster: ClusterSettings, system: System, condition: Condition): Condition {
-  const findings = systemFindings(cluster).filter(
-    (one) => one.system === system && one.target === condition.target,
-  );
+/** The alert of a subject is about all its findings, not only the one that it shows. */
+function withFindings(system: System, shown: Condition, findings: readonly SystemFinding[]): Condition {
+  // A subject is not up again while its outage cannot be checked.
+  const condition = findings.some(({ isDown }) => isDown) ? { ...shown, degree: 1 } : shown;
   const paths = [...new Set(findings.flatMap(({ from }) => from ?? []))].sort();
   const isWhole =
     paths.length === 0 || paths.length > subtreesMax || findings.some(({ from }) => from === null);
@@ -70,7 +83,19 @@ function withFindings(cluster: ClusterSettings, system: System, condition: Condi
     system,
     findings.filter(({ unchecked }) => unchecked === null),
   );
-  return { ...condition, from, ...(checked && { checked: { ...conditionOf(cluster.id, checked), from } }) };
+  return {
+    ...condition,
+    from,
+    ...(checked && { checked: { ...conditionOf(shown.cluster, checked), from } }),
+  };
+}
+
+/** Says what a member's outage means for the cluster. */
+function withQuorum(cluster: ClusterSettings, condition: Condition): Condition {
+  const { mode, writes, canLose } = availabilityNow(cluster).quorum;
+  if (mode === 'standalone') return { ...condition, stopsCluster: true };
+  if (writes !== 'yes' || canLose !== 0) return condition;
+  return { ...condition, shortText: `${condition.shortText}. If another voter fails, writes can stop` };
 }
 
 /**
@@ -81,11 +106,15 @@ export function allConditions(cluster: ClusterSettings, isOverloaded = false): C
   const problems = backgroundProblemsOf(cluster).filter(
     ({ kind }) => !isOverloaded || !ruleOf(kind)?.isTimed,
   );
-  const names = problems.length === 0 ? {} : shortNamesOf(cluster);
+  if (problems.length === 0) return approvalConditions(cluster);
+  const names = shortNamesOf(cluster);
+  const findings = groupBy(systemFindings(cluster), ({ system, target }) => `${system} ${target}`);
   return [
     ...problems.map((one) => {
+      const { kind, target } = one;
       const condition = conditionOf(cluster.id, one, undefined, names);
-      return isSystem(one.kind) ? withFindings(cluster, one.kind, condition) : condition;
+      if (isSystem(kind)) return withFindings(kind, condition, findings.get(`${kind} ${target}`) ?? []);
+      return isMemberFailure(condition) ? withQuorum(cluster, condition) : condition;
     }),
     ...approvalConditions(cluster),
   ];

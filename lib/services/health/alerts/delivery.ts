@@ -11,15 +11,23 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { Alertmanager } from './alertmanager';
 import { postableAlert, silencedLabels, type ClusterNames } from './alertmanager-labels';
-import { withApprovalOutcome } from './approval-alerts';
 import { Attempts } from './attempts';
-import { resolvedText, unresolvedText, type Recovery } from './closing-message';
-import { digestForPeople, type AlertsOfReceiver } from './incident-messages';
+import type { Recovery } from './closing-message';
+import { digestForPeople } from './incident-messages';
 import { DeliveryResults, failureOf } from './results';
 import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
-import { countThatFits, firstOfEachCluster, send, type Addressed, type MessageTarget } from './send';
+import {
+  countThatFits,
+  firstOfEachCluster,
+  noticesMax,
+  send,
+  type Addressed,
+  type MessageTarget,
+} from './send';
 import { withSender } from './sender';
-import { uncheckedSentenceOf } from './sentences';
+import { gathered, summarized, worstFirst, type Round } from './storms';
+import { limitsOf } from './target-limits';
+import { forAlertmanager, forPeople, forPrograms, wordedFor } from './wording';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import { noteExpiredByUser, type ClusterSilence } from './silences';
 import { writeOrCatchUp } from '@/lib/services/core/disk/disk-state';
@@ -64,21 +72,6 @@ const consoleName = (): string =>
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
 
 const isForPeople = ({ type }: AlertTarget): boolean => type === 'slack' || type === 'email';
-
-function forPeople({ shortText, checked, ...one }: Condition): Condition {
-  return { ...one, text: shortText ?? one.text, ...(checked && { checked: forPeople(checked) }) };
-}
-
-function forPrograms({ shortText: _text, shortName: _name, checked, ...one }: Condition): Condition {
-  return { ...one, ...(checked && { checked: forPrograms(checked) }) };
-}
-
-/** Alertmanager takes no reason with the end of an alert, so the description announces it. */
-function withUncheckedNote(alert: Condition): Condition {
-  if (alert.unchecked === undefined) return alert;
-  const note = `${uncheckedSentenceOf(alert.unchecked)}. After a day, the alert ends although the problem may still exist.`;
-  return { ...alert, text: `${alert.text} ${note}` };
-}
 
 export class Delivery {
   readonly results = new DeliveryResults();
@@ -153,7 +146,9 @@ export class Delivery {
     const wanted = conditions
       .filter(({ cluster }) => this.covers(cluster))
       .map(isForPeople(target) ? forPeople : forPrograms);
-    const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
+    // An alert that is open stays so until its end, even if its znodes leave the limits.
+    const isWithin = limitsOf(target);
+    const isHeldBack = (one: Condition): boolean => isMinor(one) || isSilenced(one) || !isWithin(one);
     const absenceOf = (condition: Condition): Absence => {
       if (!this.covers(condition.cluster)) return 'removed';
       if (isInOutage?.(condition) === true) return 'outage';
@@ -166,14 +161,20 @@ export class Delivery {
     this.recoveryOf = recoveryOf;
     if (target.type === 'alertmanager') return this.updateAlertmanagers(channels[0]!, now);
     if (this.isSending) return;
-    const round = isForPeople(target)
-      ? { current: wanted.filter((one) => !isHeldBack(one)), isSilenced }
-      : null;
-    const waitingAt = (channel: Channel): Notice[] =>
-      round ? this.digest(channel, round) : channel.rounds.waiting();
+    const round = { now, reported: wanted, isHeldBack };
+    const waitingAt = (channel: Channel): readonly Notice[] => {
+      const sent = channel.rounds.sentAlerts();
+      const waiting = gathered(channel.rounds.waiting(), { ...round, sent });
+      return isForPeople(target) ? this.digest(channel, waiting, { ...round, sent }, isSilenced) : waiting;
+    };
     this.isSending = true;
     try {
-      for (const message of this.messages(now, waitingAt)) await this.send(target, message, now);
+      // A storm can fill several requests. The rest does not wait for the next round.
+      for (let isFull = true; isFull;) {
+        const messages = this.messages(now, waitingAt);
+        for (const message of messages) await this.send(target, message, now);
+        isFull = target.type === 'webhook' && messages.some(({ notices }) => notices.length === noticesMax);
+      }
     } finally {
       this.isSending = false;
     }
@@ -216,7 +217,7 @@ export class Delivery {
     const name = consoleName();
     const alerts = channel.rounds
       .sentAlerts()
-      .map((one) => postableAlert(withSender(withUncheckedNote(one)), this.namesOf(one.cluster), name));
+      .map((one) => postableAlert(withSender(forAlertmanager(one)), this.namesOf(one.cluster), name));
     const silences = this.silences
       .filter(({ cluster }) => this.covers(cluster))
       .map((one) => ({
@@ -261,22 +262,29 @@ export class Delivery {
     return Promise.all(posts);
   }
 
-  private digest(channel: Channel, round: Pick<AlertsOfReceiver, 'current' | 'isSilenced'>): Notice[] {
+  private digest(
+    channel: Channel,
+    waiting: readonly Notice[],
+    { reported, isHeldBack, sent }: Round,
+    isSilenced: (condition: Condition) => boolean,
+  ): Notice[] {
     const { rounds } = channel;
+    const current = reported.filter((one) => !isHeldBack(one));
     const { messages, skipped, passed } = digestForPeople({
-      ...round,
-      waiting: rounds.waiting(),
-      sent: rounds.sentAlerts(),
+      waiting,
+      sent,
+      current,
+      isSilenced,
       passed: channel.passed,
     });
     channel.passed = passed;
     rounds.markSent(skipped);
     if (skipped.length > 0) this.save(channel);
-    return messages;
+    return worstFirst(summarized(messages));
   }
 
   /** Recipients with the same pending notices share a message. */
-  private messages(now: number, waitingAt: (channel: Channel) => Notice[]): Message[] {
+  private messages(now: number, waitingAt: (channel: Channel) => readonly Notice[]): Message[] {
     const messages = new Map<string, Message>();
     for (const channel of this.channels) {
       const notices = firstOfEachCluster(waitingAt(channel));
@@ -333,29 +341,10 @@ export class Delivery {
   }
 
   private addressed(notice: Notice): Addressed {
-    const { status, condition } = notice;
-    const { label } = this.namesOf(condition.cluster);
-    const sent = status === 'firing' ? condition : this.endOf(notice);
-    return { ...notice, label, condition: withSender(sent) };
-  }
-
-  private endOf(notice: Notice): Condition {
-    const condition = this.resolutionOf(notice);
-    if (!isForPeople(this.target)) return condition;
-    const { cluster, text } = condition;
-    if (notice.expired !== undefined || !this.covers(cluster))
-      return { ...condition, text: unresolvedText(notice, text) };
-    return { ...condition, text: resolvedText(notice, text, this.recoveryOf?.(cluster)) };
-  }
-
-  private resolutionOf({ condition, expired }: Notice): Condition {
-    if (expired !== undefined) {
-      const reason = `The problem could not be checked for a day, because ${expired.why.en}`;
-      return { ...condition, text: `${reason}. It may still exist: ${condition.text}` };
-    }
-    if (this.covers(condition.cluster)) return withApprovalOutcome(condition);
-    const text = `The cluster was removed from the console or from this target, so the problem may still exist: ${condition.text}`;
-    return { ...condition, text };
+    const { cluster } = notice.condition;
+    const reader = { isPerson: isForPeople(this.target), isCovered: this.covers(cluster) };
+    const condition = wordedFor(reader, notice, this.recoveryOf?.(cluster));
+    return { ...notice, label: this.namesOf(cluster).label, condition: withSender(condition) };
   }
 
   private warn(error: unknown, more: Readonly<Record<string, string>> = {}): void {

@@ -1,10 +1,11 @@
 import { isOutageKind, problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
 import { groupBy } from '@/lib/base/group-by';
-import { keyOf, totalOutages, type Condition, type Lifetime, type Notice, type SentAlert } from './rounds';
+import { totalOutages } from './alert-state';
+import { keyOf, type Condition, type Lifetime, type Notice, type SentAlert } from './rounds';
 
 /**
  * Reduces notices to the messages that people read. An incident of a cluster's members has one start and one end, and
- * between them a message only if an alert is more severe than all that are open. Other alerts keep their notices. Pure.
+ * between them a message if a further member fails, or an alert is more severe than all that are open. Other alerts keep their notices. Pure.
  */
 
 /** They accompany outages. Wrong settings or lost data do not pass with an outage, so they are reported separately. */
@@ -22,6 +23,10 @@ const symptoms: readonly string[] = [
   'clientsGone',
 ] satisfies ProblemKind[];
 const ofWholeCluster: readonly string[] = [...totalOutages, 'tunnel', 'clientsGone'];
+
+/** The member takes no part in the ensemble, or may not. */
+export const isMemberFailure = ({ kind, member }: Condition): boolean =>
+  kind === 'unlistedDown' || (isOutageKind(kind) && member !== null);
 
 const isOfMembers = ({ kind }: Condition): boolean => isOutageKind(kind) || symptoms.includes(kind);
 
@@ -78,22 +83,40 @@ function headlineOf({ text, shortName }: Condition, all: readonly Condition[]): 
   return isComplete ? text : `${text}. Affected: ${names.join(', ')}`;
 }
 
+/** A member's failure can change its kind. Behind one address, only the number of missing voters shows a further one. */
+const isSameFailure = (one: Condition, known: Condition): boolean =>
+  one.member === known.member && (one.degree ?? 0) <= (known.degree ?? Infinity);
+
 function digestOf({ waiting, sent, current, isSilenced, passed = [] }: AlertsOfReceiver): Messages {
   const firing = waiting.filter(({ status }) => status === 'firing').sort(byUrgency);
   const resolved = waiting.filter(({ status }) => status === 'resolved').sort(byUrgency);
-  const open = sent.map((one): Condition => ({ ...one, tone: one.sent?.tone ?? one.tone }));
+  const open = sent.map((one): Condition => ({
+    ...one,
+    tone: one.sent?.tone ?? one.tone,
+    degree: one.sent?.degree,
+  }));
   const fired = [...open, ...firing.map(({ condition }) => condition)];
   const keys = new Set(fired.map(keyOf));
   // Each of them fires or passes within 30 s, so waiting for them is bounded.
   const young = current.filter((one) => !keys.has(keyOf(one)));
   // A silence says that a problem is known, so it hides no other.
   const known = highest(open.filter((one) => !isSilenced(one)));
-  const [top] = firing;
-  const rises = top !== undefined && levelOf(top.condition) > known;
+  const lasting = new Set(current.map(keyOf));
+  const isClusterOut = open.some((one) => levelOf(one) === 3 && lasting.has(keyOf(one)));
+  const isFurther = (one: Condition): boolean =>
+    !isClusterOut &&
+    isMemberFailure(one) &&
+    !open.some((other) => isMemberFailure(other) && isSameFailure(one, other));
+  const news = firing.filter(
+    ({ condition, eased }) => !eased && (levelOf(condition) > known || isFurther(condition)),
+  );
+  const [top] = news;
+  const rises = top !== undefined;
   const isResolved = resolved.length === keys.size;
   const isOver = isResolved && young.length === 0;
-  if (rises ? highest(young) > levelOf(top.condition) : isResolved && !isOver)
-    return { messages: [], skipped: [] };
+  const awaits = (one: Condition): boolean =>
+    levelOf(one) > levelOf(top!.condition) || (levelOf(top!.condition) < 3 && isFurther(one));
+  if (rises ? young.some(awaits) : isResolved && !isOver) return { messages: [], skipped: [] };
   const headline = rises
     ? headlineOf(top.condition, [...current, ...firing.map(({ condition }) => condition)])
     : sent.find((one) => one.sent?.headline !== undefined)?.sent?.headline;
@@ -110,10 +133,12 @@ function digestOf({ waiting, sent, current, isSilenced, passed = [] }: AlertsOfR
   if (!rises && isOver) return { messages: [end(waiting)], skipped: [] };
   const skipped = waiting.filter((one) => one.expired === undefined).map((one) => ({ ...one, headline }));
   if (!rises) return { messages: [], skipped };
-  const event = open.length === 0 ? 'opened' : known === 1 ? 'escalated' : 'changed';
+  const event =
+    open.length === 0 ? 'opened' : known === 1 && levelOf(top.condition) > 1 ? 'escalated' : 'changed';
   // Any alert may be the last to end, so each stores the new headline.
   const rise = message(top, event, [...open.map((condition) => ({ ...top, condition })), ...firing]);
-  return { messages: isOver ? [rise, end(resolved)] : [rise], skipped: [] };
+  const update = levelOf(top.condition) > known ? rise : { ...rise, isFurther: true };
+  return { messages: isOver ? [update, end(resolved)] : [update], skipped: [] };
 }
 
 export function digestForPeople({

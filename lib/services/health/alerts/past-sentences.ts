@@ -55,20 +55,20 @@ const sentences: Readonly<Record<ProblemKind, string>> = {
   ownerlessLock: 'A persistent znode blocked a lock',
   stuckLock: 'A lock was stuck',
   stuckQueue: 'No client consumed a queue',
-  clickhouse: 'ClickHouse had a problem',
-  kafka: 'Kafka had a problem',
-  curator: 'Curator had a problem',
-  dubbo: 'Dubbo had a problem',
-  springcloud: 'Spring Cloud had a problem',
-  solr: 'Solr had a problem',
-  hbase: 'HBase had a problem',
-  hadoop: 'Hadoop had a problem',
-  patroni: 'Patroni had a problem',
-  pulsar: 'Pulsar had a problem',
-  bookkeeper: 'BookKeeper had a problem',
-  nifi: 'NiFi had a problem',
-  druid: 'Druid had a problem',
-  flink: 'Flink had a problem',
+  clickhouse: 'ClickHouse had a problem with %|ClickHouse had a problem',
+  kafka: 'Kafka had a problem with %|Kafka had a problem',
+  curator: 'Curator had a problem with %|Curator had a problem',
+  dubbo: 'Dubbo had a problem with %|Dubbo had a problem',
+  springcloud: 'Spring Cloud had a problem with %|Spring Cloud had a problem',
+  solr: 'Solr had a problem with %|Solr had a problem',
+  hbase: 'HBase had a problem with %|HBase had a problem',
+  hadoop: 'Hadoop had a problem with %|Hadoop had a problem',
+  patroni: 'Patroni had a problem with %|Patroni had a problem',
+  pulsar: 'Pulsar had a problem with %|Pulsar had a problem',
+  bookkeeper: 'BookKeeper had a problem with %|BookKeeper had a problem',
+  nifi: 'NiFi had a problem with %|NiFi had a problem',
+  druid: 'Druid had a problem with %|Druid had a problem',
+  flink: 'Flink had a problem with %|Flink had a problem',
   check: 'The check “%” did not pass',
   closedSubtree: 'An ACL denied the console access',
   drift: 'A saved comparison found differences',
@@ -111,13 +111,16 @@ const sentences: Readonly<Record<ProblemKind, string>> = {
 
 /** Returns null if the alert is not about a kind of problem that this release knows. */
 export function pastSentenceOf(alert: Condition): string | null {
-  const { kind, check, target, member, shortName, from = [], text } = alert;
+  const { kind, check, target, member, shortName, from = [], text, isDown } = alert;
   if (!Object.hasOwn(sentences, kind)) return null;
+  if (isDown && target !== undefined) return `${visibleName(target)} was down`;
   // That problem is about an entry of the connection string.
   const subject = check ?? target ?? (kind === 'notInEnsemble' ? member : (shortName ?? member));
   const [named = '', unnamed = named] = sentences[kind as ProblemKind].split('|');
   const sentence = (subject === null ? unnamed : named).replace('%', () => subject ?? 'a member');
   // Only the paths that the alert itself has named.
-  const paths = from.map(visibleName).filter((path) => path !== '/' && text.includes(path));
+  const paths = (check !== undefined && target !== undefined ? [target] : from)
+    .map(visibleName)
+    .filter((path) => path !== '/' && text.includes(path) && !sentence.includes(path));
   return paths.length === 0 ? sentence : `${sentence} (${paths.join(', ')})`;
 }

@@ -1,21 +1,41 @@
 import { createHash } from 'node:crypto';
-import { isOutageKind, problemKinds, subjectOf, type ProblemKind } from '@/lib/api/problem-kinds';
+import { isOutageKind, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Unchecked } from '@/lib/api/problems';
 import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { uncheckedMs } from '@/lib/base/unchecked';
+import {
+  compareGravity,
+  hasExpired,
+  isCritical,
+  isUnsent,
+  missed,
+  needsStoring,
+  notAfter,
+  observed,
+  observedUnchecked,
+  sentOf,
+  startOf,
+  uncheckedNotAfter,
+  type AlertState,
+  type Sent,
+} from './alert-state';
+import { SharedAlerts } from './shared-alerts';
 
 /**
  * The alert state of one receiver. Each problem is sent once when it fires, once more if it becomes critical, and once
- * when it is resolved. A check that could not run is sent again when it fails. The outages of a cluster form one
- * incident, and every other alert is an incident by itself. Only a reading resolves an alert. Without one, it stays
- * open as unchecked, and ends after a day with that reason. Pure.
+ * when it is resolved. A check that could not run is sent again when it fails, and a problem with a `degree` whenever it
+ * stays graver or milder. The outages of a cluster form one incident, and every other alert is an incident by itself.
+ * Only a reading resolves an alert. Without one, it stays open as unchecked, and ends after a day with that reason. Pure.
  */
 
 /** The `cluster` of the console's own problems. */
 export const noCluster = '';
 
-export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | 'since' | 'unchecked'> & {
+export type Condition = Pick<
+  Problem,
+  'tone' | 'member' | 'check' | 'target' | 'since' | 'unchecked' | 'application' | 'isDown' | 'affected'
+> & {
   readonly cluster: string;
   readonly kind: string;
   readonly text: string;
@@ -30,6 +50,12 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'target' | '
   readonly cannotRun?: boolean | undefined;
   /** The znodes or subtrees that must be read to resolve it. They are stored, but never sent. */
   readonly from?: readonly string[] | undefined;
+  /** The znodes that the `paths` of a target are matched against. They are neither stored nor sent. */
+  readonly paths?: readonly string[] | undefined;
+  /** It is the outage of a cluster's only server. */
+  readonly stopsCluster?: boolean | undefined;
+  /** Orders the readings of one severity: 1 if a subject is down, or the number of missing voters. */
+  readonly degree?: number | undefined;
   /** A less severe finding behind an unchecked one. It can still open the alert. */
   readonly checked?: Condition | undefined;
 };
@@ -50,12 +76,20 @@ export interface Notice {
   readonly incident: string;
   /** What it means for the incident. */
   readonly event: 'opened' | 'changed' | 'escalated' | 'ended';
+  /** For people: a further member has failed, and the incident is no more severe than before. */
+  readonly isFurther?: boolean;
+  /** When the receiver's state first had it. */
+  readonly firstAt?: number;
+  /** Set if the alert stays open, but is milder than the receiver knows it. `up`: its subject is no longer down. */
+  readonly eased?: 'up' | 'milder' | undefined;
   /** Set if the alert ends because it could not be checked for a day. */
   readonly expired?: Unchecked | undefined;
   /** Set if it is resolved. */
   readonly lifetime?: Lifetime | undefined;
   /** For people: the time of all alerts of the incident that ends. */
   readonly incidentLifetime?: Lifetime;
+  /** For people: the other problems that this message names or counts, the worst first. */
+  readonly others?: readonly Condition[];
   /** The notices that this message to people stands for. */
   readonly covers?: readonly Notice[];
   readonly headline?: Sent['headline'];
@@ -67,48 +101,10 @@ export interface Notice {
  */
 export type Absence = 'ended' | 'outage' | 'removed' | { readonly noEvidence: LocalizedText };
 
-/** What the receiver knows of an alert. */
-interface Sent {
-  /** The highest severity that it accepted. */
-  readonly tone: Condition['tone'];
-  readonly incident: string;
-  /** It knows of no current failure of this check or these znodes, so the next one is sent. */
-  readonly cannotRun?: boolean | undefined;
-  /** The last message to people about the incident, which its end repeats. */
-  readonly headline?: string | undefined;
-}
-
 /** Earlier releases stored no `sent`. */
 export type SentAlert = Condition & { readonly sent?: Sent | undefined };
 
-interface AlertState {
-  readonly condition: Condition;
-  readonly firstAt: number;
-  readonly lastAt: number;
-  /** The earliest start that a reading gave. The condition's `since` can move, or be the time of a baseline. */
-  readonly began: number | null;
-  /** Whether a reading showed the problem, or an outage in its place, at `lastAt`. */
-  readonly wasSeen: boolean;
-  /**
-   * The last reading at the highest severity, once it has lasted long enough to fire. From then on it is sent, even if it
-   * ends or becomes a warning before the receiver accepts it.
-   */
-  readonly due: Condition | null;
-  readonly sent: Sent | null;
-  readonly isResolved: boolean;
-  /** Null if a reading shows the problem, or its end. */
-  readonly unchecked: Unchecked | null;
-  /** When the check began to fail. Short periods in which it cannot run do not interrupt a failure. */
-  readonly failsSince: number | null;
-  readonly cannotRunSince: number | null;
-}
-
 type DueAlert = AlertState & { readonly due: Condition };
-
-/** A problem that ends within this time sends no alert. */
-const firesAfterMs = 30_000;
-/** A problem is resolved after it has been absent for this time. */
-const endsAfterMs = 60_000;
 
 export const keyOf = (
   condition: Pick<Condition, 'cluster' | 'kind' | 'member' | 'check' | 'target'>,
@@ -121,143 +117,9 @@ const groupOf = (condition: Condition): string =>
 const incidentId = (name: string, at: number): string =>
   createHash('sha256').update(`${name} ${at}`).digest('hex').slice(0, 16);
 
-const isCritical = (one: Pick<Condition, 'tone'> | null): boolean => one?.tone === 'danger';
-
-function dueOf(before: Condition | null, condition: Condition, mayFire: boolean): Condition | null {
-  if (before?.tone === condition.tone) return condition;
-  return mayFire && !isCritical(before) ? condition : before;
-}
-
-const sentOf = ({ tone, cannotRun }: Condition, incident: string, headline?: string): Sent => ({
-  tone,
-  incident,
-  ...(headline !== undefined && { headline }),
-  ...(cannotRun && { cannotRun }),
-});
-
-const isUnsent = (due: Condition, sent: Sent | null): boolean =>
-  sent === null || (isCritical(due) && !isCritical(sent)) || (sent.cannotRun === true && !due.cannotRun);
-
-/** These take turns in one outage, and the first needs some time to be confirmed. So the wait counts from its start. */
-export const totalOutages: readonly string[] = ['writesStalled', 'noLeader', 'noneAnswers'];
-
-/** An alert can stay unchecked for a day, and must not swallow a problem of other znodes in that time. */
-function hidesNewProblem(
-  { unchecked, condition: { from: known } }: AlertState,
-  { from }: Condition,
-): boolean {
-  return unchecked !== null && known !== undefined && from?.every((path) => known.includes(path)) !== true;
-}
-
-const startOf = ({ kind, since }: Condition): number | null =>
-  problemKinds[kind as ProblemKind]?.since === 'baseline' ? null : since;
-
-/** Returns the state after a round that reported the condition. */
-function observed(
-  one: AlertState | undefined,
-  condition: Condition,
-  now: number,
-  isHeld: boolean,
-): AlertState {
-  const { firstAt = now, due: before = null } = one ?? {};
-  const sent =
-    one?.sent && !isHeld && hidesNewProblem(one, condition)
-      ? { ...one.sent, cannotRun: true }
-      : (one?.sent ?? null);
-  const cannotRunSince = condition.cannotRun ? (one?.cannotRunSince ?? now) : null;
-  const isFailureOver = cannotRunSince !== null && now - cannotRunSince >= endsAfterMs;
-  const failsSince = isFailureOver ? null : (one?.failsSince ?? (condition.cannotRun ? null : now));
-  // A brief problem that sent no alert is not the start of one that follows after a pause.
-  const earlier = before === null && one?.wasSeen === false ? undefined : one?.began;
-  const began = earlier === null ? null : Math.min(earlier ?? now, startOf(condition) ?? now);
-  const times = { firstAt, lastAt: now, began, wasSeen: true, failsSince, cannotRunSince };
-  const state = { ...times, condition, sent, isResolved: false, unchecked: null };
-  if (before !== null && condition.cannotRun) {
-    const due = { ...condition, tone: before.tone };
-    if (before.cannotRun) return { ...state, due };
-    // Nothing proves that the check passes, so the alert stays open. But its next failure is a new one.
-    if (isFailureOver && sent !== null && !isUnsent(before, sent))
-      return { ...state, due, sent: { ...sent, cannotRun: true } };
-    return { ...state, due: before };
-  }
-  if (before?.cannotRun) {
-    const isDue = now - failsSince! >= firesAfterMs || (isCritical(condition) && !isCritical(before));
-    return { ...state, due: isDue && !isHeld ? condition : before };
-  }
-  const isOngoing =
-    one !== undefined && now > firstAt && isCritical(condition) && totalOutages.includes(condition.kind);
-  const from = isOngoing ? Math.min(firstAt, condition.since) : firstAt;
-  const mayFire = (before !== null || now - from >= firesAfterMs) && !isHeld;
-  return { ...state, due: dueOf(before, condition, mayFire) };
-}
-
-const hasExpired = (unchecked: Unchecked | null | undefined, now: number): boolean =>
-  now - (unchecked?.since ?? now) >= uncheckedMs;
-
-/** Returns the state after a round that reported the condition as unchecked. It neither opens nor escalates an alert. */
-function observedUnchecked(
-  one: AlertState | undefined,
-  condition: Condition,
-  now: number,
-): AlertState | null {
-  if (one === undefined || one.due === null) return null;
-  // Alertmanager takes the severity from the last reading.
-  const last = { ...condition, tone: one.condition.tone, checked: undefined };
-  const unchecked = condition.unchecked ?? null;
-  return { ...one, condition: last, lastAt: now, wasSeen: false, isResolved: false, unchecked };
-}
-
-/** Returns the state after a round that did not report the condition, or null if nothing remains of it. */
-function missed(one: AlertState, absence: Absence, now: number): AlertState | null {
-  const isRecent = now - one.lastAt < endsAfterMs;
-  // Kinds that take turns must still fire.
-  if (one.due === null)
-    return isRecent && (absence === 'ended' || absence === 'outage')
-      ? { ...one, wasSeen: absence === 'outage' }
-      : null;
-  if (absence === 'removed')
-    return { ...one, lastAt: one.isResolved ? one.lastAt : now, isResolved: true, unchecked: null };
-  if (absence === 'outage') {
-    const wasSeen = isOutageKind(one.condition.kind);
-    const unchecked = wasSeen ? null : one.unchecked;
-    return { ...one, lastAt: now, wasSeen, isResolved: false, unchecked };
-  }
-  if (absence === 'ended') {
-    // An unchecked condition also disappears after a day, which does not show that it is over.
-    if (hasExpired(one.condition.unchecked, now)) return { ...one, isResolved: !isRecent };
-    const condition = { ...one.condition, unchecked: undefined };
-    return { ...one, condition, isResolved: one.isResolved || !isRecent, unchecked: null };
-  }
-  if (one.isResolved) return one;
-  const unchecked = { since: one.unchecked?.since ?? now, why: absence.noEvidence };
-  return { ...one, lastAt: now, wasSeen: false, isResolved: hasExpired(unchecked, now), unchecked };
-}
-
-/** Whether a sent alert has changed in a way that must survive a restart. */
-function needsStoring(before: AlertState | undefined, after: AlertState): boolean {
-  if (after.sent !== (before?.sent ?? null)) return true;
-  if (before === undefined || after.sent === null) return false;
-  return (
-    before.unchecked?.since !== after.unchecked?.since ||
-    before.condition.from?.join('\n') !== after.condition.from?.join('\n')
-  );
-}
-
-const uncheckedNotAfter = (unchecked: Unchecked | null, now: number): Unchecked | null =>
-  unchecked && { ...unchecked, since: Math.min(unchecked.since, now) };
-
-/** After the clock was set back, times in the future would keep an alert from firing or resolving. */
-function notAfter(one: AlertState, now: number): AlertState {
-  const { firstAt, lastAt, failsSince, cannotRunSince } = one;
-  return {
-    ...one,
-    firstAt: Math.min(firstAt, now),
-    lastAt: Math.min(lastAt, now),
-    began: one.began && Math.min(one.began, now),
-    failsSince: failsSince && Math.min(failsSince, now),
-    cannotRunSince: cannotRunSince && Math.min(cannotRunSince, now),
-    unchecked: uncheckedNotAfter(one.unchecked, now),
-  };
+function easingOf(due: Condition, sent: Sent | null): Notice['eased'] {
+  if (sent === null || due.degree === undefined || compareGravity(due, sent) >= 0) return undefined;
+  return due.target !== undefined && sent.degree === 1 && due.degree === 0 ? 'up' : 'milder';
 }
 
 /** Firing notices come first, so that the incident never seems to be over in between. */
@@ -268,19 +130,20 @@ function noticesOf(alerts: readonly DueAlert[]): Notice[] {
   const firing = alerts
     .filter(({ due, sent }) => isUnsent(due, sent))
     .sort((one, other) => Number(isCritical(other.due)) - Number(isCritical(one.due)))
-    .map(({ due, sent }, index): Notice => {
+    .map(({ due, sent, firstAt }, index): Notice => {
       const escalates =
         isCritical(due) && (sent === null ? index === 0 && !known.some(isCritical) : !isCritical(sent));
       const event = index === 0 && known.length === 0 ? 'opened' : escalates ? 'escalated' : 'changed';
-      return { status: 'firing', condition: due, incident, event };
+      const eased = easingOf(due, sent);
+      return { status: 'firing', condition: due, incident, event, firstAt, ...(eased && { eased }) };
     });
   const resolved = alerts
     .filter(({ isResolved }) => isResolved)
-    .map(({ due, unchecked, began, lastAt, wasSeen }, index): Notice => {
+    .map(({ due, sent, unchecked, began, lastAt, wasSeen }, index): Notice => {
       const event = index === alerts.length - 1 ? 'ended' : 'changed';
       return {
         status: 'resolved',
-        condition: due,
+        condition: sent?.wasCritical ? { ...due, tone: 'danger' } : due,
         incident,
         event,
         lifetime: {
@@ -298,13 +161,15 @@ export class AlertRounds {
   private readonly known = new Map<string, AlertState>();
   private updatedAt: number;
   private hasUpdated = false;
+  private readonly shared: SharedAlerts;
 
   /** `stored` are the alerts that the receiver accepted before the console restarted. */
   constructor(stored: readonly SentAlert[], now: number) {
     this.updatedAt = now;
+    this.shared = new SharedAlerts(stored.map((one) => [keyOf(one), one]));
     for (const { sent: kept, unchecked = null, ...condition } of stored) {
       const sent = kept ?? sentOf(condition, incidentId(groupOf(condition), now));
-      const due = { ...condition, tone: sent.tone, cannotRun: sent.cannotRun };
+      const due = { ...condition, tone: sent.tone, degree: sent.degree, cannotRun: sent.cannotRun };
       this.known.set(keyOf(condition), {
         condition,
         firstAt: now,
@@ -317,6 +182,7 @@ export class AlertRounds {
         unchecked: uncheckedNotAfter(unchecked, now),
         failsSince: null,
         cannotRunSince: null,
+        shift: null,
       });
     }
   }
@@ -345,15 +211,27 @@ export class AlertRounds {
       const key = keyOf(reported);
       const before = this.known.get(key);
       const isOver = hasExpired(reported.unchecked, now);
-      const condition =
-        isCritical(before?.due ?? null) && !isOver ? reported : (reported.checked ?? reported);
+      const { checked = reported } = reported;
+      const due = before?.due ?? null;
+      const isGraver = due !== null && (isCritical(due) || compareGravity(due, checked) > 0);
+      const condition = isGraver && !isOver ? reported : checked;
       if (isOver && condition === reported) continue;
       absent.delete(key);
+      this.shared.forget(key);
       if (condition.unchecked === undefined)
         change(key, observed(before, condition, now, isHeldBack(condition)));
       else change(key, observedUnchecked(before, condition, now));
     }
-    for (const [key, one] of absent) change(key, missed(one, absenceOf(one.condition), now));
+    for (const [key, one] of absent)
+      if (!this.shared.has(key)) change(key, missed(one, absenceOf(one.condition), now));
+    for (const [key, one] of absent) {
+      if (!this.shared.has(key)) continue;
+      const absence = absenceOf(one.condition);
+      change(
+        key,
+        this.shared.follow(key, one, absence, this.known.values(), now) ?? missed(one, absence, now),
+      );
+    }
     return hasChanged;
   }
 
@@ -368,7 +246,8 @@ export class AlertRounds {
       const key = keyOf(condition);
       const one = this.known.get(key);
       if (one === undefined) continue;
-      if (status === 'firing') this.known.set(key, { ...one, sent: sentOf(condition, incident, headline) });
+      if (status === 'firing')
+        this.known.set(key, { ...one, sent: sentOf(condition, incident, one.sent, headline) });
       else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
       else {
@@ -381,16 +260,16 @@ export class AlertRounds {
   /** Returns the alerts that were sent and not yet reported as resolved, each with its last reading. */
   sentAlerts(): SentAlert[] {
     return [...this.known.values()].flatMap(({ condition, sent, unchecked }) =>
-      sent ? { ...condition, sent, unchecked: unchecked ?? undefined } : [],
+      sent ? { ...condition, paths: undefined, sent, unchecked: unchecked ?? undefined } : [],
     );
   }
 
   /** Returns the open alerts that cannot be checked. Before the first round, that is all of them, for the reason `notYet`. */
   uncheckedAlerts(notYet: LocalizedText): Condition[] {
     const first = this.hasUpdated ? null : { since: this.updatedAt, why: notYet };
-    return [...this.known.values()].flatMap(({ condition, isResolved, unchecked: own }) => {
+    return [...this.known].flatMap(([key, { condition, isResolved, unchecked: own }]) => {
       const unchecked = own ?? first;
-      return unchecked === null || isResolved ? [] : { ...condition, unchecked };
+      return unchecked === null || isResolved || this.shared.hasHeirs(key) ? [] : { ...condition, unchecked };
     });
   }
 }

@@ -14,7 +14,7 @@ export interface Addressed extends Notice {
 }
 
 /** The limit for one message. The rest follow in the next. */
-const noticesMax = 100;
+export const noticesMax = 100;
 /** Slack cuts off the rest of a longer message. */
 const slackCharsMax = 40_000;
 /** Texts and links can quote paths of any length. With these limits one notice always fits, even if it is all escapes. */
@@ -36,11 +36,12 @@ export const firstOfEachCluster = (notices: readonly Notice[]): Notice[] =>
 /** The text of an end begins with its outcome. */
 const prefixes = { opened: '', escalated: 'Now critical: ', changed: 'Worse: ', ended: '' };
 
-function lineOf({ event, label, condition }: Addressed): string {
+function lineOf({ event, eased, isFurther, others = [], label, condition }: Addressed): string {
   // The cut may split a surrogate pair, which is not valid Unicode.
   const text = shortened(condition.text, textCharsMax).replace(/\p{Surrogate}/gu, '');
   const since = utcText(condition.since);
-  return `${label}: ${prefixes[event]}${text}${event === 'ended' ? '' : ` (since ${since})`}`;
+  const prefix = eased !== undefined || others.length > 0 ? '' : isFurther ? 'Also: ' : prefixes[event];
+  return `${label}: ${prefix}${text}${event === 'ended' || eased ? '' : ` (since ${since})`}`;
 }
 
 const withLink = (text: string, { link }: Condition, gap = ' '): string =>
@@ -64,18 +65,27 @@ export function countThatFits(type: MessageTarget['type'], notices: readonly Add
 
 function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unknown {
   if (type === 'slack') return { text: notices.map(slackLine).join('\n') };
-  const alerts = notices.map(({ status, label, condition, incident, event, expired }) => ({
-    status,
-    ...condition,
-    cannotRun: undefined,
-    from: undefined,
-    text: withLink(condition.text, condition),
-    label,
-    since: new Date(condition.since).toISOString(),
-    incident,
-    event,
-    reason: expired && 'unchecked',
-  }));
+  const alerts = notices.map(({ status, label, condition, incident, event, expired }) => {
+    const { cluster, kind, tone, member, check, target, since, link, differences, unchecked } = condition;
+    return {
+      status,
+      cluster,
+      kind,
+      tone,
+      member,
+      check,
+      target,
+      unchecked,
+      since: new Date(since).toISOString(),
+      text: withLink(condition.text, condition),
+      link,
+      differences,
+      label,
+      incident,
+      event,
+      reason: expired && 'unchecked',
+    };
+  });
   return { alerts };
 }
 
@@ -93,9 +103,9 @@ export async function send(
     await requestTarget(target.url.reveal(), { method: 'POST', body: bodyFor(target.type, notices) });
     return [];
   }
-  const [first] = notices;
-  const subject =
-    notices.length === 1 ? lineOf(first!).split('\n')[0]! : `${notices.length} ZooKeeper alerts`;
+  const [first = ''] = notices.map(lineOf);
+  const more = notices.length < 2 ? '' : ` (and ${notices.length - 1} more)`;
+  const subject = `${first.split('\n')[0]!}${more}`;
   const text = notices.map((notice) => linkedLine(notice, '\n')).join('\n\n');
   const mail = { subject, text };
   return sendMail(target, recipients ?? target.to, mail, targetTimeoutMs);

@@ -40,7 +40,9 @@ export function urlsOf(target: AlertTarget): string[] {
 }
 
 function keyOf(target: AlertTarget, to: readonly string[]): string {
-  const text = JSON.stringify([target.type, target.clusters, target.least, ...urlsOf(target), ...to]);
+  const { type, clusters, least, paths, applications } = target;
+  const limits = (paths ?? applications) ? [{ paths, applications }] : [];
+  const text = JSON.stringify([type, clusters, least, ...urlsOf(target), ...to, ...limits]);
   return createHash('sha256').update(text).digest('hex').slice(0, 32);
 }
 
@@ -54,7 +56,11 @@ const storedCondition = problem
     from: z.array(z.string()).optional(),
     sent: z
       .object({ tone: problem.shape.tone, incident: z.string(), cannotRun: z.boolean().optional() })
-      .extend({ headline: z.string().optional() })
+      .extend({
+        headline: z.string().optional(),
+        degree: z.number().optional(),
+        wasCritical: z.boolean().optional(),
+      })
       .optional(),
   })
   .loose();

@@ -7,6 +7,7 @@ import { visibleName } from '@/lib/base/visible-name';
 import { problems } from '@/lib/i18n/en/problems';
 import { formatMessage } from '@/lib/i18n/localize';
 import type { Translation } from '@/lib/i18n/shape';
+import { textWordsMax, withinWords, wordCount } from './word-limit';
 
 /** Formats a problem with the same texts as the Overview page. Alerts are in English. */
 
@@ -16,16 +17,20 @@ export function sentenceOf(problem: Problem, texts: Texts = problems): string {
   return formatMessage(texts.is[problem.kind], 'en', problemFigures(problem, 'en'));
 }
 
+function confirmedCauseOf({ candidates = [] }: Problem): string[] {
+  const causes = candidates.filter(({ status }) => status === 'confirmed').map(({ text }) => text.en);
+  return causes.length === 0 ? [] : [`Cause: ${causes.join('. ')}`];
+}
+
 /** Returns the problem's sentence with the members' short names, and its cause if that is confirmed. */
 export function shortTextOf(problem: Problem, nameOf: (address: string) => string): string {
-  const { kind, origin, candidates = [] } = problem;
+  const { kind, origin } = problem;
   // That problem is about an entry of the connection string.
   const sentence =
     kind === 'notInEnsemble' ? sentenceOf(problem) : withMemberNames(sentenceOf(problem), nameOf);
   const path = problemKinds[kind].place === 'at' && origin?.place ? visibleName(origin.place.path) : '';
-  const causes = candidates.filter(({ status }) => status === 'confirmed').map(({ text }) => text.en);
   const place = sentence.includes(path) ? '' : ` (${path})`;
-  return `${sentence}${place}${causes.length === 0 ? '' : `. Cause: ${causes.join('. ')}`}`;
+  return [`${sentence}${place}`, ...confirmedCauseOf(problem)].join('. ');
 }
 
 export const utcText = (at: number): string => new Date(at).toISOString().replace(/T(.{8}).*/, ' $1 UTC');
@@ -43,11 +48,22 @@ function causesOf(problem: Problem): string[] {
   return listed.length === 0 ? [] : ['Possible causes:', ...listed];
 }
 
-/** Returns the path and the client that cause the problem, followed by the advice. */
-export function nextStepOf(problem: Problem, texts: Texts = problems): string {
-  const origin = originSentences(problem, 'en').map(({ key, values, subject }) =>
+const originTextsOf = (problem: Problem, texts: Texts): string[] =>
+  originSentences(problem, 'en').map(({ key, values, subject }) =>
     formatMessage(texts.origin[key], 'en', { ...values, subject: () => subject.text }),
   );
+
+/** Returns the path and the client that cause the problem, followed by the advice. */
+export function nextStepOf(problem: Problem, texts: Texts = problems): string {
   const advice = formatMessage(texts.next[problem.kind], 'en', problemFigures(problem, 'en', 'plain'));
-  return [...origin, advice, ...causesOf(problem)].join(' ');
+  return [...originTextsOf(problem, texts), advice, ...causesOf(problem)].join(' ');
+}
+
+/** The text for webhooks and Alertmanager. It has all of the advice or none, because a part may lack its warning. */
+export function alertTextOf(problem: Problem): string {
+  const sentence = `${sentenceOf(problem)}.`;
+  const whole = `${sentence} ${nextStepOf(problem)}`;
+  if (wordCount(whole) <= textWordsMax) return whole;
+  const cause = confirmedCauseOf(problem).map((text) => `${text}.`);
+  return withinWords([sentence, ...cause, ...originTextsOf(problem, problems)].join(' '));
 }

@@ -33,6 +33,8 @@ function viewOf({ name, target, delivery }: ActiveTarget, cluster: string): Aler
     type: target.type,
     addresses: mayTest ? addressesOf(target) : [],
     least: target.least,
+    paths: target.paths ? [...target.paths] : null,
+    applications: target.applications ? [...target.applications] : null,
     coversCluster: delivery.covers(cluster),
     ...delivery.results.view(),
     mayTest,

@@ -174,7 +174,7 @@ test('an alert has the cause from the log although no page is open, and none of 
   await expect.poll(() => logFindings(logged, Date.now()), { timeout: 60_000 }).toHaveLength(1);
   await rounds(30);
   const [alert] = good.take();
-  expect(alert!.text).toContain('A damaged snapshot, transaction log or epoch file. Copy its folders');
+  expect(alert!.text).toContain('Cause: A damaged snapshot, transaction log or epoch file.');
   expect(JSON.stringify(alert)).not.toContain('/secret');
   expect(JSON.stringify(await overviewOf('logged'))).toContain('/secret');
   expect(JSON.stringify(await overviewOf('logged', 'operator'))).not.toContain('/secret');

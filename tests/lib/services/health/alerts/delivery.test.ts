@@ -10,7 +10,7 @@ import { Delivery } from '@/lib/services/health/alerts/delivery';
 import { conditionOf } from '@/lib/services/health/alerts/conditions';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
 import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sent-alerts';
-import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 
@@ -213,9 +213,9 @@ test('the stored outage alerts of an earlier release become one incident', async
 
 test('Slack gets every incident within its limit, and every cluster is named in the first message', async () => {
   const sites = Array.from({ length: 25 }, (_, index) => cluster(`site-${index}`, [1]));
-  const text = 'A & B. '.repeat(80);
+  const text = 'A&B,A+B'.repeat(80);
   const conditions = sites.flatMap(({ id }) => [
-    ...['a', 'b', 'c'].map((check) => ({ ...problem('check', id), check, text })),
+    ...['a', 'b', 'c'].map((name) => ({ ...problem('backupFailing', id), target: name, text })),
     { ...problem('noneAnswers', id), text },
   ]);
   const huge = {
@@ -247,7 +247,7 @@ const found = (kind: ProblemKind, member: string | null, more: Partial<Problem> 
 });
 const named = (one: Problem, of = 'a'): Condition => conditionOf(of, one, undefined, shortNames);
 
-test('people get the sentence with short names and a confirmed cause, and webhooks keep the whole text', async () => {
+test('people get the sentence with short names and a confirmed cause, and webhooks its full address', async () => {
   const cause = (name: string, status: Candidate['status']): Candidate => ({
     cause: name,
     status,
@@ -256,7 +256,9 @@ test('people get the sentence with short names and a confirmed cause, and webhoo
     text: { en: name, zh: name },
     next: { en: 'Advice.', zh: 'Advice.' },
   });
-  const guessed = found('memberDown', '10.0.0.2:2181', { candidates: [cause('Guess', 'possible')] });
+  const guessed = found('memberDown', '10.0.0.2:2181', {
+    candidates: [cause('A long guess. '.repeat(10), 'possible')],
+  });
   const proven = { ...guessed, candidates: [cause('A full disk', 'confirmed'), ...guessed.candidates!] };
   const conditions = [named(guessed), named(proven, 'b')];
   await started(0, conditions, slack());
@@ -276,7 +278,7 @@ test('people get the sentence with short names and a confirmed cause, and webhoo
     since: '1970-01-01T00:00:00.000Z',
     incident: expect.any(String),
     event: 'opened',
-    text: `${sentenceOf(guessed)}. ${nextStepOf(guessed)} ${conditions[0]!.link}`,
+    text: `${sentenceOf(guessed)}. ${conditions[0]!.link}`,
     link: conditions[0]!.link,
   });
 });

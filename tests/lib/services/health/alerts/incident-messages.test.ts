@@ -9,6 +9,7 @@ import { AlertRounds, type Condition, type Notice } from '@/lib/services/health/
 const levels: Readonly<Record<string, number>> = {
   'memberDown zk2': 1,
   'memberDown zk3': 1,
+  'notJoined zk2': 1,
   'slowDisk zk1': 1,
   noLeader: 1,
   repeatedElections: 1,
@@ -54,7 +55,9 @@ class Person {
       this.told = null;
     } else {
       expect(event === 'opened').toBe(told === null);
-      if (told?.hasPassed === false) expect(level).toBeGreaterThan(levels[told.text]!);
+      const isFurther =
+        /^(memberDown|notJoined)/.test(text) && subjectOf(text) !== subjectOf(told?.text ?? '');
+      if (told?.hasPassed === false && !isFurther) expect(level).toBeGreaterThan(levels[told.text]!);
       this.told = { text, hasPassed: false, peak: Math.max(level, told?.peak ?? 0) };
     }
   }
@@ -106,7 +109,7 @@ function run(phases: readonly Phase[], onlyCritical = false): Person {
 const lasting = (...problems: string[]): Phase => ({ problems, rounds: 10 });
 const briefly = (...problems: string[]): Phase => ({ problems, rounds: 1 });
 
-test('an incident has one start, an update only when it gets worse, and one end, and hides no other problem', async () => {
+test('an incident has one start, an update only when it gets worse or a further member fails, and one end, and hides no other problem', async () => {
   const phase = fc.record({
     problems: fc.uniqueArray(fc.constantFrom(...Object.keys(levels), ...unrelated), {
       maxLength: 4,
@@ -162,19 +165,41 @@ test('a worse problem that passes at once is not reported, and delays the messag
   expect(log).toEqual([`opened ${down}`]);
 });
 
-test('members that fail in turn are one incident', () => {
-  const turns = Array.from({ length: 10 }, (_, index): Phase[] => [
-    { problems: [`memberDown zk${2 + (index % 2)}`], rounds: 4 },
+test('members that fail in turn are one incident, in which each failure is reported', () => {
+  const turns = [2, 3, 2].flatMap((member): Phase[] => [
+    { problems: [`memberDown zk${member}`], rounds: 4 },
     { problems: [], rounds: 4 },
   ]);
-  expect(run([...turns.flat(), lasting()]).log).toEqual(['opened memberDown zk2', 'ended memberDown zk2']);
+  expect(run([...turns, lasting()]).log).toEqual([
+    'opened memberDown zk2',
+    'changed memberDown zk3',
+    'changed memberDown zk2',
+    'ended memberDown zk2',
+  ]);
 });
 
-test('a second member is reported only if the first is silenced', () => {
-  const phases = [lasting('memberDown zk3!'), lasting('memberDown zk3!', 'memberDown zk2')];
-  expect(run(phases).log).toEqual(['opened memberDown zk3!']);
-  expect(run([phases[0]!, { ...phases[1]!, silenced: 'memberDown zk3' }]).log).toEqual([
-    'opened memberDown zk3!',
-    'changed memberDown zk2',
+test.each(['memberDown zk3', 'memberDown zk3!', 'slowDisk zk1', 'slowDisk zk1!'])(
+  'a member that fails is reported each time, although %s is open',
+  (standing) => {
+    const both = lasting(standing, 'memberDown zk2');
+    expect(run([lasting(standing), both, lasting(standing), both]).log).toEqual([
+      `opened ${standing}`,
+      'changed memberDown zk2',
+      'changed memberDown zk2',
+    ]);
+  },
+);
+
+test('two members that fail within seconds are one message, and a changed kind of failure is none', () => {
+  const { log } = run([
+    briefly('memberDown zk2'),
+    lasting('memberDown zk2', 'memberDown zk3'),
+    lasting('notJoined zk2', 'memberDown zk3'),
   ]);
+  expect(log).toEqual(['opened memberDown zk2']);
+});
+
+test('a member that fails just after the quorum has returned is reported', () => {
+  const { log } = run([lasting('noLeader!', 'memberDown zk3!'), lasting('memberDown zk2')]);
+  expect(log).toEqual(['opened noLeader!', 'changed memberDown zk2']);
 });

@@ -85,14 +85,19 @@ class AlertScene {
     await setConfiguredSettings({ ...consoleHost().settings, alerts, access });
   }
 
+  /** Lets 10 s pass, and returns the notices since the last call. */
+  async round(): Promise<ReceivedAlert[]> {
+    await clusterProber(this.settings).refresh(0);
+    await Promise.all(await runAlertRound());
+    await this.clock.advance(10_000);
+    return this.hook.take();
+  }
+
   /** Lets this time pass in rounds, and returns the notices about one kind since the last call. */
   async rounds(seconds: number, kind: string): Promise<ReceivedAlert[]> {
-    for (let passed = 0; passed < seconds; passed += 10) {
-      await clusterProber(this.settings).refresh(0);
-      await Promise.all(await runAlertRound());
-      await this.clock.advance(10_000);
-    }
-    return this.hook.take().filter((alert) => alert.kind === kind);
+    const notices: ReceivedAlert[] = [];
+    for (let passed = 0; passed < seconds; passed += 10) notices.push(...(await this.round()));
+    return notices.filter((alert) => alert.kind === kind);
   }
 
   /** Runs rounds until there is a notice about this kind. */

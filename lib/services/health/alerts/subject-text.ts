@@ -1,0 +1,64 @@
+import { shortened } from '@/lib/api/errors';
+import { visibleName } from '@/lib/base/visible-name';
+import { durationText, type Recovery } from './closing-message';
+import type { Condition, Notice } from './rounds';
+import { isOfSubject } from './storms';
+import { withinWords } from './word-limit';
+
+/** Adds to the text of a subject's notice what happened around it: to other subjects, and to ZooKeeper. Pure. */
+
+const namesMax = 4;
+const nameCharsMax = 100;
+/** The worst problem of several gets this many words. */
+const leadWordsMax = 14;
+/** Sessions expire, and the console notices that, up to this long after an outage. */
+const aftermathMs = 180_000;
+
+const figure = (count: number): string => count.toLocaleString('en');
+
+function namesOf(conditions: readonly Condition[]): string {
+  const names = conditions
+    .slice(0, namesMax)
+    .map(({ kind, target, check }) => visibleName(shortened(target ?? check ?? kind, nameCharsMax)));
+  const more = conditions.length - names.length;
+  return `${names.join(', ')}${more === 0 ? '' : ` and ${figure(more)} more`}`;
+}
+
+/** It states the order of events, and no cause. */
+function failureBefore({ since, isDown }: Condition, recovery: Recovery | undefined): string {
+  if (recovery === undefined || isDown !== true) return '';
+  if (recovery.failure === 'down') return 'ZooKeeper itself is failing. ';
+  if (recovery.failure === 'dataLost') return 'ZooKeeper has lost data. ';
+  const outage = recovery.downtimes().findLast(({ from, to }) => from <= since && since <= to + aftermathMs);
+  return outage === undefined
+    ? ''
+    : `After ZooKeeper itself was down for ${durationText(outage.to - outage.from)}: `;
+}
+
+function worseText(worst: Condition, others: readonly Condition[]): string {
+  if (others.length === 0) return worst.text;
+  const all = [worst, ...others];
+  const down = all.filter(({ isDown, application }) => isDown && application !== undefined);
+  if (down.length < 2 || down[0] !== worst)
+    return `${figure(all.length)} problems. ${withinWords(worst.text, leadWordsMax)}. Also: ${namesOf(others)}`;
+  const rest = all.length - down.length;
+  const more = rest === 0 ? '' : `. ${figure(rest)} other ${rest === 1 ? 'problem' : 'problems'}`;
+  return `${figure(down.length)} applications are down: ${namesOf(down)}${more}`;
+}
+
+function easedText({ condition, eased, others = [] }: Notice): string {
+  const names = namesOf([condition, ...others]);
+  if (others.length > 0)
+    return `${eased === 'up' ? 'No longer down' : 'No longer critical'}, but with other problems: ${names}`;
+  return `${eased === 'up' ? `${names} is no longer down.` : 'No longer critical:'} ${condition.text}`;
+}
+
+export function firingText(notice: Notice, recovery: Recovery | undefined): string {
+  const { condition, eased, others = [] } = notice;
+  if (!isOfSubject(condition)) return condition.text;
+  return eased ? easedText(notice) : `${failureBefore(condition, recovery)}${worseText(condition, others)}`;
+}
+
+/** `text` is about the end of the worst problem. */
+export const withOtherEnds = ({ others = [] }: Notice, text: string): string =>
+  others.length === 0 ? text : `${text}. Also ended: ${namesOf(others)}`;
