@@ -1,5 +1,6 @@
 import 'server-only';
 import type { Viewer } from '@/lib/access/viewer';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
 import { groupBy } from '@/lib/base/group-by';
@@ -26,9 +27,20 @@ function znodesOf({ kind, origin, words }: Problem): string[] | undefined {
   return words?.['paths']?.split(', ') ?? (origin?.place ? [origin.place.path] : undefined);
 }
 
-function degreeOf({ kind, value, isDown }: Problem): number | undefined {
+/** One problem of these kinds stands for several locks, queues or comparisons. This word counts them. */
+const countWords: Readonly<Partial<Record<ProblemKind, string>>> = {
+  ownerlessLock: 'others',
+  stuckLock: 'others',
+  stuckQueue: 'others',
+  drift: 'more',
+  notCompared: 'more',
+};
+
+function degreeOf({ kind, value, isDown, words }: Problem): number | undefined {
+  if (isSystem(kind)) return Number(isDown === true);
   if (kind === 'unlistedDown') return value;
-  return isSystem(kind) ? Number(isDown === true) : undefined;
+  const word = countWords[kind];
+  return word === undefined ? undefined : Number(words?.[word]) || 0;
 }
 
 /** `page` is the page with the evidence. */

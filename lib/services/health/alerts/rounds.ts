@@ -54,7 +54,7 @@ export type Condition = Pick<
   readonly paths?: readonly string[] | undefined;
   /** It is the outage of a cluster's only server. */
   readonly stopsCluster?: boolean | undefined;
-  /** Orders the readings of one severity: 1 if a subject is down, or the number of missing voters. */
+  /** Orders the readings of one severity: 1 if a subject is down, or a count, as of missing voters or stuck locks. */
   readonly degree?: number | undefined;
   /** A less severe finding behind an unchecked one. It can still open the alert. */
   readonly checked?: Condition | undefined;

@@ -11,7 +11,7 @@ const stormMin = 4;
 const firingWaitMs = 20_000;
 const resolvedWaitMs = 60_000;
 
-export const isOfSubject = ({ kind }: Condition): boolean => isSystem(kind) || kind === 'check';
+const isOfSubject = ({ kind }: Condition): boolean => isSystem(kind) || kind === 'check';
 
 const byHarm = ({ condition: one }: Notice, { condition: other }: Notice): number =>
   Number(isCritical(other)) - Number(isCritical(one)) ||

@@ -2,7 +2,6 @@ import { shortened } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
 import { durationText, type Recovery } from './closing-message';
 import type { Condition, Notice } from './rounds';
-import { isOfSubject } from './storms';
 import { withinWords } from './word-limit';
 
 /** Adds to the text of a subject's notice what happened around it: to other subjects, and to ZooKeeper. Pure. */
@@ -49,13 +48,12 @@ function worseText(worst: Condition, others: readonly Condition[]): string {
 function easedText({ condition, eased, others = [] }: Notice): string {
   const names = namesOf([condition, ...others]);
   if (others.length > 0)
-    return `${eased === 'up' ? 'No longer down' : 'No longer critical'}, but with other problems: ${names}`;
-  return `${eased === 'up' ? `${names} is no longer down.` : 'No longer critical:'} ${condition.text}`;
+    return `${eased === 'up' ? 'No longer down' : 'Improved'}, but still with problems: ${names}`;
+  return `${eased === 'up' ? `${names} is no longer down.` : 'Improved:'} ${condition.text}`;
 }
 
 export function firingText(notice: Notice, recovery: Recovery | undefined): string {
   const { condition, eased, others = [] } = notice;
-  if (!isOfSubject(condition)) return condition.text;
   return eased ? easedText(notice) : `${failureBefore(condition, recovery)}${worseText(condition, others)}`;
 }
 

@@ -125,6 +125,33 @@ test('a critical finding does not hide the outage of its own application', async
   expect((await pass(120, [down('pay')])).chat).toEqual(['a: Worse: pay has no provider']);
 });
 
+test.each([
+  ['stuckQueue', { others: 'no' }, { others: '1' }, 'and 1 other queue'],
+  ['drift', { more: 'no' }, { more: '2' }, '2 saved comparisons'],
+  ['notCompared', { more: 'no' }, { more: '1' }, 'nor could 1 other'],
+] as const)('a standing %s hides no second one', async (kind, one, two, counted) => {
+  const found = (words: object) => {
+    const given = { path: '/jobs', comparison: 'daily', fault: 'x', several: 'no', ...words };
+    return [finding('', '', { kind, target: undefined, tone: 'warn', against: 1, words: given })];
+  };
+  await pass(120, found(one));
+  for (let turn = 0; turn < 2; turn += 1) {
+    expect((await pass(120, found(two))).chat).toEqual([expect.stringContaining(counted)]);
+    expect((await pass(120, found(one))).chat).toEqual([expect.stringMatching(/^a: Improved: /)]);
+  }
+});
+
+test('behind one address, a further missing voter sends a message', async () => {
+  const missing = (value: number) => [
+    finding('', '', { kind: 'unlistedDown', target: undefined, value, against: 5, words: { shared: 'yes' } }),
+  ];
+  await pass(120, missing(1));
+  for (let turn = 0; turn < 2; turn += 1) {
+    expect((await pass(120, missing(2))).chat).toEqual(['a: Also: The leader is missing 2 of 5 voters']);
+    expect((await pass(120, missing(1))).chat).toEqual([]);
+  }
+});
+
 test('300 applications that vanish within 20 s are one message, which names the worst and ZooKeeper’s outage', async () => {
   now = 200_000;
   const downtimes = () => [{ from: 60_000, to: 150_000 }];
