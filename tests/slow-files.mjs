@@ -39,7 +39,8 @@ export const slowFiles = {
     assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
     snapshots/upload users/users`,
   'lib/services/health': `
-    alerts/unchecked-kinds alerts/unchecked-systems alerts/watch-messages checks/checks diagnosis/checks-off
+    alerts/unchecked-console alerts/unchecked-kinds alerts/unchecked-members alerts/unchecked-systems
+    alerts/watch-messages checks/checks diagnosis/checks-off
     diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents
     diagnosis/impact diagnosis/latency diagnosis/missing-members diagnosis/quota-uses diagnosis/slow-impact
     diagnosis/slow-probes dubbo-service lens-sessions lenses lenses-new lenses-recorded lenses-watched

@@ -11,6 +11,7 @@ import { restoreMarkOf } from '@/lib/launch/data-folder';
 import { archiver, startArchives } from '@/lib/services/bulk/archive/archiver';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
+import { consoleAbsenceChecker } from '@/lib/services/health/alerts/absence';
 import { consoleProblems } from '@/lib/services/health/alerts/console-problems';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { archiveMetricsText } from '@/lib/services/health/self-monitoring/archive-metrics';
@@ -158,6 +159,28 @@ test('a folder that is not mounted is a problem, and no first installation', asy
   expect([kinds(), archiveMetricsText()]).toEqual([['archiveFailing'], expect.stringContaining('failing 1')]);
   fs.renameSync(at('unmounted'), folder);
   expect([await save(), kinds()]).toEqual([null, []]);
+});
+
+test('after a restart, a failed archive is unchecked until the location can be read', async () => {
+  const alert = {
+    cluster: '',
+    kind: 'archiveFailing',
+    member: null,
+    tone: 'warn',
+    since: 0,
+    text: '',
+  } as const;
+  const gap = () => consoleAbsenceChecker([])(alert)?.en;
+  await start('old');
+  expect([await save(), gap()]).toEqual([null, undefined]);
+  fs.renameSync(folder, at('unmounted'));
+  expect(await save()).toContain('mount its disk');
+  await start('old');
+  expect(gap()).toBe('the console has no current reading');
+  startArchives();
+  await expect.poll(gap).toBe('the console cannot read the archive location');
+  fs.renameSync(at('unmounted'), folder);
+  expect([await save(), gap()]).toEqual([null, undefined]);
 });
 
 test('commands do not keep an empty folder from being restored, and a first user is no reason to ignore archives', async () => {

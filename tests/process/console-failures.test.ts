@@ -22,6 +22,7 @@ import { Task } from '@/lib/services/core/periodic/tasks';
 import { loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { startBackgroundWork } from '@/lib/services/start';
 import { clock as consoleClock } from '@/lib/config/clock';
+import { absenceChecker } from '@/lib/services/health/alerts/absence';
 import { databaseProblems } from '@/lib/services/health/alerts/stored-data-problems';
 import { readKnownDatabases, recordDatabases } from '@/lib/store/files/known-databases';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
@@ -212,6 +213,25 @@ test('a recorder that keeps failing is a problem, and so is a file that it sets 
   await notice('resolved', 'recorderStopped');
   rmSync(`${file}.damaged`);
   await notice('resolved', 'historyDamaged');
+});
+
+test('a recorder that is not in sync has not recovered, unless it is turned off', async () => {
+  const alert = {
+    cluster: 'prod',
+    kind: 'recorderStopped',
+    member: null,
+    tone: 'warn',
+    since: 0,
+    text: '',
+  } as const;
+  const gap = () => absenceChecker(consoleHost().settings.clusters[0]!, [])(alert)?.en;
+  mkdirSync(stored('recorder'), { recursive: true });
+  writeFileSync(stored('recorder', 'prod'), 'not a folder');
+  await start({ history: { ...defaultHistorySettings, recorder: true } });
+  expect(await passUntil('the recorder starts', gap)).toBe('the recorder is not in sync yet');
+  await restart(() => undefined);
+  await clock.advance(10_000);
+  expect(gap()).toBeUndefined();
 });
 
 test('a lost clusters.key is reported before and after a restart, and putting it back ends that', async () => {
