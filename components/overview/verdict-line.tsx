@@ -78,6 +78,7 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
     // A lower bound has no room for the assumption that it rests on.
     canLose: canLose ?? (assumes.length === 0 ? canLoseAtLeast : 0),
     all: voters,
+    outages: line.problem?.words?.['outages'] ?? '',
     assumes: new Intl.ListFormat(locale).format(assumes.map((name) => t(`assumes.${name}`))),
   };
   return (

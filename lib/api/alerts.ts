@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs } from './common';
-import { problem, silence } from './problems';
+import { moreProblems, problem, silence } from './problems';
 
 /** GET /alerts: a cluster's problems, and where their alerts go. POST /alert-targets/:id/test sends a test alert. */
 
@@ -59,7 +59,7 @@ const heartbeatView = z.object({
 });
 export type HeartbeatView = z.infer<typeof heartbeatView>;
 
-export const pastProblem = z.object({ problem, began: epochMs, ended: epochMs });
+export const pastProblem = z.object({ problem, began: epochMs, ended: epochMs, more: moreProblems });
 export type PastProblem = z.infer<typeof pastProblem>;
 
 export const alertsResponse = z.object({

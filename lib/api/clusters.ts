@@ -63,6 +63,17 @@ export const clusterHealth = z.object({
   problemCount: z.int(),
   /** How many of them do not change the verdict, because they are about an application, a client or the console. */
   otherProblemCount: z.int(),
+  /** The applications, brokers and other subjects that serve nobody. Absent if there are none. They never change `verdict`. */
+  downSubjects: z
+    .object({
+      names: z.array(z.string()).describe('The first two of `count`.'),
+      count: z.int(),
+      tone: z.enum(['warn', 'danger']),
+      isUnchecked: z.boolean().describe('They were down at their last reading, and cannot be checked now.'),
+    })
+    .optional(),
+  /** The number of critical problems on the caller's Alerts page. Only if the request has an `id`. */
+  criticalCount: z.int().optional(),
   /** ZooKeeper's own verdict, as on the Overview. */
   verdict: z.object({
     title: z.enum(verdictTitles),

@@ -250,7 +250,7 @@ export const overviewResponse = z.object({
   setBack: zxidRegression.nullable(),
   /** Null unless a rolling restart is running. */
   restart: restartProgress.nullable(),
-  /** Most severe first. */
+  /** Most urgent first: by severity, and then by whom they affect. */
   problems: z.array(problem),
   /** Informational findings that need no action. */
   notes: z.array(problem),

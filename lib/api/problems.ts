@@ -43,6 +43,8 @@ export const problem = z.object({
   tone: z.enum(['note', 'warn', 'danger']),
   /** Null if the problem affects all members. */
   member: z.string().nullable(),
+  /** Set if `member` is an observer. */
+  isOfObserver: z.literal(true).optional(),
   /** The name of the check, for that kind. */
   check: z.string().optional(),
   /** What it is about: an application, a broker, a topic, a check's znode, an alert target, a backup schedule, a task or a file. */
@@ -57,6 +59,8 @@ export const problem = z.object({
   paths: z.array(z.string()).optional(),
   /** When the problem began, within the range of the console's samples. */
   since: epochMs,
+  /** Set if the timeline has another start than `since`, as for a problem that returned within a minute. Pages show this one. */
+  began: epochMs.optional(),
   /** The abnormal value: milliseconds, a count or bytes. */
   value: z.number(),
   /** The reference value: that of the other members, the limit, or an earlier value. */
@@ -77,6 +81,11 @@ export const problem = z.object({
 });
 export type Problem = z.infer<typeof problem>;
 export type ProblemOf<Kind extends ProblemKind> = Problem & { kind: Kind };
+
+export const moreProblems = z
+  .int()
+  .optional()
+  .describe('How many more problems of this kind began within the same five minutes, and are not listed.');
 
 /** A metric of the busiest member, now, an hour ago and a day ago. */
 export const difference = z.object({

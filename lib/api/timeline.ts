@@ -6,7 +6,7 @@ import { faultCode } from './fault-code';
 import { noteLengthMax } from './limits';
 import { metricsQuery } from './metrics';
 import { leaderTerm } from './overview';
-import { problem } from './problems';
+import { moreProblems, problem } from './problems';
 import { restartView } from './restarts';
 
 /**
@@ -64,7 +64,7 @@ export const timelineEntry = z.discriminatedUnion('kind', [
     member: z.string().nullable(),
     role: z.string().nullable(),
   }),
-  z.object({ ...when, kind: z.literal('problem'), problem }),
+  z.object({ ...when, kind: z.literal('problem'), problem, more: moreProblems }),
   z.object({
     ...when,
     kind: z.literal('change'),

@@ -100,6 +100,7 @@ interface HealthVerdict {
     | 'unreached'
     | 'strangers'
     | 'recovered'
+    | 'returning'
     | 'zxidBack'
     | 'assumed'
     | 'weighted'
@@ -262,7 +263,8 @@ function findingOf(health: Subject): Finding {
   const note = isWhole || absentOf(health).length === 0 ? leadingNote(health) : undefined;
   const problem = restartsIn(own) ?? problems.find(affectsVerdict) ?? note;
   // While all voters serve, their number has nothing to do with a problem.
-  const detail = problem?.kind === 'recentOutage' ? 'recovered' : problem && isWhole ? null : tolerance;
+  const recovery = problem?.words?.['outages'] === undefined ? 'recovered' : 'returning';
+  const detail = problem?.kind === 'recentOutage' ? recovery : problem && isWhole ? null : tolerance;
   const warning = (title: HealthVerdict['title']): Finding => ({ title, tone: 'warn', problem, detail });
   // Clients that close their sessions look like a deployment.
   const hasLeft = isWhole && problem?.tone === 'note' && problem.words?.['why'] !== 'expired';
@@ -302,6 +304,13 @@ function observedOf(
   return state(votersUp < voters ? 'missing' : 'noSpare');
 }
 
+/** Programs still get a warning after an outage. People see green, unless the trouble keeps returning. */
+const hasRecovered = (health: Subject, { title, problem }: Finding): boolean =>
+  title === 'recovered' &&
+  problem?.words?.['outages'] === undefined &&
+  growthOf(health) === null &&
+  criteriaInDoubt(health.criteria).length === 0;
+
 function lineOf(health: Subject, finding: Finding): FirstLine {
   const { quorum, criteria } = health;
   const { problem = null } = finding;
@@ -314,7 +323,8 @@ function lineOf(health: Subject, finding: Finding): FirstLine {
   // The sentence names the members that do not answer. Any other voter that may be up makes this a lower bound.
   const isCount = quorum.voters !== null && (quorum.votersUnknown ?? 0) <= absentOf(health).length;
   const hasVoters = said.observed === 'ensembleUp' || (works && addsVoters && isCount);
-  const calm = finding.tone !== 'good' ? null : areVerified(health) ? 'healthy' : 'working';
+  const isGreen = finding.tone === 'good' || hasRecovered(health, finding);
+  const calm = !isGreen ? null : areVerified(health) ? 'healthy' : 'working';
   return { problem, ...said, requests, voters: hasVoters ? { up: votersUp, all: voters } : null, calm };
 }
 

@@ -46,6 +46,7 @@ export const overview = {
       weighted: 'Writes can stop if one more voter fails.',
       leaderless: 'The console cannot rule out a quorum among other voters.',
       recovered: 'The cluster works again.',
+      returning: 'The cluster works now, but it has failed {outages} times in 30 minutes.',
       zxidBack: 'Members refuse clients that have seen the newer data, until these clients restart.',
       electing: 'Writes pause briefly while the leader restarts.',
       unknown: 'The console cannot determine whether writes work.',

@@ -48,6 +48,7 @@ export const overview: Translation<typeof source> = {
       weighted: '再有 1 台投票服务器故障，就可能无法写入。',
       leaderless: '不排除其他投票服务器已形成多数派。',
       recovered: '服务现已恢复。',
+      returning: '服务现已恢复，但 30 分钟内已中断 {outages} 次。',
       zxidBack: '服务器会拒绝见过较新数据的客户端，直到这些客户端重启。',
       electing: 'Leader 重启期间，写入会短暂中断。',
       unknown: '控制台无法判断能否写入。',

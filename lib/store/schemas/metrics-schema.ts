@@ -81,4 +81,6 @@ export const metricsMigrations: readonly string[] = [
    CREATE INDEX usageSummariesByTime ON usageSummaries (at);`,
   // The recent episodes in which clients suffered, and the observed time and downtime of each hour.
   'CREATE TABLE harmRecords (cluster TEXT PRIMARY KEY, record TEXT NOT NULL);',
+  // Thousands of problems can begin at once, and each looks up its last period.
+  'CREATE INDEX problemsBySubject ON problems (cluster, kind, member);',
 ];

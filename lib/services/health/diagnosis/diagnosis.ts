@@ -10,7 +10,7 @@ import { isFrozen } from '@/lib/config/snapshot';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
-import { trackedSince } from '../periods/tracked-periods';
+import { withTrackedStart } from '../periods/tracked-periods';
 import { baselinesOf } from './evidence/baselines';
 import { judgeCriteria } from './criteria';
 import { diagnose } from './diagnose';
@@ -52,7 +52,7 @@ function factsFor(cluster: ClusterSettings, viewer: Viewer, now: number): Facts 
 function findingsFrom(cluster: ClusterSettings, viewer: Viewer, facts: Facts): Problem[] {
   const found = caches(cluster)
     .diagnosis(facts, diagnose)
-    .map((problem) => ({ ...problem, since: trackedSince(cluster.id, problem) }));
+    .map((problem) => withTrackedStart(cluster.id, problem));
   const known = originsOf(cluster);
   const explained = seesAllProblems(viewer.reach)
     ? known.explain(found, facts.now)

@@ -8,8 +8,10 @@ import type {
   SessionView,
 } from '@/lib/api/clusters';
 import { withoutReasoning } from '@/lib/api/causes';
+import { downSubjectsOf } from '@/lib/api/down-subjects';
 import { criteriaIn } from '@/lib/api/health-criteria';
 import { membersUpOf } from '@/lib/api/members-up';
+import type { Problem } from '@/lib/api/problems';
 import { redundancyOf } from '@/lib/api/redundancy';
 import { affectsVerdict, ensembleStatusOf, growthOf, toneForPrograms, verdictOf } from '@/lib/api/verdict';
 import { memberName } from '@/lib/base/connection-string';
@@ -32,7 +34,8 @@ import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { knownCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { applicationCount } from '../lenses/views';
-import { visibleConsoleProblems } from '../alerts/console-problems';
+import { visibleConsoleProblems, withConsoleProblems } from '../alerts/console-problems';
+import { withUncheckedProblems } from '../alerts/unchecked-problems';
 import { runningRestart } from './running-restart';
 import { shortNamesOf } from '../recovery/short-names';
 import { snapshotView } from './snapshot-view';
@@ -49,10 +52,16 @@ function verdictView(health: Parameters<typeof verdictOf>[0]): ClusterHealth['ve
   return { title, tone, votersDown: voters - votersUp, growth: growthOf(health), unchecked, line };
 }
 
+function criticalCountOf(cluster: string, problems: readonly Problem[], viewer: Viewer): number {
+  const listed = withConsoleProblems(withUncheckedProblems(problems, cluster, viewer), cluster);
+  return listed.filter(({ tone }) => tone === 'danger').length;
+}
+
 function clusterHealth(
   settings: ClusterSettings,
   viewer: Viewer,
   restart: ClusterView['restart'],
+  isAlone: boolean,
 ): ClusterHealth | null {
   const rows = clusterProber(settings).list();
   const readings = rows.flatMap(({ reading }) => reading ?? []);
@@ -89,6 +98,8 @@ function clusterHealth(
     problems: problems.slice(0, problemsMax),
     problemCount: problems.length,
     otherProblemCount: problems.filter((problem) => !affectsVerdict(problem)).length,
+    downSubjects: downSubjectsOf(problems) ?? undefined,
+    criticalCount: isAlone ? criticalCountOf(settings.id, problems, viewer) : undefined,
     verdict: verdictView({
       members: rows.map((row, index) => {
         return { name: row.name, role: roleOf(row), up: readings[index]!.up, blindSpots: blindSpotsOf(row) };
@@ -129,8 +140,12 @@ function sessionFor(settings: ClusterSettings): SessionView {
   return currentPermissions(settings.id).hasAll('read') ? view : { ...view, zxid: '0x0' };
 }
 
-/** Returns the view of a cluster for browsers: its names and its session state, without secrets. */
-export function clusterView(settings: ClusterSettings, viewer = currentViewer(settings.id)): ClusterView {
+/** Returns the view of a cluster for browsers: its names and its session state, without secrets. `isAlone` adds what is too costly for a list. */
+export function clusterView(
+  settings: ClusterSettings,
+  viewer = currentViewer(settings.id),
+  isAlone = false,
+): ClusterView {
   const restart = runningRestart(settings);
   return {
     id: settings.id,
@@ -160,7 +175,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     saslUser: settings.sasl?.username ?? settings.kerberos?.principal ?? null,
     usesKerberos: settings.kerberos !== null,
     session: sessionFor(settings),
-    health: clusterHealth(settings, viewer, restart),
+    health: clusterHealth(settings, viewer, restart, isAlone),
     restart,
     applications: applicationCount(settings),
     jobs: activeJobs(settings),
@@ -181,5 +196,6 @@ export function listClusters(query: ClustersQuery = {}): ClustersResponse {
   const listed =
     query.id === undefined ? knownClusters(query.limit, isNamed) : [knownCluster(query.id) ?? []].flat();
   const details = Object.keys(query).length === 0 ? listDetails() : { version: consoleHost().version };
-  return { clusters: listed.map((cluster) => clusterView(cluster)), ...details };
+  const clusters = listed.map((one) => clusterView(one, currentViewer(one.id), query.id !== undefined));
+  return { clusters, ...details };
 }

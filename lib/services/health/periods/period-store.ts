@@ -4,6 +4,7 @@ import { subjectOf } from '@/lib/api/problem-kinds';
 import { problem as problemSchema } from '@/lib/api/problems';
 import { parseStored } from '@/lib/base/stored-json';
 
+import { burst } from './bursts';
 import type { Period } from './periods';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { clustersIn, writeInSteps } from '@/lib/services/core/databases/steps';
@@ -12,6 +13,8 @@ import { clustersIn, writeInSteps } from '@/lib/services/core/databases/steps';
 
 export const problemsKeptMs = 90 * 86_400_000;
 export const problemsKeptMax = 2_000;
+/** The rest of a burst has a limit of its own, so that it displaces nothing else. */
+const surplusKeptMax = 5_000;
 
 interface PeriodRow {
   readonly began: number;
@@ -28,6 +31,12 @@ function periodOf({ problem: text, ...row }: PeriodRow): Period {
 }
 
 const columns = 'began, seen, ended, problem';
+
+/** The problems of a burst beyond its worst ones. */
+const isSurplus = `row_number() OVER (
+  PARTITION BY kind, CAST(began / ${burst.spanMs} AS INTEGER)
+  ORDER BY iif(json_valid(problem), problem ->> 'tone', NULL) = 'danger' DESC, iif(json_valid(problem), problem ->> 'affected', NULL) DESC
+) > ${burst.listedMax}`;
 
 export class PeriodStore {
   constructor(private readonly db: Db) {}
@@ -56,7 +65,12 @@ export class PeriodStore {
         subjectOf(problem) ?? '',
         seen,
         ended,
-        JSON.stringify({ ...withoutReasoning(problem), unchecked: undefined, isEndUnknown }),
+        JSON.stringify({
+          ...withoutReasoning(problem),
+          began: undefined,
+          unchecked: undefined,
+          isEndUnknown,
+        }),
       );
   }
 
@@ -68,11 +82,14 @@ export class PeriodStore {
     return rows.all(cluster).map(periodOf);
   }
 
-  /** Returns the periods that overlap the range, newest first. */
+  /** Returns the periods that overlap the range, newest first. The limit first cuts bursts, and then the oldest. */
   list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Period[] {
     const rows = this.db
       .prepare<PeriodRow>(
-        `SELECT ${columns} FROM problems WHERE cluster = ? AND began <= ? AND seen >= ? ORDER BY began DESC LIMIT ?`,
+        `SELECT * FROM (
+           SELECT ${columns} FROM problems WHERE cluster = ? AND began <= ? AND seen >= ?
+           ORDER BY ${isSurplus}, began DESC LIMIT ?
+         ) ORDER BY began DESC`,
       )
       .all(cluster, to, from, limit);
     return rows.map(periodOf);
@@ -82,7 +99,8 @@ export class PeriodStore {
   last(cluster: string, kind: string, subject: string | null): Period | null {
     const row = this.db
       .prepare<PeriodRow>(
-        `SELECT ${columns} FROM problems WHERE cluster = ? AND kind = ? AND member = ? ORDER BY seen DESC, began DESC LIMIT 1`,
+        `SELECT ${columns} FROM problems INDEXED BY problemsBySubject
+         WHERE cluster = ? AND kind = ? AND member = ? ORDER BY seen DESC, began DESC LIMIT 1`,
       )
       .get(cluster, kind, subject ?? '');
     return row === undefined ? null : periodOf(row);
@@ -93,14 +111,17 @@ export class PeriodStore {
     const clusters = this.db.prepare<{ name: string }>(clustersIn('problems')).all();
     const expired = this.db.prepare('DELETE FROM problems WHERE cluster = ?1 AND began < ?2 AND seen < ?2');
     const surplus = this.db.prepare(
-      `DELETE FROM problems WHERE cluster = ? AND began <= (
-         SELECT began FROM problems WHERE cluster = ? ORDER BY began DESC LIMIT 1 OFFSET ?)`,
+      `DELETE FROM problems WHERE cluster = ?1 AND ended IS NOT NULL AND (began, kind, member) IN (
+         SELECT began, kind, member FROM (
+           SELECT *, row_number() OVER (PARTITION BY isSurplus ORDER BY began DESC) AS place FROM (
+             SELECT began, kind, member, ${isSurplus} AS isSurplus FROM problems WHERE cluster = ?1)
+         ) WHERE place > iif(isSurplus, ?2, ?3))`,
     );
     return writeInSteps(this.db, () => {
       const cluster = clusters.pop()?.name;
       if (cluster === undefined) return false;
       expired.run(cluster, now - problemsKeptMs);
-      surplus.run(cluster, cluster, problemsKeptMax);
+      surplus.run(cluster, surplusKeptMax, problemsKeptMax);
       return true;
     });
   }

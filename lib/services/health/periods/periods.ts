@@ -1,7 +1,9 @@
-import { isOutageKind, problemKinds, subjectOf } from '@/lib/api/problem-kinds';
+import { isOutageKind, problemKinds } from '@/lib/api/problem-kinds';
+import { problemKey } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { isInFuture } from '@/lib/base/clock-history';
-import { isGraver, isSamePhase, isSameTopic, worse } from './phases';
+import { groupBy } from '@/lib/base/group-by';
+import { hasOwnSubject, isGraver, isSamePhase, isSameTopic, worse } from './phases';
 
 /** Derives the start and end of each phase of a problem from successive diagnoses. Pure. */
 
@@ -40,9 +42,22 @@ const findAgainMs = 90_000;
 const phaseMinMs = 30_000;
 
 /** The fields that identify a problem and its start. */
-export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origin'>;
+export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'target' | 'since' | 'origin'>;
 
-const keyOf = (problem: Onset): string => JSON.stringify([problem.kind, subjectOf(problem)]);
+/** Each diagnosis looks up all its problems in the same list, which is never changed. */
+const indexes = new WeakMap<readonly Period[], Map<string, Period[]>>();
+
+/** Returns the newest period of a problem, if that may continue. */
+function periodOf(
+  problem: Onset,
+  tracked: readonly Period[],
+  now: number,
+  startedAt: number,
+): Period | undefined {
+  const index = indexes.get(tracked) ?? groupBy(tracked, (one) => problemKey(one.problem));
+  indexes.set(tracked, index);
+  return index.get(problemKey(problem))?.find((one) => mayContinue(one, now, startedAt));
+}
 
 /** `startedAt` is the start of the console. */
 export function mayContinue({ began, seen }: Period, now: number, startedAt: number): boolean {
@@ -55,11 +70,11 @@ export function mayContinue({ began, seen }: Period, now: number, startedAt: num
 export function sinceOf(problem: Onset, tracked: readonly Period[], now: number, startedAt: number): number {
   const { kind, since, origin } = problem;
   const meaning = problemKinds[kind].since;
-  if (meaning !== 'reading' && Math.abs(since - startedAt) > findAgainMs) return since;
-  const period = tracked.find(
-    (one) => keyOf(one.problem) === keyOf(problem) && mayContinue(one, now, startedAt),
-  );
+  const isSubject = hasOwnSubject(problem);
+  if (!isSubject && meaning !== 'reading' && Math.abs(since - startedAt) > findAgainMs) return since;
+  const period = periodOf(problem, tracked, now, startedAt);
   if (period === undefined || meaning === 'baseline') return since;
+  if (isSubject) return isCorrection(period, since) ? since : period.began;
   // One problem represents all znodes of its kind, and the viewer may see a different one than the console.
   const isSame =
     origin?.place?.path === undefined || origin.place.path === period.problem.origin?.place?.path;
@@ -69,6 +84,22 @@ export function sinceOf(problem: Onset, tracked: readonly Period[], now: number,
 }
 
 const isBaseline = ({ kind }: Problem): boolean => problemKinds[kind].since === 'baseline';
+
+const isCorrection = ({ began, notBefore = Infinity }: Period, since: number): boolean =>
+  since < began && since > notBefore;
+
+/** Returns the start that the timeline has for a problem. Alerts go by its `since`, so that a brief return sends none. */
+export function beganOf(
+  problem: Problem,
+  tracked: readonly Period[],
+  now: number,
+  startedAt: number,
+): number {
+  const period = periodOf(problem, tracked, now, startedAt);
+  if (period === undefined || !isSamePhase(period.problem, problem)) return problem.since;
+  if (isBaseline(problem)) return period.began;
+  return isCorrection(period, problem.since) ? problem.since : Math.min(period.began, period.problem.since);
+}
 
 /** `last` is the problem's previous period, which ended too long ago to be tracked. */
 function started(problem: Problem, now: number, last: Period | null, notBefore: number): Period[] {
@@ -82,10 +113,11 @@ function started(problem: Problem, now: number, last: Period | null, notBefore: 
 
 /** One silence of a member can be described in two ways in turn. The second description does not hold from its start. */
 function endOfOtherOutage(problem: Problem, tracked: readonly Period[], now: number): number {
+  if (!isOutageKind(problem.kind)) return 0;
   const isOther = ({ kind, member }: Problem): boolean =>
     member !== null && member === problem.member && kind !== problem.kind && isOutageKind(kind);
   const ends = tracked.filter((period) => isOther(period.problem)).map(({ seen }) => Math.min(seen, now));
-  return isOutageKind(problem.kind) ? Math.max(0, ...ends) : 0;
+  return Math.max(0, ...ends);
 }
 
 /** The `since` of a later phase is usually still that of the first. */
@@ -99,7 +131,7 @@ function phaseStart(before: Period, found: Problem, now: number): number {
 function withReading(period: Period, found: Problem): Period {
   const problem = worse(period.problem, found);
   if (isBaseline(found)) return { ...period, problem };
-  if (found.since >= period.began || found.since <= (period.notBefore ?? Infinity))
+  if (!isCorrection(period, found.since))
     return { ...period, problem: { ...problem, since: period.problem.since } };
   const { since } = found;
   return { ...period, problem: { ...problem, since }, began: since, formerBegan: period.began };
@@ -136,11 +168,13 @@ function continued(before: Period, found: Problem, now: number): Period[] {
   ];
 }
 
-/** Whether the periods differ in a way that must be stored at once. */
-export function hasNewBounds(before: readonly Period[], after: readonly Period[]): boolean {
-  const boundsOf = ({ problem, began, ended }: Period): string => `${keyOf(problem)} ${began} ${ended}`;
+const startKeyOf = ({ problem, began }: Period): string => `${problemKey(problem)} ${began}`;
+
+/** Returns the periods that must be stored at once, because they have another start or end. */
+export function withNewBounds(before: readonly Period[], after: readonly Period[]): Period[] {
+  const boundsOf = (period: Period): string => `${startKeyOf(period)} ${period.ended}`;
   const known = new Set(before.map(boundsOf));
-  return after.some((period) => !known.has(boundsOf(period)));
+  return after.filter((period) => !known.has(boundsOf(period)));
 }
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
@@ -161,10 +195,10 @@ export function trackPeriods(
     tracked
       .filter(isRecent)
       .reverse()
-      .map((period) => [keyOf(period.problem), period]),
+      .map((period) => [problemKey(period.problem), period]),
   );
   const current = found.flatMap((problem) => {
-    const before = known.get(keyOf(problem));
+    const before = known.get(problemKey(problem));
     if (before !== undefined) return continued(before, problem, now);
     const notBefore = endOfOtherOutage(problem, tracked, now);
     return started(
@@ -174,9 +208,9 @@ export function trackPeriods(
       notBefore,
     );
   });
-  const followed = new Set(found.map((problem) => known.get(keyOf(problem))));
-  const isReopened = ({ problem, began }: Period): boolean =>
-    current.some((one) => one.began === began && keyOf(one.problem) === keyOf(problem));
+  const followed = new Set(found.map((problem) => known.get(problemKey(problem))));
+  const starts = new Set(current.map(startKeyOf));
+  const isReopened = (period: Period): boolean => starts.has(startKeyOf(period));
   const absent = tracked.filter(
     (period) => !followed.has(period) && (period.ended === null || isRecent(period)) && !isReopened(period),
   );

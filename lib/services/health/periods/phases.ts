@@ -1,5 +1,6 @@
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { isSystem } from '@/lib/base/systems';
 
 /**
  * A problem of one kind and member can change what it says: a lock is released and another is stuck, or an election
@@ -37,6 +38,10 @@ const isLowerWorse: ReadonlySet<ProblemKind> = new Set([
 ] as const);
 const toneRanks = { note: 0, warn: 1, danger: 2 } as const;
 
+/** An application, a broker or a check's znode has one period, however the wording and the counts of its problem change. */
+export const hasOwnSubject = ({ kind, target }: Pick<Problem, 'kind' | 'target'>): boolean =>
+  target !== undefined && (kind === 'check' || isSystem(kind));
+
 /** Other kinds only add a path as a clue to the cause. */
 function pathOf({ kind, origin }: Problem): string | undefined {
   const { place, verdict } = problemKinds[kind];
@@ -62,15 +67,18 @@ export function isSameTopic(one: Problem, other: Problem): boolean {
 }
 
 export const isSamePhase = (one: Problem, other: Problem): boolean =>
-  isSameTopic(one, other) && stateOf(one) === stateOf(other);
+  hasOwnSubject(one) || (isSameTopic(one, other) && stateOf(one) === stateOf(other));
 
 /** Whether a new phase must be recorded however brief it is. */
 export const isGraver = (found: Problem, kept: Problem): boolean =>
   toneRanks[found.tone] > toneRanks[kept.tone] ||
   (found.kind === 'noLeader' && found.tone === kept.tone && found.value < kept.value);
 
-/** Returns the worse of two readings of one phase. The severity counts before the value. */
+/** Returns the worse of two readings of one phase. The severity counts before the effect, and that before the value. */
 export function worse(kept: Problem, found: Problem): Problem {
   const rise = isLowerWorse.has(found.kind) ? kept.value - found.value : found.value - kept.value;
-  return (toneRanks[found.tone] - toneRanks[kept.tone] || rise) > 0 ? found : kept;
+  const harm =
+    Number(found.isDown ?? false) - Number(kept.isDown ?? false) ||
+    (found.affected ?? 0) - (kept.affected ?? 0);
+  return (toneRanks[found.tone] - toneRanks[kept.tone] || harm || rise) > 0 ? found : kept;
 }

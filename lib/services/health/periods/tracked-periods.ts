@@ -7,7 +7,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { absenceStarts, type AbsenceStarts } from './absences';
 import { PeriodStore } from './period-store';
-import { sinceOf, trackPeriods, type Onset, type Period } from './periods';
+import { beganOf, sinceOf, trackPeriods, type Onset, type Period } from './periods';
 
 /** The periods of a cluster's current problems. They give each problem one start on all pages, also after a restart. */
 
@@ -57,4 +57,12 @@ export function trackedSince(cluster: string, problem: Onset): number {
   return tracked === undefined
     ? problem.since
     : sinceOf(problem, tracked.periods, clock.now(), tracked.startedAt);
+}
+
+/** Gives a problem of a diagnosis the start of its period. */
+export function withTrackedStart(cluster: string, found: Problem): Problem {
+  const problem = { ...found, since: trackedSince(cluster, found) };
+  const tracked = trackedPeriods.made(cluster);
+  const began = tracked && beganOf(problem, tracked.periods, clock.now(), tracked.startedAt);
+  return began === undefined || began === problem.since ? problem : { ...problem, began };
 }

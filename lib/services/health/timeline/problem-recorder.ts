@@ -12,7 +12,7 @@ import { Task } from '@/lib/services/core/periodic/tasks';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { PeriodStore } from '../periods/period-store';
-import { hasNewBounds } from '../periods/periods';
+import { withNewBounds } from '../periods/periods';
 import { trackedPeriods, trackProblems } from '../periods/tracked-periods';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
@@ -70,13 +70,12 @@ class ProblemRecorder {
     const tracked = trackedPeriods(id);
     const before = tracked.periods;
     const periods = trackProblems(id, backgroundProblemsOf(cluster), now);
-    const isNew = hasNewBounds(before, periods);
+    this.store.put(id, withNewBounds(before, periods));
     const isDue =
       periods.some(({ ended }) => ended === null) &&
       Math.abs(now - (this.writtenAt.get(cluster) ?? 0)) >= writeEveryMs;
-    if (!isNew && !isDue) return;
+    if (!isDue) return;
     this.writtenAt.set(cluster, now);
-    if (isNew) return this.store.put(id, periods);
     // It reads the periods when it runs, because a problem may have ended by then.
     writeLater(metricsDatabase(), `problems ${id}`, () => this.store.write(id, tracked.periods));
   }

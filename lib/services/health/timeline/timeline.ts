@@ -4,13 +4,15 @@ import type { ClusterPermissions } from '@/lib/access/roles';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import type { ChangeRow } from '@/lib/api/changes';
 import { windowOf } from '@/lib/api/metrics';
+import type { Problem } from '@/lib/api/problems';
 import type { TimelineEntry, TimelineKind, timelineQuery, TimelineResponse } from '@/lib/api/timeline';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
-import { problemWithin } from '../diagnosis/shown-problems';
+import { withUncheckedProblems } from '../alerts/unchecked-problems';
+import { problemsOf } from '../diagnosis/diagnosis';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { copyFrom } from '@/lib/services/core/journal/stored-change';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -24,9 +26,9 @@ import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
 import { PeriodStore } from '../periods/period-store';
-import { periodGapMaxMs } from '../periods/periods';
 import { electionsOf } from './elections';
 import { outageEntriesOf } from './outage-entries';
+import { problemEntriesOf } from './problem-entries';
 import { withRestarts } from './restart-entries';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
@@ -41,6 +43,8 @@ const eventsMax = 2_000;
 const termsMax = 500;
 /** How many changes are scanned for a user who may see only some. */
 const changesReadMax = 10_000;
+/** More than are shown, so that neither hidden problems nor a burst fill the list. */
+const problemsReadMax = 7_000;
 
 interface Range {
   readonly from: number;
@@ -100,24 +104,6 @@ function failedBackupsIn(
   );
 }
 
-function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: Viewer): TimelineEntry[] {
-  const periods = new PeriodStore(db).list(cluster, { ...range, limit: perKindMax + 1 });
-  return periods.flatMap(({ problem: found, began, seen, ended, isEndUnknown = false }): TimelineEntry[] => {
-    const problem = problemWithin(found, viewer);
-    if (problem === null) return [];
-    // A problem that was ongoing when the console stopped has no recorded end.
-    const lasts = ended === null && now - seen <= periodGapMaxMs;
-    const entry = {
-      kind: 'problem',
-      problem,
-      at: began,
-      until: lasts ? null : (ended ?? seen),
-      lasts,
-    } as const;
-    return [isEndUnknown || (ended === null && !lasts) ? { ...entry, isEndUnknown: true } : entry];
-  });
-}
-
 /** Keeps the newest entries of each kind, and lists the kinds that were truncated. */
 function bounded(entries: readonly TimelineEntry[]): Pick<TimelineResponse, 'entries' | 'cut'> {
   const counts = new Map<TimelineKind, number>();
@@ -136,10 +122,12 @@ interface TimelineSources {
   readonly journal: Db;
   readonly restarts?: readonly Plan[];
   readonly deletions?: Deletions;
+  /** The viewer's current problems. */
+  readonly problems?: readonly Problem[];
 }
 
 export function readTimeline(
-  { metrics, journal, restarts = [], deletions }: TimelineSources,
+  { metrics, journal, restarts = [], deletions, problems = [] }: TimelineSources,
   cluster: string,
   query: z.output<typeof timelineQuery>,
   now: number,
@@ -157,10 +145,11 @@ export function readTimeline(
   const notes = reach.hasAll('read')
     ? new NoteStore(journal).list(cluster, { ...range, limit: perKindMax + 1 })
     : [];
+  const periods = new PeriodStore(metrics).list(cluster, { ...range, limit: problemsReadMax });
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax), events),
     ...outageEntriesOf([...events.reverse(), ...store.listAfter(cluster, readTo, now)]),
-    ...problemsIn(metrics, cluster, range, now, viewer),
+    ...problemEntriesOf(periods, problems, viewer, now),
     ...changesIn(journal, cluster, range, reach),
     ...(deletions?.entries ?? []),
     ...failedBackupsIn(journal, cluster, range, reach),
@@ -180,12 +169,14 @@ export async function timeline(
   query: z.output<typeof timelineQuery>,
 ): Promise<TimelineResponse> {
   const now = clock.now();
+  const viewer = currentViewer(cluster.id);
   const sources = {
     deletions: await deletionsIn(cluster, windowOf(query, now), now),
     metrics: metricsDatabase(),
     journal: journalDatabase(),
     restarts: clusterRestarts(cluster).plans,
+    problems: withUncheckedProblems(problemsOf(cluster, viewer), cluster.id, viewer),
   };
-  const read = readTimeline(sources, cluster.id, query, now, currentViewer(cluster.id));
+  const read = readTimeline(sources, cluster.id, query, now, viewer);
   return { ...read, gaps: bandsOf(cluster, read) };
 }

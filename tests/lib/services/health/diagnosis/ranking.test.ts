@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { ranked } from '@/lib/services/health/diagnosis/diagnose';
+import { ranked } from '@/lib/services/health/diagnosis/ranking';
+import { expectLinear } from '../../../../support/work';
 
 /** Parses a problem for the ranking tests. `kind member!` is critical, and `kind member?` is only a note. */
 
@@ -48,4 +49,43 @@ test.each([
   const [top, ...rest] = ranked([...others, first].map(problem));
   expect(`${top!.kind} ${top!.member ?? ''}`.trim()).toBe(first.replace(/[!?]$/, ''));
   for (const one of rest) expect(one.member === top!.member && one.kind === 'memberDown').toBe(false);
+});
+
+const application = (target: string, affected: number, more: Partial<Problem> = {}): Problem => ({
+  ...problem('dubbo!'),
+  target,
+  affected,
+  isDown: true,
+  ...more,
+});
+const namesOf = (problems: Problem[]) => ranked(problems).map((one) => one.target ?? one.member ?? one.kind);
+
+test('ZooKeeper’s outage comes first, and then what is down, by whom it affects', () => {
+  const unchecked = { since: 0, why: { en: '', zh: '' } };
+  const expected = [
+    problem('noLeader!'),
+    application('order-service', 50, { since: 9 }),
+    application('broker 3', 40, { kind: 'kafka' }),
+    application('pay-service', 31),
+    problem('deadlock!'),
+    application('slow-service', 90, { isDown: undefined }),
+    application('unread-service', 99, { unchecked }),
+    problem('slowWrites'),
+  ];
+  expect(ranked(expected.toReversed())).toEqual(expected);
+});
+
+test('a voter comes before an observer, also one that has been missing for longer', () => {
+  const observer = (text: string): Problem => ({ ...problem(text), isOfObserver: true, since: -1 });
+  for (const voter of ['memberDown zk1', 'notJoined zk1', 'memberDown zk1!'])
+    expect(namesOf([observer('memberDown zk4!'), problem(voter)])).toEqual(['zk1', 'zk4']);
+  expect(namesOf([observer('slowDisk zk4'), problem('slowDisk zk1')])).toEqual(['zk1', 'zk4']);
+  expect(namesOf([problem('slowDisk zk1'), observer('memberDown zk4')])).toEqual(['zk4', 'zk1']);
+});
+
+test('the work grows linearly with the problems', () => {
+  expectLinear(300, (size) => {
+    const problems = Array.from({ length: size }, (_, index) => application(`app-${index}`, index));
+    return () => void ranked(problems);
+  });
 });

@@ -4,7 +4,7 @@ import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { PeriodStore } from '@/lib/services/health/periods/period-store';
-import { hasNewBounds, sinceOf, trackPeriods, type Period } from '@/lib/services/health/periods/periods';
+import { sinceOf, trackPeriods, withNewBounds, type Period } from '@/lib/services/health/periods/periods';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
 /** A row of the history has the text that was true at its start. */
@@ -44,7 +44,7 @@ function recorded(found: readonly (Problem | null)[]): Period[] {
     tracked = trackPeriods(before, one ? [one] : [], at(index * 10), -Infinity, ({ kind, member }) =>
       store.last(id, kind, member),
     );
-    if (hasNewBounds(before, tracked)) store.put(id, tracked);
+    store.put(id, withNewBounds(before, tracked));
   });
   return store.list(id, { from: 0, to: at(86_400), limit: 100 }).reverse();
 }
@@ -139,8 +139,8 @@ test('a start that is corrected to an earlier time moves the row, and one that d
 test('the end of a problem is stored although another with the same start has already ended', () => {
   const both = trackPeriods([], [lost, down('refused')], start);
   const one = trackPeriods(both, [lost], at(10));
-  expect(hasNewBounds(one, trackPeriods(one, [lost], at(20)))).toBe(false);
-  expect(hasNewBounds(one, trackPeriods(one, [], at(20)))).toBe(true);
+  expect(withNewBounds(one, trackPeriods(one, [lost], at(20)))).toEqual([]);
+  expect(withNewBounds(one, trackPeriods(one, [], at(20)))).toMatchObject([{ problem: lost, ended: at(10) }]);
 });
 
 test('after a restart, a problem keeps the start of its first phase', () => {
