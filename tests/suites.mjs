@@ -62,8 +62,8 @@ export const suites = {
     share: 6,
     files: {
       e2e: `
-        add-cluster display everyday-pages first-start fleet frame guide hostile-pages living palette
-        palette-focus readme-pictures returning shortcuts silent-stream terms tutorial`,
+        add-cluster display everyday-pages first-start fleet frame guide hostile-pages living overview-outages
+        palette palette-focus readme-pictures returning shortcuts silent-stream terms tutorial`,
       interop: 'living local-ensembles other-members',
     },
   },

@@ -19,7 +19,7 @@ function hrefOf(cluster: string, tab: Tab): string {
 }
 
 function countOf(data: AlertsResponse | undefined, tab: Tab): number {
-  if (tab === 'checks') return data?.problems.filter(({ kind }) => kind === 'check').length ?? 0;
+  if (tab === 'checks') return new Set(data?.problems.flatMap(({ check }) => check ?? [])).size;
   if (tab === 'targets') return data?.targets?.filter(({ failing }) => failing !== null).length ?? 0;
   return data?.[tab]?.length ?? 0;
 }

@@ -1,14 +1,17 @@
 'use client';
 
-import { BellOff, CircleCheck, History } from 'lucide-react';
+import { CircleCheck, History } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CommandLine } from '@/components/lenses/command-line';
 import { PartialNote } from '@/components/lenses/partial-note';
+import { SilenceControl } from '@/components/silences/silence-controls';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { useFirstRows } from '@/components/ui/first-rows';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
+import { ProblemAge } from '@/components/ui/problem-age';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { Table, type Column } from '@/components/ui/table';
@@ -17,13 +20,14 @@ import { UncheckedNote } from '@/components/ui/unchecked-note';
 import { Duration } from '@/components/ui/values';
 import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
 import { problemCommand } from '@/lib/api/problem-figures';
-import { isConsoleKind, subjectOf } from '@/lib/api/problem-kinds';
+import { isConsoleKind } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
+import { byUrgency, problemKey, startOf } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
-import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
-import { covers, EndSilenceButton, SilenceMenu } from './silence-controls';
+
+const rowsShown = 25;
 
 interface TabProps {
   readonly cluster: string;
@@ -33,7 +37,7 @@ interface TabProps {
 export function ProblemsTab({ cluster, alerts }: TabProps) {
   const t = useTranslations('alerts.current');
   const seesAll = usePermissions(cluster).hasAll('read');
-  const { problems } = alerts;
+  const [problems, more] = useFirstRows([...alerts.problems].sort(byUrgency), rowsShown);
   return (
     <>
       <Panel flush>
@@ -45,15 +49,11 @@ export function ProblemsTab({ cluster, alerts }: TabProps) {
         ) : (
           <ul aria-label={t('title')} className="divide-y divide-line">
             {problems.map((problem) => (
-              <CurrentProblem
-                key={`${problem.kind} ${subjectOf(problem)}`}
-                cluster={cluster}
-                alerts={alerts}
-                problem={problem}
-              />
+              <CurrentProblem key={problemKey(problem)} cluster={cluster} alerts={alerts} problem={problem} />
             ))}
           </ul>
         )}
+        {more}
       </Panel>
       <PastProblems cluster={cluster} alerts={alerts} />
       <PartialNote cluster={cluster} subject="problems" />
@@ -68,23 +68,27 @@ function Severity({ problem: { tone } }: { readonly problem: Problem }) {
 
 function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly problem: Problem }) {
   const t = useTranslations('alerts.current');
-  const { is, next } = useProblemText();
+  const { parts, next } = useProblemText();
+  const { title, effect } = parts(problem);
   const { locale } = useDisplay();
-  const silence = alerts.silences?.find((one) => covers(one, problem));
-  const isReadOnly = useCluster(cluster)?.standby !== undefined;
-  const maySilence = !isReadOnly && alerts.silences !== null && (alerts.targets?.length ?? 0) > 0;
+  const { silences, targets } = alerts;
   return (
     <li
       data-problem={problem.kind}
+      data-tone={problem.tone}
       className="flex gap-x-4 gap-y-2 px-3 py-2.5 max-md:flex-col md:items-start"
     >
       <div className="flex min-w-0 grow flex-col gap-1 wrap-anywhere">
-        <h2 className="text-md">{is(problem)}</h2>
+        <h2 className="text-md">
+          {title}
+          <span className="font-normal text-ink-2">{effect}</span>
+        </h2>
         <p className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">
           <Severity problem={problem} />
           {isConsoleKind(problem.kind) && <Badge>{t('console')}</Badge>}
-          {silence !== undefined && <Badge icon={BellOff}>{t('silenced')}</Badge>}
-          <span>{t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}</span>
+          <span>
+            <ProblemAge since={startOf(problem)} />
+          </span>
           {problem.unchecked !== undefined && <UncheckedNote unchecked={problem.unchecked} />}
         </p>
         <p className="max-w-[100ch] text-ink-2">{next(problem)}</p>
@@ -95,8 +99,14 @@ function CurrentProblem({ cluster, alerts, problem }: TabProps & { readonly prob
           {t('evidence')}
         </Link>
         <RecoveryLink cluster={cluster} problems={[problem]} />
-        {silence !== undefined && !isReadOnly && <EndSilenceButton cluster={cluster} silence={silence} />}
-        {silence === undefined && maySilence && <SilenceMenu cluster={cluster} problem={problem} />}
+        {silences !== null && (
+          <SilenceControl
+            cluster={cluster}
+            problem={problem}
+            silences={silences}
+            mayAdd={(targets?.length ?? 0) > 0}
+          />
+        )}
       </div>
     </li>
   );
@@ -113,6 +123,7 @@ function pastPage(cluster: string, { problem, began, ended }: PastProblem): stri
 function PastProblems({ cluster, alerts: { past, pastDays, isPastCut } }: TabProps) {
   const t = useTranslations('alerts.past');
   const { is } = useProblemText();
+  const timeline = useTranslations('timeline');
   const days = String(pastDays);
   const columns: Column<PastProblem>[] = [
     {
@@ -127,9 +138,14 @@ function PastProblems({ cluster, alerts: { past, pastDays, isPastCut } }: TabPro
       phone: 'title',
       className: 'wrap-anywhere',
       cell: (row) => (
-        <Link href={pastPage(cluster, row)} className="link inline-block py-1">
-          {is(row.problem)}
-        </Link>
+        <>
+          <Link href={pastPage(cluster, row)} className="link inline-block py-1">
+            {is(row.problem)}
+          </Link>
+          {row.more !== undefined && (
+            <p className="pb-1 text-xs text-ink-2">{timeline('moreProblems', { count: row.more })}</p>
+          )}
+        </>
       ),
     },
     {
@@ -160,7 +176,7 @@ function PastProblems({ cluster, alerts: { past, pastDays, isPastCut } }: TabPro
         label={t('title')}
         columns={columns}
         rows={past}
-        rowKey={({ problem, began }) => `${began} ${problem.kind} ${subjectOf(problem)}`}
+        rowKey={({ problem, began }) => `${began} ${problemKey(problem)}`}
       />
     </Panel>
   );

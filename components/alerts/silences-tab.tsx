@@ -2,6 +2,7 @@
 
 import { Bell, EyeOff } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { EndSilenceButton } from '@/components/silences/silence-controls';
 import { Badge } from '@/components/ui/badge';
 import { useMemberNames } from '@/components/ui/member-names';
 import { Panel } from '@/components/ui/panel';
@@ -12,7 +13,8 @@ import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { AlertsResponse } from '@/lib/api/alerts';
 import type { Silence } from '@/lib/api/problems';
-import { covers, EndSilenceButton } from './silence-controls';
+import { silenceCovers } from '@/lib/api/silences';
+import { isSystem } from '@/lib/base/systems';
 
 interface SilencesTabProps {
   readonly cluster: string;
@@ -62,7 +64,7 @@ export function SilencesTab({ cluster, alerts }: SilencesTabProps) {
         label={t('title')}
         columns={columns}
         rows={[...silences].sort((one, other) => one.until - other.until)}
-        rowKey={({ kind, member }) => `${kind} ${member}`}
+        rowKey={({ kind, member, target }) => JSON.stringify([kind, member, target])}
       />
     </Panel>
   );
@@ -79,19 +81,30 @@ function SilencedProblem({
   const t = useTranslations('alerts.silences');
   const { is } = useProblemText();
   const { nameOf } = useMemberNames();
-  const current = alerts.problems.find((problem) => covers(silence, problem));
-  if (current !== undefined) return is(current);
-  const past = alerts.past.find(({ problem }) => covers(silence, problem));
+  const { kind, member, target } = silence;
+  const current = alerts.problems.filter((problem) => silenceCovers(silence, problem));
+  const absent = current.length === 0 && <Badge>{t('absent')}</Badge>;
+  const coversMany = kind === 'check' ? target === undefined : member === null && isSystem(kind);
+  if (coversMany)
+    return (
+      <>
+        <VisibleText
+          text={kind === 'check' ? t('wholeCheck', { check: member ?? '' }) : t('wholeSystem', { kind })}
+        />{' '}
+        {absent || <Badge>{t('covered', { count: current.length })}</Badge>}
+      </>
+    );
+  const problem = current[0] ?? alerts.past.find((one) => silenceCovers(silence, one.problem))?.problem;
   return (
     <>
-      {past === undefined ? (
+      {problem === undefined ? (
         <span className="font-mono text-xs">
-          <VisibleText text={`${silence.kind} ${nameOf(silence.member ?? '')}`.trim()} />
+          <VisibleText text={[kind, nameOf(member ?? ''), target].join(' ').trim()} />
         </span>
       ) : (
-        is(past.problem)
+        is(problem)
       )}{' '}
-      <Badge>{t('absent')}</Badge>
+      {absent}
     </>
   );
 }

@@ -70,7 +70,7 @@ function stateOf({ failing, lastResult }: AlertTargetView): keyof typeof stateTo
 
 function TargetRow({ cluster, target }: { readonly cluster: string; readonly target: AlertTargetView }) {
   const t = useTranslations('alerts.targets');
-  const { name, type, addresses, least, coversCluster, mayTest } = target;
+  const { name, type, addresses, least, paths, applications, coversCluster, mayTest } = target;
   const toast = useToast();
   const test = useTestAlert(cluster, name);
   const state = stateOf(target);
@@ -99,6 +99,8 @@ function TargetRow({ cluster, target }: { readonly cluster: string; readonly tar
             {addresses.length > 0 && <span className="font-mono text-ink">{addresses.join(', ')}</span>}
             <span>{t(`least.${least}`)}</span>
           </p>
+          <Limit name="applications" patterns={applications} />
+          <Limit name="paths" patterns={paths} />
           <LastResult target={target} />
         </div>
         {mayTest && (
@@ -115,6 +117,22 @@ function TargetRow({ cluster, target }: { readonly cluster: string; readonly tar
       </div>
       {test.error !== null && <ErrorNote error={test.error} />}
     </li>
+  );
+}
+
+function Limit({
+  name,
+  patterns,
+}: {
+  readonly name: 'paths' | 'applications';
+  readonly patterns: string[] | null;
+}) {
+  const t = useTranslations('alerts.targets.limits');
+  if (patterns === null) return null;
+  return (
+    <p className="text-xs text-ink-2">
+      {t(name)} <span className="font-mono text-ink">{patterns.join(', ')}</span>
+    </p>
   );
 }
 

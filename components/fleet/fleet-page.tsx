@@ -7,7 +7,7 @@ import { useCallback, useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { Button, buttonClass } from '@/components/ui/button';
-import { clusterStates, StateIcon, stateTextClass } from '@/components/ui/cluster-state';
+import { clusterStates, isTroubled, StateIcon, stateTextClass } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { PageHeader, Skeleton } from '@/components/ui/panel';
@@ -116,14 +116,16 @@ function Summary({ rows }: { readonly rows: readonly FleetRow[] }) {
     .filter(({ count }) => count > 0);
   const { state, count } = counts[0]!;
   const total = rows.length;
-  const others = rows.reduce((sum, { health }) => sum + (health?.otherProblemCount ?? 0), 0);
+  const others = rows
+    .filter(({ health }) => health?.downSubjects === undefined)
+    .reduce((sum, { health }) => sum + (health?.otherProblemCount ?? 0), 0);
   return (
     <section className="mb-3 flex flex-wrap items-center gap-x-6 gap-y-1 rounded-base border border-line bg-surface px-3 py-2.25">
       <h2 className="flex items-center gap-2 text-md">
         <StateIcon state={state} className="size-4.5" />
-        {state === 'danger' || state === 'warn'
+        {isTroubled(state)
           ? t('summary.problems', {
-              count: rows.filter((row) => row.state === 'danger' || row.state === 'warn').length,
+              count: rows.filter((row) => isTroubled(row.state)).length,
               total,
             })
           : t(`summary.${state}`, { count, total })}

@@ -1,11 +1,19 @@
 import { clusterKeywords, labelTexts } from '@/components/ui/cluster-options';
-import { clusterStateOf, clusterStates, type ClusterState } from '@/components/ui/cluster-state';
+import {
+  clusterStateOf,
+  clusterStates,
+  isTroubled,
+  zookeeperStateOf,
+  type ClusterState,
+} from '@/components/ui/cluster-state';
 import type { ClusterView } from '@/lib/api/clusters';
 import { problemKindNames } from '@/lib/api/problem-kinds';
 import { matchesWords } from '@/lib/base/matches-words';
 
 export interface FleetRow extends ClusterView {
   readonly state: ClusterState;
+  /** The state of ZooKeeper alone. */
+  readonly ownState: ClusterState;
 }
 
 const kindRank = ({ health }: FleetRow): number =>
@@ -14,7 +22,11 @@ const kindRank = ({ health }: FleetRow): number =>
 /** Sorts by state, then by the kind of the worst problem. Equal ones keep the order of the configuration. */
 export function worstFirst(clusters: readonly ClusterView[], isOutdated: boolean): FleetRow[] {
   return clusters
-    .map((cluster) => ({ ...cluster, state: clusterStateOf(cluster, isOutdated) }))
+    .map((cluster) => ({
+      ...cluster,
+      state: clusterStateOf(cluster, isOutdated),
+      ownState: zookeeperStateOf(cluster, isOutdated),
+    }))
     .sort(
       (left, right) =>
         clusterStates.indexOf(left.state) - clusterStates.indexOf(right.state) ||
@@ -32,7 +44,7 @@ export interface FleetFilter {
 }
 
 const hasProblem = ({ state, health }: FleetRow): boolean =>
-  state === 'danger' || state === 'warn' || (health?.problemCount ?? 0) > 0;
+  isTroubled(state) || (health?.problemCount ?? 0) > 0;
 
 const isUnverified = ({ state }: FleetRow): boolean => state === 'unknown' || state === 'partly';
 

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, type ButtonProps } from '@/components/ui/button';
-import { Dot } from '@/components/ui/cluster-name';
+import { ColorBar } from '@/components/ui/cluster-state';
 import { cx } from '@/components/ui/cx';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Tooltip } from '@/components/ui/tooltip';
@@ -75,7 +75,7 @@ function Switcher({ id, cluster }: ClusterSwitcherProps) {
       className="min-w-0 !shrink !px-1 font-semibold !text-ink"
       {...props}
     >
-      <Dot color={cluster?.color ?? 'grey'} />
+      <ColorBar color={cluster?.color ?? 'grey'} />
       <span className="truncate">{label}</span>
       <ChevronsUpDown aria-hidden size={13} className="shrink-0 text-ink-3" />
     </Button>

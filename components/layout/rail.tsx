@@ -7,9 +7,11 @@ import { useTranslations } from 'use-intl';
 import { useVisitor } from '@/components/account/visitor';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
 import { MenuLink } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
-import { useCluster } from '@/lib/queries/clusters';
+import { formatNumber } from '@/lib/base/format';
+import { useCluster, useCriticalCount } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { needsLiveCluster } from './live-pages';
@@ -29,6 +31,7 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
   const may = usePermissions(cluster);
   const { mayChangeSettings } = useVisitor();
   const view = useCluster(cluster);
+  const critical = useCriticalCount(cluster);
   const current = pageAt(cluster, usePathname());
   const hasApplications = (view?.applications ?? 0) > 0 || current?.name === 'systems';
   const isShown = ({ name, permission = 'read' }: PageEntry) =>
@@ -63,6 +66,7 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
                   page={page}
                   isCurrent={page.name === (current?.within ?? current?.name)}
                   count={page.name === 'changes' ? view?.jobs.waiting : undefined}
+                  critical={page.name === 'alerts' ? critical : undefined}
                 />
               </li>
             ))}
@@ -89,9 +93,11 @@ interface PageLinkProps extends Omit<RailLinksProps, 'cluster'> {
   readonly isCurrent: boolean;
   /** The number of things that wait there. The top bar has them in words. */
   readonly count?: number;
+  /** The number of critical problems. */
+  readonly critical?: number;
 }
 
-interface EntryLinkProps extends RailLinksProps, Pick<PageLinkProps, 'isCurrent' | 'count'> {
+interface EntryLinkProps extends RailLinksProps, Pick<PageLinkProps, 'isCurrent' | 'count' | 'critical'> {
   readonly page: PageEntry;
 }
 
@@ -108,16 +114,20 @@ function PageLink({
   href,
   isCurrent,
   count = 0,
+  critical = 0,
   collapsed = false,
   onFollow,
 }: PageLinkProps) {
+  const t = useTranslations('frame');
+  const { locale } = useDisplay();
   const link = (
     <MenuLink
       href={href}
       onClick={onFollow}
       aria-current={isCurrent ? 'page' : undefined}
+      aria-description={critical > 0 ? t('criticalProblems', { count: critical }) : undefined}
       className={cx(
-        'flex h-8 w-full items-center gap-2.5 rounded-base px-2 text-sm focus-visible:-outline-offset-2 md:h-7',
+        'relative flex h-8 w-full items-center gap-2.5 rounded-base px-2 text-sm focus-visible:-outline-offset-2 md:h-7',
         isCurrent ? 'bg-selected font-medium text-ink' : 'text-ink-2 hover:bg-hover hover:text-ink',
       )}
     >
@@ -129,6 +139,17 @@ function PageLink({
           className="tnum ml-auto rounded-full bg-warn-soft px-1.5 text-xs font-medium text-warn-text"
         >
           {count}
+        </span>
+      )}
+      {critical > 0 && (
+        <span
+          aria-hidden
+          className={cx(
+            'tnum rounded-full bg-danger-soft text-xs font-semibold text-danger-text',
+            collapsed ? 'absolute -top-1 right-0 px-1' : 'ml-auto px-1.5',
+          )}
+        >
+          {collapsed && critical > 99 ? '99+' : formatNumber(critical, locale)}
         </span>
       )}
     </MenuLink>

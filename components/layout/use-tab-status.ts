@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { clusterStateOf } from '@/components/ui/cluster-state';
+import { useDownLine } from '@/components/ui/down-line';
 import { logoUrl } from '@/components/ui/logo';
 import { isApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
@@ -11,6 +12,7 @@ import { clusterQuery } from '@/lib/queries/clusters';
 
 const backgrounds = {
   danger: '#c3262c',
+  subjectsDown: '#c3262c',
   warn: '#a86400',
   other: '#a86400',
   offline: '#6b7484',
@@ -20,6 +22,7 @@ const backgrounds = {
 /** Shows in the favicon and the tab title that the cluster has a problem, or why the console does not answer. */
 export function useTabStatus(clusterId: string): void {
   const t = useTranslations('frame');
+  const downLine = useDownLine();
   // Other queries pause in a hidden tab, where this status is all that is visible.
   const { data, error } = useQuery({
     ...clusterQuery(clusterId),
@@ -29,12 +32,16 @@ export function useTabStatus(clusterId: string): void {
   const cluster = data?.clusters[0];
   const state = cluster && clusterStateOf(cluster);
   const count = cluster?.health?.otherProblemCount ?? 0;
-  const found = state === 'danger' || state === 'warn' ? state : count > 0 ? 'other' : null;
+  const found =
+    state === 'danger' || state === 'subjectsDown' || state === 'warn' ? state : count > 0 ? 'other' : null;
   const status = error === null ? found : isApiError(error, 'LOGIN_REQUIRED') ? 'loginExpired' : 'offline';
+  const down = cluster?.health?.downSubjects;
+  const namesDown = down?.isUnchecked === false && (status === 'subjectsDown' || status === 'warn');
+  const values = { cluster: cluster?.label ?? clusterId, count, down: down ? downLine(down) : '' };
   const prefix =
     status === null
       ? null
-      : `⚠ ${t(`tab.${status}`, { cluster: cluster?.label ?? clusterId, count })} · `.replace(/\s+/g, ' ');
+      : `⚠ ${t(`tab.${namesDown ? 'subjectsDown' : status}`, values)} · `.replace(/\s+/g, ' ');
   useEffect(() => {
     if (status === null || prefix === null) return;
     return markTab(prefix, logoUrl(backgrounds[status]));

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useMemberNames } from '@/components/ui/member-names';
+import { useProblemText } from '@/components/ui/problem-text';
 import { useReadableText } from '@/components/ui/readable-path';
 import { Time } from '@/components/ui/time';
 import { Tooltip } from '@/components/ui/tooltip';
@@ -11,7 +12,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { TimeRange, PlotMargin } from './chart-data';
 import { markGroups } from './summary-data';
-import { timelineKindStyles } from './timeline/kinds';
+import { isCritical, styleOf } from './timeline/kinds';
 import { useTimelineEntryText } from './timeline/use-entry-text';
 
 interface EventMarksProps {
@@ -26,8 +27,11 @@ interface EventMarksProps {
 const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
 const listedMax = 5;
 
-const rankOf = (entry: TimelineEntry): number =>
-  entry.kind === 'leader' ? 0 : entry.kind === 'member' && entry.what === 'away' ? 1 : 2;
+function rankOf(entry: TimelineEntry): number {
+  if (entry.kind === 'leader') return 0;
+  if (entry.kind === 'member' && entry.what === 'away') return 1;
+  return isCritical(entry) ? 2 : 3;
+}
 
 /** An icon above each group of marks. It names the events, and selects their time. */
 export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarksProps) {
@@ -35,10 +39,12 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
   const readableText = useReadableText();
   const describe = useTimelineEntryText();
   const { nameOf } = useMemberNames();
+  const { parts } = useProblemText();
   const isWide = !usePhone() && isLarge;
   const shareOf = (at: number) => (at - range.from) / (range.to - range.from);
   const labelOf = (entry: TimelineEntry) => {
     if (entry.kind === 'leader') return t('elected', { member: nameOf(entry.term.leader) });
+    if (entry.kind === 'problem') return parts(entry.problem).title.replace(/[.。]$/, '');
     const { action, subject } = describe(entry);
     return entry.kind === 'member' && entry.what === 'away' ? t('down', { member: subject }) : action.label;
   };
@@ -48,7 +54,7 @@ export function EventMarks({ events, range, margin, isLarge, onPin }: EventMarks
       {groups.map((group, order) => {
         const main = group[0]!;
         const { at } = main;
-        const { icon: Icon, text } = timelineKindStyles[main.kind];
+        const { icon: Icon, text } = styleOf(main);
         const label = labelOf(main);
         const room = shareOf(groups[order + 1]?.[0]?.at ?? range.to) - shareOf(at);
         const list = (

@@ -39,7 +39,11 @@ const gridClass = [
   '@2xl:has-[>:nth-child(3):last-child]:grid-cols-3 @2xl:*:first:nth-last-3:col-span-1!',
 ].join(' ');
 
-/** Latency, load and size in the last hour. The grid fills a taller parent. */
+/** The Overview has all tiles in one row if there is room, so that its members stay in view. */
+const rowClass =
+  'grid auto-rows-[minmax(172px,1fr)] gap-3 @lg:grid-cols-2 @3xl:auto-cols-fr @3xl:grid-flow-col @3xl:grid-cols-none';
+
+/** Latency, load and size in the last hour. */
 export function SummaryCharts({ cluster, member, states }: SummaryChartsProps) {
   const { data, error, refetch } = useMetrics(cluster, { range: '1h', to: null }, series);
   const loaded = useOnDemand(grid, true);
@@ -47,7 +51,7 @@ export function SummaryCharts({ cluster, member, states }: SummaryChartsProps) {
   const expected = shown.length > 0 && shown.every(isSharedAddress) ? 3 : 4;
   return (
     <div className="@container h-full min-w-0">
-      <div className={gridClass}>
+      <div className={member === undefined ? rowClass : gridClass}>
         {loaded === null || (data === undefined && error === null) ? (
           Array.from({ length: expected }, (_, index) => <Skeleton key={index} />)
         ) : (

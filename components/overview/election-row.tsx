@@ -44,6 +44,7 @@ export function ElectionRow({
       tone="note"
       title={t('problems.elected', { leader: nameOf(term.leader) })}
       since={term.from}
+      isOver
     >
       <p className="text-ink-2">
         {formatSentences(

@@ -11,7 +11,7 @@ import type { OverviewResponse } from '@/lib/api/overview';
 import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { AvailabilityStrip } from './availability-strip';
-import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
+import { OverviewSkeleton } from './overview-skeleton';
 import { ProblemList, type ProblemListProps } from './problem-list';
 import { RecoveryPanel } from './recovery-panel';
 import { SampleOffer } from './sample-offer';
@@ -30,7 +30,6 @@ type EnsemblePart = ComponentType<{ readonly cluster: string; readonly overview:
 export interface OverviewParts {
   readonly Actions: ComponentType<{ readonly cluster: string; readonly isCalm: boolean }>;
   readonly Restart: EnsemblePart;
-  readonly Picture: EnsemblePart;
   readonly Members: EnsemblePart;
   readonly WhatChanged: ProblemListProps['whatChanged'];
   readonly Charts: ComponentType<{ readonly cluster: string; readonly states: OverviewResponse['members'] }>;
@@ -70,7 +69,7 @@ function OverviewBody({
   parts,
 }: OverviewPageProps & { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.changes');
-  const { Restart, Picture, Members, Charts, Changes } = parts;
+  const { Restart, Members, Charts, Changes } = parts;
   return (
     <>
       <div className="overflow-clip rounded-base border border-line bg-surface">
@@ -86,12 +85,9 @@ function OverviewBody({
       </div>
       <PartialNote cluster={cluster} subject="problems" />
       <RecoveryPanel overview={overview} />
-      <div className={liveRowClass}>
-        <Picture cluster={cluster} overview={overview} />
-        <Charts cluster={cluster} states={overview.members} />
-      </div>
-      <SampleOffer cluster={cluster} overview={overview} />
+      <Charts cluster={cluster} states={overview.members} />
       <Members cluster={cluster} overview={overview} />
+      <SampleOffer cluster={cluster} overview={overview} />
       <div className="flex flex-col gap-3 xl:flex-row xl:items-start xl:*:flex-2">
         <Panel
           flush

@@ -24,7 +24,6 @@ import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { useRecorder } from '@/lib/queries/recorder';
 import { IntendedLossButton } from './intended-loss-button';
-import { SilenceButton } from './silence-button';
 
 /** Returns the link to the changes that caused a problem, from the time it began. */
 function causingChangesLink(cluster: string, { kind, origin, since }: Problem): string {
@@ -38,7 +37,7 @@ function causingChangesLink(cluster: string, { kind, origin, since }: Problem): 
 export interface ProblemDetailsProps {
   readonly cluster: string;
   readonly problem: Problem;
-  readonly overview: Pick<OverviewResponse, 'members' | 'silences'>;
+  readonly overview: Pick<OverviewResponse, 'members'>;
   /** The button that compares the metrics with the time before. It belongs to the Metrics page. */
   readonly whatChanged: JSXElementConstructor<{ readonly cluster: string; readonly subject: Problem }>;
 }
@@ -71,7 +70,7 @@ export function ProblemDetails({ cluster, problem, overview, whatChanged }: Prob
       )}
       {line !== undefined && <CopyLine line={line} what={common('configLine')} />}
       {command && <CommandLine {...command} />}
-      <ProblemButtons cluster={cluster} problem={problem} overview={overview} whatChanged={whatChanged} />
+      <ProblemButtons cluster={cluster} problem={problem} whatChanged={whatChanged} />
     </>
   );
 }
@@ -79,9 +78,8 @@ export function ProblemDetails({ cluster, problem, overview, whatChanged }: Prob
 function ProblemButtons({
   cluster,
   problem,
-  overview: { silences },
   whatChanged: WhatChanged,
-}: ProblemDetailsProps) {
+}: Omit<ProblemDetailsProps, 'overview'>) {
   const t = useTranslations('problems');
   const pages = useTranslations('overview.problems.pages');
   const kerberos = useTranslations('members.kerberos');
@@ -99,9 +97,6 @@ function ProblemButtons({
       <WhatChanged cluster={cluster} subject={problem} />
       {causedBy !== undefined && <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />}
       {problem.kind === 'dataLost' && mayManage && <IntendedLossButton cluster={cluster} problem={problem} />}
-      {silences !== null && problem.tone !== 'note' && (
-        <SilenceButton cluster={cluster} problem={problem} silences={silences} />
-      )}
     </div>
   );
 }

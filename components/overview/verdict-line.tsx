@@ -5,14 +5,17 @@ import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { useDownLine } from '@/components/ui/down-line';
 import { useFirstLine } from '@/components/ui/first-line';
 import { lazyComponent } from '@/components/ui/lazy';
 import { useNow } from '@/components/ui/now';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { UncheckedCriteria } from '@/components/ui/unchecked-criteria';
-import type { FirstLine } from '@/lib/api/first-line';
+import { downSubjectsOf, type DownSubjects } from '@/lib/api/down-subjects';
 import { criteriaInDoubt } from '@/lib/api/health-criteria';
 import type { OverviewResponse } from '@/lib/api/overview';
+import { isConsoleKind } from '@/lib/api/problem-kinds';
+import { startOf } from '@/lib/api/problem-ranking';
 import { ensembleStatusOf, verdictOf } from '@/lib/api/verdict';
 import { formatTime } from '@/lib/base/format';
 import { sentenceGap } from '@/lib/base/punctuation';
@@ -38,25 +41,43 @@ export interface VerdictLineProps {
   readonly children?: (isCalm: boolean) => ReactNode;
 }
 
-/** A green line has one word, and its sentence begins the second line. */
-function Headline({ line }: { readonly line: FirstLine }) {
+interface HeadlineProps {
+  readonly verdict: ReturnType<typeof verdictOf>;
+  readonly down: DownSubjects | null;
+  /** A critical problem is listed that is not ZooKeeper's own. */
+  readonly hasOthers: boolean;
+}
+
+/** ZooKeeper's failure leads, and otherwise what is down. Unless ZooKeeper's own sentence leads, it begins the second line. */
+function Headline({ verdict, down, hasOthers }: HeadlineProps) {
   const t = useTranslations('overview.verdict');
   const { zone, locale } = useDisplay();
   const now = useNow();
+  const downLine = useDownLine();
+  const { line, tone } = verdict;
   const time =
-    line.problem === null ? undefined : formatTime(line.problem.since, now, zone).replace(/:\d\d$/, '');
-  const sentence = useFirstLine(line, undefined, time);
+    line.problem === null ? undefined : formatTime(startOf(line.problem), now, zone).replace(/:\d\d$/, '');
+  const own = useFirstLine(line, undefined, time);
+  const calm = line.calm && t(`${hasOthers ? 'zookeeper' : 'calm'}.${line.calm}`);
+  const lead = down !== null && tone !== 'danger' ? downLine(down, verdict) : calm;
+  const second = lead ? own : down && downLine(down);
   return (
     <>
-      <span className="block text-xl font-semibold wrap-anywhere text-ink">
-        {line.calm ? t(`calm.${line.calm}`) : sentence}
-      </span>{' '}
-      {line.calm && t('sentence', { sentence }) + sentenceGap(locale)}
+      <span className="block text-xl font-semibold wrap-anywhere text-ink">{lead ?? own}</span>{' '}
+      {second && t('sentence', { sentence: second.replace(/[.。]$/, '') }) + sentenceGap(locale)}
     </>
   );
 }
 
-/** ZooKeeper's own verdict in one sentence, with the cause if it was observed, and how many voters may fail. */
+/** The colour of the headline. A subject that cannot be checked takes the green away, but adds no colour. */
+function toneOf({ verdict: { tone, line }, down }: HeadlineProps): keyof typeof styles {
+  const own = line.calm ? 'good' : tone;
+  if (down === null || own === 'danger') return own;
+  if (!down.isUnchecked) return down.tone;
+  return own === 'good' ? 'neutral' : own;
+}
+
+/** What is down and ZooKeeper's own verdict, with the cause if it was observed, and how many voters may fail. */
 export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
   const t = useTranslations('overview.verdict');
   const { locale } = useDisplay();
@@ -73,7 +94,12 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
       ? criteriaInDoubt(overview.criteria)
       : [];
   const [isOpen, setOpen] = useState(false);
-  const { icon: Icon, box, mark } = styles[tone];
+  const headline = {
+    verdict,
+    down: downSubjectsOf(overview.problems),
+    hasOthers: overview.problems.some((one) => one.tone === 'danger' && !isConsoleKind(one.kind)),
+  };
+  const { icon: Icon, box, mark } = styles[toneOf(headline)];
   const counts = {
     // A lower bound has no room for the assumption that it rests on.
     canLose: canLose ?? (assumes.length === 0 ? canLoseAtLeast : 0),
@@ -85,6 +111,7 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
     <section
       aria-label={t('label')}
       data-verdict={title}
+      data-tone={toneOf(headline)}
       className={cx('flex flex-wrap items-center gap-x-4 gap-y-1.5 px-3 py-2.5', box)}
     >
       <div className="flex min-w-0 grow basis-80 items-start gap-3">
@@ -93,7 +120,7 @@ export function VerdictLine({ cluster, overview, children }: VerdictLineProps) {
         </span>
         <div className="min-w-0 text-ink-2">
           <p role="status" className="inline">
-            <Headline line={line} />
+            <Headline {...headline} />
             {cause !== undefined && <span className="wrap-anywhere">{cause + sentenceGap(locale)}</span>}
             {detail !== null && <span>{t(`detail.${detail}`, counts)}</span>}
             {sentenceGap(locale)}

@@ -2,12 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import type { ClusterInfo } from '@/lib/api/clusters';
-
-export function Dot({ color }: { readonly color: ClusterInfo['color'] }) {
-  return (
-    <span aria-hidden data-cluster-color={color} className="size-2.5 shrink-0 rounded-full bg-cluster" />
-  );
-}
+import { ColorBar } from './cluster-state';
 
 export interface ClusterNameProps {
   readonly cluster: Pick<ClusterInfo, 'label' | 'color' | 'production' | 'refusesChanges'>;
@@ -18,7 +13,7 @@ export function ClusterName({ cluster }: ClusterNameProps) {
   const t = useTranslations('frame.cluster');
   return (
     <span className="inline-flex items-center gap-2 font-sans">
-      <Dot color={cluster.color} />
+      <ColorBar color={cluster.color} />
       {cluster.label}
       {cluster.production && (
         <span className="text-xs font-semibold text-danger-text">{t('production')}</span>

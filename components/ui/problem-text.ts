@@ -21,10 +21,14 @@ function withLocalLists(problem: Problem, locale: string): Problem {
   return { ...problem, words };
 }
 
+const firstSentence = /^.*?(?:\.(?= )|。)/su;
+
 interface ProblemTexts {
   readonly is: (problem: Problem) => string;
   /** The description for a first line. `time` is when the problem began. */
   readonly brief: (problem: Problem, time?: string) => string;
+  /** Splits the description into its subject and verdict, and the rest. */
+  readonly parts: (problem: Problem) => { readonly title: string; readonly effect: string };
   readonly next: (problem: Problem) => string;
 }
 
@@ -41,11 +45,17 @@ export function useProblemText(names?: MemberNames): ProblemTexts {
     const figures = problemFigures(withLocalLists(problem, locale), locale, as);
     return readableText(t(`${part}.${problem.kind}`, { ...figures, time }));
   };
-  return {
-    // This problem is about an entry of the connection string.
-    is: (problem) =>
-      problem.kind === 'notInEnsemble' ? text('is', problem) : (names ?? own).inText(text('is', problem)),
-    brief: (problem, time) => (names ?? own).inText(text('is', problem, 'brief', time)),
-    next: (problem) => text('next', problem),
+  // This problem is about an entry of the connection string.
+  const is = (problem: Problem) =>
+    problem.kind === 'notInEnsemble' ? text('is', problem) : (names ?? own).inText(text('is', problem));
+  const brief = (problem: Problem, time?: string) =>
+    (names ?? own).inText(text('is', problem, 'brief', time));
+  const parts = (problem: Problem) => {
+    const whole = is(problem);
+    const short = brief(problem);
+    const lead = whole.startsWith(short) ? short : whole;
+    const title = firstSentence.exec(lead)?.[0] ?? lead;
+    return { title, effect: whole.slice(title.length) };
   };
+  return { is, brief, parts, next: (problem) => text('next', problem) };
 }

@@ -72,6 +72,13 @@ export function useClusterStatus(cluster: string | undefined): ClusterView | und
   return useQuery({ ...clusterQuery(cluster), select: firstOf }).data;
 }
 
+const criticalCountOf = (response: ClustersResponse): number => firstOf(response)?.health?.criticalCount ?? 0;
+
+/** The number of critical problems that the user sees, from the poll of `useCluster`. */
+export function useCriticalCount(cluster: string): number {
+  return useQuery({ ...clusterQuery(cluster), select: criticalCountOf }).data ?? 0;
+}
+
 /** Like `useCluster` without polling, for a cluster that a page only names. */
 export function useNamedCluster(cluster: string | undefined): ClusterInfo | undefined {
   return useQuery({ ...clusterQuery(cluster), select: infoOf, refetchInterval: false }).data;

@@ -5,11 +5,13 @@ import { worstFirst } from '@/components/fleet/fleet-rows';
 import { ProblemList } from '@/components/overview/problem-list';
 import { VerdictLine } from '@/components/overview/verdict-line';
 import type { ClusterView } from '@/lib/api/clusters';
+import { downSubjectsOf } from '@/lib/api/down-subjects';
 import type { Candidate } from '@/lib/api/evidence';
 import { criterionNames, criterionReasons, type CriterionReason } from '@/lib/api/health-criteria';
 import type { MemberRole, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
-import { verdictOf } from '@/lib/api/verdict';
+import { toneForPrograms, verdictOf } from '@/lib/api/verdict';
+import { textsOf } from '../support/dom/read-page';
 import { renderComponent } from '../support/dom/render';
 import { ensemble, member, restartOf, unknown, type Quorum } from './member-views';
 
@@ -43,6 +45,7 @@ function overviewOf(
     quorum,
     restart: null,
     terms: [],
+    events: [],
     silences: null,
   } as unknown as OverviewResponse;
 }
@@ -64,12 +67,13 @@ const fell = problem('clientsGone', { tone: 'note', value: 0, against: 12 });
 function listed(overview: OverviewResponse, locale: 'en' | 'zh-CN' = 'en'): string[] {
   const { problems, members } = overview;
   const health = {
-    problems,
+    problems: problems.slice(0, 5),
     problem: problems[0] ?? null,
     problemCount: problems.length,
     otherProblemCount: 0,
     down: members.filter(({ up }) => !up).map(({ name }) => name),
     verdict: verdictOf(overview),
+    downSubjects: downSubjectsOf(problems) ?? undefined,
   };
   const shortNames = Object.fromEntries(members.map(({ name }) => [name, name.split(':')[0]]));
   const [row] = worstFirst([{ id: 'c', health, shortNames, restart: null } as unknown as ClusterView], false);
@@ -89,8 +93,12 @@ test.each<[string, string, OverviewResponse]>([
   ],
   ['The server is up', '服务器在线', overviewOf(['standalone'], alone('yes'), [], 'requestsWait')],
   ['Writes are slow: 400 ms', '写入缓慢：400 ms', healthy(problem('slowWrites'))],
-  ['9 restarts in 5 min', '服务器在 5 分钟内重启了 9 次', healthy(restarts)],
-  ['9 restarts of zk1 in 5 min', 'zk1 在 5 分钟内重启了 9 次', healthy({ ...restarts, member: 'zk1:2181' })],
+  ['Members restarted 9 times in 5 min', '服务器在 5 分钟内重启了 9 次', healthy(restarts)],
+  [
+    'zk1 restarted 9 times in 5 min',
+    'zk1 在 5 分钟内重启了 9 次',
+    healthy({ ...restarts, member: 'zk1:2181' }),
+  ],
   ['Connections fell from 12 to 0', '连接数从 12 降至 0', healthy(fell)],
   [
     'zk3 does not answer. Writes work on 2 of 3 voters.',
@@ -132,7 +140,9 @@ test('a series of restarts leads through each restart and election, until someth
       down(),
     ]),
   ];
-  expect(new Set(stages.map((one) => listed(one)[0]))).toEqual(new Set(['9 restarts in 5 min']));
+  expect(new Set(stages.map((one) => listed(one)[0]))).toEqual(
+    new Set(['Members restarted 9 times in 5 min']),
+  );
   const lost = problem('noLeader', { tone: 'danger' });
   expect(verdictOf(overviewOf(looking, electing, [lost, restarts])).line.problem).toBe(lost);
 });
@@ -155,6 +165,12 @@ function show(overview: OverviewResponse): HTMLElement {
     </>,
   ).container;
 }
+
+const titles = () => textsOf('[data-problem] .font-semibold');
+const headline = () => [
+  textsOf('[role=status] > .text-xl')[0],
+  screen.getByLabelText('Health').dataset['tone'],
+];
 
 test('fewer connections lead with their time, are not green, and are not called a refusal', () => {
   expect(verdictOf(healthy({ ...fell, tone: 'note' }))).toMatchObject({ title: 'deserted', tone: 'neutral' });
@@ -194,13 +210,13 @@ const cause = (status: Candidate['status'], name: string): Candidate => ({
   next: { en: `Look at ${name}.`, zh: '' },
 });
 
-test('the Overview has the sentence once, and keeps unconfirmed causes in the details', async () => {
+test('each row begins with its sentence, and keeps unconfirmed causes in the details', async () => {
   const slow = problem('slowWrites', { candidates: [cause('possible', 'A full disk')] });
   const other = problem('hangs', { member: 'zk2:2181', candidates: [cause('possible', 'A pause')] });
   const { textContent } = show(healthy(slow, other));
-  expect(textContent.match(/Writes are slow/g)).toHaveLength(1);
+  expect(titles()).toEqual(['Writes are slow: 400 ms', 'zk2:2181 takes 400 ms to respond']);
   expect(textContent).not.toMatch(/A full disk|A pause/);
-  fireEvent.click(screen.getByRole('button', { name: /What to check/ }));
+  fireEvent.click(screen.getByRole('button', { name: /Writes are slow/ }));
   await screen.findByText('Look at A full disk.');
 });
 
@@ -213,4 +229,97 @@ test('a confirmed cause follows the first line', () => {
     ),
   );
   expect(screen.getByRole('status').textContent.trim()).toBe('Writes are slow: 400 ms Cause: A full disk.');
+});
+
+const gone = (target: string, more: Partial<Problem> = {}): Problem =>
+  problem('dubbo', {
+    tone: 'danger',
+    target,
+    application: target,
+    isDown: true,
+    words: {
+      named: 'yes',
+      others: 'no',
+      en: `${target} has no provider. 50 consumers need its 33 interfaces`,
+      zh: `${target} 没有提供者。50 个消费者依赖它的 33 个接口`,
+    },
+    ...more,
+  });
+const broker = gone('broker 3', { kind: 'kafka', application: undefined });
+const unchecked = { since: 0, why: { en: 'the console has no session', zh: '' } };
+
+test.each<[string, string, string, OverviewResponse]>([
+  [
+    'order is down. ZooKeeper is healthy',
+    'order 不可用，ZooKeeper 状态健康',
+    'danger',
+    healthy(gone('order')),
+  ],
+  [
+    'order and broker 3 are down. ZooKeeper is healthy',
+    'order 和 broker 3 均不可用，ZooKeeper 状态健康',
+    'danger',
+    healthy(broker, gone('order'), gone('order', { kind: 'springcloud' }), gone('pay', { unchecked })),
+  ],
+  [
+    'app-0, app-1 and 2,998 more are down. ZooKeeper is healthy',
+    'app-0、app-1 等 3,000 个对象均不可用，ZooKeeper 状态健康',
+    'danger',
+    healthy(...Array.from({ length: 3_000 }, (_, index) => gone(`app-${index}`))),
+  ],
+  [
+    'order is down. ZooKeeper needs attention',
+    'order 不可用，ZooKeeper 需要关注',
+    'danger',
+    overviewOf(oneDown, ensemble(3, 2), [gone('order'), down()]),
+  ],
+  [
+    'order was down when last checked. ZooKeeper is healthy',
+    'order 上次检查时不可用，ZooKeeper 状态健康',
+    'neutral',
+    healthy(gone('order', { unchecked })),
+  ],
+  [
+    'No member answers the console',
+    '所有服务器均未响应控制台',
+    'danger',
+    overviewOf(['down', 'down'], unknown, [
+      problem('noneAnswers', { tone: 'danger', words: { how: 'refused' } }),
+      gone('order'),
+    ]),
+  ],
+])('the Overview and the list of clusters lead with "%s"', (english, chinese, tone, overview) => {
+  expect([listed(overview)[0], listed(overview, 'zh-CN')[0]]).toEqual([english, chinese]);
+  show(overview);
+  expect(headline()).toEqual([english, tone]);
+});
+
+test('an application that is down does not change the verdict for programs', () => {
+  expect(verdictOf(healthy(gone('order')))).toEqual(verdictOf(healthy()));
+});
+
+test('another critical problem leaves no plain "Healthy"', () => {
+  show(healthy(gone('order', { isDown: undefined })));
+  expect(headline()).toEqual(['ZooKeeper is healthy', 'good']);
+});
+
+test('the first rows begin with their subjects, and the rest are counted', () => {
+  show(healthy(...Array.from({ length: 3_000 }, (_, index) => gone(`app-${index}`))));
+  expect(titles()).toEqual([0, 1, 2, 3].map((index) => `app-${index} has no provider.`));
+  fireEvent.click(screen.getByText('Show 50 more of 2,996'));
+  expect(titles()).toHaveLength(54);
+});
+
+test('a recovered cluster is green and says what happened, but programs still get a warning', () => {
+  const overview = healthy(problem('recentOutage', { tone: 'note', value: 24_000 }));
+  show(overview);
+  expect(headline()).toEqual(['Healthy', 'good']);
+  expect(screen.getByRole('status').textContent).toMatch(/could not write for 24 s.*The cluster works again/);
+  expect([verdictOf(overview).title, toneForPrograms(verdictOf(overview))]).toEqual(['recovered', 'warn']);
+});
+
+test('a cluster whose outages keep returning is not green', () => {
+  show(healthy(problem('recentOutage', { tone: 'note', value: 24_000, words: { outages: '4' } })));
+  expect(headline()).toEqual(['Clients could not write for 24 s of the last five minutes', 'warn']);
+  screen.getByText(/failed 4 times in 30 minutes/);
 });

@@ -127,11 +127,12 @@ describe('the ensemble diagram', () => {
   const counts = Array.from({ length: picturedMax }, (_, index) => index + 1);
   test.each(counts)('keeps %i members apart on a phone, and off the leader’s label', (count) => {
     const { hub, around } = layoutOf(count);
-    const pixels = [hub, ...around].map(({ x, y }) => [x * 3.64, y * 3.54] as const);
+    const height = [144, 144, 144, 192][count - 1] ?? 256;
+    const pixels = [hub, ...around].map(({ x, y }) => [x * 2.4, (y * height) / 100] as const);
     const gaps = pixels.flatMap(([x, y], index) =>
       pixels.slice(index + 1).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY)),
     );
-    expect(Math.min(...gaps)).toBeGreaterThan(64);
+    expect(Math.min(...gaps)).toBeGreaterThan(48);
     expect(around.filter(({ x, y }) => y > hub.y && Math.abs(x - hub.x) < 10)).toEqual([]);
   });
 });

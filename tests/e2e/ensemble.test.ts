@@ -114,9 +114,12 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   const picture = page.getByRole('region', { name: 'Ensemble', exact: true });
   const rows = page.getByRole('region', { name: 'Members', exact: true }).getByRole('row');
   await health.getByText('3 of 3').waitFor();
-  for (const members of [rows, picture.getByRole('link')]) {
-    await expect.poll(() => members.filter({ hasText: 'Leader' }).count(), patiently).toBe(1);
-    await expect.poll(() => members.filter({ hasText: 'Follower' }).count(), patiently).toBe(2);
+  for (const [name, count] of [
+    ['Leader', 1],
+    ['Follower', 2],
+  ] as const) {
+    await expect.poll(() => rows.filter({ hasText: name }).count(), patiently).toBe(count);
+    await expect.poll(() => picture.getByRole('link', { name }).count(), patiently).toBe(count);
   }
   await health.and(page.locator('[data-verdict=safe]')).waitFor();
   await health.getByRole('button', { name: 'Show evidence' }).click();
@@ -126,7 +129,7 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   const lost = ensemble.members[0]!;
   const problem = problemsOn(page, 'memberDown');
   process.kill(lost.child.pid, 'SIGSTOP');
-  await problem.getByRole('button', { name: 'zk1 accepts the connection but does not answer' }).click();
+  await problem.getByRole('button', { name: /zk1 does not answer.*it accepts connections/ }).click();
   await problem.getByText('did not answer within 2000 ms: it hangs').waitFor();
   await picture.getByRole('link', { name: 'zk1, Down' }).waitFor();
   // The tree is still available through the other members.
@@ -134,7 +137,7 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await page.getByRole('treeitem', { selected: true }).waitFor();
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await lost.kill();
-  await problem.getByRole('button', { name: 'The port of zk1 refuses connections' }).click();
+  await problem.getByRole('button', { name: /zk1 does not answer.*its port refuses connections/ }).click();
   await health.getByText('Writes stop if one more voter fails.').waitFor();
   await health.getByText('zk1 does not answer. Writes work on 2 of 3 voters.').waitFor();
   await problem.getByRole('link', { name: 'Open member' }).click();
@@ -175,7 +178,10 @@ test('lists an election with its cause and write downtime, and reports a lost qu
   const other = ensemble.members.find((member) => member !== leader)!;
   await other.kill();
   killed = [leader, other];
-  await page.getByText('Writes fail: only 1 of 3 voters are up').waitFor({ timeout: 60_000 });
+  await page
+    .getByRole('status')
+    .getByText('Writes fail: only 1 of 3 voters are up')
+    .waitFor({ timeout: 60_000 });
   await page.locator('[data-verdict=stopped]').waitFor();
   await page.getByRole('region', { name: 'Ensemble', exact: true }).getByText('Electing a leader').waitFor();
   await page.locator('.skeleton').first().waitFor({ state: 'detached' });

@@ -141,13 +141,13 @@ describe('without a login', () => {
         .getByText(/InvoiceService has no provider/)
         .waitFor();
       await page.getByText('The server is up').waitFor();
-      await expect.poll(() => page.title(), patience).toMatch(/^⚠ dev has 1 problem · /);
+      await expect.poll(() => page.title(), patience).toMatch(/^⚠ \S*InvoiceService is down in dev · /);
       await page.getByRole('button', { name: /Switch cluster/ }).click();
-      await page.getByRole('option', { name: 'dev 1 problem' }).waitFor();
+      await page.getByRole('option', { name: 'dev Applications down' }).waitFor();
       await page.getByRole('link', { name: 'All clusters' }).click();
-      await page.getByRole('heading', { name: 'Both clusters are healthy' }).waitFor();
+      await page.getByRole('heading', { name: '1 of 2 clusters has problems' }).waitFor();
       expect(await fleetRow(page, 'dev').innerText()).toMatch(
-        /The server is up[^]*InvoiceService has no provider/,
+        /InvoiceService is down\. ZooKeeper is healthy[^]*InvoiceService has no provider/,
       );
     }));
 

@@ -60,7 +60,7 @@ export async function chooseForValue(page: Page, ...names: readonly string[]): P
   for (const name of names) await page.getByRole('menu').getByText(name, { exact: true }).click();
 }
 
-/** The problems that the overview shows: the worst one in its first line, the others in the list below. */
+/** The problems that the Overview or Alerts lists. */
 export const problemsOn = (page: Page, kind?: string): Locator =>
   page.locator(kind === undefined ? '[data-problem]' : `[data-problem=${kind}]`);
 

@@ -11,12 +11,13 @@ import { Link } from '@/components/ui/link';
 import { MemberAddress, MemberName } from '@/components/ui/member-name';
 import { usePageReading } from '@/components/ui/page-reading';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
+import { ProblemAge } from '@/components/ui/problem-age';
 import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
-import { Time } from '@/components/ui/time';
 import { blindGroups } from '@/lib/api/blind-spots';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { startOf } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
@@ -167,7 +168,6 @@ function MemberBody({
 }
 
 function MemberProblem({ cluster, problem }: { readonly cluster: string; readonly problem: Problem }) {
-  const t = useTranslations('overview.problems');
   const { is, next } = useProblemText();
   return (
     <div
@@ -180,7 +180,7 @@ function MemberProblem({ cluster, problem }: { readonly cluster: string; readonl
       <p className="flex flex-wrap items-baseline justify-between gap-x-4">
         <span className="text-md font-semibold">{is(problem)}</span>
         <span className="text-xs text-ink-2">
-          {t.rich('since', { time: () => <Time at={problem.since} hasAge /> })}
+          <ProblemAge since={startOf(problem)} />
         </span>
       </p>
       <p className="text-ink-2">{next(problem)}</p>

@@ -16,6 +16,10 @@ export interface EnsemblePictureProps {
   readonly overview: OverviewResponse;
 }
 
+/** About the height of the table beside it. */
+const heightOf = (members: number): string =>
+  members <= 3 ? 'min-h-36' : members === 4 ? 'min-h-40' : members === 5 ? 'min-h-48' : 'min-h-64';
+
 /** The ensemble, live: the leader in the middle, and the other members around it. Hidden for one member, and for too many. */
 export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
   const t = useTranslations('overview.picture');
@@ -25,7 +29,10 @@ export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
   return (
     <section
       aria-label={t('label')}
-      className="flex min-h-97 min-w-0 flex-col overflow-clip rounded-base border border-line bg-surface"
+      className={cx(
+        'flex shrink-0 flex-col border-line max-lg:border-b lg:w-60 lg:border-r',
+        heightOf(members.length),
+      )}
     >
       <Drawing cluster={cluster} overview={overview} newest={newest} />
     </section>
@@ -108,7 +115,7 @@ function EmptyHub({ at, states }: { readonly at: Point; readonly states: readonl
     <p
       style={placedAt(at)}
       className={cx(
-        'absolute top-0 left-0 flex size-22 items-center justify-center rounded-full border-[1.5px] border-dashed p-2 text-center text-xs font-medium',
+        'absolute top-0 left-0 flex w-20 items-center justify-center rounded-full border-[1.5px] border-dashed px-2 py-0.5 text-center text-xs font-medium',
         isElecting ? 'border-warn bg-warn-soft text-warn-text' : 'border-line-strong text-ink-3',
       )}
     >

@@ -15,21 +15,22 @@ export interface Layout {
   readonly around: readonly Point[];
 }
 
-/** On an ellipse, the two usual sizes would leave most of the picture empty. */
+/** On an ellipse, small ensembles would leave most of the picture empty. */
 const smallLayouts: Readonly<Record<number, Layout>> = {
+  1: { hub: { x: 30, y: 50 }, around: [{ x: 70, y: 50 }] },
   2: {
-    hub: { x: 50, y: 30 },
+    hub: { x: 50, y: 33 },
     around: [
-      { x: 21, y: 69 },
-      { x: 79, y: 69 },
+      { x: 21, y: 68 },
+      { x: 79, y: 68 },
     ],
   },
   3: {
-    hub: { x: 50, y: 54 },
+    hub: { x: 50, y: 60 },
     around: [
-      { x: 50, y: 22 },
-      { x: 83, y: 76 },
-      { x: 17, y: 76 },
+      { x: 50, y: 25 },
+      { x: 83, y: 74 },
+      { x: 17, y: 74 },
     ],
   },
 };

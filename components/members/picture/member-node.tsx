@@ -48,22 +48,22 @@ export function MemberNode({ cluster, member, state, at, isHub, isCrowded, step 
       style={placedAt(at)}
       className={cx(
         'group absolute top-0 left-0 flex items-center justify-center !rounded-full bg-surface transition-transform duration-700',
-        isHub ? 'size-16' : isCrowded ? 'size-10' : 'size-12',
+        isHub ? 'size-9' : 'size-7',
         color,
       )}
     >
       <span
         className={cx(
           'absolute inset-0 rounded-full border-[1.5px] border-current bg-current/10 transition-colors group-hover:bg-current/20',
-          isHub && 'ring-6 ring-current/8',
+          isHub && 'ring-3 ring-current/8',
           !isServing(state) && 'border-dashed',
           state === 'looking' && 'animate-pulse',
         )}
       />
       {step === 'current' && (
-        <span className="absolute -inset-1.5 animate-spin rounded-full border-2 border-accent-text/20 border-t-accent-text" />
+        <span className="absolute -inset-1 animate-spin rounded-full border-2 border-accent-text/20 border-t-accent-text" />
       )}
-      <Icon aria-hidden size={isHub ? 26 : isCrowded ? 16 : 20} strokeWidth={1.75} className="relative" />
+      <Icon aria-hidden size={isHub ? 18 : 14} strokeWidth={1.75} className="relative" />
       {step === 'done' && (
         <span className="absolute -right-0.5 -bottom-0.5 flex size-4 items-center justify-center rounded-full bg-good text-surface">
           <Check aria-hidden size={11} strokeWidth={3} />
@@ -72,20 +72,11 @@ export function MemberNode({ cluster, member, state, at, isHub, isCrowded, step 
       <span
         className={cx(
           'absolute left-1/2 flex -translate-x-1/2 flex-col items-center rounded-base bg-surface px-0.5 text-xs whitespace-nowrap',
-          at.y < 50 ? 'bottom-full mb-2.5' : 'top-full mt-2.5',
+          at.y < 50 ? 'bottom-full mb-1' : 'top-full mt-1',
           isCrowded ? 'max-w-[22cqw]' : 'max-w-[30cqw]',
         )}
       >
-        <MemberName
-          address={name}
-          className={cx('font-semibold text-ink group-hover:underline', !isCrowded && 'text-sm')}
-        />
-        <span>
-          {roles(state)}
-          {count !== null && !isCrowded && (
-            <span className="tnum text-ink-2 @max-[420px]:hidden"> · {t('connections', { count })}</span>
-          )}
-        </span>
+        <MemberName address={name} className="font-semibold text-ink group-hover:underline" />
       </span>
     </Link>
   );

@@ -10,6 +10,7 @@ import { IconButton } from '@/components/ui/button';
 import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useReadableText } from '@/components/ui/readable-path';
+import { Since } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
@@ -103,7 +104,18 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
             isSentence ? (
               <span className={wrapped}>
                 {kind === 'note' ? subject : <VisibleText text={readableText(subject)} />}
-                {duration && <span className="text-xs whitespace-nowrap text-ink-2"> · {duration}</span>}
+                {duration && (
+                  <span className="text-xs whitespace-nowrap text-ink-2">
+                    {' '}
+                    · {duration}
+                    {kind === 'problem' && entry.lasts && (
+                      <>
+                        {' '}
+                        · <Since at={at} />
+                      </>
+                    )}
+                  </span>
+                )}
               </span>
             ) : (
               subject

@@ -10,7 +10,7 @@ import {
   Unplug,
   type LucideIcon,
 } from 'lucide-react';
-import type { TimelineKind } from '@/lib/api/timeline';
+import type { TimelineEntry, TimelineKind } from '@/lib/api/timeline';
 
 /** The icon and colours for each kind of entry, in lane order. */
 export const timelineKindStyles: Readonly<
@@ -27,3 +27,12 @@ export const timelineKindStyles: Readonly<
   note: { icon: MessageSquareText, text: 'text-accent-text', fill: 'bg-accent' },
 };
 export const kindOrder = Object.keys(timelineKindStyles) as TimelineKind[];
+
+export const isCritical = (entry: TimelineEntry): boolean =>
+  entry.kind === 'problem' && entry.problem.tone === 'danger';
+
+/** A critical problem is red, as on the Overview. */
+export const styleOf = (entry: TimelineEntry) =>
+  isCritical(entry)
+    ? { ...timelineKindStyles.problem, text: 'text-danger-text', fill: 'bg-danger' }
+    : timelineKindStyles[entry.kind];

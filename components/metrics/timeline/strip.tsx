@@ -7,7 +7,7 @@ import { useDisplay } from '@/components/ui/display';
 import type { TimelineEntry, TimelineKind, TimelineResponse } from '@/lib/api/timeline';
 import { zoneOffsetMs } from '@/lib/base/format';
 import { tickLabel, timeTicks } from '../chart-data';
-import { timelineKindStyles, kindOrder } from './kinds';
+import { isCritical, kindOrder, styleOf, timelineKindStyles } from './kinds';
 import { spanOf } from './lanes';
 import { useTimelineEntryText } from './use-entry-text';
 
@@ -88,7 +88,7 @@ interface LaneProps {
 function Lane({ entries, range, onChoose }: LaneProps) {
   const describeEntry = useTimelineEntryText();
   return (
-    <div className="relative h-6 border-b border-line">
+    <div className="relative isolate h-6 border-b border-line">
       {entries.map((entry, index) => {
         const { left, width } = spanOf(entry, range.from, range.to);
         return (
@@ -98,7 +98,8 @@ function Lane({ entries, range, onChoose }: LaneProps) {
             onClick={() => onChoose(entry)}
             className={cx(
               'absolute top-1.5 h-3 min-w-1 cursor-pointer rounded-[2px] hover:brightness-90',
-              timelineKindStyles[entry.kind].fill,
+              styleOf(entry).fill,
+              isCritical(entry) && 'z-1',
             )}
             style={{ left: `${left}%`, width: `${width}%` }}
           />

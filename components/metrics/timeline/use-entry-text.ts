@@ -67,7 +67,8 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
         return memberParts(entry);
       case 'problem': {
         const tone = entry.problem.tone === 'danger' ? 'danger' : 'warn';
-        return { action: action(t(`labels.${tone}`), tone), ...sentence(is(entry.problem)) };
+        const detail = entry.more === undefined ? null : t('moreProblems', { count: entry.more });
+        return { action: action(t(`labels.${tone}`), tone), ...sentence(is(entry.problem)), detail };
       }
       case 'change': {
         const { kind, path, name, copy } = entry.change;

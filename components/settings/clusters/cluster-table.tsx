@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
-import { Dot } from '@/components/ui/cluster-name';
+import { ColorBar } from '@/components/ui/cluster-state';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
@@ -146,7 +146,7 @@ function Name({ cluster }: ClusterProps) {
     <span className="flex flex-col gap-0.5 py-0.5">
       <span className="flex flex-wrap items-center gap-x-2 gap-y-0.5">
         <span className="flex items-center gap-2 font-medium wrap-anywhere">
-          <Dot color={color} />
+          <ColorBar color={color} />
           {inactive === null ? (
             <Link href={pagePaths.overview(id)} className="link">
               {label}

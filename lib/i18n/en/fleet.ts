@@ -16,6 +16,7 @@ export const fleet = {
   },
   states: {
     danger: 'Unhealthy',
+    subjectsDown: 'Applications down',
     warn: 'Needs attention',
     unknown: 'Unknown',
     partly: 'Partly checked',

@@ -48,8 +48,10 @@ export const frame = {
   watches: 'Watches',
   history: 'History',
   settings: 'Settings',
+  criticalProblems: '{count, plural, one {# critical problem} other {# critical problems}}',
   tab: {
     danger: '{cluster} is unhealthy',
+    subjectsDown: '{down} in {cluster}',
     warn: '{cluster} needs attention',
     other: '{cluster} has {count, plural, one {# problem} other {# problems}}',
     offline: 'Console unreachable',

@@ -3,6 +3,21 @@ export const overview = {
   verdict: {
     label: 'Health',
     calm: { healthy: 'Healthy', working: 'Working' },
+    zookeeper: {
+      healthy: 'ZooKeeper is healthy',
+      working: 'ZooKeeper is working',
+      planned: 'ZooKeeper is restarting',
+      neutral: 'ZooKeeper is only partly checked',
+      warn: 'ZooKeeper needs attention',
+      danger: 'ZooKeeper is unhealthy',
+    },
+    down: {
+      subjects:
+        '{count, plural, =1 {{first}} =2 {{first} and {second}} other {{first}, {second} and {more, number} more}}',
+      now: '{subjects} {count, plural, one {is} other {are}} down',
+      unchecked: '{subjects} {count, plural, one {was} other {were}} down when last checked',
+      both: '{down}. {zookeeper}',
+    },
     observed: {
       reading: 'Checking the members',
       restarting: '{members} is restarting as planned',
@@ -163,9 +178,9 @@ export const overview = {
   },
   problems: {
     label: 'Problems',
-    since: 'since <time></time>',
+    age: '<time></time>, <length></length>',
     tones: { danger: 'Critical', warn: 'Warning', note: 'Note' },
-    leading: 'What to check',
+    more: 'Show {shown, number} more{hidden, plural, =0 {} other { of {rest, number}}}',
     elected: 'An election made {leader} the leader',
     pages: {
       metrics: 'Open metrics',

@@ -42,10 +42,8 @@ export const problems = {
     },
   },
   makers: 'Show changes',
-  silence: 'Silence for {hours} h',
   acknowledgeLoss: 'Acknowledge as intended',
   reopenLoss: 'Undo acknowledgement',
-  unsilence: 'Unsilence',
   is: {
     tunnel: '{finding}',
     check:
@@ -76,15 +74,15 @@ export const problems = {
     noneAnswers: `No member answers the console${more('{how, select, closes {: they close its connections} refused {: their ports refuse connections} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}')}`,
     noLeader:
       '{writes, select, no {Writes fail: {lost, select, yes {{bound, select, yes {at most} other {only}} {value} of {against} voters are up} other {the members have no leader}}} other {The members that answer have no leader}}{some, select, yes {. Missing: {members}} other {}}',
-    writesStalled: 'Requests have been waiting on {members} for {value}, and no write has completed',
+    writesStalled: 'No write completes. Requests have been waiting on {members} for {value}',
     recurringStalls: `{where, select, all {Writes} other {Requests on {members}}} keep stalling${more('{why, select, paused { while {self, select, yes {it} other {{suspects}}} does not respond} disk { on the storage of {suspects}} other {}}{harm, select, expired {, and sessions expire} reconnects {, and clients lose their connections} other {}}')} ({value} times in {against}, up to {seconds} s each)`,
     recentOutage: 'Clients could not write for {value} of the last five minutes',
     clientsGone: `Connections fell from {against} to {value}{time, select, no {} other { at {time}}}${more('{why, select, expired {, and most of their sessions expired} other {}}')}`,
     hostAtLimit:
       '{sure, select, yes {{hasClient, select, yes {{client}} other {One host}} has {value} connections to {members}, which is all that maxClientCnxns allows} other {Connections to {members} rose by {value}, which is all that maxClientCnxns allows one host}}',
     memberStalled:
-      '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {Requests have been waiting on {member} for {value}}}',
-    crashLoop: `{value} restarts{whose, select, member { of {member}} other {}} in {against}${more('{whose, select, member {} other {: {members}}}')}`,
+      '{of, select, disk {{member} has completed no write to its transaction log for {value}} other {{member} has kept requests waiting for {value}}}',
+    crashLoop: `{whose, select, member {{member}} other {Members}} restarted {value} times in {against}${more('{whose, select, member {} other {: {members}}}')}`,
     memberDown: `{member} does not answer${more(how)}`,
     outOfReach: `{member} does not answer{known, select, no {} other { the console}}${more(`{known, select, no {} session {, although it is working} other {, although it is part of the quorum}}${how}`)}`,
     heavyReads:

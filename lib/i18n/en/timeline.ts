@@ -23,6 +23,8 @@ export const timeline = {
     'Elections, outages, restarts, problems, changes made in this console, large deletions, failed backups and notes appear here.',
   emptyKinds: 'No events of the selected types',
   cut: 'Older events of these types are not shown: {kinds}. Choose a shorter range to see them.',
+  moreProblems:
+    '{count, plural, one {# more problem} other {# more problems}} of this kind began at about this time',
   lasts: 'Ongoing',
   lastedFor: 'Lasted {duration}',
   lastedBriefly: 'Less than 1 s',
@@ -49,7 +51,7 @@ export const timeline = {
     setBack: 'Data rolled back',
     lossAcknowledged: 'Loss acknowledged',
     lossReopened: 'Acknowledgement undone',
-    danger: 'Problem',
+    danger: 'Critical',
     warn: 'Warning',
     restart: 'Rolling restart',
     backup: 'Backup failed',

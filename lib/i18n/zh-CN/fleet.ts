@@ -13,6 +13,7 @@ export const fleet = {
   },
   states: {
     danger: '异常',
+    subjectsDown: '应用不可用',
     warn: '需要关注',
     unknown: '未知',
     partly: '部分未确认',

@@ -51,8 +51,10 @@ export const frame: Translation<typeof source> = {
   watches: '监听',
   history: '历史',
   settings: '设置',
+  criticalProblems: '{count, number} 个严重问题',
   tab: {
     danger: '{cluster} 异常',
+    subjectsDown: '{down}（{cluster}）',
     warn: '{cluster} 需要关注',
     other: '{cluster} 有 {count, number} 个问题',
     offline: '无法连接控制台',

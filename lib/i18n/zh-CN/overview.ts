@@ -6,6 +6,21 @@ export const overview: Translation<typeof source> = {
   verdict: {
     label: '健康状况',
     calm: { healthy: '健康', working: '运行正常' },
+    zookeeper: {
+      healthy: 'ZooKeeper 状态健康',
+      working: 'ZooKeeper 运行正常',
+      planned: 'ZooKeeper 正在重启',
+      neutral: 'ZooKeeper 部分状态未确认',
+      warn: 'ZooKeeper 需要关注',
+      danger: 'ZooKeeper 异常',
+    },
+    down: {
+      subjects:
+        '{count, plural, =1 {{first} } =2 {{first} 和 {second} } other {{first}、{second} 等 {count, number} 个对象}}',
+      now: '{subjects}{count, plural, =1 {} other {均}}不可用',
+      unchecked: '{subjects}上次检查时{count, plural, =1 {} other {均}}不可用',
+      both: '{down}，{zookeeper}',
+    },
     observed: {
       reading: '正在检查服务器',
       restarting: '{members} 正在按计划重启',
@@ -156,9 +171,9 @@ export const overview: Translation<typeof source> = {
   },
   problems: {
     label: '问题',
-    since: '始于 <time></time>',
+    age: '<time></time> 起，<length></length>',
     tones: { danger: '严重', warn: '警告', note: '提示' },
-    leading: '排查建议',
+    more: '再显示 {shown, number} 条{hidden, plural, =0 {} other {（还有 {rest, number} 条）}}',
     elected: '发生选举，{leader} 成为 Leader',
     pages: {
       metrics: '查看指标',

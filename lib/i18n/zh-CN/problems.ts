@@ -39,10 +39,8 @@ export const problems: Translation<typeof source> = {
     },
   },
   makers: '查看变更',
-  silence: '静默 {hours} 小时',
   acknowledgeLoss: '确认符合预期',
   reopenLoss: '撤销确认',
-  unsilence: '取消静默',
   is: {
     tunnel: '{finding}',
     check:
@@ -72,7 +70,7 @@ export const problems: Translation<typeof source> = {
     noneAnswers: `所有服务器均未响应控制台${more('{how, select, closes {：服务器直接关闭连接} refused {：端口拒绝连接} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这些地址的路由} moved {：主机名解析到的地址变了} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上运行的是其他程序} other {}}')}`,
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 台投票服务器中{bound, select, yes {最多} other {只有}} {value} 台在线} other {集群没有 Leader}}} other {有响应的服务器都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
-    writesStalled: '{members} 上的请求已等待 {value}，期间没有完成任何写入',
+    writesStalled: '写入无法完成。{members} 上的请求已等待 {value}',
     recurringStalls: `{where, select, all {写入} other {{members} 上的请求}}反复卡顿${more('{why, select, paused {，期间{self, select, yes {这台服务器} other { {suspects} }}无响应} disk {，卡在 {suspects} 的存储上} other {}}{harm, select, expired {，并出现会话过期} reconnects {，并出现客户端断连} other {}}')}（{against}内 {value} 次，最长 {seconds} 秒）`,
     recentOutage: '最近 5 分钟内写入中断 {value}',
     clientsGone: `连接数{time, select, no {} other {在 {time} }}从 {against} 降至 {value}${more('{why, select, expired {，其中多数会话已过期} other {}}')}`,

@@ -30,3 +30,14 @@ test('a silence without a problem names its member as the other pages do', async
   open('/c/alerts/alerts?tab=silences', <AlertsPage cluster="alerts" />);
   await screen.findByText('slowDisk zk7');
 });
+
+test('silences name their subjects', async () => {
+  const until = Date.now() + 3_600_000;
+  for (const member of ['order-service', null]) {
+    const body = { kind: 'dubbo' as const, member, until };
+    expect((await callRoute(postSilence, 'POST', 'alerts', { body })).status).toBe(200);
+  }
+  open('/c/alerts/alerts?tab=silences', <AlertsPage cluster="alerts" />);
+  await screen.findByText('dubbo order-service');
+  screen.getByText('All dubbo problems');
+});

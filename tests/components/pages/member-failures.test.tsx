@@ -2,11 +2,10 @@ import { cleanup } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { MemberSummary } from '@/components/members/member-summary';
 import { MembersPage } from '@/components/members/members-page';
-import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
 import { OverviewPage } from '@/components/overview/overview-page';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { ensembleScene, zxidOf } from '../../support/dom/ensemble-scene';
-import { expectShown, tableOf, textOf, textsOf } from '../../support/dom/read-page';
+import { expectShown, namesOf, tableOf, textOf, textsOf } from '../../support/dom/read-page';
 import { fourLetter } from '../../support/four-letter';
 
 // zk5 was elected at 08:00. After it has stopped, zk7 is elected at 10:02:20, with a pause of 1.5 seconds.
@@ -30,9 +29,7 @@ const { open, member, runUntil, untilReported } = ensembleScene('failures', (nam
 // Without the charts, which a new cluster draws again each second.
 const None = () => null;
 const leftOut = { Actions: None, Restart: None, WhatChanged: None, Charts: None, Changes: None };
-const overviewPage = (
-  <OverviewPage cluster="failures" parts={{ ...leftOut, Picture: EnsemblePicture, Members: MemberSummary }} />
-);
+const overviewPage = <OverviewPage cluster="failures" parts={{ ...leftOut, Members: MemberSummary }} />;
 
 /** Leaves out the seconds of ages, because the page's clock runs on between two replies. */
 const steady = (text: string): string =>
@@ -44,9 +41,9 @@ const roles = (): string[] =>
 
 const overview = () => ({
   health: textOf(document.querySelector('[aria-label=Health]')),
-  picture: textsOf('[aria-label=Ensemble] :is(a, p)'),
+  picture: namesOf('[aria-label=Ensemble] :is(a, p)'),
   // The leader is drawn larger.
-  leader: textsOf('[aria-label=Ensemble] a.size-16'),
+  leader: namesOf('[aria-label=Ensemble] a.size-9'),
   // On a busy machine, the console also reports that it is overloaded.
   problems: textsOf('[aria-label=Problems] > li')
     .filter((text) => text.includes('zk'))
@@ -72,11 +69,11 @@ const firstTerm = 'zk5 epoch 7 was leader for 2 h 2 min elected 08:00:00';
 async function expectUnreachedObserver(): Promise<void> {
   await runUntil(1);
   open('/c/failures/overview', overviewPage);
-  const voters = ['zk2 Follower · 20 clients', 'zk5 Leader · 50 clients', 'zk7 Follower · 70 clients'];
+  const voters = ['zk2, Follower, 20 clients', 'zk5, Leader, 50 clients', 'zk7, Follower, 70 clients'];
   await expectShown(overview, {
     health: expect.stringContaining('3 of 3 voters. Writes continue if any one voter fails.'),
-    picture: [...voters, 'zk9 Observer · 90 clients'],
-    leader: ['zk5 Leader · 50 clients'],
+    picture: [...voters, 'zk9, Observer, 90 clients'],
+    leader: ['zk5, Leader, 50 clients'],
     problems: [],
     roles: [follower, leader, follower, 'Observer | In sync'],
   });
@@ -89,9 +86,9 @@ async function expectUnreachedObserver(): Promise<void> {
     health: expect.stringMatching(
       /^zk9 does not answer\. Writes work on 3 of 3 voters\..* 0 of 1 observer up/,
     ),
-    picture: [...voters, 'zk9 Unreachable'],
-    leader: ['zk5 Leader · 50 clients'],
-    problems: [expect.stringContaining('The port of zk9 refuses connections since 10:02:00')],
+    picture: [...voters, 'zk9, Unreachable'],
+    leader: ['zk5, Leader, 50 clients'],
+    problems: [expect.stringContaining('zk9 does not answer : its port refuses connections 10:02:00 ,')],
     roles: [follower, leader, follower, 'Unreachable | No answer'],
   });
 }
@@ -104,11 +101,11 @@ async function expectElection(): Promise<void> {
   await runUntil(4);
   await expectShown(overview, {
     health: expect.stringContaining('Writes work on 2 of 3 voters. Writes stop if one more voter fails.'),
-    picture: ['zk2 Follower · 20 clients', 'zk5 Down', 'zk7 Leader · 70 clients', 'zk9 Down'],
-    leader: ['zk7 Leader · 70 clients'],
+    picture: ['zk2, Follower, 20 clients', 'zk5, Down', 'zk7, Leader, 70 clients', 'zk9, Down'],
+    leader: ['zk7, Leader, 70 clients'],
     problems: expect.arrayContaining([
-      expect.stringContaining('zk5 does not answer: its port refuses connections since 10:03:00'),
-      'An election made zk7 the leader since 10:02:20',
+      expect.stringContaining('zk5 does not answer : its port refuses connections 10:03:00 , 1 min'),
+      'An election made zk7 the leader 10:02:20',
     ]),
     roles: [follower, down(1), leader, down(2)],
   });
@@ -148,7 +145,7 @@ async function expectNoQuorum(): Promise<void> {
     overview,
     expect.objectContaining({
       health: expect.stringMatching(/^Writes fail: only 1 of 3 voters are up\./),
-      picture: ['Electing a leader', 'zk2 Electing', 'zk5 Down', 'zk7 Down', 'zk9 Down'],
+      picture: ['Electing a leader', 'zk2, Electing', 'zk5, Down', 'zk7, Down', 'zk9, Down'],
       leader: [],
     }),
   );

@@ -5,7 +5,16 @@ import { OverviewClient } from '@/app/c/[cluster]/overview/overview-client';
 import { MembersPage } from '@/components/members/members-page';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { ensembleScene, names, zxidOf, type Name } from '../../support/dom/ensemble-scene';
-import { all, controlOf, expectShown, factsOf, tableOf, textOf, textsOf } from '../../support/dom/read-page';
+import {
+  all,
+  controlOf,
+  expectShown,
+  namesOf,
+  factsOf,
+  tableOf,
+  textOf,
+  textsOf,
+} from '../../support/dom/read-page';
 import { tooltipAt } from '../../support/dom/read-chart';
 import type { Figures } from '../../support/dom/scripted-member';
 import { mntr } from '../../support/four-letter';
@@ -181,21 +190,21 @@ test('the overview has each member’s role, the sums of the load, and the slowe
   await expectShown(
     () => tableOf('Members').map((cells) => cells.join(' | ')),
     [
-      'Member | Role | Lag | Read latency | Write latency | Uptime | Version',
-      `${named('zk2')} | Follower | In sync | Read 4 ms | Write 31 ms | 9 h | 3.9.1`,
-      `${named('zk5')} | Leader | In sync | Read 6 ms | Write 22 ms | 3 h | 3.8.4`,
-      `${named('zk7')} | Follower | ${behind} | Read 3 ms | Write 44 ms | 5 h | 3.9.2`,
-      `${named('zk9')} | Observer | In sync | Read 8 ms | Write 35 ms | 4 h | 3.8.3`,
+      'Member | Role | Lag | Read latency | Write latency | Connections | Uptime | Version',
+      `${named('zk2')} | Follower | In sync | Read 4 ms | Write 31 ms | 52 | 9 h | 3.9.1`,
+      `${named('zk5')} | Leader | In sync | Read 6 ms | Write 22 ms | 13 | 3 h | 3.8.4`,
+      `${named('zk7')} | Follower | ${behind} | Read 3 ms | Write 44 ms | 24 | 5 h | 3.9.2`,
+      `${named('zk9')} | Observer | In sync | Read 8 ms | Write 35 ms | 111 | 4 h | 3.8.3`,
     ],
   );
   await expectShown(
-    () => textsOf('[aria-label=Ensemble] :is(a, span[aria-hidden][style*=transform])'),
+    () => namesOf('[aria-label=Ensemble] :is(a, span[aria-hidden][style*=transform])'),
     [
       '3 min behind',
-      'zk2 Follower · 52 clients',
-      'zk5 Leader · 13 clients',
-      'zk7 Follower · 24 clients',
-      'zk9 Observer · 111 clients',
+      'zk2, Follower, 52 clients',
+      'zk5, Leader, 13 clients',
+      'zk7, Follower, 24 clients',
+      'zk9, Observer, 111 clients',
     ],
   );
   await expectShown(tiles, ['Write latency 44 ms', 'Requests 2,300/s', 'Connections 200', 'Znodes 1,209']);

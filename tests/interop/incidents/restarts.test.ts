@@ -66,7 +66,7 @@ test('a crash-looping member is one problem, whether it is running or not', asyn
     );
   }
   const line = await untilFirst('shop', 'crashLoop');
-  expect(line.english).toMatch(new RegExp(`^[3-5] restarts of ${follower.address} in .*Check its log`));
+  expect(line.english).toMatch(new RegExp(`^${follower.address} restarted [3-5] times in .*Check its log`));
   expect(line.chinese).toMatch(/重启了 [3-5] 次/);
   await follower.kill();
   await until('the console reads it while it is down', async () => {

@@ -45,3 +45,7 @@ export const expectShown = (read: () => unknown, expected: unknown): Promise<voi
 /** The terms of the description lists, with their values. */
 export const factsOf = (root?: ParentNode): Record<string, string> =>
   Object.fromEntries(all('dt', root).map((term) => [textOf(term), textOf(term.nextElementSibling)]));
+
+/** The labels of the elements, or else their texts. */
+export const namesOf = (selector: string): string[] =>
+  all(selector).map((one) => one.getAttribute('aria-label') ?? textOf(one));

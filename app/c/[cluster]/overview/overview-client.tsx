@@ -1,7 +1,6 @@
 'use client';
 
 import { MemberSummary } from '@/components/members/member-summary';
-import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
 import { RestartRow } from '@/components/members/restart/restart-row';
 import { SummaryCharts } from '@/components/metrics/summary-charts';
 import { OverviewPage, type OverviewParts } from '@/components/overview/overview-page';
@@ -24,7 +23,6 @@ const SnapshotOverview = lazyComponent(() =>
 const parts: OverviewParts = {
   Actions: StarterActions,
   Restart: RestartRow,
-  Picture: EnsemblePicture,
   Members: MemberSummary,
   WhatChanged,
   Charts: SummaryCharts,

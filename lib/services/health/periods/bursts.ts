@@ -18,8 +18,8 @@ export function withBurstsCut<Item extends { readonly problem: Problem; readonly
   const kept = [...bursts.values()].flatMap((all) => {
     const more = all.length - burst.listedMax;
     // The few phases of one member's failure are no burst, and each has its own sentence.
-    const subjects = all.filter(({ problem }) => problem.target !== undefined);
-    if (more <= 0 || subjects.length === 0) return all;
+    const hasSubjects = all.some(({ problem }) => problem.target !== undefined);
+    if (more <= 0 || !hasSubjects) return all;
     const worst = all.sort((left, right) => byUrgency(left.problem, right.problem)).slice(0, burst.listedMax);
     return worst.sort(newestFirst).with(-1, { ...worst.at(-1)!, more });
   });

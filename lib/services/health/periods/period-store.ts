@@ -32,11 +32,11 @@ function periodOf({ problem: text, ...row }: PeriodRow): Period {
 
 const columns = 'began, seen, ended, problem';
 
-/** The problems of a burst beyond its worst ones. */
-const isSurplus = `row_number() OVER (
-  PARTITION BY kind, CAST(began / ${burst.spanMs} AS INTEGER)
-  ORDER BY iif(json_valid(problem), problem ->> 'tone', NULL) = 'danger' DESC, iif(json_valid(problem), problem ->> 'affected', NULL) DESC
-) > ${burst.listedMax}`;
+const field = (name: string): string => `iif(json_valid(problem), problem ->> '${name}', NULL)`;
+/** The subjects of a burst beyond its worst ones. */
+const isSurplus = `(${field('target')} IS NOT NULL AND row_number() OVER (
+  PARTITION BY kind, CAST(began / ${burst.spanMs} AS INTEGER) ORDER BY ${field('tone')} = 'danger' DESC, ${field('affected')} DESC
+) > ${burst.listedMax})`;
 
 export class PeriodStore {
   constructor(private readonly db: Db) {}
