@@ -193,6 +193,10 @@ const command = new Command('bench')
   )
   .option('--wait-seconds <number>', 'how long it waits for a complete reading or a finding', positive, 240)
   .option('--unrestricted', 'leave the team’s role and the masks out of the part production')
+  .option(
+    '--outages',
+    'also time the messages of stopped applications, which takes eight minutes for each column',
+  )
   .addHelpText('after', methodsHelp)
   .addHelpText('after', stormsHelp)
   .parse();
@@ -220,6 +224,7 @@ const options = command.opts<{
   scale: number;
   restSeconds: number;
   waitSeconds: number;
+  outages?: boolean;
   unrestricted?: boolean;
   only?: MemberKind[];
 }>();

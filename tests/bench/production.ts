@@ -7,9 +7,11 @@ import { startStageConsole, type StageConsole } from '../stage/stage-console';
 import { startChild } from '../support/child';
 import { ConsoleApi } from '../support/console-api';
 import { root } from '../support/member';
+import { startWebhook, type Webhook } from '../support/webhook';
 import type { Line } from './console-line';
 import { peakResidentMb } from './proc';
 import { findingLines } from './production-findings';
+import { outageLines } from './production-outages';
 import { searchLines } from './production-search';
 import { startReadCounter, type ReadCounter } from './read-counter';
 
@@ -23,6 +25,7 @@ export interface ProductionOptions {
   /** A built checkout of an earlier release. */
   readonly baseline?: string;
   readonly unrestricted?: boolean;
+  readonly outages?: boolean;
 }
 
 const limits = { readingMs: 120_000, readsPerSecond: 100, memoryMb: 400, replyMs: 250 };
@@ -66,6 +69,7 @@ async function measure(
   stage: ProductionStage,
   shown: StageConsole,
   counter: ReadCounter,
+  hook: Webhook,
   options: ProductionOptions,
 ): Promise<Line[]> {
   const { url, child } = shown.running;
@@ -87,6 +91,7 @@ async function measure(
     add(await restLines(counter, options.restSeconds));
     add(await searchLines(api, cookie, stage.model));
     add(await findingLines(api, stage, options.rounds, withinMs));
+    if (options.outages) add(await outageLines(stage, hook, counter));
     if (!probe.running())
       throw new Error(`/api/health stopped answering:\n${probe.output()}\n${child.output()}`);
     const slowestMs = Number(probe.output().trim().split('\n').at(-1));
@@ -106,12 +111,13 @@ async function columnOf(
   checkout?: string,
 ): Promise<Line[]> {
   const counter = await startReadCounter(stage.ensemble.members);
+  const hook = await startWebhook();
   try {
     const isUnrestricted = checkout !== undefined || options.unrestricted;
-    const shown = await startStageConsole(counter.connect, { checkout, isUnrestricted });
-    return await measure(stage, shown, counter, options).finally(() => shown.running.stop());
+    const shown = await startStageConsole(counter.connect, { checkout, isUnrestricted, webhook: hook.url });
+    return await measure(stage, shown, counter, hook, options).finally(() => shown.running.stop());
   } finally {
-    await counter.stop();
+    await Promise.all([counter.stop(), hook.stop()]);
   }
 }
 

@@ -14,6 +14,7 @@ interface Options {
   readonly allWords?: true;
   readonly unrestricted?: true;
   readonly checkout?: string;
+  readonly webhook?: string;
 }
 
 const atLeast = (least: number) => (text: string) => {
@@ -35,6 +36,7 @@ const program = new Command('stage')
   .option('--all-words', 'allows all four-letter words instead of only srvr')
   .option('--unrestricted', 'leaves out the team’s role and the masks, which release 0.8 needs')
   .option('--checkout <folder>', 'runs the console of another checkout', (folder) => path.resolve(folder))
+  .option('--webhook <url>', 'sends the console’s alerts there')
   .action(({ balancer, allWords, unrestricted, ...options }: Options) =>
     hostStage({
       ...options,

@@ -24,6 +24,8 @@ export interface StageConsoleOptions {
   readonly checkout?: string;
   /** Leaves out the team's role and the masks. Release 0.8 rejects that role, and checks no application with a mask. */
   readonly isUnrestricted?: boolean;
+  /** The URL of an alert target. */
+  readonly webhook?: string;
   readonly env?: Record<string, string>;
 }
 
@@ -35,7 +37,7 @@ export interface StageConsole {
   logIn(user: StageUser): Promise<string>;
 }
 
-function configOf(connect: string, isUnrestricted: boolean): string {
+function configOf(connect: string, isUnrestricted: boolean, webhook?: string): string {
   const { operator, team } = stageUsers;
   const operators = { name: 'operators', who: [`group:${operator.group}`], can: ['all'] };
   const developers = {
@@ -49,6 +51,7 @@ function configOf(connect: string, isUnrestricted: boolean): string {
   const config = {
     clusters: [cluster],
     login: { users: true },
+    alerts: webhook === undefined ? [] : [{ type: 'webhook', url: webhook }],
     roles: isUnrestricted ? [operators] : [operators, developers],
     masked: isUnrestricted ? [] : [{ paths: maskedPaths }],
   };
@@ -58,7 +61,7 @@ function configOf(connect: string, isUnrestricted: boolean): string {
 /** `connect` is the stage's `members` or `balancer`. */
 export async function startStageConsole(
   connect: string,
-  { checkout, isUnrestricted = false, env }: StageConsoleOptions = {},
+  { checkout, isUnrestricted = false, webhook, env }: StageConsoleOptions = {},
 ): Promise<StageConsole> {
   let startedAt = 0;
   const prepare = (dataDir: string): void => {
@@ -66,7 +69,12 @@ export async function startStageConsole(
       zoodeck(['user', 'add', name, '--group', group, '--data', dataDir], password, checkout);
     startedAt = performance.now();
   };
-  const running = await startConsole({ config: configOf(connect, isUnrestricted), checkout, env, prepare });
+  const running = await startConsole({
+    config: configOf(connect, isUnrestricted, webhook),
+    checkout,
+    env,
+    prepare,
+  });
   return {
     running,
     startedAt,
