@@ -104,18 +104,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
             isSentence ? (
               <span className={wrapped}>
                 {kind === 'note' ? subject : <VisibleText text={readableText(subject)} />}
-                {duration && (
-                  <span className="text-xs whitespace-nowrap text-ink-2">
-                    {' '}
-                    · {duration}
-                    {kind === 'problem' && entry.lasts && (
-                      <>
-                        {' '}
-                        · <Since at={at} />
-                      </>
-                    )}
-                  </span>
-                )}
+                <Length entry={entry} text={duration} />
               </span>
             ) : (
               subject
@@ -165,6 +154,22 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
         </div>
       )}
     </>
+  );
+}
+
+/** A problem that lasts has its duration so far, as on the Overview. */
+function Length({ entry, text }: { readonly entry: TimelineEntry; readonly text: string | null }) {
+  if (text === null) return null;
+  return (
+    <span className="text-xs whitespace-nowrap text-ink-2">
+      {` · ${text}`}
+      {entry.kind === 'problem' && entry.lasts && (
+        <>
+          {' '}
+          · <Since at={entry.at} />
+        </>
+      )}
+    </span>
   );
 }
 
