@@ -19,7 +19,6 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalFirst } from '@/lib/services/core/journal/journal';
-import { problemsOfCheck } from '../diagnosis/detectors/znodes/failed-checks';
 import { trackedSince } from '../periods/tracked-periods';
 import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type CheckRun, runCheck } from './rounds';
@@ -41,15 +40,21 @@ function resultOf({ at, total, wrong, unread, findings, reads }: CheckRun, local
   };
 }
 
+/** Its problems may have begun before the console started. */
+function sinceOf({ id }: ClusterSettings, { check, since, starts }: KnownCheck): number | null {
+  if (since === null) return null;
+  const whole = { kind: 'check', member: null, check: check.name, since } as const;
+  const znodes = [...starts.znodes].map(([target, began]) => ({ ...whole, target, since: began }));
+  return Math.min(since, ...[whole, ...znodes].map((problem) => trackedSince(id, problem)));
+}
+
 function viewOf(cluster: ClusterSettings, known: KnownCheck, locale: string): CheckView {
-  const { id, check, isConfigured, last, since } = known;
-  // Its problems may have begun before the console started.
-  const starts = problemsOfCheck(known).map((problem) => trackedSince(cluster.id, problem));
+  const { id, check, isConfigured, last } = known;
   return {
     id,
     check,
     isConfigured,
-    since: since && Math.min(since, ...starts),
+    since: sinceOf(cluster, known),
     result: last && resultOf(last, locale),
   };
 }

@@ -47,7 +47,7 @@ test('each failing znode has its own start, alert, link and end', longTest, asyn
   expect(problemPage('a', newer!)).toBe('/c/a/checks?check=up&znode=%2Fapp%2Fa');
   await set('/app/b', 'up');
   expect(await scene.next('check')).toMatchObject({ status: 'resolved', target: '/app/b' });
-  expect((await scene.page('other')).problems).toEqual([]);
+  expect(JSON.stringify(await scene.page('other'))).not.toContain('/app');
 });
 
 test(

@@ -63,7 +63,7 @@ function znodeProblems({ check, starts }: KnownCheck, last: CheckRun): ProblemOf
   return [...listed, counted];
 }
 
-export function problemsOfCheck(known: KnownCheck): ProblemOf<'check'>[] {
+function problemsOfCheck(known: KnownCheck): ProblemOf<'check'>[] {
   const { check, last, since, starts } = known;
   const first = last?.findings[0];
   if (last === null || first === undefined || since === null) return [];
