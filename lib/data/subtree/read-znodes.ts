@@ -18,9 +18,11 @@ export async function readZnodes(
 export async function readZnodeStats(
   tree: TreeSource,
   paths: readonly string[],
+  onRefused?: (path: string) => void,
 ): Promise<(Stat | null | 'hidden')[]> {
   const nodes = await readZnodes(tree, paths, {});
   const hidden = paths.filter((_, at) => nodes[at]?.stat === null);
+  for (const path of hidden) onRefused?.(path);
   const again = await readZnodes(tree, hidden, { acl: true });
   let next = 0;
   return nodes.map((first) => {

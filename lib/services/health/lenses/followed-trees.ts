@@ -8,14 +8,12 @@ import type { LensZnodeCache } from './znode-cache';
 
 /**
  * Keeps the cache of large subtrees current with recursive watches (3.6+), so that a round reads only their changes.
- * No watch reports a change of an ACL, so the znodes are also read again in turn. A reconnect loses events, so
- * everything is read again after it.
+ * No watch reports a change of an ACL, so the znodes are also read again in turn, and unreadable ones sooner
+ * (refused-znodes.ts). A reconnect loses events, so everything is read again after it.
  */
 
 /** A turn through all znodes takes at least this long, and at most this share of the lenses' reads. */
 const turn = { ms: 1_800_000, readsPerSecond: 30 };
-/** Each round asks again for this many znodes that an ACL refused. */
-const refusedMax = 50;
 /** An election often brings several reconnects. Further full readings wait until the average allows them. */
 const refillsAtOnce = 4;
 
@@ -107,7 +105,7 @@ export class FollowedTrees {
     const left = version === this.turned.version ? this.turned.left : size;
     const ms = Math.min(turn.ms, Math.abs(now - this.turned.at));
     const count = Math.min(left, (size * ms) / turn.ms, (ms / 1_000) * turn.readsPerSecond);
-    if (count > 0) this.znodes.evictOldest(count, refusedMax);
+    if (count > 0) this.znodes.evictOldest(count);
     this.turned = { at: now, version, left: left - count };
   }
 }

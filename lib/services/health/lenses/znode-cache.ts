@@ -17,6 +17,7 @@ import { KeptTree } from '@/lib/services/core/trees/kept-tree';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { compactStat, compactValues } from './compact-znodes';
 import { PathCache } from './path-cache';
+import { RefusedZnodes } from './refused-znodes';
 import { SeenLists } from './seen-lists';
 
 /**
@@ -56,6 +57,7 @@ export class LensZnodeCache {
   private readonly lists = new Map<string, List>();
   /** The number of children of each list whose reply was too large. Another attempt would close the connection again. */
   private readonly tooLarge = new Map<string, number>();
+  private readonly refused = new RefusedZnodes();
   private readonly pace = new Pacer(readsPerSecond);
   /** A watch event can be newer than the version that a round began with. */
   private readonly kept = new KeptTree((path) => !this.isWatched(path));
@@ -121,16 +123,22 @@ export class LensZnodeCache {
     return isAll;
   }
 
-  /** Evicts about this many of the oldest Stats and values, and some of the answers that an ACL refused. */
-  evictOldest(count: number, refused: number): void {
-    const { size } = this;
-    for (const cache of [this.values, this.statCache]) {
-      const share = cache.size / Math.max(1, size);
-      cache.evictSome((_, answer) => answer instanceof Unread, refused);
-      cache.evictSome(() => true, Math.ceil(count * share));
+  /** Evicts about this many of the oldest Stats and values, and some of those whose changes no watch reports. */
+  evictOldest(count: number): void {
+    const { size, refused } = this;
+    const due = refused.nextZnodes();
+    const isEvicted = (path: string): boolean => {
+      if (refused.take(path)) due.push(path);
+      return true;
+    };
+    for (const cache of [this.values, this.statCache])
+      cache.evictSome(isEvicted, Math.ceil((count * cache.size) / Math.max(1, size)));
+    // The parent is read with it, or else a deleted znode would stay listed, and no longer count as unread.
+    for (const path of due) this.changed(path);
+    for (const path of refused.nextParents(clock.now())) {
+      this.values.evict(path);
+      this.statCache.evict(path);
     }
-    const unlisted = [...this.lists].filter(([, { names }]) => names instanceof Unread);
-    for (const [path] of unlisted.slice(0, refused)) this.lists.delete(path);
   }
 
   async znodes(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
@@ -192,7 +200,7 @@ export class LensZnodeCache {
       this.spend(path, names.reduce((sum, name) => sum + name.length, 0) / bytesPerRead);
       return names;
     } catch (error) {
-      if (isKeeperError(error, 'NOAUTH')) return new Unread(path, 'acl');
+      if (isKeeperError(error, 'NOAUTH')) return this.noteRefusal(path);
       if (!isConnectionFault(error, 'tooLarge')) throw error;
       this.tooLarge.set(path, numChildren);
       return new Unread(path, 'limit');
@@ -205,7 +213,7 @@ export class LensZnodeCache {
     return nodes.map((node, index) => {
       if (node === null) return null;
       const { path, stat, readable } = node;
-      if (!readable || stat === null) return new Unread(path, 'acl');
+      if (!readable || stat === null) return this.noteRefusal(path);
       this.zxidTimes.record(stat);
       this.spend(path, Math.floor(stat.dataLength / bytesPerRead));
       return { path, data: values[index]!, stat: compactStat(stat) };
@@ -213,12 +221,17 @@ export class LensZnodeCache {
   }
 
   private async readStats(paths: readonly string[]): Promise<(Stat | null | Unread)[]> {
-    const stats = await readZnodeStats(await this.treeFor(paths), paths);
+    const stats = await readZnodeStats(await this.treeFor(paths), paths, (path) => this.noteRefusal(path));
     return stats.map((stat, at) => {
       if (stat === 'hidden') return new Unread(paths[at]!, 'acl');
       if (stat !== null) this.zxidTimes.record(stat);
       return stat && compactStat(stat);
     });
+  }
+
+  private noteRefusal(path: string): Unread {
+    if (this.isWatched(path)) this.refused.note(path, clock.now());
+    return new Unread(path, 'acl');
   }
 
   private spend(path: string, reads: number): void {
