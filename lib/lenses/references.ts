@@ -182,7 +182,7 @@ export const addressFindings = (all: readonly Announcement[], setting: string): 
   ...loopbackFindings(all, setting),
 ];
 
-/** Keeps the first findings of a kind, and counts the others in one more, so that they add up to the summary. */
+/** Keeps the first findings of one subject, and counts the others in one more, so that they add up to the summary. */
 export function firstFindings(all: readonly Finding[], max: number, total = all.length): Finding[] {
   const [next] = all.slice(max);
   if (next === undefined || total === max + 1) return [...all];

@@ -125,7 +125,7 @@ test('reports the host that does not answer an ON CLUSTER query', async () => {
     return now?.findings.length === 1 ? now : undefined;
   });
   expect(sentences(seen)[0]).toMatch(
-    /^CREATE DATABASE shop ON CLUSTER is waiting: 127\.0\.0\.2:\d+ did not answer$/,
+    /^ClickHouse host 127\.0\.0\.2:\d+ did not answer CREATE DATABASE shop ON CLUSTER$/,
   );
 });
 

@@ -13,7 +13,8 @@ import {
 import { countFacts, derivedFrom, exactly, readListing, type Listing } from '../listing';
 import { createdAt, utf8Text } from '../values';
 import { counted, listSome, figure, shorten } from '../phrases';
-import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
+import { loopbackFindings, persistentFindings, readHolders } from '../references';
+import { namedSubject } from '../subjects';
 import { cookieFindings } from './cookies';
 import { underReplicated, type UnderReplication } from './under-replicated';
 
@@ -79,6 +80,8 @@ const toDecommission = ({ disabledAt, auditors, hasWritable }: Recovery): Precon
 function noneWritable(root: string): Finding {
   return {
     kind: 'writable',
+    subject: { name: 'bookies' },
+    isDown: true,
     tone: 'danger',
     is: say('No bookie accepts writes', '没有可写的 Bookie'),
     next: say('Clients cannot create ledgers or add entries.', '客户端无法创建 Ledger，也无法写入 Entry。'),
@@ -93,10 +96,13 @@ function noneWritable(root: string): Finding {
 function bookieFindings(root: string, bookies: Bookies, recovery: Recovery): Finding[] {
   const { missing } = bookies;
   const readOnly = bookies.readOnly.names;
-  const all = missing.map((bookie): Finding => ({
+  const subjectOf = (bookie: string) => namedSubject('bookie', bookie, joinPath(root, `cookies/${bookie}`));
+  const down = missing.map((bookie): Finding => ({
     kind: `bookie ${bookie}`,
+    subject: subjectOf(bookie),
+    isDown: true,
     tone: 'warn',
-    is: say(`The bookie ${shorten(bookie)} is not registered`, `Bookie ${shorten(bookie)} 未注册`),
+    is: say(`Bookie ${shorten(bookie)} is not registered`, `Bookie ${shorten(bookie)} 未注册`),
     next: say(
       'Start it, or check its connection to ZooKeeper. If it is permanently lost, decommission it to copy its ledgers to other bookies:',
       '请启动 Bookie，或检查它与 ZooKeeper 的连接。如果确定无法恢复，可将它下线，把 Ledger 复制到其他 Bookie：',
@@ -112,17 +118,16 @@ function bookieFindings(root: string, bookies: Bookies, recovery: Recovery): Fin
     isBrief: true,
   }));
   const isFull = bookies.hasWritable === false && missing.length + readOnly.length > 0;
-  const lost = [...(isFull ? [noneWritable(root)] : []), ...firstFindings(all, 10)];
-  if (readOnly.length === 0) return lost;
-  const names = listSome(readOnly);
   return [
-    ...lost,
-    {
-      kind: 'readOnly',
+    ...(isFull ? [noneWritable(root)] : []),
+    ...down,
+    ...readOnly.map((bookie): Finding => ({
+      kind: `readOnly ${bookie}`,
+      subject: subjectOf(bookie),
       tone: 'warn',
       is: say(
-        `${names.en} ${readOnly.length === 1 ? 'takes' : 'take'} no writes (read-only)`,
-        `${names.zh} 处于只读状态，无法写入`,
+        `Bookie ${shorten(bookie)} takes no writes (read-only)`,
+        `Bookie ${shorten(bookie)} 处于只读状态，无法写入`,
       ),
       next: say(
         'A bookie becomes read-only if its disk is full, or if an operator sets it so. To show disk usage:',
@@ -132,7 +137,7 @@ function bookieFindings(root: string, bookies: Bookies, recovery: Recovery): Fin
       command: harmless(`${tool} bookieinfo`, always),
       path: bookies.readOnly.path,
       from: [bookies.readOnly.path],
-    },
+    })),
   ];
 }
 
@@ -146,6 +151,7 @@ function recoveryFindings(
   if (disabledAt === null && hasWritable && (auditors === 0 || (auditors === null && under.count > 0)))
     findings.push({
       kind: 'auditor',
+      subject: { name: 'auditor' },
       tone: 'warn',
       is: say(
         'BookKeeper has no auditor, so lost ledger copies are not detected',
@@ -180,6 +186,7 @@ function recoveryFindings(
     const hasMissing = under.missing.size > 0;
     findings.push({
       kind: 'underReplicated',
+      subject: { name: 'ledgers' },
       tone: 'warn',
       is: say(
         `${under.isAll ? '' : 'At least '}${counted(under.count, 'ledger has', 'ledgers have')} too few copies${hasMissing ? `, because of ${bookies.en}` : ''}`,

@@ -2,7 +2,8 @@ import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type Report } from '../lens';
 import { exactly } from '../listing';
 import { numberOf, utf8Text } from '../values';
-import { figure, listSome, shorten } from '../phrases';
+import { figure, shorten } from '../phrases';
+import { replicaSubject } from './replica';
 
 /** A database with the Replicated engine (DatabaseReplicated.cpp): all replicas execute the same query log. */
 
@@ -17,27 +18,26 @@ async function inactiveFindings(
   const parent = joinPath(root, 'replicas');
   const stats = await reader.someStats(names.map((name) => joinPath(parent, `${name}/active`)));
   const inactive = names.filter((_, index) => stats[index] === null);
-  if (inactive.length === 0 || !stats.some(Boolean)) return [];
-  const shown = listSome(inactive);
-  return [
-    {
-      kind: 'inactive',
-      tone: 'warn',
-      is: say(
-        `Replicated database at ${root}: ${shown.en} ${inactive.length === 1 ? 'is' : 'are'} not active`,
-        `Replicated 数据库 ${root}：${shown.zh} 不活跃`,
-      ),
-      next: say(
-        'Queries that change tables wait for every replica. Check that ClickHouse is running there, and read its log.',
-        '修改表的语句要等待所有副本。请检查对应主机上的 ClickHouse 是否在运行，并查看日志。',
-      ),
-      since: null,
-      command: null,
-      path: joinPath(parent, inactive[0]!),
-      from: [parent],
-      isBrief: true,
-    },
-  ];
+  if (!stats.some(Boolean)) return [];
+  return inactive.map((name) => ({
+    kind: `inactive ${name}`,
+    subject: replicaSubject({ name, path: joinPath(parent, name) }),
+    isDown: true,
+    tone: 'warn',
+    is: say(
+      `Replicated database at ${root}: ${shorten(name)} is not active`,
+      `Replicated 数据库 ${root}：${shorten(name)} 不活跃`,
+    ),
+    next: say(
+      'Queries that change tables wait for every replica. Check that ClickHouse is running there, and read its log.',
+      '修改表的语句要等待所有副本。请检查对应主机上的 ClickHouse 是否在运行，并查看日志。',
+    ),
+    since: null,
+    command: null,
+    path: joinPath(parent, name),
+    from: [joinPath(parent, name)],
+    isBrief: true,
+  }));
 }
 
 export async function databaseReport(reader: LensReader, root: string): Promise<Report | null> {
@@ -75,6 +75,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
       ...(await inactiveFindings(reader, root, names)),
       ...late.map(({ name, path, behind }): Finding => ({
         kind: `database ${name}`,
+        subject: replicaSubject({ name, path }),
         tone: 'warn',
         is: say(
           `Replicated database at ${root}: ${shorten(name)} is ${figure(behind!).en} queries behind`,

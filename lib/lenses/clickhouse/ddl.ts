@@ -1,3 +1,4 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
@@ -5,9 +6,9 @@ import { always, harmless } from '../command';
 import { say, type Fact, type Finding, type LensReader, type Report, type Znode } from '../lens';
 import { exactly } from '../listing';
 import { backlogListMax, readEach } from '../lists';
-import { firstFindings } from '../references';
+import { namedSubject } from '../subjects';
 import { createdAt, parseColonLines, utf8Text } from '../values';
-import { listSome, figure, shorten } from '../phrases';
+import { counted, listSome, figure, shorten } from '../phrases';
 import { quoted } from './sql';
 
 /** The queue of `ON CLUSTER` queries (DDLTask.cpp, DDLWorker.cpp): each host of a query answers below `finished`. */
@@ -17,7 +18,6 @@ const stuckMs = 600_000;
 const readMax = 2_000;
 /** A query changes only while it runs, so a watch saves most reads of a longer queue. */
 const followedMin = 200;
-const findingsMax = 10;
 export const queryName = 'query-';
 
 interface Query {
@@ -65,23 +65,32 @@ async function queryOf(reader: LensReader, znode: Znode): Promise<Query | null> 
   };
 }
 
-function waitFinding({ path, what, since, notStarted, working }: Query): Finding {
-  const missing = listSome(notStarted.length > 0 ? notStarted : working);
-  const busy = listSome(working);
-  const also = notStarted.length > 0 && working.length > 0;
+/** A host runs the queries in order, so its oldest one holds up the others. */
+function waitFinding(host: string, waiting: readonly Query[]): Finding {
+  const { path, what, since, working } = waiting[0]!;
   const id = nodeName(path);
+  const name = shorten(host);
+  const is = working.includes(host)
+    ? say(
+        `ClickHouse host ${name} is still running ${what} ON CLUSTER`,
+        `ClickHouse 主机 ${name} 仍在执行 ${what} ON CLUSTER`,
+      )
+    : say(
+        `ClickHouse host ${name} did not answer ${what} ON CLUSTER`,
+        `ClickHouse 主机 ${name} 未响应 ${what} ON CLUSTER`,
+      );
+  const later = waiting.length - 1;
   return {
-    kind: id,
+    kind: `host ${host}`,
+    subject: namedSubject('host', host),
+    affected: waiting.length,
     tone: 'warn',
     is:
-      notStarted.length > 0
-        ? say(
-            `${what} ON CLUSTER is waiting: ${missing.en} did not answer${also ? `, and it is still running on ${busy.en}` : ''}`,
-            `${what} ON CLUSTER 正在等待：${missing.zh} 无响应${also ? `，${busy.zh} 仍在执行` : ''}`,
-          )
+      later === 0
+        ? is
         : say(
-            `${what} ON CLUSTER is still running on ${busy.en}`,
-            `${what} ON CLUSTER 仍在 ${busy.zh} 上执行`,
+            `${is.en}. ${counted(later, 'later query is', 'later queries are')} waiting`,
+            `${is.zh}，之后还有 ${figure(later).zh} 条语句在等待`,
           ),
     next: say(
       'Check that ClickHouse is running there and can reach ZooKeeper. To show each host’s response:',
@@ -93,8 +102,20 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
       always,
     ),
     path,
-    from: [path],
+    from: waiting.map((query) => query.path),
   };
+}
+
+function hostFindings(late: readonly Query[]): Finding[] {
+  const waits = late.flatMap((query) =>
+    [...query.notStarted, ...query.working].map((host) => ({ host, query })),
+  );
+  return [...groupBy(waits, ({ host }) => host)].map(([host, own]) =>
+    waitFinding(
+      host,
+      own.map(({ query }) => query),
+    ),
+  );
 }
 
 interface Queue {
@@ -140,7 +161,6 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
   if (queries.length === 0 && !(await looksLikeQueue(reader, queue))) return null;
   const open = queries.filter(({ notStarted, working }) => notStarted.length + working.length > 0);
   const late = open.filter(({ since }) => reader.now - since >= stuckMs);
-  const newest = late.slice(-findingsMax - 1).reverse();
   const facts: Fact[] = [
     {
       name: 'queries',
@@ -159,7 +179,7 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
   return {
     title: 'ON CLUSTER',
     facts,
-    findings: firstFindings(newest.map(waitFinding), findingsMax, late.length),
+    findings: hostFindings(late),
     tables: [
       {
         name: 'queries',

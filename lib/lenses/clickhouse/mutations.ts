@@ -75,6 +75,8 @@ export function mutationFindings(
     const isRunning = behind.some(({ isActive }) => isActive);
     return {
       kind: `mutation ${id}`,
+      // Mutations run in order, so one that is stuck holds up the later ones.
+      subject: { name: 'mutations' },
       tone: 'warn',
       is: say(
         `${table.name}: the mutation ${id} (${mutation.command}) waits for ${names.en}`,

@@ -58,6 +58,7 @@ export async function quorumFindings(
   return [
     {
       kind: 'quorum',
+      subject: { name: 'insert quorum' },
       tone: 'danger',
       is: say(
         `${table.name}: the quorum insert of ${part} needs ${counted(required, 'replica')}, with ${figure(active).en} active`,

@@ -1,11 +1,12 @@
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, type Command, type Preconditions } from '../command';
-import { say, type Finding, type LensReader } from '../lens';
+import { say, type Finding, type LensReader, type Subject } from '../lens';
 import { backlogNames } from '../lists';
 import { ifRead } from '../unread';
 import { createdAt, parseColonLines, numberOf, utf8Text } from '../values';
 import { counted, joinSentences, listSome, figure, shorten } from '../phrases';
+import { namedSubject, withSubject } from '../subjects';
 import { missingSource } from './parts';
 import { quoted, type Table } from './sql';
 
@@ -94,6 +95,9 @@ export const entriesBehind = ({ next }: Table, { pointer }: Replica): number | n
 const sourcesIn = ({ path }: Replica, ...names: readonly string[]): string[] =>
   ['is_active', ...names].map((name) => joinPath(path, name));
 
+export const replicaSubject = ({ name, path }: Pick<Replica, 'name' | 'path'>): Subject =>
+  namedSubject('replica', name, path);
+
 const hostOf = ({ host, name }: Replica): string => shorten(host ?? name);
 
 function downFinding(table: Table, replica: Replica, replicas: readonly Replica[]): Finding {
@@ -105,6 +109,7 @@ function downFinding(table: Table, replica: Replica, replicas: readonly Replica[
   const hasLag = lag > 0;
   return {
     kind: `away ${name}`,
+    isDown: true,
     tone: isOnly ? 'danger' : 'warn',
     is: isOnly
       ? say(
@@ -238,15 +243,14 @@ async function queueFinding(
 }
 
 /** A lost replica clones one that is not lost (cloneReplicaIfNeeded), so none of these can start. */
-function allLostFinding(table: Table, replicas: readonly Replica[]): Finding {
+function allLostFinding(table: Table, { name }: Replica, replicas: readonly Replica[]): Finding {
   const [fullest] = [...replicas].sort((left, right) => (right.parts ?? 0) - (left.parts ?? 0));
-  const names = listSome(replicas.map(({ name }) => name));
   return {
-    kind: 'allLost',
+    kind: `lost ${name}`,
     tone: 'danger',
     is: say(
-      `${table.name}: all replicas are marked as lost (${names.en})`,
-      `${table.name}：所有副本都已标记为丢失（${names.zh}）`,
+      `${table.name}: all replicas are marked as lost, including ${shorten(name)}`,
+      `${table.name}：所有副本都已标记为丢失，包括 ${shorten(name)}`,
     ),
     next: say(
       'None has a source to recover from, so the table stays read-only, also after a restart. Find the replica with the most complete data, back it up, and set its is_lost znode to 0. The others then replace their data with its data.',
@@ -292,38 +296,30 @@ function lostFinding(table: Table, replica: Replica, replicas: readonly Replica[
   };
 }
 
-/** Further inactive replicas share one finding. */
-const listedMax = 5;
+async function findingsOf(
+  reader: LensReader,
+  table: Table,
+  replica: Replica,
+  replicas: readonly Replica[],
+): Promise<Finding[]> {
+  const lost = replica.isLost === true ? [lostFinding(table, replica, replicas)] : [];
+  if (!replica.isActive) return [downFinding(table, replica, replicas), ...lost];
+  return [...lost, ...lagFinding(table, replica), ...(await queueFinding(reader, table, replica, replicas))];
+}
 
 export async function replicaFindings(
   reader: LensReader,
   table: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
-  const inactive = replicas.filter(({ isActive }) => !isActive);
-  if (table.hasAllReplicas && replicas.length > 0 && replicas.every(({ isLost }) => isLost === true))
-    return [allLostFinding(table, replicas)];
-  const findings = inactive.slice(0, listedMax).map((replica) => downFinding(table, replica, replicas));
-  const rest = inactive.slice(listedMax);
-  if (rest.length > 0) {
-    const names = listSome(rest.map(({ name }) => name));
-    findings.push({
-      kind: 'away others',
-      tone: 'warn',
-      is: say(`${table.name}: ${names.en} are not active either`, `${table.name}：${names.zh} 也不活跃`),
-      next: say('The Applications page lists all replicas.', '“中间件”页面列出了所有副本。'),
-      since: null,
-      command: null,
-      path: joinPath(table.root, 'replicas'),
-      from: [joinPath(table.root, 'replicas')],
-      isBrief: true,
-    });
-  }
+  const areAllLost = table.hasAllReplicas && replicas.every(({ isLost }) => isLost === true);
+  const findings: Finding[] = [];
   for (const replica of replicas) {
     await reader.yieldIfDue();
-    if (replica.isLost === true) findings.push(lostFinding(table, replica, replicas));
-    if (!replica.isActive) continue;
-    findings.push(...lagFinding(table, replica), ...(await queueFinding(reader, table, replica, replicas)));
+    const own = areAllLost
+      ? [allLostFinding(table, replica, replicas)]
+      : await findingsOf(reader, table, replica, replicas);
+    findings.push(...withSubject(replicaSubject(replica), own));
   }
   return findings;
 }

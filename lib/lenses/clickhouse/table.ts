@@ -4,7 +4,7 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { always, destructive, harmless } from '../command';
 import { say, type Finding, type LensReader, type Report, type Warning } from '../lens';
 import { changedAt, utf8Text } from '../values';
-import { counted, listSome, figure, shorten } from '../phrases';
+import { counted, figure, shorten } from '../phrases';
 import { readListing } from '../listing';
 import { readEach } from '../lists';
 import { ifRead } from '../unread';
@@ -12,7 +12,7 @@ import { factsOf, tablesOf } from './facts';
 import { mutationFindings, readMutations } from './mutations';
 import { partitionFindings } from './partitions';
 import { quorumFindings, registrationFindings } from './peers';
-import { dropReplica, readReplica, replicaFindings, type Replica } from './replica';
+import { dropReplica, readReplica, replicaFindings, replicaSubject, type Replica } from './replica';
 import { quoted, tableName, type Table } from './sql';
 
 /**
@@ -96,30 +96,27 @@ async function columnFindings(
       (isLate || isIdle(one)) &&
       (one.columnsLength ?? columns.dataLength) !== columns.dataLength,
   );
-  if (behind.length === 0) return [];
-  const names = listSome(behind.map(({ name }) => name));
-  return [
-    {
-      kind: 'columns',
-      tone: 'warn',
-      is: say(
-        `${table.name}: ${names.en} did not apply the last ALTER`,
-        `${table.name}：${names.zh} 未执行最近一次 ALTER`,
-      ),
-      next: say(
-        'Its columns differ from the table’s. This query shows why:',
-        '副本的列与表结构不一致。查询原因：',
-      ),
-      since: changedAt(columns),
-      command: harmless(
-        `SELECT replica_name, last_exception FROM system.replication_queue WHERE ${table.where} AND type = 'ALTER_METADATA'`,
-        { 'a task is queued': !behind.every(isIdle) },
-      ),
-      path: behind[0]!.path,
-      isBrief: !isLate,
-      from: [path, joinPath(table.root, 'replicas'), joinPath(table.root, 'log')],
-    },
-  ];
+  return behind.map((replica) => ({
+    kind: `columns ${replica.name}`,
+    subject: replicaSubject(replica),
+    tone: 'warn',
+    is: say(
+      `${table.name}: ${shorten(replica.name)} did not apply the last ALTER`,
+      `${table.name}：${shorten(replica.name)} 未执行最近一次 ALTER`,
+    ),
+    next: say(
+      'Its columns differ from the table’s. This query shows why:',
+      '副本的列与表结构不一致。查询原因：',
+    ),
+    since: changedAt(columns),
+    command: harmless(
+      `SELECT replica_name, last_exception FROM system.replication_queue WHERE ${table.where} AND type = 'ALTER_METADATA'`,
+      { 'a task is queued': !isIdle(replica) },
+    ),
+    path: replica.path,
+    isBrief: !isLate,
+    from: [path, joinPath(table.root, 'replicas'), joinPath(table.root, 'log')],
+  }));
 }
 
 function replicaWarnings({ root, name, sqlName }: Table, replicas: readonly Replica[]): Warning[] {

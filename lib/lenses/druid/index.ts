@@ -23,6 +23,7 @@ import {
   readElection,
   readHolders,
 } from '../references';
+import { namedSubject, withSubject } from '../subjects';
 
 /** Druid's leaders and servers, based on docs/design/zookeeper.md and CuratorDruidNodeAnnouncer. */
 
@@ -91,7 +92,17 @@ async function electionOf(
   const [first = null] = holders;
   const servers = discovery.roles.find((role) => role.name === name.toUpperCase());
   const from = [path, joinPath(discovery.path, name.toUpperCase())];
-  const common = { kind: name, tone: 'danger', since: null, path, from, isBrief: true } as const;
+  const subject = { name };
+  const common = {
+    kind: name,
+    subject,
+    isDown: true,
+    tone: 'danger',
+    since: null,
+    path,
+    from,
+    isBrief: true,
+  } as const;
   const is = say(`Druid has no leading ${name}. ${en}`, `Druid 的 ${name} 没有 Leader。${zh}`);
   if (first === null) {
     const isStopped = servers === undefined ? discovery.isAll : hasChildren(servers) === false;
@@ -116,7 +127,7 @@ async function electionOf(
   const findings = derivedFrom(
     [path],
     [
-      ...lockFindings(reader, say(`The leading ${name}`, `${name} 的 Leader`), first),
+      ...withSubject(subject, lockFindings(reader, say(`The leading ${name}`, `${name} 的 Leader`), first)),
       ...persistentFindings(say(`A standby ${name}`, `有备用 ${name}`), holders.slice(1)),
     ],
   );
@@ -158,20 +169,18 @@ function emptyRoleFindings(roles: readonly Role[]): Finding[] {
   const empty = roles.filter(
     (role) => hasChildren(role) === false && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(role.name),
   );
-  if (empty.length === 0) return [];
-  const names = listSome(empty.map(({ name }) => name));
-  return [
-    {
-      kind: 'roles',
-      tone: 'warn',
-      is: say(`No server has the role ${names.en}`, `角色 ${names.zh} 没有实例`),
-      next: say('This role was present earlier. Start its server again.', '此角色之前有实例，请重新启动。'),
-      since: null,
-      command: null,
-      path: empty[0]!.path,
-      isBrief: true,
-    },
-  ];
+  return empty.map(({ name, path }) => ({
+    kind: `role ${name}`,
+    subject: namedSubject('role', name),
+    isDown: true,
+    tone: 'warn',
+    is: say(`Druid role ${shorten(name)} has no server`, `Druid 角色 ${shorten(name)} 没有实例`),
+    next: say('This role was present earlier. Start its server again.', '此角色之前有实例，请重新启动。'),
+    since: null,
+    command: null,
+    path,
+    isBrief: true,
+  }));
 }
 
 function serverFacts({ path, isAll, roles }: Discovery): Fact[] {

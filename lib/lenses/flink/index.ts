@@ -17,6 +17,7 @@ import { ifRead } from '../unread';
 import { changedAt } from '../values';
 import { counted, figure, listSome, shorten } from '../phrases';
 import { holderOf, lockFindings, persistentFindings, readElection, type Holder } from '../references';
+import { namedSubject, withSubject, withSubjectLimit } from '../subjects';
 
 /** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
@@ -26,6 +27,7 @@ const planFolders = ['execution-plans', 'jobgraphs'];
 const hasPlans = (names: readonly string[]): boolean => planFolders.some((name) => names.includes(name));
 const jobRowsMax = 100;
 const componentRowsMax = 200;
+const jobManager = { name: 'JobManager' };
 const jobId = /^[0-9a-f]{32}$/;
 
 /** The address is embedded in a serialized Java object. */
@@ -74,7 +76,10 @@ async function leaderFindings(
     ...derivedFrom(
       [latch],
       [
-        ...lockFindings(reader, say('The leading JobManager', 'Leader JobManager'), leader),
+        ...withSubject(
+          jobManager,
+          lockFindings(reader, say('The leading JobManager', 'Leader JobManager'), leader),
+        ),
         ...persistentFindings(say('A standby JobManager', '有备用 JobManager'), holders.slice(1)),
       ],
     ),
@@ -85,32 +90,55 @@ async function leaderFindings(
   const expected = new Set(['dispatcher', 'resource_manager', 'rest_server', ...jobs]);
   const outdated = published.filter(({ session }) => session !== leader.session).map(({ name }) => name);
   const missing = [...silent, ...outdated].filter((name) => expected.has(name)).sort();
-  if (missing.length === 0) return findings;
-  const names = listSome(missing);
-  findings.push({
-    kind: 'published',
+  const common = {
     tone: 'danger',
-    is: say(
-      `The leading JobManager has published no address for ${names.en}`,
-      `Leader JobManager 尚未发布 ${names.zh} 的地址`,
-    ),
     next: say(
       'TaskManagers and clients cannot find the current leader. Its log shows whether it is still recovering.',
       'TaskManager 和客户端找不到当前的 Leader。可从 Leader 的日志查看是否仍在恢复。',
     ),
     since: null,
     command: null,
-    path: joinPath(parent, missing[0]!),
     from: [parent, plans, ...planFolders.map((name) => joinPath(root, name))],
     isBrief: true,
-  });
-  return findings;
+  } as const;
+  const own = missing.filter((name) => !name.startsWith('job-'));
+  const names = listSome(own);
+  if (own.length > 0)
+    findings.push({
+      ...common,
+      kind: 'published',
+      subject: jobManager,
+      is: say(
+        `The leading JobManager has published no address for ${names.en}`,
+        `Leader JobManager 尚未发布 ${names.zh} 的地址`,
+      ),
+      path: joinPath(parent, own[0]!),
+    });
+  const unreachable = missing
+    .filter((name) => !own.includes(name))
+    .map((name): Finding => {
+      const id = name.slice('job-'.length);
+      return {
+        ...common,
+        kind: `published ${name}`,
+        subject: namedSubject('job', id),
+        is: say(
+          `Flink job ${shorten(id)} cannot be reached. The leading JobManager has published no address for it`,
+          `Flink 作业 ${shorten(id)} 无法访问，Leader JobManager 尚未发布它的地址`,
+        ),
+        path: joinPath(parent, name),
+      };
+    });
+  return [...findings, ...withSubjectLimit(reader, 'jobs', unreachable)];
 }
 
 function stoppedFinding(reader: LensReader, root: string, jobs: number, changed: number | null): Finding {
   const isAbandoned = changed !== null && reader.now - changed > abandonedMs;
   return {
     kind: 'leader',
+    subject: jobManager,
+    isDown: true,
+    affected: jobs,
     tone: isAbandoned ? 'note' : 'danger',
     is: isAbandoned
       ? say(

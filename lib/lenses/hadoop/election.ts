@@ -6,6 +6,7 @@ import { derivedFrom } from '../listing';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
 import { shorten } from '../phrases';
 import { lockFindings } from '../references';
+import { withSubject } from '../subjects';
 
 /**
  * The active node of HDFS or YARN, based on ActiveStandbyElector.java. The lock disappears when the active node stops.
@@ -71,6 +72,7 @@ function movedFinding(name: string, active: Active, last: Active, path: string):
   const [id, now, before] = [active.id, active.host ?? '', last.host ?? ''].map((text) => shorten(text));
   return {
     kind: 'active',
+    isDown: true,
     tone: 'danger',
     is: say(
       `${name}: ${id} has the lock at ${now}, but the breadcrumb has its old address ${before}`,
@@ -100,6 +102,7 @@ function fencingFindings(
     {
       // A controller that fails to fence drops the lock and takes it again. Both states are one outage.
       kind: 'active',
+      isDown: true,
       tone: 'danger',
       is: say(
         `${name}: ${shorten(active.id)} has the lock, but ${shorten(last.id)} is not fenced yet`,
@@ -122,6 +125,7 @@ function noActiveFinding(root: string, name: string, isYarn: boolean, last: Acti
   const tool = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
   return {
     kind: 'active',
+    isDown: true,
     tone: 'danger',
     is: say(
       `${name} has no active ${service}${last === null ? '' : `. The last one was ${shorten(last.id)}`}`,
@@ -223,7 +227,7 @@ export async function electionReport(
       },
       ...activeFacts(root, election, hasActive),
     ],
-    findings,
+    findings: withSubject({ name }, findings),
     tables: [],
     warnings: warningsOf(root, name, isYarn, lock !== undefined && isServiceKnown ? isHeld : null),
   };

@@ -6,7 +6,8 @@ import { readListing, type Listing } from '../listing';
 import { readEach } from '../lists';
 import { changedAt, fieldsIn, textOf } from '../values';
 import { counted, figure, listSome, shorten } from '../phrases';
-import { downClauseOf, serverNamed, type Servers } from './servers';
+import { namedSubject } from '../subjects';
+import { downClauseOf, serverNamed, serverSubject, type Servers } from './servers';
 
 /** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 
@@ -130,12 +131,13 @@ export function replicationFindings(
   const { peers, queues, queuesPath, hasAllQueues } = replication;
   const findings = orphanFindings(replication);
   const unclaimed = queues.filter(({ isServerDown, logs }) => isServerDown && logs > 0);
-  const [first] = unclaimed;
-  if (first !== undefined) {
+  for (const [address, own] of groupBy(unclaimed, ({ server }) => serverNamed(server).text)) {
+    const first = own[0]!;
     const downClause = downClauseOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
-    const pending = pendingIn(unclaimed, hasAllQueues);
+    const pending = pendingIn(own, hasAllQueues);
     findings.push({
-      kind: 'unclaimed',
+      kind: `unclaimed ${address}`,
+      subject: serverSubject(serverNamed(first.server)),
       tone: 'warn',
       is: say(
         `No server took over the replication queue of ${shorten(hostOf(first.server))}, ${downClause.en}. ${pending.en}`,
@@ -162,6 +164,7 @@ export function replicationFindings(
     if (!peer.isEnabled)
       findings.push({
         kind: `peer ${peer.id}`,
+        subject: namedSubject('peer', peer.id),
         tone: 'warn',
         is: say(
           `Replication to the peer ${shorten(peer.id)} is disabled, and ${pending.en}`,
@@ -180,6 +183,7 @@ export function replicationFindings(
     else if (own.reduce((sum, { logs }) => sum + Math.max(0, logs - 1), 0) > logsMax)
       findings.push({
         kind: `lag ${peer.id}`,
+        subject: namedSubject('peer', peer.id),
         tone: 'warn',
         is: say(
           `Replication to the peer ${shorten(peer.id)} is lagging: ${pending.en}`,

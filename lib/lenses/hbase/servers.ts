@@ -1,10 +1,11 @@
 import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
+import { say, type Finding, type LensReader, type LocalizedText, type Subject, type Znode } from '../lens';
 import { derivedFrom, readBacklog, readListing, type Listing } from '../listing';
 import { readEach } from '../lists';
 import { listSome, shorten } from '../phrases';
 import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
+import { namedSubject, withSubjectLimit } from '../subjects';
 import { changedAt, fieldsIn, fieldsOf, numberOf, textOf, type Fields } from '../values';
 
 /** A server's name is `host,port,startcode`. After a restart it has a new start code, and owns nothing of the old one. */
@@ -25,10 +26,16 @@ export interface Servers extends Listing {
 const followedTables = 1_000;
 /** Enabling or disabling a table normally takes seconds. */
 const tableChangeMs = 60_000;
+/** For one server. */
+const taskFindingsMax = 5;
 
 export const hostOf = (name: string): string => name.split(',').slice(0, 2).join(':');
 const startCodeOf = (name: string): number | null => numberOf(name.split(',')[2]);
 export const serverNamed = (name: string): Server => ({ text: hostOf(name), startCode: startCodeOf(name) });
+
+export const allServers: Subject = { name: 'region servers' };
+/** It has no start code, so that a restart does not change it. */
+export const serverSubject = ({ text }: Server): Subject => namedSubject('region server', text.toLowerCase());
 
 export function serverIn(value: unknown): Server | null {
   const fields = fieldsOf(value);
@@ -97,7 +104,7 @@ async function ownerFindings(
     ({ fields }) => fields['state'] === 'OWNED',
   );
   const regions = await tasksBelow(reader, joinPath(root, 'region-in-transition'));
-  return [...splits, ...regions].flatMap(({ znode: { path }, fields }, index): Finding[] => {
+  const findings = [...splits, ...regions].flatMap(({ znode: { path }, fields }, index): Finding[] => {
     const owner = serverIn(fields['server_name']);
     const downClause = owner === null || owner.text === master?.text ? null : downClauseOf(owner, live);
     if (owner === null || downClause === null) return [];
@@ -114,8 +121,20 @@ async function ownerFindings(
             `Region ${name} 在 ${host} 上处于 RIT 状态，但这个 RegionServer ${downClause.zh}`,
           );
     const from = [path, live.path, joinPath(root, 'master')];
-    return [{ ...common, kind: `owner ${path}`, is, next: readMasterLog, path, from }];
+    return [
+      {
+        ...common,
+        kind: `owner ${path}`,
+        subject: serverSubject(owner),
+        is,
+        next: readMasterLog,
+        path,
+        from,
+      },
+    ];
   });
+  const byServer = groupBy(findings, ({ subject }) => subject?.name);
+  return [...byServer.values()].flatMap((own) => firstFindings(own, taskFindingsMax));
 }
 
 async function tableFindings(reader: LensReader, root: string): Promise<Finding[]> {
@@ -128,9 +147,15 @@ async function tableFindings(reader: LensReader, root: string): Promise<Finding[
     const since = changedAt(znode.stat);
     if ((state !== 'ENABLING' && state !== 'DISABLING') || reader.now - since < tableChangeMs) return [];
     const name = shorten(nodeName(znode.path));
-    const is = say(`The table ${name} is still in the state ${state}`, `表 ${name} 仍处于 ${state} 状态`);
+    const is = say(
+      `HBase table ${name} is still in the state ${state}`,
+      `HBase 表 ${name} 仍处于 ${state} 状态`,
+    );
     const { path } = znode;
-    return [{ ...common, kind: `table ${path}`, is, next: readMasterLog, since, path, from: [path] }];
+    const subject = namedSubject('table', nodeName(path));
+    return [
+      { ...common, kind: `table ${path}`, subject, is, next: readMasterLog, since, path, from: [path] },
+    ];
   });
 }
 
@@ -142,6 +167,7 @@ async function drainingFindings(reader: LensReader, root: string, live: Servers)
     {
       ...common,
       kind: 'draining',
+      subject: allServers,
       is: say('All region servers are marked as draining', '所有 RegionServer 都标记为 draining'),
       next: say(
         'The master assigns no region to them. If maintenance is over, recommission them.',
@@ -189,7 +215,7 @@ export async function serverFindings(
   return [
     ...derivedFrom([live.path], await registrationFindings(reader, live)),
     ...(await drainingFindings(reader, root, live)),
-    ...firstFindings(await ownerFindings(reader, root, live, master), 5),
-    ...firstFindings(await tableFindings(reader, root), 5),
+    ...(await ownerFindings(reader, root, live, master)),
+    ...withSubjectLimit(reader, 'tables', await tableFindings(reader, root)),
   ];
 }

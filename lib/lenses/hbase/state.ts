@@ -5,8 +5,17 @@ import { say, type Fact, type Finding, type LensReader, type LocalizedText, type
 import { countFacts, derivedFrom, exactly, hasChildren, readListing, type Listing } from '../listing';
 import { listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
+import { withSubject } from '../subjects';
 import { changedAt, createdAt, objectIn, textOf } from '../values';
-import { downClauseOf, hostOf, readServers, serverIn, type Server, type Servers } from './servers';
+import {
+  allServers,
+  downClauseOf,
+  hostOf,
+  readServers,
+  serverIn,
+  type Server,
+  type Servers,
+} from './servers';
 
 /** Whether HBase can serve clients: its masters, its region servers and the region hbase:meta. */
 
@@ -76,6 +85,8 @@ const isOpen = ({ state }: Meta): boolean => state === 'OPEN' || state === '';
 const metaDownClause = (meta: Meta, servers: Servers): LocalizedText | null =>
   meta.server !== null && isOpen(meta) ? downClauseOf(meta.server, servers) : null;
 
+const masterSubject = { name: 'master' };
+const metaSubject = { name: 'hbase:meta' };
 const common = { since: null, isBrief: true } as const;
 
 export function stateFindings(state: State): Finding[] {
@@ -87,6 +98,8 @@ export function stateFindings(state: State): Finding[] {
     return [
       {
         kind: 'running',
+        subject: masterSubject,
+        isDown: true,
         tone: 'danger',
         is: say('HBase is shut down', 'HBase 已关闭'),
         next: say('Start it:', '请启动 HBase：'),
@@ -101,6 +114,8 @@ export function stateFindings(state: State): Finding[] {
   if (masterStat === null)
     findings.push({
       kind: 'master',
+      subject: masterSubject,
+      isDown: true,
       tone: 'danger',
       is: say('HBase has no active master', 'HBase 没有 Active Master'),
       next:
@@ -123,6 +138,8 @@ export function stateFindings(state: State): Finding[] {
   if (hasChildren(servers) === false)
     findings.push({
       kind: 'servers',
+      subject: allServers,
+      isDown: true,
       tone: 'danger',
       is: say('No region server is running', '没有正在运行的 RegionServer'),
       next: say('Start them on their hosts:', '请在各主机上启动 RegionServer：'),
@@ -144,6 +161,8 @@ function unservedMeta({ root, hasMaster, servers, meta }: State): Finding[] {
   return [
     {
       kind: 'meta',
+      subject: metaSubject,
+      isDown: true,
       tone: 'danger',
       is: isGone
         ? say(
@@ -174,6 +193,7 @@ function unlocatedMeta({ root, hasMaster, metaNode, servers }: State): Finding[]
   return [
     {
       kind: 'meta',
+      subject: metaSubject,
       tone: 'warn',
       is: say('The location of hbase:meta is not in ZooKeeper', 'ZooKeeper 中没有 hbase:meta 的位置'),
       next: say(
@@ -192,7 +212,10 @@ export function masterFindings(reader: LensReader, { root, master, masterStat }:
   if (!masterStat) return [];
   const path = joinPath(root, 'master');
   const holder = { name: master?.text ?? '', path, session: masterStat.ephemeralOwner };
-  return derivedFrom([path], lockFindings(reader, say('The active master', 'Active Master'), holder));
+  return derivedFrom(
+    [path],
+    withSubject(masterSubject, lockFindings(reader, say('The active master', 'Active Master'), holder)),
+  );
 }
 
 const none = say('none', '无');

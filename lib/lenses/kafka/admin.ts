@@ -1,14 +1,35 @@
+import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, harmless, shell } from '../command';
-import { say, type Finding, type LensReader } from '../lens';
+import { say, type Finding, type LensReader, type Subject } from '../lens';
 import { createdAt, fieldsIn, fieldsOf, listOf, numberOf, numbersOf } from '../values';
 import { figure, listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
-import { toRead, type Cluster, type Controller } from './cluster';
+import { withSubject } from '../subjects';
+import { brokerSubject, toRead, type Cluster, type Controller } from './cluster';
 
 const deletionMs = 600_000;
 /** The controller deletes each notification as soon as it has read it. */
 const notificationsMax = 1_000;
+
+const controllerSubject = (root: string): Subject => ({
+  name: 'controller',
+  paths: [joinPath(root, 'controller')],
+});
+
+/**
+ * Kafka never deletes `migration`, and a rollback may leave it (KAFKA-17146). But KRaft's `controller` is persistent
+ * (KIP-866), so a broker's ephemeral one shows a rollback. Without that znode, a rollback shows in brokers that need a
+ * controller, or in an election after KRaft's last write.
+ */
+async function isRolledBack(reader: LensReader, root: string, migration: Stat | undefined): Promise<boolean> {
+  const [controller] = await reader.someStats([joinPath(root, 'controller')]);
+  if (controller !== null) return controller !== undefined && controller.ephemeralOwner !== 0n;
+  const [epoch, ids] = await reader.someStats(
+    ['controller_epoch', 'brokers/ids'].map((name) => joinPath(root, name)),
+  );
+  return (ids?.numChildren ?? 0) > 0 || (!!epoch && migration !== undefined && epoch.mzxid > migration.mzxid);
+}
 
 export async function readController(reader: LensReader, root: string): Promise<Controller> {
   const at = (name: string) => joinPath(root, name);
@@ -18,17 +39,23 @@ export async function readController(reader: LensReader, root: string): Promise<
     at('migration'),
   ]);
   const [migrationStat] = await reader.withoutRole().someStats([at('migration')]);
+  const hasMigration =
+    migrationStat !== null && !(await isRolledBack(reader.withoutRole(), root, migrationStat));
   const progress = await fieldsIn(reader, migration ?? null);
-  const kraft = numberOf(progress['kraft_controller_id']);
+  const holder = await fieldsIn(reader, controller ?? null);
+  const id = numberOf(holder['brokerid']);
+  // KRaft takes `controller` before it writes its id to `migration`.
+  const claimant = (numberOf(holder['kraftControllerEpoch']) ?? -1) >= 0 ? id : null;
+  const kraft = [claimant, numberOf(progress['kraft_controller_id'])].find((one) => one !== null && one >= 0);
   return {
-    id: numberOf((await fieldsIn(reader, controller ?? null))['brokerid']),
+    id,
     epoch: epoch === null ? null : numberOf(new TextDecoder().decode(epoch.data)),
     since: controller ? createdAt(controller.stat) : null,
     session: controller?.stat.ephemeralOwner ?? null,
-    kraft: kraft !== null && kraft >= 0 ? kraft : null,
+    kraft: hasMigration ? (kraft ?? null) : null,
     isCopied: (numberOf(progress['kraft_metadata_offset']) ?? -1) > 0,
     isRead: controller !== undefined,
-    mayMigrate: migration === undefined && migrationStat !== null,
+    mayMigrate: migration === undefined && hasMigration,
   };
 }
 
@@ -58,15 +85,20 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
     ];
   if (!controller.isRead || controller.mayMigrate) return [];
   if (session === 0n)
-    return lockFindings(reader, say('The controller', 'Controller'), {
-      name: `broker ${id ?? '?'}`,
-      path,
-      session,
-    });
+    return withSubject(
+      controllerSubject(root),
+      lockFindings(reader, say('The controller', 'Controller'), {
+        name: `broker ${id ?? '?'}`,
+        path,
+        session,
+      }),
+    );
   if (session !== null && id !== null && isGone(id))
     return [
       {
         kind: 'controller',
+        subject: controllerSubject(root),
+        isDown: true,
         tone: 'danger',
         is: say(
           `Kafka has no controller: its znode names broker ${id}, which is not registered`,
@@ -86,6 +118,8 @@ export function controllerFindings(reader: LensReader, { root, controller, isGon
   return [
     {
       kind: 'controller',
+      subject: controllerSubject(root),
+      isDown: true,
       tone: 'danger',
       is: say('Kafka has no controller', 'Kafka 没有 Controller'),
       next: say(
@@ -152,6 +186,7 @@ export async function diskFindings(reader: LensReader, cluster: Cluster): Promis
     if (!znode || broker === null || found.has(broker)) continue;
     found.set(broker, {
       kind: `disk ${broker}`,
+      subject: brokerSubject(cluster, broker),
       tone: 'danger',
       is: say(`Broker ${broker} reports a failed disk`, `Broker ${broker} 报告磁盘故障`),
       next: say(
@@ -210,6 +245,7 @@ export async function backlogFindings(reader: LensReader, { root }: Cluster): Pr
   return [
     {
       kind: 'notifications',
+      subject: controllerSubject(root),
       tone: 'warn',
       is: say(
         `${figure(count).en} ISR change notifications are waiting for the controller`,

@@ -1,5 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { Preconditions } from '../command';
+import type { Subject } from '../lens';
+import { namedSubject } from '../subjects';
 import type { Broker } from './brokers';
 import type { Partition, Topic } from './partitions';
 
@@ -10,7 +12,7 @@ export interface Controller {
   readonly since: number | null;
   /** Null without the znode, and zero if it is persistent. */
   readonly session: bigint | null;
-  /** The id of the KRaft controller during or after the migration, or null in ZooKeeper mode. */
+  /** The id of the KRaft controller during or after the migration, or null in ZooKeeper mode, also after a rollback. */
   readonly kraft: number | null;
   /** KRaft has copied the metadata. */
   readonly isCopied: boolean;
@@ -60,6 +62,13 @@ export function sourcesOf({ root }: Cluster, partitions: readonly Partition[]): 
     ...['brokers/ids', 'migration', 'admin/delete_topics'].map((name) => joinPath(root, name)),
   ];
 }
+
+export const settingsOf = (root: string): string[] =>
+  ['config/topics', 'config/brokers/<default>'].map((name) => joinPath(root, name));
+
+export const brokerSubject = ({ root }: Cluster, id: number): Subject =>
+  namedSubject('broker', id, joinPath(root, `brokers/ids/${id}`));
+export const topicSubject = ({ name, path }: Topic): Subject => namedSubject('topic', name, path);
 
 export const partitionName = ({ topic, id }: Partition): string => `${topic.name}-${id}`;
 export const oldestChange = (partitions: readonly Partition[]): number =>

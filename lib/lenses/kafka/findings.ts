@@ -2,28 +2,14 @@ import { joinPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, joinSentences, listSome, figure, shorten } from '../phrases';
-import { addressFindings, firstFindings, persistentFindings } from '../references';
-import {
-  isUnderReplicated,
-  oldestChange,
-  partitionName,
-  sourcesOf,
-  toChange,
-  toRead,
-  type Cluster,
-} from './cluster';
-import { leaderFindings } from './leaders';
+import { addressFindings, persistentFindings } from '../references';
+import { withSubjectLimit } from '../subjects';
+import { brokerSubject, oldestChange, settingsOf, sourcesOf, toChange, type Cluster } from './cluster';
+import { offlineTopics, stateFindings } from './leaders';
 import type { Partition } from './partitions';
+import { belowMinimum, laggingBrokers } from './replicas';
 
 const first = (partitions: readonly Partition[]): string => partitions[0]!.path;
-
-const settingsOf = (root: string): string[] =>
-  ['config/topics', 'config/brokers/<default>'].map((name) => joinPath(root, name));
-
-/** In-sync replicas above the minimum. The minimum is capped at the number of replicas (effectiveMinIsr). */
-function spareOf({ topic, replicas, inSync }: Partition): number | null {
-  return topic.minInSync === null ? null : inSync.length - Math.min(topic.minInSync, replicas.length);
-}
 
 /** Newer releases cap the minimum at the number of replicas, and the znodes do not show the release. */
 function impossibleMinimum(cluster: Cluster): Finding[] {
@@ -52,70 +38,6 @@ function impossibleMinimum(cluster: Cluster): Finding[] {
       from: [...found.map(({ path }) => path), ...settingsOf(root), ...sourcesOf(cluster, [])],
     },
   ];
-}
-
-function underReplicated(cluster: Cluster): Finding[] {
-  const { partitions, address } = cluster;
-  const under = partitions.filter(isUnderReplicated);
-  const atMinimum = under.filter((partition) => spareOf(partition) === 0);
-  const below = under.filter((partition) => (spareOf(partition) ?? 0) < 0);
-  const list = (option: string) => shell`kafka-topics.sh --bootstrap-server ${address} --describe ${option}`;
-  const findings: Finding[] = [];
-  if (below.length > 0)
-    findings.push({
-      kind: 'belowMinimum',
-      tone: 'danger',
-      is: say(
-        `${counted(below.length, 'partition has', 'partitions have')} fewer replicas in sync than min.insync.replicas: ${listSome(below.map(partitionName)).en}`,
-        `${figure(below.length).zh} 个分区的 ISR 副本数低于 min.insync.replicas：${listSome(below.map(partitionName)).zh}`,
-      ),
-      next: say(
-        'Producers with acks=all cannot write to these partitions. Start the missing brokers. To list the partitions:',
-        'acks=all 的生产者无法写入这些分区。请启动离线的 Broker。列出这些分区：',
-      ),
-      since: oldestChange(below),
-      command: harmless(list('--under-min-isr-partitions'), toRead(cluster)),
-      path: first(below),
-      from: [...sourcesOf(cluster, below), ...settingsOf(cluster.root)],
-      isBrief: true,
-    });
-  if (atMinimum.length > 0)
-    findings.push({
-      kind: 'atMinimum',
-      tone: 'warn',
-      is: say(
-        `${counted(atMinimum.length, 'partition has', 'partitions have')} only min.insync.replicas in sync: ${listSome(atMinimum.map(partitionName)).en}`,
-        `${figure(atMinimum.length).zh} 个分区的 ISR 副本数已降至 min.insync.replicas：${listSome(atMinimum.map(partitionName)).zh}`,
-      ),
-      next: say(
-        'If one more replica fails, producers with acks=all cannot write to these partitions. To list them:',
-        '再有一个副本故障，acks=all 的生产者就无法写入这些分区。列出这些分区：',
-      ),
-      since: oldestChange(atMinimum),
-      command: harmless(list('--at-min-isr-partitions'), toRead(cluster)),
-      path: first(atMinimum),
-      from: [...sourcesOf(cluster, atMinimum), ...settingsOf(cluster.root)],
-      isBrief: true,
-    });
-  if (under.length > 0)
-    findings.push({
-      kind: 'underReplicated',
-      tone: 'warn',
-      is: say(
-        `${counted(under.length, 'partition is', 'partitions are')} under-replicated: ${listSome(under.map(partitionName)).en}`,
-        `${figure(under.length).zh} 个分区副本不足：${listSome(under.map(partitionName)).zh}`,
-      ),
-      next: say(
-        'A broker is down or too slow to keep up. To list the partitions:',
-        '有 Broker 离线，或同步跟不上。列出这些分区：',
-      ),
-      since: oldestChange(under),
-      command: harmless(list('--under-replicated-partitions'), toRead(cluster)),
-      path: first(under),
-      from: sourcesOf(cluster, under),
-      isBrief: true,
-    });
-  return findings;
 }
 
 /** Returns the unregistered brokers that have replicas, with the number of their replicas. */
@@ -148,12 +70,20 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
   // A broker that loses meta.properties can come back with a generated id, and then has no replica.
   const unused = brokers.filter(({ id }) => isWhole && !used.has(id)).map(({ id }) => String(id));
   const others = listSome(unused);
-  const findings = [...found].map(([id, replicas]): Finding => ({
+  // One topic with a replica shows that the broker is needed, so no other unread topic puts its end in doubt.
+  const topicOn = (id: number) =>
+    topics.find(
+      ({ isDeleted, partitions }) => !isDeleted && partitions.values().some((ids) => ids.includes(id)),
+    )!;
+  return [...found].map(([id, replicas]): Finding => ({
     kind: `broker ${id}`,
+    subject: brokerSubject(cluster, id),
+    isDown: true,
+    affected: replicas,
     tone: cluster.registered === 0 ? 'danger' : 'warn',
     is: say(
-      `Broker ${id} is not registered. It has replicas of ${counted(replicas, 'partition')}`,
-      `Broker ${id} 未注册。该 Broker 上有 ${figure(replicas).zh} 个分区的副本`,
+      `Broker ${id} is down. ${counted(replicas, 'partition lacks', 'partitions lack')} a replica`,
+      `Broker ${id} 已离线，${figure(replicas).zh} 个分区缺少副本`,
     ),
     next: joinSentences(
       unused.length === 0
@@ -163,8 +93,8 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
             `Broker ${others.zh} 已注册，但没有任何副本。如果是同一个 Broker 换了 ID，请把 ID 改回 ${id}（broker.id 和 meta.properties）。`,
           ),
       say(
-        `If broker ${id} is running, its log shows why it cannot reach ZooKeeper. If it is stopped, start it on its host:`,
-        `如果 Broker ${id} 在运行，可从日志查看为何连不上 ZooKeeper。如果已停止，请在所在主机上启动：`,
+        `Broker ${id} is not registered in ZooKeeper. If it is running, its log shows why. If it is stopped, start it on its host:`,
+        `Broker ${id} 未在 ZooKeeper 中注册。如果仍在运行，可从日志查看原因。如果已停止，请在所在主机上启动：`,
       ),
     ),
     since,
@@ -172,9 +102,9 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
       'it cannot be running with another id': brokers.every((one) => used.has(one.id)),
     }),
     path: joinPath(root, 'brokers/ids'),
+    from: [topicOn(id).path, ...sourcesOf(cluster, [])],
     isBrief: true,
   }));
-  return firstFindings(findings, 10);
 }
 
 function registrations({ brokers }: Cluster): Finding[] {
@@ -188,11 +118,12 @@ function registrations({ brokers }: Cluster): Finding[] {
 }
 
 /** After a restart the old session still holds the id, and the new process cannot register (KAFKA-7165, KAFKA-14845). */
-function staleSessions(reader: LensReader, { brokers }: Cluster): Finding[] {
-  return brokers
+function staleSessions(reader: LensReader, cluster: Cluster): Finding[] {
+  return cluster.brokers
     .filter(({ session }) => session !== 0n && reader.isConnected(session) === false)
     .map(({ id, path }): Finding => ({
       kind: `held ${id}`,
+      subject: brokerSubject(cluster, id),
       tone: 'warn',
       is: say(
         `Broker ${id} is registered by a session that has no connection`,
@@ -279,9 +210,10 @@ function reassignments(cluster: Cluster): Finding[] {
 /** Partition problems come first, because clients notice them. */
 export async function partitionFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   return [
-    ...leaderFindings(cluster),
-    ...underReplicated(cluster),
+    ...withSubjectLimit(reader, 'topics', [...offlineTopics(cluster), ...belowMinimum(cluster)]),
+    ...stateFindings(cluster),
     ...(await missing(reader, cluster)),
+    ...laggingBrokers(cluster),
     ...(cluster.isMigrating ? [] : staleSessions(reader, cluster)),
     ...registrations(cluster),
     ...impossibleMinimum(cluster),

@@ -1,9 +1,18 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LocalizedText } from '../lens';
-import { counted, figure, joinSentences, listSome } from '../phrases';
-import { isOffline, oldestChange, partitionName, sourcesOf, toChange, type Cluster } from './cluster';
-import type { Partition } from './partitions';
+import { counted, figure, joinSentences, listSome, shorten } from '../phrases';
+import {
+  isOffline,
+  oldestChange,
+  partitionName,
+  sourcesOf,
+  toChange,
+  topicSubject,
+  type Cluster,
+} from './cluster';
+import type { Partition, Topic } from './partitions';
 
 /** Partitions without a leader, and which election can give them one (Election.scala, PartitionStateMachine.scala). */
 
@@ -72,44 +81,57 @@ function adviceFor(cluster: Cluster, partition: Partition): Pick<Finding, 'next'
   };
 }
 
-function offline(cluster: Cluster): Finding[] {
-  const found = cluster.partitions.filter(isOffline);
-  const [first] = found;
-  if (first === undefined) return [];
+function offlineText(topic: Topic, found: readonly Partition[], isDown: boolean): LocalizedText {
+  const name = shorten(topic.name);
   const names = listSome(found.map(partitionName));
+  const count = figure(found.length);
+  return isDown
+    ? say(`Topic ${name} is down. No partition has a leader`, `Topic ${name} 不可用，所有分区都没有 Leader`)
+    : say(
+        `Topic ${name} is partly down. ${counted(found.length, 'partition has', 'partitions have')} no leader: ${names.en}`,
+        `Topic ${name} 部分不可用，${count.zh} 个分区没有 Leader：${names.zh}`,
+      );
+}
+
+function offline(cluster: Cluster, topic: Topic, found: readonly Partition[]): Finding {
+  const first = found[0]!;
+  const isDown = found.length === topic.partitions.size;
   const { next, command } = adviceFor(cluster, first);
   const isStale = ({ namedLeader }: Partition): boolean => namedLeader !== null && namedLeader >= 0;
   const name = listSome([partitionName(first)]);
-  return [
-    {
-      kind: 'offline',
-      tone: 'danger',
-      is: say(
-        `${counted(found.length, 'partition has', 'partitions have')} no leader: ${names.en}`,
-        `${figure(found.length).zh} 个分区没有 Leader：${names.zh}`,
+  return {
+    kind: `offline ${topic.name}`,
+    subject: topicSubject(topic),
+    isDown,
+    affected: found.length,
+    tone: 'danger',
+    is: offlineText(topic, found, isDown),
+    next: joinSentences(
+      say(
+        'Kafka clients cannot produce to or consume from an offline partition.',
+        '分区离线时，Kafka 客户端无法生产和消费。',
       ),
-      next: joinSentences(
-        say(
-          'Kafka clients cannot produce to or consume from an offline partition.',
-          '分区离线时，Kafka 客户端无法生产和消费。',
-        ),
-        found.length > 1 ? say(`The following applies to ${name.en}.`, `以下说明针对 ${name.zh}。`) : null,
-        isStale(first)
-          ? say(
-              `Its state still names broker ${first.namedLeader}, which is not registered.`,
-              `分区状态仍指向未注册的 Broker ${first.namedLeader}。`,
-            )
-          : null,
-        next,
-      ),
-      // A stale state was written before the leader was lost.
-      since: found.some(isStale) ? null : oldestChange(found),
-      command,
-      path: first.path,
-      from: sourcesOf(cluster, found),
-      isBrief: true,
-    },
-  ];
+      found.length > 1 ? say(`The following applies to ${name.en}.`, `以下说明针对 ${name.zh}。`) : null,
+      isStale(first)
+        ? say(
+            `Its state still names broker ${first.namedLeader}, which is not registered.`,
+            `分区状态仍指向未注册的 Broker ${first.namedLeader}。`,
+          )
+        : null,
+      next,
+    ),
+    // A stale state was written before the leader was lost.
+    since: found.some(isStale) ? null : oldestChange(found),
+    command,
+    path: first.path,
+    from: sourcesOf(cluster, found),
+    isBrief: true,
+  };
+}
+
+export function offlineTopics(cluster: Cluster): Finding[] {
+  const topics = groupBy(cluster.partitions.filter(isOffline), ({ topic }) => topic);
+  return [...topics].map(([topic, found]) => offline(cluster, topic, found));
 }
 
 /** The controller refuses to change a state that a controller with a higher epoch wrote. */
@@ -122,6 +144,8 @@ function newerEpochs({ root, controller, partitions, isMigrating }: Cluster): Fi
   return [
     {
       kind: 'epoch',
+      subject: { name: 'controller epoch' },
+      affected: found.length,
       tone: 'danger',
       is: say(
         `The controller epoch is ${epoch}, but the state of ${names.en} was written in epoch ${highest}`,
@@ -162,8 +186,7 @@ function strayLeaders({ partitions }: Cluster): Finding[] {
   ];
 }
 
-export const leaderFindings = (cluster: Cluster): Finding[] => [
-  ...offline(cluster),
+export const stateFindings = (cluster: Cluster): Finding[] => [
   ...newerEpochs(cluster),
   ...strayLeaders(cluster),
 ];

@@ -3,6 +3,7 @@ import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type LensReader, type Table, type Znode } from '../lens';
 import type { Listing } from '../listing';
 import { bytes, shorten } from '../phrases';
+import { namedSubject } from '../subjects';
 import { changedAt, fieldsOf, jsonOf, textOf } from '../values';
 
 /** The state of NiFi's components (ZooKeeperStateProvider.java). By default, only NiFi's own user can read it. */
@@ -38,6 +39,7 @@ export function sizeFindings(components: readonly Component[]): Finding[] {
   const large = components.filter(({ stat }) => stat.dataLength > stateBytesMax);
   return large.map(({ path, stat }) => ({
     kind: `state ${path}`,
+    subject: namedSubject('component', nodeName(path)),
     tone: 'warn',
     is: say(
       `The state of a NiFi component is ${bytes(stat.dataLength)}`,

@@ -7,6 +7,7 @@ import { ifRead } from '../unread';
 import { utf8Text } from '../values';
 import { shorten } from '../phrases';
 import { addressFindings, holderOf, lockFindings, persistentFindings, readElection } from '../references';
+import { withSubject } from '../subjects';
 import { componentTable, readComponents, sizeFindings } from './components';
 
 /** NiFi's leaders (CuratorLeaderElectionManager.java). */
@@ -43,7 +44,7 @@ function participantFindings(reader: LensReader, elections: readonly Election[])
     .map((one) => ({ ...one, address: one.name }));
   return [
     ...roles.flatMap((role, index) =>
-      lockFindings(reader, say(`The ${role}`, role), holders[index]![0] ?? null),
+      withSubject({ name: role }, lockFindings(reader, say(`The ${role}`, role), holders[index]![0] ?? null)),
     ),
     ...persistentFindings(
       say('A node', '有 NiFi 实例'),
@@ -60,6 +61,8 @@ function electionFindings(root: string, elections: readonly Election[]): Finding
       ? [
           {
             kind: role,
+            subject: { name: role },
+            isDown: true,
             tone: 'danger',
             is: say(`NiFi has no ${role}`, `NiFi 没有 ${role}`),
             next: isRunning
@@ -80,21 +83,24 @@ function electionFindings(root: string, elections: readonly Election[]): Finding
       : [],
   );
   // ZooKeeper deletes empty elections (containers). NiFi can also elect elsewhere and store only its state here.
-  if (elections.every(({ stat }) => stat === null))
-    leaderless.push({
-      kind: 'elections',
-      tone: 'warn',
-      is: say('No NiFi node is taking part in an election here', '没有 NiFi 实例在这里参与选举'),
-      next: say(
-        'Unless NiFi elects its leaders elsewhere, all nodes are down. Start NiFi on them:',
-        '除非 NiFi 在别处选举 Leader，否则说明所有实例都已离线。请启动各 NiFi 实例：',
-      ),
-      since: null,
-      command: harmless('bin/nifi.sh start', always),
-      path: root,
-      isBrief: true,
-    });
-  return leaderless;
+  if (elections.some(({ stat }) => stat !== null)) return leaderless;
+  return roles.map((role) => ({
+    kind: role,
+    subject: { name: role },
+    tone: 'warn',
+    is: say(
+      `No NiFi node is taking part in the election of the ${role} here`,
+      `没有 NiFi 实例在这里参与 ${role} 的选举`,
+    ),
+    next: say(
+      'Unless NiFi elects its leaders elsewhere, all nodes are down. Start NiFi on them:',
+      '除非 NiFi 在别处选举 Leader，否则说明所有实例都已离线。请启动各 NiFi 实例：',
+    ),
+    since: null,
+    command: harmless('bin/nifi.sh start', always),
+    path: root,
+    isBrief: true,
+  }));
 }
 
 function leaderFacts(name: string, { role, path, znodes }: Election, link?: string): Fact[] {

@@ -1,4 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import type { Subject } from '../lens';
+import { namedSubject } from '../subjects';
 import { numberOf, type Fields } from '../values';
 
 export interface Member {
@@ -86,3 +88,6 @@ export const lagOf = ({ end }: Cluster, { location }: Member): number =>
 /** If the settings are unread, no lag is known to be too high. */
 export const lagMaxOf = ({ config }: Cluster): number =>
   config === null ? Infinity : (numberOf(config['maximum_lag_on_failover']) ?? defaultLagMax);
+
+export const memberSubject = ({ root }: Cluster, name: string): Subject =>
+  namedSubject('member', name, joinPath(root, `members/${name}`));

@@ -3,6 +3,7 @@ import { always, destructive, harmless, shell } from '../command';
 import { say, type Finding, type LensReader, type LocalizedText, type Warning } from '../lens';
 import { changedAt, fieldsIn, isTrue, textOf } from '../values';
 import { bytes, listSome, shorten } from '../phrases';
+import { withSubject } from '../subjects';
 import {
   hasAllMembers,
   hasData,
@@ -13,6 +14,7 @@ import {
   lagMaxOf,
   lagOf,
   leaderOf,
+  memberSubject,
   pathsIn,
   type Cluster,
   type Member,
@@ -40,6 +42,7 @@ function stateFindings(cluster: Cluster, member: Member): Finding[] {
   if (!isRunning(member) && !busyStates.includes(member.state) && members.some(hasData))
     findings.push({
       kind: `state ${member.name}`,
+      isDown: true,
       tone: member.name === leader ? 'danger' : 'warn',
       is: say(
         `${scope}: ${member.name === leader ? 'the leader ' : ''}${name} is in the state “${shorten(member.state)}”`,
@@ -138,41 +141,43 @@ function replicationFindings(cluster: Cluster, member: Member): Finding[] {
   return findings;
 }
 
-export const memberFindings = (cluster: Cluster, member: Member): Finding[] => [
-  ...stateFindings(cluster, member),
-  ...replicationFindings(cluster, member),
-];
+export const memberFindings = (cluster: Cluster, member: Member): Finding[] =>
+  withSubject(memberSubject(cluster, member.name), [
+    ...stateFindings(cluster, member),
+    ...replicationFindings(cluster, member),
+  ]);
 
 /** Whether it is certain that no member is registered. */
 const isEmpty = (cluster: Cluster): boolean => hasAllMembers(cluster) && cluster.members.length === 0;
 
 export function missingMembers(cluster: Cluster): Finding[] {
   const { root, scope, missing } = cluster;
-  if (missing === null || missing.length === 0 || isEmpty(cluster)) return [];
-  const shown = listSome(missing);
-  return [
-    {
-      kind: 'missing',
-      tone: 'warn',
-      is: say(`${scope}: ${shown.en} left`, `${scope}：${shown.zh} 已离开集群`),
-      next: say(
+  const next = isEmpty(cluster)
+    ? say('No member is running. Start the last leader first.', '没有正在运行的实例。请先启动上一任 Leader。')
+    : say(
         'Start Patroni there, or check its connection to ZooKeeper.',
         '请启动对应主机上的 Patroni，或检查它与 ZooKeeper 的连接。',
+      );
+  return (missing ?? []).map((name) => ({
+    kind: `missing ${name}`,
+    subject: memberSubject(cluster, name),
+    isDown: true,
+    tone: 'warn',
+    is: say(`${scope}: ${shorten(name)} left`, `${scope}：${shorten(name)} 已离开集群`),
+    next,
+    since: null,
+    command: destructive(
+      'systemctl start patroni',
+      say(
+        'If the member was the leader, Patroni may rewind it and discard commits that only it has. Copy its data directory first.',
+        '如果该实例曾是 Leader，Patroni 可能将它回退（rewind），丢弃只在它上面提交的事务。请先备份数据目录。',
       ),
-      since: null,
-      command: destructive(
-        'systemctl start patroni',
-        say(
-          'If the member was the leader, Patroni may rewind it and discard commits that only it has. Copy its data directory first.',
-          '如果该实例曾是 Leader，Patroni 可能将它回退（rewind），丢弃只在它上面提交的事务。请先备份数据目录。',
-        ),
-        always,
-      ),
-      path: joinPath(root, 'members'),
-      from: pathsIn(cluster, 'failsafe', 'members'),
-      isBrief: true,
-    },
-  ];
+      { 'another member may be running': !isEmpty(cluster) },
+    ),
+    path: joinPath(root, 'members'),
+    from: pathsIn(cluster, 'failsafe', 'members'),
+    isBrief: true,
+  }));
 }
 
 function syncFindings(cluster: Cluster): Finding[] {
@@ -186,6 +191,7 @@ function syncFindings(cluster: Cluster): Finding[] {
   return [
     {
       kind: 'sync',
+      subject: { name: 'synchronous standby' },
       tone: isStrict ? 'danger' : 'warn',
       is:
         sync.standbys.length === 0

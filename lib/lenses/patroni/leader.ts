@@ -4,6 +4,7 @@ import { say, type Finding, type LensReader, type LocalizedText } from '../lens'
 import { derivedFrom } from '../listing';
 import { joinSentences, listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
+import { withSubject } from '../subjects';
 import { isTrue } from '../values';
 import {
   hasAllMembers,
@@ -14,6 +15,7 @@ import {
   isRunning,
   lagMaxOf,
   lagOf,
+  memberSubject,
   pathsIn,
   type Cluster,
   type Member,
@@ -159,11 +161,13 @@ function leaderless(cluster: Cluster): Finding {
   };
 }
 
-export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] {
-  const { root, scope, leader, leaderSession, members } = cluster;
-  if (!cluster.isLockRead) return [];
+function lockProblems(reader: LensReader, cluster: Cluster): Finding[] {
+  const { root, scope, leader, leaderSession } = cluster;
   const path = joinPath(root, 'leader');
-  if (leader === null || leaderSession === null) return derivedFrom([path], [leaderless(cluster)]);
+  if (leader === null || leaderSession === null) {
+    const isDown = hasAllMembers(cluster) && !cluster.members.some(isPrimary);
+    return derivedFrom([path], [{ ...leaderless(cluster), isDown }]);
+  }
   const name = shorten(leader);
   const role = say(`The leader of ${scope}`, `${scope} 的 Leader`);
   const lock = lockFindings(reader, role, { name, path, session: leaderSession });
@@ -186,24 +190,33 @@ export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] 
         from,
       },
     ];
-  const others = members.filter((one) => one.name !== leader && isPrimary(one));
-  if (others.length === 0) return [];
-  const names = namesOf(others);
-  return [
-    {
+  return [];
+}
+
+function otherPrimaries(cluster: Cluster): Finding[] {
+  const { scope, leader, members } = cluster;
+  if (leader === null || hasLeader(cluster) === false) return [];
+  return members
+    .filter((one) => one.name !== leader && isPrimary(one))
+    .map(({ name, path }) => ({
       ...common,
-      kind: 'primaries',
+      kind: `primary ${name}`,
+      subject: memberSubject(cluster, name),
       is: say(
-        `${scope}: ${names.en} runs as primary, but ${name} is the leader`,
-        `${scope}：${names.zh} 以主库身份运行，但 Leader 是 ${name}`,
+        `${scope}: ${shorten(name)} runs as primary, but ${shorten(leader)} is the leader`,
+        `${scope}：${shorten(name)} 以主库身份运行，但 Leader 是 ${shorten(leader)}`,
       ),
       next: say(
         'Writes that reach it are not replicated to the leader (split brain). Keep clients away from it, and read its Patroni log.',
         '写入该实例的数据不会复制到 Leader（脑裂）。请阻止客户端访问该实例，并查看它的 Patroni 日志。',
       ),
       command: null,
-      path: others[0]!.path,
-      from,
-    },
-  ];
+      path,
+      from: pathsIn(cluster, 'leader', 'members'),
+    }));
+}
+
+export function leaderFindings(reader: LensReader, cluster: Cluster): Finding[] {
+  if (!cluster.isLockRead) return [];
+  return [...withSubject({ name: cluster.scope }, lockProblems(reader, cluster)), ...otherPrimaries(cluster)];
 }

@@ -23,6 +23,7 @@ import { countFacts, derivedFrom, hasChildren } from '../listing';
 import { createdAt, fieldsIn, textOf } from '../values';
 import { shorten } from '../phrases';
 import { addressFindings, holderOf, lockFindings, persistentFindings } from '../references';
+import { withSubject } from '../subjects';
 import { addressesIn, namesMissingBroker, readBrokers, type Broker, type Brokers } from './brokers';
 import { bundleFindings } from './owners';
 import { readStorage, storageFacts, storageTable } from './storage';
@@ -90,6 +91,8 @@ async function findingsOf(
   if (hasChildren(brokers) === false)
     findings.push({
       kind: 'brokers',
+      subject: { name: 'brokers' },
+      isDown: true,
       tone: 'danger',
       is: say('No Pulsar broker is running', '没有正在运行的 Pulsar Broker'),
       next: say('Start the brokers:', '请启动 Broker：'),
@@ -102,6 +105,7 @@ async function findingsOf(
   else if (hasChildren(brokers) && (leader.znode === null || leader.isGone))
     findings.push({
       kind: 'leader',
+      subject: { name: 'brokers' },
       tone: 'warn',
       is: say(
         'Pulsar has no leader broker, so load is not balanced',
@@ -146,7 +150,10 @@ function registrationFindings(reader: LensReader, brokers: Brokers, leader: Lead
   });
   const lock = leader.znode ? holderOf(leader.name, leader.znode) : null;
   return [
-    ...derivedFrom(leader.paths, lockFindings(reader, say('The leader broker', 'Leader Broker'), lock)),
+    ...derivedFrom(
+      leader.paths,
+      withSubject({ name: 'leader' }, lockFindings(reader, say('The leader broker', 'Leader Broker'), lock)),
+    ),
     ...derivedFrom([brokers.path], persistentFindings(say('A broker', '有 Broker'), holders)),
     ...derivedFrom([brokers.path], addressFindings(holders, 'advertisedAddress')),
   ];

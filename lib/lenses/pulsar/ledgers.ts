@@ -1,7 +1,9 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { readEach } from '../lists';
-import { listSome } from '../phrases';
+import { listSome, shorten } from '../phrases';
+import { namedSubject, withSubjectLimit } from '../subjects';
 
 /** Finds the ledgers of topics in BookKeeper's hierarchical layout below `ledgers` (StringUtils.java). */
 
@@ -59,18 +61,17 @@ export class LedgerSearch {
     // A list may be incomplete, or older than the topic's value.
     const stats = await this.reader.someStats(suspects.map(({ id }) => ledgerPath(this.top, id)));
     const missing = suspects.filter((_, index) => stats[index] === null);
-    if (missing.length === 0) return [];
     const topics = joinPath(this.root, 'managed-ledgers');
-    const names = listSome(
-      missing.map(({ id, topic }) => `${topic.slice(topics.length + 1)} (ledger ${id})`),
-    );
-    return [
-      {
-        kind: 'ledgers',
+    const findings = [...groupBy(missing, ({ topic }) => topic)].map(([path, own]): Finding => {
+      const name = path.slice(topics.length + 1);
+      const ids = listSome(own.map(({ id }) => String(id)));
+      return {
+        kind: `ledgers ${name}`,
+        subject: namedSubject('topic', name),
         tone: 'danger',
         is: say(
-          `Topics refer to ledgers that do not exist: ${names.en}`,
-          `Topic 引用的 Ledger 不存在：${names.zh}`,
+          `Pulsar topic ${shorten(name)} refers to the missing ${own.length === 1 ? 'ledger' : 'ledgers'} ${ids.en}`,
+          `Pulsar Topic ${shorten(name)} 引用的 Ledger 不存在：${ids.zh}`,
         ),
         next: say(
           'Consumers stop at such a ledger, and the topic may fail to load. Restore the ledger’s znode if it was deleted by mistake.',
@@ -78,10 +79,11 @@ export class LedgerSearch {
         ),
         since: null,
         command: null,
-        path: missing[0]!.topic,
-        from: [topics, this.top],
+        path,
+        from: [path, this.top],
         isBrief: true,
-      },
-    ];
+      };
+    });
+    return withSubjectLimit(this.reader, 'topics', findings);
   }
 }

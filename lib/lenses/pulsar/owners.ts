@@ -1,9 +1,11 @@
-import { joinPath } from '@/lib/protocol/path';
+import { groupBy } from '@/lib/base/group-by';
+import { joinPath, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { derivedFrom } from '../listing';
 import { readEach } from '../lists';
-import { listSome } from '../phrases';
+import { listSome, shorten } from '../phrases';
 import { holderOf, persistentFindings } from '../references';
+import { namedSubject } from '../subjects';
 import { changedAt, fieldsIn } from '../values';
 import { addressesIn, namesMissingBroker, type Brokers } from './brokers';
 
@@ -50,37 +52,40 @@ export async function bundleFindings(reader: LensReader, root: string, brokers: 
     persistentFindings(say('The owner of a bundle', '有 Bundle 的所有者'), persistent),
   );
   const common = { since: null, command: null, isBrief: true } as const;
-  if (orphans.length > 0) {
-    const names = listSome(orphans.map(({ name }) => name));
-    const owners = listSome([...new Set(orphans.map(({ fields }) => addressesIn(fields)[0]!))]);
+  for (const [owner, own] of groupBy(orphans, ({ fields }) => addressesIn(fields)[0]!)) {
+    const names = listSome(own.map(({ name }) => name));
     findings.push({
       ...common,
-      kind: 'owner',
+      kind: `owner ${owner}`,
+      subject: namedSubject('broker', owner),
+      affected: own.length,
       tone: 'danger',
       is: say(
-        `Bundles are owned by ${owners.en}, which is not a registered broker: ${names.en}`,
-        `Bundle 归属于未注册的 Broker ${owners.zh}：${names.zh}`,
+        `Pulsar broker ${shorten(owner)} is not registered, but still owns bundles: ${names.en}`,
+        `Pulsar Broker ${shorten(owner)} 未注册，但仍持有 Bundle：${names.zh}`,
       ),
       next: say(
         'Clients of their topics are sent there until its session ends. Check whether that broker is still running, or is being shut down.',
         '该 Broker 的会话结束之前，相关 Topic 的客户端仍会路由过去。请检查它是仍在运行，还是正在关闭。',
       ),
-      path: orphans[0]!.path,
+      path: own[0]!.path,
       from: [top, brokers.path],
     });
   }
-  if (unloading.length > 0) {
-    const names = listSome(unloading.map(({ name }) => name));
+  for (const [folder, own] of groupBy(unloading, ({ path }) => parentPath(path))) {
+    const names = listSome(own.map(({ name }) => name));
     findings.push({
       ...common,
-      kind: 'unloading',
+      kind: `unloading ${folder}`,
+      subject: namedSubject('namespace', folder.slice(top.length + 1), folder),
+      affected: own.length,
       tone: 'warn',
       is: say(`Bundles have not finished unloading: ${names.en}`, `Bundle 尚未卸载完成：${names.zh}`),
       next: say(
         'Lookups of their topics fail. Read the log of their owner.',
         '相关 Topic 的 Lookup 会失败。请查看所属 Broker 的日志。',
       ),
-      path: unloading[0]!.path,
+      path: own[0]!.path,
       from: [top],
     });
   }

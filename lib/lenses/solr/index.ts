@@ -16,17 +16,20 @@ import { ifRead, type Sources } from '../unread';
 import { isName } from '../values';
 import { bytes, counted, figure, shorten } from '../phrases';
 import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
+import { namedSubject, withSubjectLimit } from '../subjects';
 import { readCollections, type Collection, type Replica, type Shard } from './collections';
-import { leaderlessFinding, leaderSources, readLeaders, type Leadership } from './leaders';
+import { leaderlessFindings, leaderSources, readLeaders, type Leadership } from './leaders';
 import { linkFindings } from './links';
 import { curl, hostOf, sameZooKeeper } from './nodes';
 import { overseerFindings, readOverseer, type Overseer } from './overseer';
+import { collectionSubject } from './subjects';
 
 /** Based on ZkStateReader.java and ShardTerms.java. As in Solr, a replica is up only if its node is in `live_nodes`. */
 
 /** By default, ZooKeeper rejects values above about a megabyte. */
 const stateBytesMax = 900_000;
-const findingsMax = 5;
+/** For one collection. */
+const replicaFindingsMax = 5;
 
 function apiOf(shards: readonly Shard[]): string {
   for (const { replicas } of shards) {
@@ -49,10 +52,13 @@ function nodeFindings(nodes: Listing, shards: readonly Shard[]): Finding[] {
   const down = replicasWith(shards, ({ isLive, node }) => !isLive && node !== '');
   return [...groupBy(down, ({ replica }) => replica.node)].map(([node, own]): Finding => ({
     kind: `node ${node}`,
+    subject: namedSubject('node', hostOf(node), joinPath(nodes.path, node)),
+    isDown: true,
+    affected: new Set(own.map(({ shard }) => shard)).size,
     tone: 'warn',
     is: say(
-      `The node ${shorten(hostOf(node))} is not live. It has ${counted(own.length, 'replica')}`,
-      `实例 ${shorten(hostOf(node))} 已离线。该实例上有 ${figure(own.length).zh} 个副本`,
+      `Solr node ${shorten(hostOf(node))} is down. It has ${counted(own.length, 'replica')}`,
+      `Solr 实例 ${shorten(hostOf(node))} 已离线。该实例上有 ${figure(own.length).zh} 个副本`,
     ),
     next: say(
       `Check that Solr is running there and can reach ZooKeeper. ${sameZooKeeper.en}`,
@@ -67,14 +73,20 @@ function nodeFindings(nodes: Listing, shards: readonly Shard[]): Finding[] {
   }));
 }
 
+/** `shards` belong to one collection. */
 function replicaFindings(root: string, shards: readonly Shard[]): Finding[] {
-  const unhealthy = replicasWith(shards, ({ isLive, state }) => isLive && state !== 'active');
-  const findings = unhealthy.slice(0, findingsMax + 1).map(({ shard, replica }): Finding => {
+  // Those that are recovering need no action, and must not displace one that does.
+  const isNote = ({ replica }: ShardReplica): number => Number(replica.state === 'recovering');
+  const unhealthy = replicasWith(shards, ({ isLive, state }) => isLive && state !== 'active').sort(
+    (left, right) => isNote(left) - isNote(right),
+  );
+  const findings = unhealthy.slice(0, replicaFindingsMax + 1).map(({ shard, replica }): Finding => {
     const { state, core, url } = replica;
     const name = shorten(core);
     const isRecovering = state === 'recovering';
     return {
       kind: `replica ${shard.collection}/${replica.name}`,
+      subject: collectionSubject(root, shard.collection),
       tone: isRecovering ? 'note' : 'warn',
       is: say(
         `The replica ${name} on ${shorten(hostOf(replica.node))} is in the state “${shorten(state)}”`,
@@ -105,7 +117,7 @@ function replicaFindings(root: string, shards: readonly Shard[]): Finding[] {
       isBrief: true,
     };
   });
-  return firstFindings(findings, findingsMax, unhealthy.length);
+  return firstFindings(findings, replicaFindingsMax, unhealthy.length);
 }
 
 async function collectionFindings(
@@ -120,29 +132,28 @@ async function collectionFindings(
   const missing = new Set(used.filter((_, index) => sets[index] === null));
   const orphans = collections.filter(({ config }) => config !== null && missing.has(config));
   return [
-    ...firstFindings(
-      orphans.map(({ name, config, path, from }): Finding => ({
-        kind: `config ${name}`,
-        tone: 'warn',
-        is: say(
-          `The config set ${shorten(config!)} of ${shorten(name)} is missing`,
-          `${shorten(name)} 的配置集 ${shorten(config!)} 不存在`,
-        ),
-        next: say('Its cores cannot start again. Upload it:', '相关的 Core 将无法再次启动。请上传配置集：'),
-        since: null,
-        command: harmless(
-          shell`bin/solr zk upconfig -n ${config!} -d FOLDER -z ${`HOST:PORT${root === '/' ? '' : root}`}`,
-          always,
-        ),
-        path,
-        from: [...from, configPath(config!)],
-      })),
-      findingsMax,
-    ),
+    ...orphans.map(({ name, config, path, from }): Finding => ({
+      kind: `config ${name}`,
+      subject: collectionSubject(root, name),
+      tone: 'warn',
+      is: say(
+        `The config set ${shorten(config!)} of ${shorten(name)} is missing`,
+        `${shorten(name)} 的配置集 ${shorten(config!)} 不存在`,
+      ),
+      next: say('Its cores cannot start again. Upload it:', '相关的 Core 将无法再次启动。请上传配置集：'),
+      since: null,
+      command: harmless(
+        shell`bin/solr zk upconfig -n ${config!} -d FOLDER -z ${`HOST:PORT${root === '/' ? '' : root}`}`,
+        always,
+      ),
+      path,
+      from: [...from, configPath(config!)],
+    })),
     ...collections
       .filter((one) => one.bytes > stateBytesMax)
       .map((one): Finding => ({
         kind: `size ${one.name}`,
+        subject: collectionSubject(root, one.name),
         tone: 'warn',
         is: say(
           `The state of ${shorten(one.name)} is ${bytes(one.bytes)}`,
@@ -279,9 +290,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
   const api = apiOf(shards);
   const leaders = await readLeaders(reader, root, shards);
   const leaderless = leaders.filter(({ leader }) => leader === null);
-  const explained = await Promise.all(
-    leaderless.slice(0, findingsMax + 1).map((one) => leaderlessFinding(reader, root, one, api)),
-  );
+  const explained = await leaderlessFindings(reader, root, read.collections, leaderless, api);
   const overseer = await readOverseer(reader, root, live);
   const toChange = {
     'a node is live': live && live.size > 0,
@@ -307,13 +316,17 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     title: root,
     facts,
     findings: [
-      ...firstFindings(explained, findingsMax, leaderless.length),
-      ...firstFindings(nodeFindings(nodes, shards), findingsMax),
-      ...replicaFindings(root, withLeader),
+      ...withSubjectLimit(reader, 'collections', [
+        ...explained,
+        ...[...groupBy(withLeader, ({ collection }) => collection).values()].flatMap((own) =>
+          replicaFindings(root, own),
+        ),
+        ...(await collectionFindings(reader, root, read.collections, toChange)),
+        ...(await linkFindings(reader, root, read)),
+      ]),
+      ...nodeFindings(nodes, shards),
       ...(await overseerFindings(reader, root, overseer)),
       ...(await registrationFindings(reader, nodes)),
-      ...(await collectionFindings(reader, root, read.collections, toChange)),
-      ...(await linkFindings(reader, root, read)),
     ],
     tables: tablesOf(leaders, from),
     warnings: warningsOf(root, api, toChange),

@@ -1,17 +1,25 @@
+import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { destructive } from '../command';
 import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
 import { joinSentences, listSome, shorten } from '../phrases';
 import { readEach } from '../lists';
+import { firstFindings } from '../references';
 import { ifRead } from '../unread';
 import { fieldsIn, textOf } from '../values';
-import { mayLead, type Replica, type Shard } from './collections';
+import { mayLead, type Collection, type Replica, type Shard } from './collections';
 import { curl, hostOf, sameZooKeeper } from './nodes';
+import { collectionSubject } from './subjects';
 
 /**
  * A shard's leader is recorded twice: it holds an ephemeral znode, and the collection's state marks it. Solr needs both
  * to name the same live, active replica (ZkController.getLeader, ZkStateReader.getLeader).
  */
+
+/** For one collection. */
+const shardFindingsMax = 5;
+/** The election of a shard costs further reads. */
+const electionsReadMax = 20;
 
 export interface Leadership {
   readonly shard: Shard;
@@ -130,6 +138,7 @@ async function adviceFor(
   root: string,
   { shard, conflict, znode }: Leadership,
   api: string,
+  readsElection: boolean,
 ): Promise<Advice> {
   const { replicas } = shard;
   const readLogs = say('Read the Solr logs of the shard’s nodes.', '请查看此分片所在各实例的 Solr 日志。');
@@ -156,7 +165,7 @@ async function adviceFor(
     hosts.length === 0
       ? readLogs
       : joinSentences(say(`Start Solr on ${down.en}.`, `请在 ${down.zh} 上启动 Solr。`), sameZooKeeper);
-  if (!replicas.some((one) => one.isLive && one.mayLead)) return plain(start);
+  if (!readsElection || !replicas.some((one) => one.isLive && one.mayLead)) return plain(start);
   return ifRead(() => electionAdvice(reader, root, shard, start, api), plain(start));
 }
 
@@ -183,21 +192,20 @@ async function electionAdvice(
   return plain(joinSentences(state, start));
 }
 
-export async function leaderlessFinding(
-  reader: LensReader,
+function leaderlessFinding(
   root: string,
-  one: Leadership,
-  api: string,
-): Promise<Finding> {
-  const { shard, znode } = one;
-  const name = shorten(`${shard.collection}/${shard.name}`);
-  const { reason, next, command } = await adviceFor(reader, root, one, api);
+  { shard, znode }: Leadership,
+  { reason, next, command }: Advice,
+): Finding {
+  const collection = shorten(shard.collection);
+  const name = shorten(shard.name);
   return {
     kind: `leader ${shard.collection}/${shard.name}`,
+    subject: collectionSubject(root, shard.collection),
     tone: 'danger',
     is: say(
-      `The shard ${name} has no leader${reason === null ? '' : `: ${reason.en}`}`,
-      `分片 ${name} 没有 Leader${reason === null ? '' : `：${reason.zh}`}`,
+      `Collection ${collection} has no leader for ${name}${reason === null ? '' : `: ${reason.en}`}`,
+      `Collection ${collection} 的分片 ${name} 没有 Leader${reason === null ? '' : `：${reason.zh}`}`,
     ),
     next,
     since: null,
@@ -206,4 +214,30 @@ export async function leaderlessFinding(
     from: leaderSources(root, shard),
     isBrief: true,
   };
+}
+
+export async function leaderlessFindings(
+  reader: LensReader,
+  root: string,
+  collections: readonly Collection[],
+  leaderless: readonly Leadership[],
+  api: string,
+): Promise<Finding[]> {
+  const byCollection = groupBy(leaderless, ({ shard }) => shard.collection);
+  const shown = [...byCollection.values()].flatMap((own) => own.slice(0, shardFindingsMax + 1));
+  const explained = new Set(shown.slice(0, electionsReadMax));
+  const lists = await readEach(reader, collections, async ({ name, shards }) => {
+    const own = byCollection.get(name) ?? [];
+    // A replica that is up still answers queries.
+    const isDown = own.length === shards.length && !shards.some(({ replicas }) => replicas.some(isUp));
+    const findings = await Promise.all(
+      own.slice(0, shardFindingsMax + 1).map(async (one) => ({
+        ...leaderlessFinding(root, one, await adviceFor(reader, root, one, api, explained.has(one))),
+        isDown,
+        affected: own.length,
+      })),
+    );
+    return firstFindings(findings, shardFindingsMax, own.length);
+  });
+  return lists.flat();
 }

@@ -2,14 +2,14 @@ import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { readEach } from '../lists';
 import { listSome, shorten } from '../phrases';
-import { firstFindings } from '../references';
+import { namedSubject } from '../subjects';
 import { ifRead } from '../unread';
 import { fieldsIn, fieldsOf, textOf } from '../values';
 import type { Collection, Collections } from './collections';
+import { collectionSubject } from './subjects';
 
 /** Whether a request finds its way: from an alias to a collection, to its state, and to the shard for a document. */
 
-const findingsMax = 5;
 const common = { since: null, command: null, isBrief: true } as const;
 
 async function aliasFindings(reader: LensReader, root: string): Promise<Finding[]> {
@@ -26,6 +26,7 @@ async function aliasFindings(reader: LensReader, root: string): Promise<Finding[
     return [
       {
         kind: `alias ${alias}`,
+        subject: namedSubject('alias', alias),
         tone: 'warn',
         is: say(
           `The alias ${shorten(alias)} points to a collection that does not exist: ${shown.en}`,
@@ -50,6 +51,7 @@ async function statelessFinding(reader: LensReader, root: string, name: string):
   if (children.length === 0 || children.includes('state.json')) return null;
   return {
     kind: `state ${name}`,
+    subject: collectionSubject(root, name),
     tone: 'warn',
     is: say(
       `The collection ${shorten(name)} has no state.json`,
@@ -65,10 +67,12 @@ async function statelessFinding(reader: LensReader, root: string, name: string):
   };
 }
 
-function rangeFinding({ name, path, from, uncovered }: Collection): Finding {
+function rangeFinding(root: string, { name, path, from, uncovered }: Collection): Finding {
   const shards = listSome(uncovered);
   return {
     kind: `range ${name}`,
+    subject: collectionSubject(root, name),
+    affected: uncovered.length,
     tone: 'danger',
     is: say(
       `No active shard of ${shorten(name)} covers the hash range of ${shards.en}`,
@@ -90,8 +94,8 @@ export async function linkFindings(
   { collections, stateless }: Collections,
 ): Promise<Finding[]> {
   return [
-    collections.filter(({ uncovered }) => uncovered.length > 0).map(rangeFinding),
+    collections.filter(({ uncovered }) => uncovered.length > 0).map((one) => rangeFinding(root, one)),
     await readEach(reader, stateless, (name) => statelessFinding(reader, root, name)),
     await ifRead(() => aliasFindings(reader, root), []),
-  ].flatMap((findings) => firstFindings(findings, findingsMax));
+  ].flat();
 }

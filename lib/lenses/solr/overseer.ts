@@ -3,6 +3,7 @@ import { joinSentences, figure, shorten } from '../phrases';
 import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
 import { derivedFrom } from '../listing';
 import { holderOf, lockFindings } from '../references';
+import { withSubject } from '../subjects';
 import { fieldsIn, textOf } from '../values';
 import { hostOf } from './nodes';
 
@@ -37,6 +38,7 @@ function electionFindings(reader: LensReader, root: string, { znode, node, isAct
   if (!isActive && findings.length === 0)
     findings.push({
       kind: 'overseer',
+      isDown: true,
       tone: 'warn',
       is: say(
         'Solr has no overseer, so collections cannot be changed',
@@ -106,8 +108,8 @@ export async function overseerFindings(
   root: string,
   overseer: Overseer | null,
 ): Promise<Finding[]> {
-  return [
+  return withSubject({ name: 'overseer' }, [
     ...(overseer === null ? [] : electionFindings(reader, root, overseer)),
     ...(await queueFindings(reader, root, overseer)),
-  ];
+  ]);
 }

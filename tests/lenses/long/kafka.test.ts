@@ -40,30 +40,28 @@ test('reports a leaderless partition, and the suggested command elects a new lea
   await stage.shows(root, [], { partitions: '1' });
   stage.record('healthy');
 
-  const missing = (id: number): string => `Broker ${id} is not registered. It has replicas of 1 partition`;
-  const behind = [
-    '1 partition has fewer replicas in sync than min.insync.replicas: orders-0',
-    '1 partition is under-replicated: orders-0',
-  ];
+  const missing = (id: number): string => `Broker ${id} is down. 1 partition lacks a replica`;
+  const behind =
+    'Topic orders rejects writes with acks=all. 1 partition has fewer replicas in sync than min.insync.replicas';
   await second.kill();
-  const weak = await stage.shows(root, [...behind, missing(2)], { controller: '1' });
-  expect(await run(stage, findingOf(weak, 'belowMinimum')!.command!.line)).toContain('Topic: orders');
+  const weak = await stage.shows(root, [behind, missing(2)], { controller: '1' });
+  expect(await run(stage, findingOf(weak, 'belowMinimum orders')!.command!.line)).toContain('Topic: orders');
 
   // Without a controller, the state still names the dead broker as leader.
-  const offline = '1 partition has no leader: orders-0';
+  const offline = 'Topic orders is down. No partition has a leader';
   await first.kill();
   await stage.shows(root, ['Kafka has no controller', offline, missing(1), missing(2)]);
   await printed(await broker(stage, 2), 'Ready to serve as the new controller');
   const broken = await stage.shows(root, [offline, missing(1)], { controller: '2' });
   stage.record('broken');
-  await run(stage, findingOf(broken, 'offline')!.command!.line);
-  await stage.shows(root, [...behind, missing(1)]);
+  await run(stage, findingOf(broken, 'offline orders')!.command!.line);
+  await stage.shows(root, [behind, missing(1)]);
 
   await run(stage, 'kafka-topics.sh --bootstrap-server 127.0.0.2:9092 --delete --topic orders');
   await stage.shows(root, ['Topics are pending deletion: orders']);
 });
 
-test('reports the progress of a KRaft migration until the last broker leaves ZooKeeper', async () => {
+test('reports the progress of a KRaft migration until the last broker leaves ZooKeeper, and outages after a rollback', async () => {
   const stage = await Stage.set('kafka');
   const moving = {
     'zookeeper.metadata.migration.enable': true,
@@ -86,10 +84,22 @@ test('reports the progress of a KRaft migration until the last broker leaves Zoo
     'zookeeper.connect': `${stage.connect}${root}`,
   });
   await stage.run('kafka.tools.StorageTool', 'format', `--cluster-id=${id}`, '-c', file);
-  stage.start('kafka.Kafka', file);
+  const controller = stage.start('kafka.Kafka', file);
   const last = await broker(stage, 1, moving);
   const note = 'This Kafka cluster is migrating to KRaft: controller 3000 is active';
   await stage.shows(root, [note], { migration: 'metadata copied; 1 broker still uses ZooKeeper' });
   await last.stop();
   await stage.shows(root, [note], { migration: 'metadata copied; no broker uses ZooKeeper' });
+
+  // The steps of Kafka 3.6 to 3.8.0 leave `migration`.
+  await controller.kill();
+  await stage.client.delete(`${root}/controller`, -1);
+  const back = await broker(stage, 1);
+  await stage.shows(root, [], { controller: '1', brokers: '1 of 1' });
+  await back.kill();
+  await stage.shows(root, [
+    'Kafka has no controller',
+    'Topic orders is down. No partition has a leader',
+    'Broker 1 is down. 1 partition lacks a replica',
+  ]);
 });

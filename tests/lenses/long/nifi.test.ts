@@ -10,6 +10,9 @@ test('shows processor state as plain text, and reports that the only node was ki
   await node.kill();
   // The server deletes the election znodes because they are containers.
   await expect.poll(async () => (await stage.client.exists('/nifi/leaders')).value).toBeNull();
-  await stage.shows('/nifi', ['No NiFi node is taking part in an election here']);
+  await stage.shows('/nifi', [
+    'No NiFi node is taking part in the election of the Cluster Coordinator here',
+    'No NiFi node is taking part in the election of the Primary Node here',
+  ]);
   stage.record('broken');
 });

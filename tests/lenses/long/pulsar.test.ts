@@ -38,7 +38,7 @@ test('BookKeeper: reports a killed bookie, and the suggested command enables aut
 
   await shell('autorecovery -disable');
   await second.kill();
-  const lost = 'The bookie 127.0.0.1:3182 is not registered';
+  const lost = 'Bookie 127.0.0.1:3182 is not registered';
   const seen = await stage.shows('/ledgers', [lost, expect.stringMatching(/^Autorecovery is disabled/)]);
   await shell(findingOf(seen, 'autorecovery')!.command!.line);
   await stage.shows('/ledgers', [lost, '1 ledger has too few copies, because of 127.0.0.1:3182']);

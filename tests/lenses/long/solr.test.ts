@@ -49,7 +49,7 @@ test.each([false, true])(
     await stage.shows(root, [], { nodes: '2', collections: '1' });
     if (!isPerReplica) stage.record('healthy');
 
-    const away = (port: number): string => `The node 127.0.0.1:${port} is not live. It has 1 replica`;
+    const away = (port: number): string => `Solr node 127.0.0.1:${port} is down. It has 1 replica`;
     await second.kill();
     await stage.shows(root, [away(8984)], { overseer: '127.0.0.1:8983' });
     await ask('orders/update', {
@@ -62,7 +62,7 @@ test.each([false, true])(
     const showsStaleShard = () =>
       stage.shows(
         root,
-        ['The shard orders/shard1 has no leader: no running replica has the newest data', away(8983)],
+        ['Collection orders has no leader for shard1: no running replica has the newest data', away(8983)],
         { overseer: '127.0.0.1:8984' },
       );
     await showsStaleShard();
@@ -74,7 +74,7 @@ test.each([false, true])(
     if (isPerReplica) return void expect(findings[0]!.command).toBeNull();
     // The command makes the replica eligible to lead. Solr still waits for leaderVoteWait before the election.
     const force = startChild('sh', ['-c', `exec ${findings[0]!.command!.line}`], { env: { no_proxy: '*' } });
-    await stage.shows(root, ['The shard orders/shard1 has no leader', away(8983)]);
+    await stage.shows(root, ['Collection orders has no leader for shard1', away(8983)]);
     await force.kill();
   },
 );

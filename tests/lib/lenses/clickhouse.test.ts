@@ -134,7 +134,8 @@ test('names hosts that did not answer an ON CLUSTER query, and shows only the qu
     ...ddlOf(queue, 2, 'DROP TABLE b ON CLUSTER c', { 'ch3:9000': 'silent' }, minutesAgo(1)),
   });
   expect(sentences(seen)).toEqual([
-    'CREATE USER ann ON CLUSTER is waiting: 10.0.0.2:9000 did not answer, and it is still running on ch3:9000',
+    'ClickHouse host 10.0.0.2:9000 did not answer CREATE USER ann ON CLUSTER',
+    'ClickHouse host ch3:9000 is still running CREATE USER ann ON CLUSTER',
   ]);
   expect(factsOf(seen)).toEqual({ queries: '3', waiting: '2' });
   expect(JSON.stringify(seen)).not.toContain('quincunx');
@@ -148,7 +149,7 @@ test('reads the end of a queue that is too long to be listed', async () => {
   });
   const seen = await onlySeen(look);
   expect(sentences(seen)).toEqual([
-    'DROP TABLE b ON CLUSTER is waiting: ch3:9000 did not answer',
+    'ClickHouse host ch3:9000 did not answer DROP TABLE b ON CLUSTER',
     `The console reached its size limit, and did not read ${queue}`,
   ]);
 });

@@ -32,7 +32,7 @@ test('no command starts Solr, which could give it the wrong ZooKeeper', () => {
 const ofRoot = { target: '/', subject: null, application: null, affected: null, paths: [] };
 
 test('a problem’s advice puts the data loss warning before the command', () => {
-  const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
+  const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline orders')!;
   const systems = [{ ...finding, ...ofRoot, system: 'kafka', label: 'Kafka', root: '/', since: 0 }];
   const [{ words }] = systemProblems({ systems } as never) as never as [{ words: Record<string, string> }];
   expect(words.nextEn).toMatch(
@@ -42,7 +42,7 @@ test('a problem’s advice puts the data loss warning before the command', () =>
 });
 
 test('pages get the command and advice separately, and the application name appears once', () => {
-  const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
+  const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline orders')!;
   const problemOf = (label: string, is = finding.is) =>
     systemProblems({
       systems: [{ ...finding, ...ofRoot, is, system: 'kafka', label, root: '/k', since: 0 }],

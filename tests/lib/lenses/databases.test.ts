@@ -274,8 +274,8 @@ describe('Solr', () => {
       ),
     );
     expect(sentences(seen)).toEqual([
-      'The shard orders/shard1 has no leader: no running replica has the newest data',
-      'The node s1:8983 is not live. It has 1 replica',
+      'Collection orders has no leader for shard1: no running replica has the newest data',
+      'Solr node s1:8983 is down. It has 1 replica',
     ]);
     // Solr refuses to force an election while the dead replica is marked as an active leader.
     expect(seen.findings[0]!.command).toBeNull();
@@ -311,8 +311,8 @@ describe('Solr', () => {
     });
     const seen = await onlySeen({ ...rest, '/solr/overseer/queue': { more: 20_000 } });
     expect(sentences(seen)).toEqual([
-      '20,000 messages are waiting for Solr’s overseer',
       'The config set conf of orders is missing',
+      '20,000 messages are waiting for Solr’s overseer',
     ]);
   });
 });

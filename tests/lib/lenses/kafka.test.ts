@@ -48,10 +48,9 @@ test('reports a dead broker with its offline and under-replicated partitions', a
   };
   const seen = await onlySeen(kafkaOf([1, 2], [orders(states, { config: { 'min.insync.replicas': '2' } })]));
   expect(sentences(seen)).toEqual([
-    '1 partition has no leader: orders-2',
-    '2 partitions have only min.insync.replicas in sync: orders-0 and orders-1',
-    '2 partitions are under-replicated: orders-0 and orders-1',
-    'Broker 3 is not registered. It has replicas of 3 partitions',
+    'Topic orders is partly down. 1 partition has no leader: orders-2',
+    'Broker 3 is down. 3 partitions lack a replica',
+    'Broker 3 leaves 2 partitions with only min.insync.replicas in sync: orders-0 and orders-1',
   ]);
   expect(seen.findings[0]).toMatchObject({
     tone: 'danger',
@@ -68,7 +67,7 @@ test('reports fewer replicas than min.insync.replicas at danger level', async ()
   const seen = await onlySeen(
     kafkaOf([1, 2, 3], [orders(states, { config: { 'min.insync.replicas': '2' } })]),
   );
-  expect(findingOf(seen, 'belowMinimum')?.tone).toBe('danger');
+  expect(findingOf(seen, 'belowMinimum orders')?.tone).toBe('danger');
 });
 
 test('reports a reassignment and a pending deletion without flagging their partitions', async () => {

@@ -57,7 +57,7 @@ describe('at a large size', () => {
     );
     const look = new TreeLook(merged(queries));
     const seen = await onlySeen(look);
-    expect(kindsOf(seen)).toEqual(['query-0000000000']);
+    expect(seen.findings).toMatchObject([{ kind: 'host ch3:9000', path: `${queue}/query-0000000000` }]);
     expect(factsOf(seen)).toEqual({ queries: '1,050', waiting: '1' });
     expect(look.followed).toEqual([queue]);
   });
@@ -109,6 +109,6 @@ describe('with an unread znode', () => {
       ddlOf(queue, id, 'DROP TABLE b', { 'ch3:9000': 'silent' }, minutesAgo(30)),
     );
     const seen = await onlySeen({ ...merged(queries), [`${queue}/query-0000000000`]: { isMasked: true } });
-    expect(kindsOf(seen)).toEqual(['query-0000000001', 'unread mask']);
+    expect(seen.findings).toMatchObject([{ path: `${queue}/query-0000000001` }, { kind: 'unread mask' }]);
   });
 });

@@ -54,7 +54,7 @@ describe('HBase', () => {
       ...tree,
       ...treeOf(2_000, (index) => ({ [`/hbase/table/t${padded(index)}`]: state(index) })),
     });
-    expect(sentences(await onlySeen(look))).toEqual(['The table t1999 is still in the state DISABLING']);
+    expect(sentences(await onlySeen(look))).toEqual(['HBase table t1999 is still in the state DISABLING']);
     expect(look.followed).toEqual(['/hbase/table']);
   });
 
@@ -112,7 +112,7 @@ describe('Pulsar', () => {
       [`/namespace/${namespace(index)}/${range}`]: ownedBy(index === 2_999 ? 'gone' : 'b0'),
     }));
     expect(sentences(await onlySeen({ ...base, ...bundles }))).toEqual([
-      `Bundles are owned by gone:6650, which is not a registered broker: t0749/n2999/${range}`,
+      `Pulsar broker gone:6650 is not registered, but still owns bundles: t0749/n2999/${range}`,
     ]);
   });
 
@@ -127,7 +127,7 @@ describe('Pulsar', () => {
     });
     const seen = await onlySeen(look);
     expect(sentences(seen)).toEqual([
-      'Topics refer to ledgers that do not exist: t0149/n0599/persistent/o1199 (ledger 1199)',
+      'Pulsar topic t0149/n0599/persistent/o1199 refers to the missing ledger 1199',
     ]);
     expect(factsOf(seen)).toMatchObject({ namespaces: '600', topics: '1,200' });
     expect(seen.tables[0]!.rows[0]!.slice(1)).toMatchObject([{ text: '20 B' }, { text: { en: '2 of 2' } }]);
@@ -142,7 +142,7 @@ describe('Pulsar', () => {
       '/ledgers/000/0000/0050/0000/L0001': null,
     });
     expect(sentences(seen)).toEqual([
-      'Topics refer to ledgers that do not exist: shop/eu/persistent/b (ledger 5000000002)',
+      'Pulsar topic shop/eu/persistent/b refers to the missing ledger 5000000002',
     ]);
   });
 
@@ -155,8 +155,8 @@ describe('Pulsar', () => {
       [`/namespace/shop/c/${range}`]: ownedBy('gone'),
       '/managed-ledgers/shop/a/persistent/orders': { data: topicWith(1), isMasked: true },
     });
-    expect(kindsOf(seen)).toEqual(['owner', 'unread mask']);
-    expect(sentences(seen)[0]).toMatch(`broker: shop/c/${range}`);
+    expect(kindsOf(seen)).toEqual(['owner gone:6650', 'unread mask']);
+    expect(sentences(seen)[0]).toMatch(`bundles: shop/c/${range}`);
     expect(factsOf(seen)).toEqual({ brokers: '2', leader: 'http://b0:8080', namespaces: '1', topics: '1' });
     expect(partialFacts(seen)).toEqual([]);
   });
@@ -262,8 +262,8 @@ describe('Druid', () => {
       '/druid/internal-discovery/COORDINATOR': { isHidden: true },
       '/druid/internal-discovery/ROUTER': null,
     });
-    expect(kindsOf(seen)).toEqual(['roles', 'unread acl']);
-    expect(sentences(seen)[0]).toBe('No server has the role ROUTER');
+    expect(kindsOf(seen)).toEqual(['role ROUTER', 'unread acl']);
+    expect(sentences(seen)[0]).toBe('Druid role ROUTER has no server');
     expect(factsOf(seen)).not.toHaveProperty('servers');
   });
 });

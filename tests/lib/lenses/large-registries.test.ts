@@ -93,8 +93,8 @@ test('Kafka with 5,000 topics', async () => {
   const topics = times(5_000).map((index) => topicOf(`t${index}`, { partitions: [[1]] }));
   const seen = await onlySeen(kafkaOf([1, 2], [all(topics), lost]));
   expect(sentences(seen)).toEqual([
-    '1 partition has no leader: z-0',
-    'Broker 3 is not registered. It has replicas of 1 partition',
+    'Topic z is down. No partition has a leader',
+    'Broker 3 is down. 1 partition lacks a replica',
   ]);
   expect(factsOf(seen)).toMatchObject({ brokers: '2 of 3', partitions: '5,001' });
 });

@@ -34,8 +34,8 @@ test('finds a lost leader and a dead node at the end of 2,000 collections with 8
   const seen = await onlySeen(look);
   expect(sentences(seen)).toEqual(
     expect.arrayContaining([
-      'The shard y/shard3 has no leader',
-      'The node s2:8983 is not live. It has 4 replicas',
+      'Collection y has no leader for shard3',
+      'Solr node s2:8983 is down. It has 4 replicas',
     ]),
   );
   expect(factsOf(seen)).toMatchObject({ collections: '2,000', leaderless: '5' });

@@ -28,6 +28,12 @@ function pickerOf(numbers: readonly number[]): Picker {
   return (count) => numbers[next++ % numbers.length]! % count;
 }
 
+/** An outage without a subject would share its alert with every standing finding of its root. */
+function expectSubjects({ findings }: Seen): void {
+  const outages = findings.filter(({ tone, isDown }) => tone === 'danger' || isDown === true);
+  expect(outages.filter(({ subject }) => subject === undefined)).toEqual([]);
+}
+
 /** No text may introduce a command that is omitted, or be empty without it. */
 function expectWholeTexts({ findings, warnings }: Seen): void {
   const all = [...findings.map(({ next, command }) => ({ text: next, command })), ...warnings];
@@ -58,6 +64,7 @@ describe.each(Object.entries(generators))('%s', (system, generate) => {
       expect(found, `${names.join(', ')} in: ${texts.join('\n')}`).toBeDefined();
       if (names.includes('persistent')) expect(found).not.toContain('expire');
       expect(factsOf(seen)).toMatchObject(facts);
+      if (system !== 'curator' && system !== 'dubbo') expectSubjects(seen);
       expectWholeTexts(seen);
     }
   });

@@ -164,8 +164,8 @@ describe('Pulsar and BookKeeper', () => {
       }),
     );
     expect(sentences(seen)).toEqual([
-      'The bookie bk2:3181 is not registered',
-      'bk3:3181 takes no writes (read-only)',
+      'Bookie bk2:3181 is not registered',
+      'Bookie bk3:3181 takes no writes (read-only)',
       'Autorecovery is disabled, so lost ledger copies are not replaced',
       '1 ledger has too few copies, because of bk2:3181',
     ]);
@@ -234,7 +234,7 @@ describe('NiFi, Druid and Flink', () => {
     });
     expect(sentences(seen)).toEqual([
       'Druid has no leading overlord. No data is ingested',
-      'No server has the role BROKER',
+      'Druid role BROKER has no server',
     ]);
   });
 

@@ -103,14 +103,17 @@ test.each<[string, string, Tree, Tree]>([
 });
 
 test('omits the sentence that introduces a command when the command is omitted', async () => {
-  const { next } = findingOf(await onlySeen(offline([2], [1], -1, [1])), 'offline')!;
+  const { next } = findingOf(await onlySeen(offline([2], [1], -1, [1])), 'offline orders')!;
   expect(next.en).toMatch(/newest data\. No registered broker has a replica\.$/);
   expect(next.zh).toMatch(/已注册的 Broker 上都没有此分区的副本。$/);
 });
 
-test('ClickHouse: reports one problem when all replicas are lost', async () => {
+test('ClickHouse: reports for each replica that all are lost', async () => {
   const seen = await onlySeen(tableOf(table, [replicaOf(table, 'a', lost), replicaOf(table, 'b', lost)]));
-  expect(sentences(seen)).toEqual(['default.hits: all replicas are marked as lost (a and b)']);
+  expect(sentences(seen)).toEqual([
+    'default.hits: all replicas are marked as lost, including a',
+    'default.hits: all replicas are marked as lost, including b',
+  ]);
 });
 
 test('Patroni: without a leader, the lagging replicas are named as the reason', async () => {
@@ -151,7 +154,7 @@ test('Solr: the findings add up to the count of shards without a leader', async 
   });
   expect(factsOf(seen)['leaderless']).toBe('9');
   expect(sentences(seen).slice(5)).toEqual([
-    'The shard books/s5 has no leader: it has no replica (and 3 more like it)',
+    'Collection books has no leader for s5: it has no replica (and 3 more like it)',
   ]);
 });
 

@@ -13,11 +13,16 @@ export interface Example {
 
 const byName: Readonly<Record<System, readonly [string, string, string, string | null]>> = {
   clickhouse: ['/clickhouse/tables/01/hits', 'is not active', '不活跃', "SYSTEM DROP REPLICA 'r2'"],
-  kafka: ['/kafka', 'has no leader: orders-0', '没有 Leader：orders-0', '--election-type unclean'],
+  kafka: ['/kafka', 'Topic orders is down', 'Topic orders 不可用', '--election-type unclean'],
   curator: ['/services', 'No instance of billing', 'billing 没有已注册的实例', null],
   dubbo: ['/dubbo', 'Stock has no provider', 'Stock 没有提供者', null],
   springcloud: ['/services', 'billing are out of service', '所有实例都已下线', '/actuator/serviceregistry'],
-  solr: ['/solr', 'orders/shard1 has no leader', 'orders/shard1 没有 Leader', 'action=FORCELEADER'],
+  solr: [
+    '/solr',
+    'orders has no leader for shard1',
+    'orders 的分片 shard1 没有 Leader',
+    'action=FORCELEADER',
+  ],
   hbase: ['/hbase', 'has no active master', '没有 Active Master', 'hbase-daemon.sh start master'],
   hadoop: ['/hadoop-ha/prod', 'nn1 is not fenced', 'nn1 尚未隔离', 'haadmin -getServiceState nn1'],
   patroni: [

@@ -190,7 +190,8 @@ test('the tools report members, systems, problems with advice, znodes, sessions 
     .poll(async () => (await main('health')).data.problems)
     .toContainEqual(
       expect.objectContaining({
-        what: expect.stringContaining('Kafka'),
+        kind: 'kafka',
+        what: expect.stringContaining('Topic quincunx is down'),
         causeAndAdvice: expect.stringMatching(/\w/),
       }),
     );

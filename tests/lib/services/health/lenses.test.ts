@@ -74,12 +74,12 @@ describe('existing systems', () => {
       },
     ]);
     expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });
-    expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
+    expect(kafka!.findings[0]!.text).toMatch(/^Topic orders is down\. No partition has a leader\. /);
     expect(kafka!.findings[0]!.since).toBeGreaterThan(Date.now() - 60_000);
     expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
     expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
     const [chinese, hidden] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
-    expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
+    expect(chinese!.findings[0]!.text).toMatch(/^Topic orders 不可用，所有分区都没有 Leader。/);
     expect(hidden!.findings[0]!.text).toContain(`ACL 不允许控制台读取 ${closed}/metadata`);
   });
 
@@ -88,7 +88,7 @@ describe('existing systems', () => {
     const [kafka, ...others] = await lensesFor('bob');
     expect(others).toEqual([]);
     expect(kafka!.unread).toEqual([{ reason: 'role', count: null, paths: [] }]);
-    expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
+    expect(kafka!.findings[0]!.text).toMatch(/^Topic orders is down\. No partition has a leader\. /);
     expect(kafka!.facts.map(({ name }) => name)).not.toContain('controller');
     expect(await ask('lenses/names', 'ann')).not.toHaveProperty(['names', '/brokers/ids/1']);
     expect(await ask('lenses/warnings', 'ann', 'path=/brokers/ids/1')).toEqual({ warnings: [] });

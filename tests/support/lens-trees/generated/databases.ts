@@ -35,7 +35,7 @@ export function solr(pick: Picker): Generated {
   };
   const leaderless = (change: Break['change'], ...names: string[]): Break => ({
     change,
-    names: ['books/shard1 has no leader', ...names],
+    names: ['books has no leader for shard1', ...names],
     facts: { leaderless: '1' },
   });
   return {

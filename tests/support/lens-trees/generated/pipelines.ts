@@ -134,8 +134,14 @@ export function flink(pick: Picker): Generated {
   return {
     tree,
     breaks: {
-      'component to address': { change: { [info]: undefined }, names: [name, 'no address'] },
-      'address to leader': { change: { [info]: held(null, 1) }, names: [name, 'no address'] },
+      'component to address': {
+        change: { [info]: undefined },
+        names: [name.replace('job-', 'Flink job '), 'no address'],
+      },
+      'address to leader': {
+        change: { [info]: held(null, 1) },
+        names: [name.replace('job-', 'Flink job '), 'no address'],
+      },
       'leader to session': { change: persistent(tree, latch), names: ['JobManager', 'persistent'] },
     },
   };

@@ -18,7 +18,7 @@ async function alertOfKafka(): Promise<void> {
     [1],
     [
       topicOf('orders', { partitions: [[1]] }),
-      topicOf('payments', { partitions: [[2]], states: { 0: { leader: -1, isr: [2] } } }),
+      topicOf('payments', { partitions: [[1]], states: { 0: { leader: -1, isr: [1] } } }),
     ],
   );
   await plant(
@@ -69,7 +69,7 @@ test('a problem behind an ACL stays open, until a reading shows that it is over'
   await alertOfKafka();
   await scene.client.setACL(state, [{ ...openAcl[0]!, perms: permissions.ADMIN | permissions.WRITE }], -1);
   // A changed ACL triggers no watch.
-  await scene.client.setData(state, Buffer.from('{"leader":-1,"isr":[2],"version":1}'), -1);
+  await scene.client.setData(state, Buffer.from('{"leader":-1,"isr":[1],"version":1}'), -1);
   expect(await scene.rounds(240, 'kafka')).toEqual([]);
   expect(await uncheckedFor()).toBeDefined();
   await deletePayments();
