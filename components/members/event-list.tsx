@@ -5,6 +5,7 @@ import {
   CheckCheck,
   CircleArrowUp,
   CircleX,
+  Crown,
   Plug,
   Replace,
   RotateCcw,
@@ -32,6 +33,7 @@ const styles: Record<ClusterEvent['kind'], { readonly icon: LucideIcon; readonly
   setBack: { icon: Replace, color: 'text-danger-text' },
   lossAcknowledged: { icon: CheckCheck, color: 'text-ink-2' },
   lossReopened: { icon: Undo2, color: 'text-ink-2' },
+  election: { icon: Crown, color: 'text-role-leader' },
   memberRestarted: { icon: RotateCcw, color: 'text-ink-2' },
 };
 
@@ -95,5 +97,6 @@ function useEventText({ kind, member, from, to }: ClusterEvent): string {
   const roles = useTranslations('roles');
   const role = (name: string | null) =>
     name === null ? roles('unknown') : roles.has(name as MemberRole) ? roles(name as MemberRole) : name;
+  if (kind === 'election') return t(kind, { epoch: to ?? '' });
   return t(kind, { member: nameOf(member ?? ''), from: role(from), to: role(to) });
 }

@@ -11,7 +11,7 @@ import { usePhone } from '@/components/ui/use-phone';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { TimeRange, PlotMargin } from './chart-data';
-import { markGroups } from './summary-data';
+import { isElection, markGroups } from './summary-data';
 import { isCritical, styleOf } from './timeline/kinds';
 import { useTimelineEntryText } from './timeline/use-entry-text';
 
@@ -28,7 +28,7 @@ const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
 const listedMax = 5;
 
 function rankOf(entry: TimelineEntry): number {
-  if (entry.kind === 'leader') return 0;
+  if (isElection(entry)) return 0;
   if (entry.kind === 'member' && entry.what === 'away') return 1;
   return isCritical(entry) ? 2 : 3;
 }

@@ -52,10 +52,12 @@ export function reportingMembers(members: Members, states: readonly Presence[]):
 /** The number of znodes from which a change counts as large. */
 const largeChangeMin = 100;
 
+export const isElection = ({ kind }: TimelineEntry): boolean => kind === 'leader' || kind === 'election';
+
 /** Whether an entry is an election, a restart, an outage or a large change. With `member`, outages of others do not count. */
 export function isMarked(entry: TimelineEntry, member?: string): boolean {
   if (entry.kind === 'change') return (entry.change.items ?? 0) >= largeChangeMin;
-  if (entry.kind !== 'member') return ['leader', 'restart', 'deletion'].includes(entry.kind);
+  if (entry.kind !== 'member') return isElection(entry) || ['restart', 'deletion'].includes(entry.kind);
   return entry.what !== 'role' && (member === undefined || (entry.member ?? member) === member);
 }
 

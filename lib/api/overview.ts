@@ -131,6 +131,8 @@ export const clusterEvent = z.object({
     /** A user acknowledged a loss of data as intended, or undid that. */
     'lossAcknowledged',
     'lossReopened',
+    /** The epoch rose behind an address of several members, so the leader is unknown. `from` and `to` are epochs. */
+    'election',
   ]),
   member: z.string().nullable(),
   from: z.string().nullable(),

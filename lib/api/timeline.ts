@@ -56,6 +56,8 @@ const when = {
 
 export const timelineEntry = z.discriminatedUnion('kind', [
   z.object({ ...when, kind: z.literal('leader'), term: leaderTerm, before: z.string().nullable() }),
+  /** An election behind an address of several members. It shows only as a higher epoch, so its leader is unknown. */
+  z.object({ ...when, kind: z.literal('election'), epoch: z.int() }),
   z.object({
     ...when,
     kind: z.literal('member'),

@@ -2,8 +2,10 @@ import { connect, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { GET as getMetrics } from '@/app/api/clusters/[cluster]/metrics/route';
 import { GET as getOverview } from '@/app/api/clusters/[cluster]/overview/route';
+import { GET as getTimeline } from '@/app/api/clusters/[cluster]/timeline/route';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import type { OverviewResponse } from '@/lib/api/overview';
+import type { TimelineResponse } from '@/lib/api/timeline';
 import { verdictOf } from '@/lib/api/verdict';
 import type { Member } from '@/lib/base/connection-string';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -160,6 +162,37 @@ test('behind a load balancer, a healthy ensemble is green, a missing follower is
   await Promise.all(ensemble.members.map((member) => member.kill()));
   const { problems } = await shown('the silence is a problem', has('noneAnswers'));
   expect(problems[0]).toMatchObject({ kind: 'noneAnswers', tone: 'danger' });
+});
+
+test('behind a load balancer, stock members show an election once, and no leader after the quorum is lost', async () => {
+  const ensemble = await startEnsemble({
+    kinds: ['apache', 'apache', 'apache'],
+    isStock: true,
+    isSteady: true,
+  });
+  const settings = cluster('behind', [(await startBalancer(ensemble.members)).port]);
+  await startConsole({}, [settings]);
+  await untilShared(settings);
+  const shown = (what: string, isWanted: (view: OverviewResponse) => boolean) =>
+    until(what, async () => {
+      await clusterProber(settings).refresh(1_000);
+      const view = await overviewOf('behind');
+      return isWanted(view) ? view : undefined;
+    });
+  const hasLeader = ({ members }: OverviewResponse) =>
+    members[0]!.answers!.some(({ role }) => role === 'leader');
+  const electionsIn = ({ events }: OverviewResponse) => events.filter(({ kind }) => kind === 'election');
+  expect(electionsIn(await shown('the leader answers', hasLeader))).toEqual([]);
+
+  await (await ensemble.leader()).kill();
+  await shown('the next leader answers', (view) => electionsIn(view).length > 0 && hasLeader(view));
+  await (await ensemble.leader()).kill();
+  const lost = await shown('the quorum is lost', ({ members }) => members[0]!.role === 'looking');
+  expect([hasLeader(lost), lost.terms]).toEqual([false, []]);
+  expect(electionsIn(lost)).toMatchObject([{ member: null, from: '1', to: '2' }]);
+  const { entries }: TimelineResponse = (await callRoute(getTimeline, 'GET', 'behind')).body;
+  const marked = entries.filter(({ kind }) => kind === 'election' || kind === 'leader');
+  expect(marked).toMatchObject([{ kind: 'election', epoch: 2 }]);
 });
 
 test('a name with the addresses of several servers is shared, and a name with several addresses of one is not', async () => {

@@ -11,6 +11,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { formatDuration, formatList, formatMeasure } from '@/lib/base/format';
 import type { TimeRange } from '../chart-data';
 import type { SpecChartProps } from '../spec-chart';
+import { isElection } from '../summary-data';
 import { useTimelineEntryText } from '../timeline/use-entry-text';
 import { valueText } from '../value-axis';
 import { findingIn } from './finding';
@@ -89,7 +90,7 @@ function Finding(props: FindingProps) {
     period: { from, to },
   } = props;
   const outage = view.stalls.find((band) => band.outage && band.from <= to && band.to >= from)?.outage;
-  const election = view.events.find(({ kind, at }) => kind === 'leader' && at >= from && at <= to);
+  const election = view.events.find((one) => isElection(one) && one.at >= from && one.at <= to);
   return (
     <>
       {outage !== undefined && <b className="mb-1 block font-semibold">{t(outage)} </b>}

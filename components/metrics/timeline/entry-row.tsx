@@ -58,6 +58,7 @@ export function pageOfEntry(cluster: string, entry: TimelineEntry): string | und
       return pagePaths.member(cluster, entry.term.leader);
     case 'member':
       return entry.member === null ? undefined : pagePaths.member(cluster, entry.member);
+    case 'election':
     case 'restart':
       return pagePaths.members(cluster);
     case 'change':

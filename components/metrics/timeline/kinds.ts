@@ -18,6 +18,7 @@ export const timelineKindStyles: Readonly<
 > = {
   problem: { icon: TriangleAlert, text: 'text-warn-text', fill: 'bg-warn' },
   leader: { icon: Crown, text: 'text-role-leader', fill: 'bg-role-leader' },
+  election: { icon: Crown, text: 'text-role-leader', fill: 'bg-role-leader' },
   member: { icon: ArrowLeftRight, text: 'text-danger-text', fill: 'bg-danger' },
   console: { icon: Unplug, text: 'text-danger-text', fill: 'bg-danger' },
   restart: { icon: RotateCw, text: 'text-accent-text', fill: 'bg-accent' },

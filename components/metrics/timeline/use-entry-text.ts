@@ -63,6 +63,12 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
           detail: departureText(term, before && nameOf(before)),
         };
       }
+      case 'election':
+        return {
+          action: action(t('labels.election'), 'neutral'),
+          ...sentence(t('is.newEpoch', { epoch: String(entry.epoch) })),
+          detail: t('leaderUnknown'),
+        };
       case 'member':
         return memberParts(entry);
       case 'problem': {

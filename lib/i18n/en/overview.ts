@@ -293,6 +293,7 @@ export const overview = {
     setBack: 'The cluster was replaced, or restored from older data',
     lossAcknowledged: 'A user acknowledged the loss of data as intended',
     lossReopened: 'A user undid the acknowledgement of the loss of data',
+    election: 'An election led to epoch {epoch}',
     memberRestarted: '{member} restarted',
     inMetrics: 'Show in metrics',
     timeline: 'Open timeline',

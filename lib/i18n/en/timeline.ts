@@ -5,6 +5,7 @@ export const timeline = {
   charts: 'Charts',
   kinds: {
     leader: 'Elections',
+    election: 'New epochs',
     member: 'Members',
     problem: 'Problems',
     restart: 'Restarts',
@@ -30,6 +31,7 @@ export const timeline = {
   lastedBriefly: 'Less than 1 s',
   lastedAtLeast: 'Lasted at least {duration}',
   endUnknown: 'End not observed',
+  leaderUnknown: 'The shared address does not show which member leads.',
   from: 'Start',
   lasted: 'Duration',
   what: 'Event',
@@ -60,6 +62,7 @@ export const timeline = {
   },
   is: {
     elected: '{leader} became leader',
+    newEpoch: 'An election led to epoch {epoch}',
     role: 'Changed to {role}',
     setBack: 'The cluster’s zxid went backwards',
     lossAcknowledged: 'A user acknowledged the loss of data as intended',

@@ -286,6 +286,7 @@ export const overview: Translation<typeof source> = {
     setBack: '集群被替换，或恢复到了较早的数据',
     lossAcknowledged: '用户已确认此次数据丢失符合预期',
     lossReopened: '用户撤销了对数据丢失的确认',
+    election: '发生选举，进入 epoch {epoch}',
     memberRestarted: '{member} 已重启',
     timeline: '查看时间线',
     inMetrics: '在“指标”页查看',

@@ -7,6 +7,7 @@ export const timeline: Translation<typeof source> = {
   charts: '图表',
   kinds: {
     leader: '选举',
+    election: '新的 epoch',
     member: '服务器',
     problem: '问题',
     restart: '重启',
@@ -30,6 +31,7 @@ export const timeline: Translation<typeof source> = {
   lastedBriefly: '不到 1 秒',
   lastedAtLeast: '至少持续 {duration}',
   endUnknown: '结束时间未知',
+  leaderUnknown: '多台服务器共用一个地址，无法确定哪台是 Leader。',
   from: '开始时间',
   lasted: '持续时间',
   what: '事件',
@@ -60,6 +62,7 @@ export const timeline: Translation<typeof source> = {
   },
   is: {
     elected: '{leader} 当选 Leader',
+    newEpoch: '发生选举，进入 epoch {epoch}',
     role: '变为：{role}',
     setBack: '集群的 zxid 发生回退',
     lossAcknowledged: '用户已确认此次数据丢失符合预期',

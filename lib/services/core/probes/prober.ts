@@ -36,6 +36,7 @@ import { reportedConfigs } from './read-config';
 import { isShared, type ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
 import { lacksFollowers, SharedProbe } from './shared-probe';
+import { SharedElections } from './shared-elections';
 import { adminTarget } from './admin-server';
 
 /**
@@ -71,6 +72,7 @@ export interface ProberOptions {
 
 export class Prober {
   private readonly rows = new Map<string, MemberRow>();
+  private readonly elections = new SharedElections();
   private readonly pending = new Map<string, Promise<ProbeReading>>();
   private readonly probes = new LastMinute();
   private viewedAt = 0;
@@ -207,6 +209,7 @@ export class Prober {
     const before = this.rows.get(name) ?? firstRow(name, reading.at);
     const { row, events } = advanceMemberRow(before, reading);
     this.rows.set(name, row);
+    events.push(...this.elections.add(reading));
     if (!this.stopped) {
       this.options.onReading?.(name, reading);
       if (events.length > 0) this.options.onEvents(events);

@@ -83,12 +83,14 @@ export interface LeaderCount {
 export interface SharedFacts {
   /** Successive connections reach different members. Otherwise the address may only have moved to another one. */
   readonly isSpread: boolean;
-  /** The last answer in each role. */
+  /** The last answer in each role, unless a newer epoch or the loss of the quorum contradicts it. */
   readonly answers: readonly {
     readonly role: MemberRole;
     readonly at: number;
     readonly version: string | null;
   }[];
+  /** A leader has reported a zxid of the same epoch as the reading's. */
+  readonly isLeadersEpoch: boolean;
   readonly count: LeaderCount | null;
   /** The longest queue among the members that answered this probe. */
   readonly outstanding: number | null;

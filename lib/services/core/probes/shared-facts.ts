@@ -19,10 +19,15 @@ const headKeptMs = 60_000;
 /** A probe reaches the leader only by chance, so its follower count stays valid for several probes. */
 const countKeptMs = 90_000;
 const roleKeptMs = 600_000;
+const quorumRoles = ['leader', 'follower', 'observer'] as const;
+
+const epochIn = (zxid: string | null): number | null => (zxid === null ? null : epochOf(BigInt(zxid)));
 
 export class SharedRecord {
   private head: { readonly zxid: string; readonly at: number } | null = null;
   private count: (LeaderCount & { readonly epoch: number | null }) | null = null;
+  /** Whether a leader has reported the epoch of `head`. */
+  private isLeadersEpoch = false;
   private readonly roles = new Map<MemberRole, SharedFacts['answers'][number]>();
 
   /** The highest zxid that a member has recently reported. */
@@ -36,15 +41,30 @@ export class SharedRecord {
   }
 
   /** `states` are the answers to `srvr` of one probe, and `reading` is its result. */
-  add(reading: ProbeReading, states: readonly SrvrAnswer[]): Pick<SharedFacts, 'answers' | 'count'> {
+  add(
+    reading: ProbeReading,
+    states: readonly SrvrAnswer[],
+  ): Pick<SharedFacts, 'answers' | 'isLeadersEpoch' | 'count'> {
     const { at } = reading;
-    for (const { zxid, mode, version } of states) {
-      if (zxid !== null) this.addZxid(at, zxid);
+    const earlier = epochIn(this.zxid);
+    for (const { zxid } of states) if (zxid !== null) this.addZxid(at, zxid);
+    const epoch = epochIn(this.zxid);
+    if (epoch !== earlier || !reading.up) this.forget(['leader']);
+    if (reading.role === 'looking' || reading.role === 'readOnly') this.forget(quorumRoles);
+    // A leader that was cut off keeps its role until it notices.
+    const current = states.filter(({ mode, zxid }) => mode !== 'leader' || epochIn(zxid) === epoch);
+    for (const { mode, version } of current)
       this.addRole({ at, role: roleOf(mode), version: shortVersion(version) });
-    }
-    if (reading.version !== null) this.addRole({ at, role: reading.role, version: reading.version });
+    this.isLeadersEpoch ||= current.some(({ mode }) => mode === 'leader');
+    if (reading.version !== null && (reading.role !== 'leader' || current.length === states.length))
+      this.addRole({ at, role: reading.role, version: reading.version });
     const answers = [...this.roles.values()].filter((one) => Math.abs(at - one.at) <= roleKeptMs);
-    return { answers, count: this.countAfter(reading) };
+    return { answers, isLeadersEpoch: this.isLeadersEpoch, count: this.countAfter(reading) };
+  }
+
+  private forget(roles: readonly MemberRole[]): void {
+    for (const role of roles) this.roles.delete(role);
+    this.isLeadersEpoch = false;
   }
 
   private addZxid(at: number, zxid: string): void {
@@ -63,7 +83,7 @@ export class SharedRecord {
    */
   private countAfter(reading: ProbeReading): LeaderCount | null {
     const { at, role, productName } = reading;
-    const epoch = this.head && epochOf(BigInt(this.head.zxid));
+    const epoch = epochIn(this.zxid);
     const followers =
       role === 'leader' && productName !== 'ClickHouse Keeper' ? votingFollowers(reading) : null;
     if (role === 'looking' || epoch !== this.count?.epoch) this.count = null;

@@ -128,12 +128,12 @@ export class SharedProbe {
 
   /** Adds the facts about the ensemble to a reading, and clears the fields that only the leader would report. */
   complete(reading: ProbeReading, states: readonly SrvrAnswer[], isSpread: boolean): ProbeReading {
-    const { answers, count } = this.record.add(reading, states);
+    const { answers, isLeadersEpoch, count } = this.record.add(reading, states);
     const queues = [reading, ...states].flatMap(({ outstanding }) => outstanding ?? []);
     const outstanding = queues.length === 0 ? null : Math.max(...queues);
     const zxid = states.length === 0 ? null : this.record.zxid;
     const signs = this.stall.add(reading.at, { zxid, outstanding });
-    const shared = { isSpread, answers, count, outstanding, ...signs };
+    const shared = { isSpread, answers, isLeadersEpoch, count, outstanding, ...signs };
     // Assign in place, so that all readings keep the same V8 object shape.
     this.last = Object.assign(reading, {
       zxid,

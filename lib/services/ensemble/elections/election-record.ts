@@ -134,7 +134,8 @@ function withEpoch(record: ElectionRecord, inputs: ElectionInputs): ElectionReco
   const seen = { ...record, zxid, seenAt: at, leader };
   if (record.zxid === null) return seen;
   const risen = epoch - epochIn(record.zxid);
-  if (risen < 0) return leader !== null && at - record.seenAt > deposedMaxMs ? seen : record;
+  const hasLeader = leader !== null || inputs.rows.some(({ reading }) => reading?.shared?.isLeadersEpoch);
+  if (risen < 0) return hasLeader && at - record.seenAt > deposedMaxMs ? seen : record;
   const isOtherLeader = epoch === 0 && leader !== null && record.leader !== null && leader !== record.leader;
   const count = isOtherLeader ? 1 : risen;
   if (count === 0) return { ...seen, leader: leader ?? record.leader };

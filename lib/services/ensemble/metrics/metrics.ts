@@ -65,6 +65,8 @@ function markText({ kind, member, from, to }: ClusterEvent): string {
       return 'the loss of data was acknowledged';
     case 'lossReopened':
       return 'the acknowledgement of the loss was undone';
+    case 'election':
+      return `an election led to epoch ${to ?? '?'}`;
     case 'setBack':
       return `zxid ${from ?? '?'} → ${to ?? '?'}`;
   }

@@ -2,7 +2,10 @@ import type { ClusterEvent } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
 import type { StoredTerm } from '@/lib/services/core/databases/terms';
 
-/** Chooses the terms that begin with a known election. The others begin when the console first saw their leader. Pure. */
+/**
+ * Chooses the terms that begin with a known election. The others begin when the console first saw their leader.
+ * Adds the elections whose leader is unknown. Pure.
+ */
 
 /** If the previous leader was last seen longer ago, the console may have been suspended. */
 const gapMaxMs = 300_000;
@@ -34,7 +37,7 @@ const hasEndedOutage = (from: number, leader: string, events: readonly ClusterEv
   );
 
 /** `terms` must be newest first, so that the next one in the list has the previous leader. */
-export function electionsOf(terms: readonly StoredTerm[], events: readonly ClusterEvent[]): TimelineEntry[] {
+function namedElections(terms: readonly StoredTerm[], events: readonly ClusterEvent[]): TimelineEntry[] {
   return terms.flatMap((stored, index): TimelineEntry[] => {
     const { term } = stored;
     const previous = terms[index + 1];
@@ -42,4 +45,18 @@ export function electionsOf(terms: readonly StoredTerm[], events: readonly Clust
     const before = previous?.term.leader ?? null;
     return [{ kind: 'leader', at: term.from, until: null, lasts: false, term, before }];
   });
+}
+
+/** A member that is also listed under its own address may show the same election, with its leader. */
+export function electionsOf(terms: readonly StoredTerm[], events: readonly ClusterEvent[]): TimelineEntry[] {
+  const named = namedElections(terms, events);
+  const unnamed = events.flatMap(({ kind, at, to }): TimelineEntry[] => {
+    if (kind !== 'election') return [];
+    const epoch = Number(to);
+    const isNamed = named.some(
+      (one) => one.kind === 'leader' && one.term.epoch === epoch && Math.abs(one.at - at) <= gapMaxMs,
+    );
+    return isNamed ? [] : [{ kind, at, until: null, lasts: false, epoch }];
+  });
+  return [...named, ...unnamed];
 }

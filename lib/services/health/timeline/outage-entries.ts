@@ -29,6 +29,7 @@ export function outageEntriesOf(events: readonly StoredEvent[]): TimelineEntry[]
   };
   for (const event of events) {
     const { at, kind, member, from, to } = event;
+    if (kind === 'election') continue;
     const entry = (what: Extract<TimelineEntry, { kind: 'member' }>['what'], role: string | null) =>
       entries.push({ ...instant(at), kind: 'member', what, member, role });
     if (kind === 'memberDown' || kind === 'sessionLost') {

@@ -22,6 +22,7 @@ function isCausedBy(entry: TimelineEntry, step: RestartStep, plan: Plan, now: nu
     case 'member':
       return entry.member === member && end <= stepEnd + slackMs;
     case 'leader':
+    case 'election':
       return role === 'leader';
     case 'console':
       return end <= stepEnd + reconnectMs;

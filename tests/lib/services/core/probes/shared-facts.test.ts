@@ -34,6 +34,29 @@ test('a shortage begins with the first lower count, and lasts while followers an
   expect(add(111, '0x100000001')).toBeNull();
 });
 
+test('a leader’s answer is dropped with its epoch or the quorum, and not because followers answer', () => {
+  const record = new SharedRecord();
+  const roles = (second: number, more: Partial<ProbeReading>, ...states: SrvrAnswer[]) => {
+    const reading = { ...readingOf({ at: second * 1_000, probeMs: 1 }, follower), ...more };
+    return record
+      .add(reading, states)
+      .answers.map(({ role }) => role)
+      .sort();
+  };
+  const leader = (zxid: string): SrvrAnswer => ({ ...state(zxid), mode: 'leader' });
+  const asLeader = { role: 'leader', version: '3.9.3' } as const;
+  expect(roles(0, asLeader, leader('0x100000001'))).toEqual(['leader']);
+  expect(roles(10, {}, state('0x100000005'))).toEqual(['follower', 'leader']);
+  expect(roles(20, {}, state('0x200000001'))).toEqual(['follower']);
+  // The former leader has not noticed yet.
+  expect(roles(25, asLeader, leader('0x100000005'))).toEqual(['follower']);
+  expect(roles(30, asLeader, leader('0x200000001'))).toEqual(['follower', 'leader']);
+  expect(roles(35, {}, state('0x100000005'))).toEqual(['follower', 'leader']);
+  expect(roles(40, { role: 'looking' })).toEqual([]);
+  expect(roles(50, asLeader, leader('0x300000000'))).toEqual(['leader']);
+  expect(roles(60, { up: false, role: 'down' })).toEqual([]);
+});
+
 test('the count ends with its leader’s term', () => {
   const { add, lead } = recorded();
   lead(0, 2);
