@@ -9,7 +9,9 @@ import {
   OctagonAlert,
   TriangleAlert,
 } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Time } from '@/components/ui/time';
@@ -51,14 +53,31 @@ export function SinceTime({ at }: { readonly at: number }) {
 interface FindingListProps {
   readonly cluster: string;
   readonly findings: readonly (LensView['findings'][number] & { readonly path?: string })[];
+  /** The findings of this target come first, and are marked. */
+  readonly target: string | null;
 }
 
-export function FindingList({ cluster, findings }: FindingListProps) {
+/** When ZooKeeper itself fails, every application has a finding. */
+const firstProblems = 10;
+
+export function FindingList({ cluster, findings, target: linked }: FindingListProps) {
   const t = useTranslations('lenses');
+  const [isExpanded, setExpanded] = useState(false);
+  const problems = findings.filter(({ tone }) => tone !== 'note');
+  problems.sort((one, other) => Number(other.target === linked) - Number(one.target === linked));
+  const hidden = isExpanded ? 0 : Math.max(0, problems.length - firstProblems);
+  const shown = [
+    ...problems.slice(0, problems.length - hidden),
+    ...findings.filter(({ tone }) => tone === 'note'),
+  ];
   return (
     <ul aria-label={t('findings')} className="flex flex-col gap-4">
-      {findings.map(({ tone, text, since, command, dataLoss, path, unchecked }) => (
-        <li key={`${text} ${path}`} className="flex items-start gap-2">
+      {shown.map(({ target, tone, text, since, command, dataLoss, path, unchecked }) => (
+        <li
+          key={`${text} ${path}`}
+          aria-current={target === linked || undefined}
+          className={cx('flex items-start gap-2', target === linked && '-m-2 rounded-md bg-accent-soft p-2')}
+        >
           <ToneIcon tone={tone} />
           <div className="flex min-w-0 flex-col items-start gap-1">
             <p className="wrap-anywhere">
@@ -78,6 +97,11 @@ export function FindingList({ cluster, findings }: FindingListProps) {
           </div>
         </li>
       ))}
+      {hidden > 0 && (
+        <li>
+          <Button onClick={() => setExpanded(true)}>{t('moreProblems', { count: hidden })}</Button>
+        </li>
+      )}
     </ul>
   );
 }

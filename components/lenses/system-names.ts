@@ -80,6 +80,14 @@ export function mainRegistry(lenses: readonly LensView[]): LensView | undefined 
 
 type Joinable = Pick<LensView, 'findings' | 'isPending' | 'hasFailed' | 'unread'>;
 
+/** Both roots can report the outage of one application, or that a role covers only a part. The first root's finding stays. */
+function distinctFindings([whole, ...parts]: readonly Joinable[]): LensView['findings'] {
+  const keyOf = ({ target, text }: LensView['findings'][number]): string => target ?? text;
+  const known = new Set(whole!.findings.map(keyOf));
+  const others = new Map(parts.flatMap(({ findings }) => findings).map((one) => [keyOf(one), one]));
+  return [...whole!.findings, ...[...others.values()].filter((one) => !known.has(keyOf(one)))];
+}
+
 /** Adds the findings and the gaps of a registry's instances to its own. */
 export function withParts<System extends Joinable>(whole: System, parts: readonly System[]): System {
   const all = [whole, ...parts];
@@ -87,11 +95,7 @@ export function withParts<System extends Joinable>(whole: System, parts: readonl
     ? whole
     : {
         ...whole,
-        findings: all
-          .flatMap(({ findings }) => findings)
-          // Both say that a role covers only a part.
-          .filter(({ text }, index, list) => list.findIndex((one) => one.text === text) === index)
-          .sort((one, other) => ranks[one.tone] - ranks[other.tone]),
+        findings: distinctFindings(all).sort((one, other) => ranks[one.tone] - ranks[other.tone]),
         isPending: all.some(({ isPending }) => isPending),
         hasFailed: all.some(({ hasFailed }) => hasFailed),
         unread: all.flatMap(({ unread }) => unread),

@@ -27,13 +27,14 @@ export interface SystemReportProps {
   readonly root: string;
   /** The roots that have a registry's instances. */
   readonly parts: readonly LensView[];
+  readonly target: string | null;
   /** The page shows a registry's counts and rows in its own panel. */
   readonly isRegistry: boolean;
 }
 
 type Shown = Omit<LensReport, 'findings' | 'facts'> & Pick<LensView, 'findings' | 'facts'>;
 
-export function SystemReport({ cluster, system, root, parts, isRegistry }: SystemReportProps) {
+export function SystemReport({ cluster, system, root, parts, target, isRegistry }: SystemReportProps) {
   const t = useTranslations('lenses');
   const { data: own, error, refetch } = useLensReport(cluster, system, root);
   const reports = useLensReports(cluster, parts);
@@ -97,7 +98,14 @@ export function SystemReport({ cluster, system, root, parts, isRegistry }: Syste
           </>
         }
       >
-        {!isQuiet && <ReportSummary cluster={cluster} report={data} facts={isRegistry ? null : own.facts} />}
+        {!isQuiet && (
+          <ReportSummary
+            cluster={cluster}
+            report={data}
+            target={target}
+            facts={isRegistry ? null : own.facts}
+          />
+        )}
       </Panel>
       {data.tables
         .filter(({ rows }) => !isRegistry && rows.length > 0)
@@ -111,10 +119,11 @@ export function SystemReport({ cluster, system, root, parts, isRegistry }: Syste
 interface ReportSummaryProps {
   readonly cluster: string;
   readonly report: Shown;
+  readonly target: string | null;
   readonly facts: LensReport['facts'] | null;
 }
 
-function ReportSummary({ cluster, report, facts }: ReportSummaryProps) {
+function ReportSummary({ cluster, report, target, facts }: ReportSummaryProps) {
   const t = useTranslations('lenses');
   const state = systemStateOf(report);
   return (
@@ -125,7 +134,9 @@ function ReportSummary({ cluster, report, facts }: ReportSummaryProps) {
           {t(state === 'pending' ? 'pending' : state === 'partial' ? 'partlyHealthy' : 'healthy')}
         </p>
       )}
-      {report.findings.length > 0 && <FindingList cluster={cluster} findings={report.findings} />}
+      {report.findings.length > 0 && (
+        <FindingList cluster={cluster} findings={report.findings} target={target} />
+      )}
       {facts !== null && <Facts cluster={cluster} facts={facts} />}
       {report.caveats.map((text) => (
         <p key={text} className="text-xs text-ink-2">

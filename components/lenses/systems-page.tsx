@@ -127,7 +127,7 @@ function SelectedSystem({ cluster, lens, parts, url }: SelectedSystemProps) {
   const report =
     lens.facts.length === 0 ? (
       <Panel title={systemLabelOf(lens)}>
-        <FindingList cluster={cluster} findings={findings} />
+        <FindingList cluster={cluster} findings={findings} target={url.target} />
       </Panel>
     ) : (
       <SystemReport
@@ -135,6 +135,7 @@ function SelectedSystem({ cluster, lens, parts, url }: SelectedSystemProps) {
         system={system}
         root={root}
         parts={parts}
+        target={url.target}
         isRegistry={isRegistry(lens)}
       />
     );

@@ -8,6 +8,8 @@ import { isRegistry } from './system-names';
 export interface SystemsUrlState {
   readonly system: string | null;
   readonly root: string | null;
+  /** A problem's link shows the findings of its target first. */
+  readonly target: string | null;
   /** The search as it was typed. */
   readonly q: string;
   readonly filter: string;
@@ -18,9 +20,10 @@ export interface SystemsUrlState {
 }
 
 export function useSystemsUrlState(): SystemsUrlState {
-  const [{ system, root, q, view }, setQuery] = useQueryStates({
+  const [{ system, root, target, q, view }, setQuery] = useQueryStates({
     system: parseAsString,
     root: parseAsString,
+    target: parseAsString,
     view: parseAsStringLiteral(registryViews),
     q: parseAsString.withDefault(''),
   });
@@ -28,6 +31,7 @@ export function useSystemsUrlState(): SystemsUrlState {
   return {
     system,
     root,
+    target,
     q,
     filter,
     // A search answers with providers, unless the user has chosen a list.
@@ -36,6 +40,7 @@ export function useSystemsUrlState(): SystemsUrlState {
       void setQuery({
         system: lens.system,
         root: lens.root,
+        target: null,
         ...(!isRegistry(lens) && { view: null, q: null }),
       }),
     find: (registry, text) =>

@@ -23,6 +23,8 @@ const suggestedCommand = z.object({
 export type SuggestedCommand = z.infer<typeof suggestedCommand>;
 
 const finding = z.object({
+  /** The `target` of its problem. Absent if it is about the whole root. */
+  target: z.string().optional(),
   tone: lensTone,
   text: z.string(),
   /** Null if unknown. */

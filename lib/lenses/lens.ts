@@ -3,6 +3,7 @@ import type { LocalizedText } from '@/lib/base/localized-text';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 import type { Directory } from './dubbo/directory';
+import type { Owners } from './dubbo/ownership';
 import type { Sources } from './unread';
 
 /**
@@ -72,6 +73,8 @@ export interface LensReader extends LensTools {
   readonly noteSkipped: (path: string, reason?: 'limit' | 'chroot') => void;
   /** Records a value that is not in the system's format. */
   readonly noteDamaged: (path: string) => void;
+  /** Whether the role covers this znode. It reads nothing. */
+  readonly mayRead: (path: string) => boolean;
   /** For znodes that only decide a statement about another one. The report must not show their names or values. */
   readonly withoutRole: () => LensReader;
 }
@@ -84,8 +87,18 @@ export interface Subject {
   readonly isApplication?: boolean;
   /** The application that it belongs to, if it is not one itself. */
   readonly application?: string;
-  /** Its znodes, by default the finding's `path`. A role that may read one of them learns the name, and that it has a problem. */
+  /** Its znodes, by default the finding's `path`. Roles and alert targets are matched against them. */
   readonly paths?: readonly string[];
+}
+
+/** The part of a problem that a role sees if it covers a znode of the subject, but not the whole root. */
+export interface Disclosure {
+  /** It follows the subject's name, as in "has no provider". It has no figure and no other name. */
+  readonly verdict: LocalizedText;
+  /** The texts show only the subject's znodes in the root, so a role that covers all of those sees them. */
+  readonly isWhole: boolean;
+  /** The znodes that show the subject's name. By default, each of its znodes does. */
+  readonly namedIn?: readonly string[];
 }
 
 export interface Finding {
@@ -93,6 +106,8 @@ export interface Finding {
   readonly kind: string;
   /** By default, the finding is about its root. */
   readonly subject?: Subject;
+  /** By default, a role learns only that the subject has a problem, and only from a path that contains its name. */
+  readonly disclosure?: Disclosure;
   /** Its subject serves nobody. */
   readonly isDown?: boolean;
   /** The number of consumers, partitions or shards that suffer. It ranks the problems. */
@@ -177,6 +192,10 @@ export interface Report {
   readonly directory?: Directory;
   /** The next round gets it back. While it has entries, the root is read even if its znode is gone. */
   readonly memory?: Memory;
+  /** The applications of a Dubbo registry's interfaces. The next round gets them back. */
+  readonly owners?: Owners | undefined;
+  /** The applications that were seen running. That ends their outage, whatever else is unread. */
+  readonly serving?: ReadonlySet<string> | undefined;
 }
 
 export interface Lens {
@@ -206,5 +225,6 @@ export interface Lens {
     root: string,
     wasSeen: boolean,
     memory: Memory,
+    owners?: Owners,
   ) => Promise<Report | null>;
 }

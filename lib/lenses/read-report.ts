@@ -36,6 +36,7 @@ export interface ReadReportOptions {
   /** The root was recognised earlier. */
   readonly wasSeen?: boolean;
   readonly memory?: Memory | undefined;
+  readonly owners?: Report['owners'];
   readonly role?: RoleLimit;
 }
 
@@ -64,13 +65,24 @@ function adviceFor(command: Command | null, { en, zh }: LocalizedText): Localize
   );
 }
 
-function bounded({ title, facts, findings, tables, warnings, names, memory }: Report): Report {
+function bounded({
+  title,
+  facts,
+  findings,
+  tables,
+  warnings,
+  names,
+  memory,
+  owners,
+  serving,
+}: Report): Report {
   return {
     title: cut(title),
     facts: facts.map((fact) => ({ ...fact, value: cutText(fact.value) })),
     findings: findings.map((one) => ({
       ...one,
       kind: cut(one.kind),
+      ...(one.subject && { subject: { ...one.subject, name: cut(one.subject.name) } }),
       is: cutLocalized(one.is),
       next: adviceFor(one.command, one.next),
       command: offered(one.command),
@@ -86,6 +98,8 @@ function bounded({ title, facts, findings, tables, warnings, names, memory }: Re
       ...(commandAt && { commandAt: (path: string) => offered(commandAt(path)) }),
     })),
     memory,
+    owners,
+    serving,
     names: cutNames(names ?? new Map()),
   };
 }
@@ -95,10 +109,10 @@ export async function readReport(
   lens: Lens,
   reading: Reading,
   root: string,
-  { wasSeen = false, memory = new Map(), role }: ReadReportOptions = {},
+  { wasSeen = false, memory = new Map(), owners, role }: ReadReportOptions = {},
 ): Promise<ReadReport | null> {
-  const nothing: Report = { title: root, facts: [], findings: [], tables: [], warnings: [], memory };
-  const found = await ifRead(() => lens.report(reading.reader(role), root, wasSeen, memory), nothing);
+  const nothing: Report = { title: root, facts: [], findings: [], tables: [], warnings: [], memory, owners };
+  const found = await ifRead(() => lens.report(reading.reader(role), root, wasSeen, memory, owners), nothing);
   const unread = [...reading.unread.values()];
   // The znodes that were left out may be those that show the system.
   const isInDoubt = unread.some(({ reason }) => reason !== 'damaged') && (wasSeen || !lens.sharesNames);

@@ -79,6 +79,7 @@ export class Reading {
       someChildren: async (path) => this.shown(path, optional(await this.list(path)) ?? [], role),
       noteSkipped: (path, reason = 'limit') => this.note(new Unread(path, reason)),
       noteDamaged: (path) => this.note(new Unread(path, 'damaged')),
+      mayRead: (path) => role?.sees(path) ?? true,
       withoutRole: () => (role === null ? reader : this.reader()),
     };
     return reader;

@@ -28,6 +28,7 @@ export const lenses = {
   moreFolders: '{count, number} more',
   pending: 'Checking whether a possible problem persists…',
   findings: 'Problems and notes',
+  moreProblems: 'Show {count, plural, one {# more problem} other {# more problems}}',
   warnings: 'Effects on applications',
   since: 'since',
   command: 'command',

@@ -30,6 +30,7 @@ export const lenses: Translation<typeof english> = {
   moreFolders: '另外 {count, number} 处',
   pending: '发现疑似问题，正在确认…',
   findings: '问题与提示',
+  moreProblems: '显示其余 {count, number} 个问题',
   warnings: '对中间件的影响',
   since: '始于',
   command: '命令',

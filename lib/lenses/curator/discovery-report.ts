@@ -21,36 +21,39 @@ import { remember, unservedFindings } from './vanished';
 /** Each write is compared with all warnings, so further instances share one. */
 const ownWarningsMax = 1_000;
 
-function outOfService(instances: readonly CuratorInstance[]): Finding[] {
-  const off = [...groupBy(instances, ({ service }) => service)].filter(([, own]) =>
-    own.every(({ isOff }) => isOff),
-  );
-  const first = off[0]?.[1][0];
-  if (first === undefined) return [];
-  const names = listSome(off.map(([service]) => service));
-  const endpoint = `http://${first.address}/actuator/serviceregistry`;
-  return [
-    {
-      kind: 'off',
-      tone: 'warn',
-      is: say(`All instances of ${names.en} are out of service`, `${names.zh} 的所有实例都已下线`),
-      next: say(
-        'They are registered, but clients skip them. If maintenance is over, put them back into service.',
-        '实例仍在注册中心，但客户端不会调用。如果维护已结束，请重新上线。',
-      ),
-      since: null,
-      command:
-        first.flavour === 'springcloud'
-          ? harmless(shell`curl -H 'Content-Type: application/json' -d '{"status":"UP"}' ${endpoint}`, {
-              'a session holds the instance': first.session !== 0n,
-            })
-          : null,
-      path: first.path,
-      from: off.map(([, [one]]) => parentPath(one!.path)),
-      isBrief: true,
-    },
-  ];
+const noneInService = say('has no instance in service', '的所有实例都已下线');
+
+function offFinding({ service, address, flavour, session, path }: CuratorInstance): Finding {
+  const shown = shorten(service, 200);
+  const endpoint = `http://${address}/actuator/serviceregistry`;
+  return {
+    kind: `off ${service}`,
+    subject: { name: service, isApplication: true, paths: [parentPath(path)] },
+    disclosure: { verdict: noneInService, isWhole: true },
+    isDown: true,
+    tone: 'warn',
+    is: say(
+      `${shown} ${noneInService.en}. Its instances are registered, but clients skip them`,
+      `${shown} ${noneInService.zh}。实例仍在注册中心，但客户端不会调用`,
+    ),
+    next: say('If maintenance is over, put them back into service.', '如果维护已结束，请重新上线。'),
+    since: null,
+    command:
+      flavour === 'springcloud'
+        ? harmless(shell`curl -H 'Content-Type: application/json' -d '{"status":"UP"}' ${endpoint}`, {
+            'a session holds the instance': session !== 0n,
+          })
+        : null,
+    path,
+    from: [parentPath(path)],
+    isBrief: true,
+  };
 }
+
+const outOfService = (instances: readonly CuratorInstance[]): Finding[] =>
+  [...groupBy(instances, ({ service }) => service).values()]
+    .filter((own) => own.every(({ isOff }) => isOff))
+    .map(([first]) => offFinding(first!));
 
 function sameHost(root: string, instances: readonly CuratorInstance[]): Finding[] {
   const byService = groupBy(instances, ({ service }) => service);
@@ -201,6 +204,7 @@ export async function discoveryReport(
       ...sameHost(root, whole),
     ],
     memory,
+    serving: new Set(instances.flatMap(({ service, isOff }) => (isOff ? [] : service))),
     tables: [instanceTable(instances)],
     warnings: [...warningsOf(root, instances), ...(lacksWarnings ? [anyInstanceWarning(root)] : [])],
     names: new Map(instances.map(({ path, address }) => [path, address])),

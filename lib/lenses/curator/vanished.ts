@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type Memory } from '../lens';
-import { listSome } from '../phrases';
+import { shorten } from '../phrases';
 
 /** A service's znode is a container, so ZooKeeper deletes it after its last instance. The lens has to remember it. */
 
@@ -28,35 +28,44 @@ export function remember(
   return memory;
 }
 
-/** The same kind as for an empty service, which this one may have been a round earlier. */
-export function unservedFindings(
+const noInstance = say('has no registered instance', '没有已注册的实例');
+
+/** An empty service and a vanished one have the same kind, because one becomes the other. */
+function unservedFinding(root: string, name: string, isVanished: boolean): Finding {
+  const path = joinPath(root, name);
+  const shown = shorten(name, 200);
+  return {
+    kind: `empty ${name}`,
+    subject: { name, isApplication: true, paths: [path] },
+    disclosure: { verdict: noInstance, isWhole: true },
+    isDown: true,
+    tone: 'warn',
+    is: say(
+      `${shown} ${noInstance.en}. Clients cannot find it`,
+      `${shown} ${noInstance.zh}。客户端无法发现此服务`,
+    ),
+    next: isVanished
+      ? say(
+          'Its znode disappeared with the last instance. Start the service. If it is no longer used, this warning ends after a day.',
+          '它在 ZooKeeper 中的节点已随最后一个实例消失。请启动服务；如果服务已不再使用，此警告会在一天后消失。',
+        )
+      : say(
+          'Start the service, or delete its znode if it is no longer used.',
+          '请启动服务；如果服务已不再使用，请删除它在 ZooKeeper 中的节点。',
+        ),
+    since: null,
+    command: null,
+    path: isVanished ? root : path,
+    from: [path],
+    isBrief: true,
+  };
+}
+
+export const unservedFindings = (
   root: string,
   empty: readonly string[],
   vanished: readonly string[],
-): Finding[] {
-  if (empty.length + vanished.length === 0) return [];
-  const names = listSome([...empty, ...vanished].sort());
-  const gone = listSome(vanished);
-  return [
-    {
-      kind: 'empty',
-      tone: 'warn',
-      is: say(`No instance of ${names.en} is registered`, `${names.zh} 没有已注册的实例`),
-      next:
-        vanished.length === 0
-          ? say(
-              'Clients cannot find a server. Start the service, or delete its znode if it is no longer used.',
-              '客户端找不到可用实例。请启动服务；如果服务已不再使用，请删除它在 ZooKeeper 中的节点。',
-            )
-          : say(
-              `Clients cannot find a server. The znode of ${gone.en} disappeared with the last instance. Start the service. If it is no longer used, this warning ends after a day.`,
-              `客户端找不到可用实例。${gone.zh} 在 ZooKeeper 中的节点已随最后一个实例消失。请启动服务；如果服务已不再使用，此警告会在一天后消失。`,
-            ),
-      since: null,
-      command: null,
-      path: empty[0] === undefined ? root : joinPath(root, empty[0]),
-      from: [...empty, ...vanished].map((name) => joinPath(root, name)),
-      isBrief: true,
-    },
-  ];
-}
+): Finding[] => [
+  ...empty.map((name) => unservedFinding(root, name, false)),
+  ...vanished.map((name) => unservedFinding(root, name, true)),
+];

@@ -5,6 +5,7 @@ import { looksLikeInstances, rootOfInstance } from '../curator/discovery';
 import { discoveryReport } from '../curator/discovery-report';
 import type { Lens, LensReader, Memory, Report } from '../lens';
 import { decoded } from './entries';
+import type { Owners } from './ownership';
 import { categories } from './read-interface';
 import { registryReport } from './registry';
 
@@ -22,8 +23,9 @@ async function report(
   root: string,
   wasSeen: boolean,
   memory: Memory,
+  owners: Owners | undefined,
 ): Promise<Report | null> {
-  const registry = await registryReport(reader, root, wasSeen);
+  const registry = await registryReport(reader, root, wasSeen, owners);
   const taken = new Set([
     ...dubboFolders,
     ...(registry?.directory?.interfaces ?? []).map(({ name }) => name),
@@ -50,6 +52,7 @@ async function report(
     warnings: [...own.warnings.filter(({ at }) => !at.endsWith('*')), ...registry.warnings],
     names: new Map([...(registry.names ?? []), ...(own.names ?? [])]),
     memory: own.memory,
+    serving: new Set([...(registry.serving ?? []), ...(own.serving ?? [])]),
   };
 }
 

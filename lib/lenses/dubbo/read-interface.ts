@@ -7,7 +7,7 @@ import type { Applications, DubboInstance } from './applications';
 import { compact } from './compact-entry';
 import { decoded, entryOf, parameterOf, type Entry } from './entries';
 import { listIn, referenceOf, type Reference } from './matching';
-import { readSupply } from './supply';
+import { readSupply, type Declaration } from './supply';
 import { hasRevision, judge, offersOf, type ServiceProviders, type ReferenceVerdict } from './verdict';
 
 /** Reads the providers, consumers and rules of one interface. */
@@ -24,7 +24,11 @@ export interface Demand {
 export interface Interface extends ServiceProviders {
   /** Its znode, or else its mapping. */
   readonly path: string;
+  /** Both may be missing. */
+  readonly znode: string;
+  readonly mapping: string;
   readonly isMappedOnly: boolean;
+  readonly declared: readonly Declaration[];
   /** The subtrees that show whether it has a provider. */
   readonly sources: readonly string[];
   /** Where the instances of its applications were looked for. */
@@ -109,7 +113,7 @@ export async function readInterface(
       ),
     );
   const mapping = joinPath(root, `mapping/${name}`);
-  const { candidates, sources, isPartial } = await readSupply(applications, {
+  const { candidates, declared, sources, isPartial } = await readSupply(applications, {
     name,
     encoded,
     providers: providers.entries,
@@ -132,7 +136,10 @@ export async function readInterface(
   return {
     ...available,
     path: isMappedOnly ? mapping : path,
+    znode: path,
+    mapping,
     isMappedOnly,
+    declared,
     sources: [path, mapping, ...sources],
     applicationPaths: sources,
     consumers: consumers.entries,

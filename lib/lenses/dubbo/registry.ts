@@ -7,6 +7,9 @@ import { atLeast, figure, shorten } from '../phrases';
 import { Applications, servicesOf } from './applications';
 import type { Directory } from './directory';
 import { withOtherRegistries } from './other-registries';
+import { outageFindings } from './outages';
+import { followOwners } from './owners';
+import type { Owners } from './ownership';
 import { registrationFindings } from './providers';
 import { directoryOf } from './read-directory';
 import { isUnserved, readInterface, type Interface } from './read-interface';
@@ -88,6 +91,7 @@ export async function registryReport(
   reader: LensReader,
   root: string,
   wasSeen: boolean,
+  earlier: Owners | undefined,
 ): Promise<Report | null> {
   const interfaces = await readInterfaces(reader, root);
   if (!interfaces.some(isRegistered) && !(wasSeen && interfaces.some(({ isMappedOnly }) => isMappedOnly)))
@@ -95,9 +99,15 @@ export async function registryReport(
   const providers = new Set(interfaces.flatMap((one) => one.addresses));
   const directory = await directoryOf(reader, root, interfaces);
   const { from } = directory;
+  // A role's part cannot show whether an application runs, so the reading of the whole registry decides.
+  const isDecided =
+    reader.withoutRole() !== reader && interfaces.every(({ name }) => earlier?.interfaces.has(name));
+  const owners = (isDecided ? earlier : undefined) ?? followOwners(interfaces, earlier, reader.now);
   return {
     title: root,
     directory,
+    owners,
+    serving: owners.running,
     facts: [
       {
         name: 'interfaces',
@@ -123,7 +133,8 @@ export async function registryReport(
       },
     ],
     findings: [
-      ...unservedFindings(interfaces),
+      ...outageFindings(interfaces, owners, reader.mayRead),
+      ...unservedFindings(interfaces, owners),
       ...(await overrideFindings(reader, interfaces)),
       ...(await ruleFindings(reader, root)),
       ...(await registrationFindings(reader, interfaces)),

@@ -25,24 +25,23 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
   );
   const rules = (await reader.someZnodes(lists.flat())).flatMap((znode) => znode ?? []);
   const found = rules.filter((znode) => isInForce(utf8Text(znode)) && switchesOff(utf8Text(znode)));
-  const [first] = found;
-  if (first === undefined) return [];
-  const names = listSome(found.map(({ path }) => shorten(nodeName(path).slice(0, -'.configurators'.length))));
-  return [
-    {
-      kind: 'rule',
+  return found.map(({ path, stat }) => {
+    const key = nodeName(path).slice(0, -'.configurators'.length);
+    return {
+      kind: `rule ${path}`,
+      subject: { name: `rule for ${key}` },
       tone: 'warn',
-      is: say(`A rule for ${names.en} disables providers`, `${names.zh} 的规则禁用了提供者`),
+      is: say(`A rule for ${shorten(key)} disables providers`, `${shorten(key)} 的规则禁用了提供者`),
       next: say(
         'If it was only for maintenance, disable the rule in Dubbo Admin.',
         '如果只是维护时临时禁用，请在 Dubbo Admin 中停用这条规则。',
       ),
-      since: changedAt(first.stat),
+      since: changedAt(stat),
       command: null,
-      path: first.path,
-      from: found.map(({ path }) => path),
-    },
-  ];
+      path,
+      from: [path],
+    };
+  });
 }
 
 const isDisabled = ({ protocol, parameters }: Entry): boolean =>

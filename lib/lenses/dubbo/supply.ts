@@ -1,4 +1,5 @@
 import { groupBy } from '@/lib/base/group-by';
+import { joinPath } from '@/lib/protocol/path';
 import { isName } from '../values';
 import {
   defaultRootOf,
@@ -23,7 +24,15 @@ export interface Candidate {
   readonly isForeign: boolean;
 }
 
+/** The applications that a znode names as the providers of an interface. They may be outdated. */
+export interface Declaration {
+  readonly path: string;
+  readonly applications: readonly string[];
+}
+
 export interface Supply extends Omit<Instances, 'instances'> {
+  /** The mapping, the consumers' `provided-by` and the definitions, in that order. */
+  readonly declared: readonly Declaration[];
   readonly candidates: readonly Candidate[];
 }
 
@@ -53,6 +62,11 @@ async function readAll(applications: Applications, query: SupplyQuery): Promise<
   const taken = instances.some(isShared) ? await applications.whole.mappedTo(name, defaultRootOf(root)) : [];
   const byAddress = groupBy(instances.length === 0 ? [] : providers, hostAndPortOf);
   return {
+    declared: [
+      { path: joinPath(root, `mapping/${name}`), applications: mapped ?? [] },
+      { path: joinPath(root, encoded), applications: [...new Set(named.filter(isName))] },
+      { path: joinPath(root, `metadata/${encoded}`), applications: [...new Set(publishers)] },
+    ],
     candidates: instances.map((instance) => {
       const near = [...new Set(instance.addresses)].flatMap((address) => byAddress.get(address) ?? []);
       const twins = near.filter((one) =>

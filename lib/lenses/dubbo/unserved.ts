@@ -1,60 +1,55 @@
+import type { VerdictReason } from '@/lib/base/dubbo-verdicts';
 import { groupBy } from '@/lib/base/group-by';
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from '../lens';
-import { counted, figure, listSome, shorten, shownNames } from '../phrases';
-import { firstFindings } from '../references';
-import { isUnmet, type Demand, type Interface } from './read-interface';
+import { counted, figure, listSome, shorten } from '../phrases';
+import { parameterOf } from './entries';
+import {
+  consumerCount,
+  effectOf,
+  enableAdvice,
+  interfacesIn,
+  noEnabledProvider,
+  noProvider,
+  sentenceOf,
+  type Need,
+} from './outages';
+import { keyOf, unmetDemands } from './owners';
+import type { Owners, UnmetReference } from './ownership';
+import type { Demand, Interface } from './read-interface';
 import { conditionOf } from './routes';
 
-/** Reports the registered consumers that have no provider, with the cause. */
+/** Reports the consumers that have no provider for another reason than a stopped application, with the cause. */
 
 const common = { since: null, command: null, isBrief: true } as const;
-const findingsMax = 5;
-
-const consumersIn = (demands: readonly Demand[]): number =>
-  demands.reduce((sum, { consumers }) => sum + consumers.length, 0);
-const needing = (count: number): string => counted(count, 'consumer needs', 'consumers need');
-
-function withoutProvider(interfaces: readonly Interface[]): Finding[] {
-  const found = interfaces.flatMap((one) => {
-    const demands = one.demands.filter(({ verdict }) => verdict.reason === 'none');
-    return demands.length === 0 ? [] : [{ ...one, demands }];
-  });
-  const [first] = found;
-  if (first === undefined) return [];
-  const names = listSome(found.map(({ name }) => name));
-  const all = found.flatMap(({ demands }) => demands).flatMap(({ consumers }) => consumers);
-  const consumers = Math.max(new Set(all.map(({ address }) => address)).size, consumersIn(first.demands));
-  return [
-    {
-      ...common,
-      kind: 'unserved',
-      tone: 'danger',
-      is: say(
-        `${names.en} ${found.length === 1 ? 'has' : 'have'} no provider, and ${needing(consumers)} one`,
-        `${names.zh}${found.length > shownNames ? '接口' : ' '}没有提供者，但有 ${figure(consumers).zh} 个消费者订阅`,
-      ),
-      next: say(
-        found.length === 1
-          ? 'Start the application that provides it, and read its log.'
-          : 'Start the applications that provide them, and read their logs.',
-        '请启动提供者应用，并查看日志。',
-      ),
-      path: joinPath(first.path, 'providers'),
-      from: found.flatMap(({ sources }) => sources),
-    },
-  ];
-}
 
 /** In the form of the URL, which needs no translation: `version=1.0`. */
 const pairOf = (field: string, value: string): string => `${field}=${value || '""'}`;
 
-function askedIn(demands: readonly Demand[]): LocalizedText {
-  const variants = demands.map(({ reference, verdict }) => {
-    const fields = new Set(['version', 'group', ...verdict.differences.map(({ field }) => field)] as const);
-    return [...fields].map((field) => pairOf(field, reference[field])).join(' ');
-  });
-  return listSome([...new Set(variants)]);
+const providersOf = ({ of, demand }: Need): string[] => [
+  ...of.providers.map((one) => parameterOf(one, 'application')).filter(Boolean),
+  ...demand.verdict.applications,
+];
+
+/** The key shows the version and the group that the consumers ask for. */
+function mismatchOf(needs: readonly Need[]): LocalizedText {
+  const count = consumerCount(needs);
+  const differences = needs.flatMap(({ demand }) => demand.verdict.differences);
+  const isVersion = differences.every(({ field, offered }) => field === 'version' && !offered.includes(''));
+  const values = differences.flatMap(({ field, offered }) =>
+    offered.map((one) => (isVersion ? one : pairOf(field, one))),
+  );
+  const offered = listSome([...new Set(values)]);
+  const others = differences.filter(({ field }) => field !== 'version' && field !== 'group');
+  const pairs = [...new Set(others.map(({ field, asked }) => pairOf(field, asked)))];
+  const asked = pairs.length === 0 ? say('it', '') : listSome(pairs);
+  const names = [...new Set(needs.flatMap(providersOf))].map((name) => shorten(name));
+  const who =
+    names.length === 1 ? say(`${names[0]} offers`, ` ${names[0]} `) : say('the providers offer', '提供者');
+  return say(
+    `${counted(count, 'consumer asks', 'consumers ask')} for ${asked.en}, and ${who.en} ${offered.en}`,
+    `${figure(count).zh} 个消费者订阅${asked.zh && `了 ${asked.zh}`}，但${who.zh}提供的是 ${offered.zh}`,
+  );
 }
 
 function adviceFor(demands: readonly Demand[]): LocalizedText {
@@ -62,9 +57,11 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
   const names = listSome([...new Set(verdicts.flatMap(({ applications }) => applications))]);
   switch (verdicts[0]!.reason) {
     case 'disabled':
+      return enableAdvice;
+    case 'none':
       return say(
-        'All its matching providers are disabled. Enable one.',
-        '匹配的提供者已全部禁用，请至少启用一个。',
+        'Start the application that provides it, and read its log.',
+        '请启动提供者应用，并查看日志。',
       );
     case 'level':
       return say(
@@ -91,46 +88,72 @@ function adviceFor(demands: readonly Demand[]): LocalizedText {
         `The metadata of ${names.en} does not list it. Check that the application still exports it.`,
         `${names.zh} 的元数据中没有此接口。请检查应用是否仍然暴露此服务。`,
       );
-    default: {
-      const pairs = verdicts
-        .flatMap(({ differences }) => differences)
-        .flatMap(({ field, offered }) => offered.map((value) => pairOf(field, value)));
-      const offered = listSome([...new Set(pairs)]);
+    default:
       return say(
-        `The closest providers have ${offered.en}. Start a matching provider, or correct the consumers’ reference.`,
-        `最接近的提供者为 ${offered.zh}。请启动匹配的提供者，或修改消费者的引用配置。`,
+        'Start a matching provider, or correct the consumers’ reference.',
+        '请启动匹配的提供者，或修改消费者的引用配置。',
       );
-    }
   }
 }
 
-/** `demands` have the same reason. */
-function unmatched({ name, path, sources }: Interface, demands: readonly Demand[]): Finding {
-  const { reason } = demands[0]!.verdict;
-  const shown = shorten(name, 200);
-  const count = consumersIn(demands);
-  const asked = askedIn(demands);
-  const isMatching = reason === 'mismatch' || reason === 'disabled';
+/** `needs` have the same subject and reason, and so the same interface. */
+function unmetFinding(needs: readonly (Need & UnmetReference)[], owners: Owners): Finding {
+  const { of, demand, subject: name, tone } = needs[0]!;
+  const { reason } = demand.verdict;
+  const { applications, namedIn } = owners.interfaces.get(of.name)!;
+  const count = consumerCount(needs);
+  const verdict = reason === 'disabled' ? noEnabledProvider : noProvider;
+  const need = say(
+    `${counted(count, 'consumer needs', 'consumers need')} it`,
+    `${figure(count).zh} 个消费者依赖它`,
+  );
+  const isFromUrls = of.candidates.every(
+    ({ twins, instance }) => twins.length > 0 && instance.services === null,
+  );
   return {
     ...common,
     kind: `${reason === 'mismatch' ? 'unmatched' : reason} ${name}`,
-    tone: 'danger',
-    is: isMatching
-      ? say(
-          `${shown} has no provider with ${asked.en}, and ${needing(count)} one`,
-          `${shown} 没有匹配 ${asked.zh} 的提供者，但有 ${figure(count).zh} 个消费者订阅`,
-        )
-      : say(
-          `${counted(count, 'consumer')} of ${shown} cannot discover a provider`,
-          `${shown} 有 ${figure(count).zh} 个消费者发现不了提供者`,
-        ),
-    next: adviceFor(demands),
-    path: joinPath(path, 'providers'),
-    from: sources,
+    subject: { name, paths: [of.znode], ...(applications.length === 1 && { application: applications[0]! }) },
+    disclosure: { verdict, isWhole: isFromUrls && namedIn === of.znode },
+    isDown: reason === 'none' && applications.length === 0 && tone === 'danger',
+    affected: count,
+    tone,
+    is: sentenceOf(name, verdict, reason === 'mismatch' ? mismatchOf(needs) : need),
+    next: adviceFor(needs.map((one) => one.demand)),
+    path: joinPath(of.path, 'providers'),
+    from: of.sources,
   };
 }
 
-function blocked({ name, demands, sources }: Interface): Finding[] {
+const discoveryReasons: readonly VerdictReason[] = ['level', 'mapping', 'providedBy', 'revision'];
+const discoveredIn = ({ demand }: Need): string => demand.verdict.applications.toSorted()[0]!;
+
+/** `needs` have the same application and reason. It runs, so this must not share an alert with its outage. */
+function discoveryFinding(needs: readonly Need[]): Finding {
+  const { of, demand } = needs[0]!;
+  const application = discoveredIn(needs[0]!);
+  const interfaces = interfacesIn(needs);
+  const verdict = say('cannot be discovered', '无法被消费者发现');
+  const folders = of.applicationPaths.filter((path) => nodeName(path) === application);
+  return {
+    ...common,
+    kind: `${demand.verdict.reason} ${application}`,
+    subject: {
+      name: `discovery of ${application}`,
+      application,
+      paths: interfaces.map(({ znode }) => znode),
+    },
+    disclosure: { verdict: say('fails', '异常'), isWhole: false, namedIn: folders },
+    affected: consumerCount(needs),
+    tone: 'danger',
+    is: sentenceOf(application, verdict, effectOf(needs, null)),
+    next: adviceFor(needs.map((one) => one.demand)),
+    path: joinPath(of.path, 'providers'),
+    from: [...new Set(interfaces.flatMap(({ sources }) => sources))],
+  };
+}
+
+function blocked({ name, znode, demands, sources }: Interface): Finding[] {
   const rule = demands.find(({ verdict }) => verdict.route !== null)?.verdict.route;
   if (!rule) return [];
   const shown = shorten(name, 200);
@@ -139,6 +162,8 @@ function blocked({ name, demands, sources }: Interface): Finding[] {
     {
       ...common,
       kind: `route ${name}`,
+      subject: { name: `routing rule of ${name}`, paths: [znode] },
+      disclosure: { verdict: say('matches no provider', '匹配不到提供者'), isWhole: true },
       tone: 'warn',
       is: say(
         `A routing rule of ${shown} matches no provider: ${text}`,
@@ -154,18 +179,21 @@ function blocked({ name, demands, sources }: Interface): Finding[] {
   ];
 }
 
-export function unservedFindings(interfaces: readonly Interface[]): Finding[] {
-  const others = interfaces.flatMap((one) => {
-    const demands = one.demands.filter(
-      (own) => isUnmet(own) && !['none', 'route'].includes(own.verdict.reason),
-    );
-    return [...groupBy(demands, ({ verdict }) => verdict.reason).values()].map((same) =>
-      unmatched(one, same),
-    );
-  });
+export function unservedFindings(interfaces: readonly Interface[], owners: Owners): Finding[] {
+  const needs = interfaces.flatMap((of) =>
+    unmetDemands(of).flatMap((demand) => {
+      const unmet = owners.interfaces.get(of.name)!.unmet.get(keyOf(of.name, demand.reference));
+      return unmet === undefined ? [] : [{ ...unmet, of, demand }];
+    }),
+  );
+  const hidden = interfaces.flatMap((of) =>
+    of.demands.flatMap((demand) => (discoveryReasons.includes(demand.verdict.reason) ? { of, demand } : [])),
+  );
+  const byReference = groupBy(needs, ({ subject, demand }) => `${demand.verdict.reason} ${subject}`);
+  const byApplication = groupBy(hidden, (one) => `${one.demand.verdict.reason} ${discoveredIn(one)}`);
   return [
-    ...withoutProvider(interfaces),
-    ...firstFindings(others, findingsMax),
-    ...firstFindings(interfaces.flatMap(blocked), findingsMax),
+    ...[...byReference.values()].map((own) => unmetFinding(own, owners)),
+    ...[...byApplication.values()].map(discoveryFinding),
+    ...interfaces.flatMap(blocked),
   ];
 }

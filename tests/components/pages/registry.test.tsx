@@ -15,7 +15,11 @@ beforeAll(async () => {
     (_, at) => `dubbo://10.0.0.${at + 1}:20880/a.Stock?application=shop`,
   );
   const providers = urls.map((url) => [`/dubbo/a.Stock/providers/${encodeURIComponent(url)}`, { owner: 1n }]);
-  await plant(scene.client, Object.fromEntries(providers));
+  const rules = Array.from({ length: 12 }, (_, at) => [
+    `/dubbo/config/dubbo/app${at}.configurators`,
+    '  disabled: true',
+  ]);
+  await plant(scene.client, Object.fromEntries([...providers, ...rules]));
 });
 
 const page = <SystemsPage cluster="registry" />;
@@ -40,4 +44,20 @@ test('a search without a match names the text, and can be cleared', async () => 
   await screen.findByText('Nothing in this list matches “10.0.1.1”');
   await user.click(screen.getByText('Clear search'));
   await within(await screen.findByRole('region', { name: 'Interfaces' })).findByText('120');
+});
+
+test('a problem’s link shows its finding first, and a long list is counted', async () => {
+  const user = open(
+    `${pagePaths.systems('registry', { system: 'dubbo', root: '/dubbo' })}&target=rule+for+app9`,
+    page,
+  );
+  const list = within(await screen.findByRole('list', { name: 'Problems and notes' }));
+  const [first] = list.getAllByRole('listitem');
+  expect([first!.textContent, first!.getAttribute('aria-current')]).toEqual([
+    expect.stringContaining('A rule for app9'),
+    'true',
+  ]);
+  expect(list.getAllByText(/^A rule for/)).toHaveLength(10);
+  await user.click(list.getByText('Show 2 more problems'));
+  expect(list.getAllByText(/^A rule for/)).toHaveLength(12);
 });

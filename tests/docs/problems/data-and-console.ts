@@ -4,7 +4,7 @@ import { critical, warning, note, type BriefDescription, type ProblemDescription
 
 const application = (name: string, examples: string): BriefDescription => ({
   subject: 'applications',
-  meaning: `${name} has a problem, such as ${examples}.`,
+  meaning: `${name} has a problem, such as ${examples}. Its \`target\` names the [subject](../operate/lenses.md#one-problem-for-each-subject).`,
 });
 
 const grown = (what: string, factor: string, least: string): ProblemDescription => ({
@@ -23,7 +23,10 @@ export const dataAndConsoleProblems = {
   clickhouse: application('ClickHouse', 'an inactive replica or missing parts'),
   kafka: application('Kafka', 'a missing broker or a partition without a leader'),
   curator: application('An application that uses Curator', 'a service without instances'),
-  dubbo: application('Dubbo', 'a consumer without a matching provider'),
+  dubbo: application(
+    'Dubbo',
+    'an application without a provider, or a consumer that asks for a missing version',
+  ),
   springcloud: application('Spring Cloud', 'a service without instances'),
   solr: application('Solr', 'a shard without a leader'),
   hbase: application('HBase', 'work that belongs to a dead server'),

@@ -12,7 +12,7 @@ test('Curator: detects a killed application and counts a queue that is too long 
   stage.record('healthy');
   await billing.kill();
   await stage.shows('/leader', [], { leader: 'search' });
-  await stage.shows('/services', ['No instance of billing is registered']);
+  await stage.shows('/services', ['billing has no registered instance. Clients cannot find it']);
   stage.record('broken');
   stage.start(app, stage.connect, 'billing', '1000');
   await stage.shows('/mails', [], { items: '1,002' });
@@ -29,7 +29,7 @@ test.each(['instance', 'all'])(
     await stage.shows('/dubbo', [], { providers: '1', unserved: '0' });
     if (mode === 'instance') stage.record('healthy');
     await provider.kill();
-    await stage.shows('/dubbo', ['shop.DubboApp$Stock has no provider, and 1 consumer needs one']);
+    await stage.shows('/dubbo', ['stock has no provider. 1 consumer needs shop.DubboApp$Stock']);
     if (mode === 'instance') stage.record('broken');
   },
 );
@@ -43,6 +43,8 @@ test('Spring Cloud: reports that the only instance of a service is out of servic
   await stage.shows('/services', [], { instances: '1' });
   stage.record('healthy');
   stage.start(...named('billing'), app, 'OUT_OF_SERVICE');
-  await stage.shows('/services', ['All instances of billing are out of service']);
+  await stage.shows('/services', [
+    'billing has no instance in service. Its instances are registered, but clients skip them',
+  ]);
   stage.record('broken');
 });

@@ -20,7 +20,7 @@ import { instanceOf } from '../../support/lens-trees/generated/services';
 // How a registry's two kinds of registration come together.
 
 const mapped = (root: string): Tree => ({ [`${root}/mapping/a.Stock`]: 'stock' });
-const lost = ['a.Stock has no provider, and 1 consumer needs one'];
+const lost = ['stock has no provider. 1 consumer needs a.Stock'];
 const registryIn = async (tree: Tree, at = '/dubbo') => (await seenIn(tree)).find(({ root }) => root === at)!;
 
 test('a registry with only instances lists its interfaces', async () => {

@@ -30,7 +30,7 @@ test('Dubbo with 5,000 interfaces', async () => {
   const look = new TreeLook(tree);
   const seen = await onlySeen(look);
   expect(sentences(seen)).toEqual([
-    'z.Lost has no provider, and 1 consumer needs one',
+    'z.Lost has no provider. 1 consumer needs it',
     'Providers are registered with persistent znodes: 10.0.0.7:20880',
   ]);
   expect(factsOf(seen)).toMatchObject({ interfaces: '5,102' });
@@ -47,7 +47,7 @@ test('a masked mapping leaves its interface undecided, and the others checked', 
   const masked = { '/dubbo/mapping/a.Masked': { data: 'shop', isMasked: true } };
   const seen = await onlySeen(all([consumer('a.Masked'), consumer('a.Lost'), masked]));
   expect(sentences(seen)).toEqual([
-    'a.Lost has no provider, and 1 consumer needs one',
+    'a.Lost has no provider. 1 consumer needs it',
     'A mask hides /dubbo/mapping/a.Masked',
   ]);
   expect(seen.directory!.interfaces.map(({ isPartial }) => isPartial)).toEqual([false, true]);
@@ -57,7 +57,7 @@ test('with the registry as the chroot, an interface that is registered by applic
   const tree = all([consumer('a.Mapped'), consumer('a.Lost'), { '/dubbo/mapping/a.Mapped': 'shop' }]);
   const inside = Object.entries(tree).map(([path, one]) => [path.slice('/dubbo'.length), one]);
   expect(sentences(await onlySeen(Object.fromEntries(inside) as Tree))).toEqual([
-    'a.Lost has no provider, and 1 consumer needs one',
+    'a.Lost has no provider. 1 consumer needs it',
     '/mapping refers to znodes outside the cluster’s chroot',
   ]);
 });
@@ -102,7 +102,7 @@ test('Kafka with 5,000 topics', async () => {
 test('1,200 services with 6,000 instances', async () => {
   const instances = times(6_000).map((index) => instanceOf(`s${index % 1_200}`, `pod-${index}`));
   const seen = await onlySeen(all([...instances, { '/services/z': { cversion: 2 } }]));
-  expect(sentences(seen)).toEqual(['No instance of z is registered']);
+  expect(sentences(seen)).toEqual(['z has no registered instance. Clients cannot find it']);
   expect(factsOf(seen)).toEqual({ services: '1,200', instances: '6,000' });
 });
 

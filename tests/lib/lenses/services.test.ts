@@ -69,7 +69,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
       [`/app/services/a/${id(1)}`]: instance('a', id(1), '10.0.0.1'),
       '/app/services/b': null,
     });
-    expect(sentences(seen)).toEqual(['No instance of b is registered']);
+    expect(sentences(seen)).toEqual(['b has no registered instance. Clients cannot find it']);
     expect(seen.names?.get(`/app/services/a/${id(1)}`)).toBe('10.0.0.1:8080');
   });
 
@@ -111,7 +111,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
       '/dubbo/metadata/com.shop.Stock': '{}',
     });
     expect(sentences(seen)).toEqual([
-      'com.shop.Stock has no provider, and 1 consumer needs one',
+      'com.shop.Stock has no provider. 1 consumer needs it',
       'A rule disables providers of com.shop.Pay',
     ]);
     expect(findingOf(seen, 'override')?.since).toBe(minutesAgo(600));

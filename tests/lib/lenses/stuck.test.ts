@@ -176,13 +176,18 @@ describe('a service whose znode disappears', () => {
   }
 
   test('is reported until it returns, or for a day', async () => {
-    expect(await after([search, 1], [search, 1_400])).toEqual(['No instance of billing is registered']);
+    expect(await after([search, 1], [search, 1_400])).toEqual([
+      'billing has no registered instance. Clients cannot find it',
+    ]);
     expect(await after([search, 1], [{ ...billing, ...search }, 2])).toEqual([]);
     expect(await after([search, 1], [search, 1_500])).toEqual([]);
   });
 
   test('is reported if the root disappears too', async () => {
-    expect(await after([{}, 1])).toEqual(['No instance of billing and search is registered']);
+    expect(await after([{}, 1])).toEqual([
+      'billing has no registered instance. Clients cannot find it',
+      'search has no registered instance. Clients cannot find it',
+    ]);
   });
 
   test('is forgotten if someone deleted a znode that had stayed empty', async () => {

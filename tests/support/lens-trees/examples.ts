@@ -14,9 +14,14 @@ export interface Example {
 const byName: Readonly<Record<System, readonly [string, string, string, string | null]>> = {
   clickhouse: ['/clickhouse/tables/01/hits', 'is not active', '不活跃', "SYSTEM DROP REPLICA 'r2'"],
   kafka: ['/kafka', 'Topic orders is down', 'Topic orders 不可用', '--election-type unclean'],
-  curator: ['/services', 'No instance of billing', 'billing 没有已注册的实例', null],
-  dubbo: ['/dubbo', 'Stock has no provider', 'Stock 没有提供者', null],
-  springcloud: ['/services', 'billing are out of service', '所有实例都已下线', '/actuator/serviceregistry'],
+  curator: ['/services', 'billing has no registered instance', 'billing 没有已注册的实例', null],
+  dubbo: ['/dubbo', 'stock has no provider', 'stock 没有提供者', null],
+  springcloud: [
+    '/services',
+    'billing has no instance in service',
+    '所有实例都已下线',
+    '/actuator/serviceregistry',
+  ],
   solr: [
     '/solr',
     'orders has no leader for shard1',

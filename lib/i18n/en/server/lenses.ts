@@ -1,6 +1,9 @@
 export const lenses = {
   notRead: 'This could not be read, because {why}.',
   uncheckedNext: 'It may have ended. Check that with the application’s own tools.',
+  hasProblem: 'has a problem',
+  verdict: '{name} {verdict}',
+  withheldNext: 'Your role covers only a part of its znodes. Applications shows the findings for that part.',
   atLeast: '≥ {count}',
   noneRead: 'none in the part that was read',
   partial: '{value} (partly read)',

@@ -4,6 +4,9 @@ import type { Translation } from '../../shape';
 export const lenses: Translation<typeof source> = {
   notRead: '无法读取：{why}。',
   uncheckedNext: '问题可能已经消失。请用中间件自带的工具确认。',
+  hasProblem: '存在问题',
+  verdict: '{name} {verdict}',
+  withheldNext: '您的角色只能查看它的部分节点。这部分的问题见“中间件”页面。',
   atLeast: '≥ {count}',
   noneRead: '已读取部分中没有',
   partial: '{value}（仅读取了部分）',

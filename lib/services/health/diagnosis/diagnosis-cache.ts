@@ -10,6 +10,15 @@ import type { Facts } from './facts/facts';
 const keptMs = 15_000;
 const diagnosesMax = 16;
 
+const findingIds = new WeakMap<object, number>();
+let lastId = 0;
+
+/** The findings of systems can fill megabytes, and stay the same objects until the next round. */
+function idOf(finding: object): number {
+  if (!findingIds.has(finding)) findingIds.set(finding, (lastId += 1));
+  return findingIds.get(finding)!;
+}
+
 /** `quotasAt` is the current time until the quotas have been read. */
 const keyPart = (name: string, value: unknown): unknown =>
   name === 'quotasAt' ? undefined : typeof value === 'bigint' ? String(value) : value;
@@ -40,7 +49,11 @@ export class DiagnosisCache<Derived extends Partial<Facts>> {
   diagnosis(facts: Facts, diagnose: (facts: Facts) => readonly Problem[]): readonly Problem[] {
     const shared: Partial<Facts> = this.last?.facts ?? {};
     const own = (Object.keys(facts) as (keyof Facts)[]).map((name) =>
-      name === 'now' || facts[name] === shared[name] ? 0 : facts[name],
+      name === 'now' || facts[name] === shared[name]
+        ? 0
+        : name === 'systems'
+          ? facts.systems.map(idOf)
+          : facts[name],
     );
     const key = JSON.stringify(own, keyPart);
     const known = this.diagnoses.get(key);

@@ -1,10 +1,12 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { Problem } from '@/lib/api/problems';
+import { isSystem } from '@/lib/base/systems';
 import { localize } from '@/lib/i18n/localize';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { reasoningWithin } from './evidence/evidence';
 import { ruleOf } from './problem-rules';
+import { systemProblemWithin } from './shown-systems';
 
 /** Filters problems for a user with partial access. Znodes and clients need permission; member metrics do not. Pure. */
 
@@ -34,6 +36,8 @@ export function problemWithin(whole: Problem, viewer: Viewer): Problem | null {
   const { reach } = viewer;
   const problem = uncheckedWithin(reasoningWithin(whole, reach), reach);
   const { kind, words, origin, sources } = problem;
+  // Earlier releases stored one problem for a whole system, without a target.
+  if (isSystem(kind) && problem.target !== undefined) return systemProblemWithin(problem, viewer);
   // The console's own problems name no znode and no client. `consoleProblemWithin` decides who sees them.
   const { reveals, redact } = ruleOf(kind) ?? {};
   const { place = null, client = null } = origin ?? {};

@@ -27,6 +27,8 @@ interface Open {
   readonly seen: number;
   /** It was not there at the first reading. */
   readonly isNew: boolean;
+  /** The start of the finding of the same subject that it replaced. */
+  readonly inherited: number | null;
   isConfirmed: boolean;
   /** Its sources that became unread, and the finding as it was before. */
   doubt: { readonly finding: Finding; readonly unread: readonly Unread[] } | null;
@@ -49,7 +51,7 @@ export class OpenFindings {
   constructor(private readonly root: string) {}
 
   /** Leaves out a transient finding that has only just appeared. */
-  read({ facts, findings, unread }: ReadReport, now: number): SeenFinding[] {
+  read({ facts, findings, unread, serving }: ReadReport, now: number): SeenFinding[] {
     if (facts.length === 0) {
       const notes = findings.map((note) => ({ ...note, seen: now, unchecked: null }));
       return [...this.fail(unreadClause(this.root, unread), now), ...notes];
@@ -58,9 +60,13 @@ export class OpenFindings {
     this.unread = new Map(unread.map((one) => [one.path, one]));
     const added = unread.filter(({ path }) => before?.has(path) !== true);
     for (const open of this.open.values()) this.updateDoubt(open, added, this.unread);
-    const found = findings.flatMap((finding) => this.confirm(finding, now, before !== null) ?? []);
     const current = new Map(findings.map(({ kind, is }) => [kind, is.en]));
+    this.handOver(findings, current);
+    const found = findings.flatMap((finding) => this.confirm(finding, now, before !== null) ?? []);
     const unchecked = [...this.open].flatMap(([kind, open]) => {
+      const { isDown, subject } = open.finding;
+      if (isDown === true && subject?.isApplication === true && serving?.has(subject.name) === true)
+        open.doubt = null;
       const { doubt } = open;
       const why = doubt && unreadClause(this.root, doubt.unread);
       if (!current.has(kind)) return this.keep(open, doubt?.finding ?? open.finding, why, now) ?? [];
@@ -86,11 +92,28 @@ export class OpenFindings {
     open.doubt = unread.length === 0 ? null : { finding, unread };
   }
 
+  /** A subject whose finding changes its kind still has the same problem, without a pause and with the same start. */
+  private handOver(findings: readonly Finding[], current: ReadonlyMap<string, string>): void {
+    const ending = new Map<string, Open>();
+    for (const [kind, open] of this.open) {
+      const { subject, tone } = open.finding;
+      if (subject === undefined || tone === 'note' || current.has(kind)) continue;
+      if (open.isConfirmed && !ending.has(subject.name)) ending.set(subject.name, open);
+    }
+    for (const finding of findings) {
+      const earlier = finding.subject && ending.get(finding.subject.name);
+      if (earlier === undefined || finding.tone === 'note' || this.open.has(finding.kind)) continue;
+      const inherited = this.seenOf(earlier, earlier.finding).since;
+      this.open.set(finding.kind, { ...earlier, finding, inherited, doubt: null, uncheckedSince: null });
+    }
+  }
+
   private confirm(finding: Finding, now: number, isNew: boolean): SeenFinding | null {
     const open = this.open.get(finding.kind) ?? {
       finding,
       seen: now,
       isNew,
+      inherited: null,
       isConfirmed: false,
       doubt: null,
       uncheckedSince: null,
@@ -124,7 +147,13 @@ export class OpenFindings {
     return { ...this.seenOf(open, finding), next, command: null, unchecked: { since, why } };
   }
 
-  private seenOf({ seen, isNew }: Open, finding: Finding): SeenFinding {
-    return { ...finding, since: finding.since ?? (isNew ? seen : null), seen, unchecked: null };
+  private seenOf({ seen, isNew, inherited }: Open, finding: Finding): SeenFinding {
+    const own = finding.since ?? (isNew ? seen : null);
+    return {
+      ...finding,
+      since: inherited === null ? own : Math.min(inherited, own ?? inherited),
+      seen,
+      unchecked: null,
+    };
   }
 }

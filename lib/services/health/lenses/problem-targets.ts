@@ -29,3 +29,11 @@ export function targetOf(system: System, root: string, subject: Pick<Subject, 'n
   if (subject === undefined) return root;
   return isUsualPlace(system, root) ? subject.name : `${subject.name} (${placeOf(system, root)})`;
 }
+
+/** The reverse of `targetOf`. Returns null if the target is of another place, and no `name` for the root itself. */
+export function subjectAt(system: System, root: string, target: string): { readonly name?: string } | null {
+  if (target.startsWith('/')) return target === root ? {} : null;
+  if (isUsualPlace(system, root)) return / \(\/.*\)$/.test(target) ? null : { name: target };
+  const suffix = ` (${placeOf(system, root)})`;
+  return target.endsWith(suffix) ? { name: target.slice(0, -suffix.length) } : null;
+}

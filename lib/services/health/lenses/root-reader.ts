@@ -1,17 +1,21 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { localize } from '@/lib/i18n/localize';
+import type { Owners } from '@/lib/lenses/dubbo/ownership';
 import type { LensRoot } from '@/lib/lenses/find-roots';
 import type { Znode } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
 import { Reading, type LensSource } from '@/lib/lenses/reading';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
+import type { Period } from '../periods/periods';
 import type { FollowedTrees } from './followed-trees';
 import { rootKeyOf, type KnownRoots } from './known-roots';
 import type { LensSessions } from './lens-sessions';
 import { OpenFindings } from './open-findings';
+import { interruptedProblems, recalledOwners } from './recalled-owners';
 import type { SeenRoot } from './seen-root';
 import { whyUnread } from './why-unread';
 import type { LensZnodeCache } from './znode-cache';
@@ -24,6 +28,8 @@ export async function decodedText({ data, path }: Znode): Promise<string | null>
 /** Runs a lens on the cluster, and compares the result with the root's earlier readings. */
 export class RootReader {
   private readonly findings = new Map<string, OpenFindings>();
+  /** Read once, for the first Dubbo registry. */
+  private interrupted: readonly Period[] | undefined;
   /** The lenses of a round run at the same time, and share one turn of the event loop. */
   private readonly slice = new TimeSlice();
 
@@ -64,7 +70,12 @@ export class RootReader {
     const reading = new Reading(this.source(uses));
     const wasSeen = before?.isRecognised === true;
     try {
-      const report = await readReport(lens, reading, path, { wasSeen, memory: before?.report?.memory });
+      const owners = before?.report?.owners ?? (lens.system === 'dubbo' ? this.recalled(path) : undefined);
+      const report = await readReport(lens, reading, path, {
+        wasSeen,
+        memory: before?.report?.memory,
+        owners,
+      });
       if (report === null) return null;
       const findings = this.findingsOf(root).read(report, now);
       const { whyOff } = this.sessions;
@@ -106,6 +117,11 @@ export class RootReader {
   /** Forgets the findings of the roots that are gone. */
   keepOnly(seen: ReadonlyMap<string, SeenRoot>): void {
     for (const key of this.findings.keys()) if (!seen.has(key)) this.findings.delete(key);
+  }
+
+  private recalled(root: string): Owners | undefined {
+    this.interrupted ??= isFrozen(this.cluster) ? [] : interruptedProblems(this.cluster.id, clock.now());
+    return recalledOwners(root, this.interrupted);
   }
 
   private findingsOf(root: LensRoot): OpenFindings {

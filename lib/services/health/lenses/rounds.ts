@@ -21,6 +21,7 @@ import { forEachClusterInTurn } from '@/lib/services/core/periodic/in-turn';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { recentRows } from '@/lib/services/core/trees/tree-version';
+import { findingsOfRoots } from './collect-findings';
 import { FollowedTrees } from './followed-trees';
 import { rootKeyOf, KnownRoots } from './known-roots';
 import { LensSessions } from './lens-sessions';
@@ -30,7 +31,7 @@ import { RootReader } from './root-reader';
 import { msPerRead, ScanSchedule } from './scan-schedule';
 import type { SeenLists } from './seen-lists';
 import type { SeenRoot } from './seen-root';
-import { findingsOfRoots, type SystemFinding } from './system-findings';
+import type { SystemFinding } from './system-findings';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one

@@ -17,6 +17,7 @@ import { currentPermissions, requirePermission } from '@/lib/services/core/acces
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { rootsMax } from './known-roots';
 import type { SeenFinding } from './open-findings';
+import { targetOf } from './problem-targets';
 import { clusterLenses } from './rounds';
 import type { SeenRoot } from './seen-root';
 import { reachableRoots, visibleRoots } from './visible-roots';
@@ -66,7 +67,8 @@ const textIn = (locale: Locale, text: LensText): string =>
   typeof text === 'string' ? text : inLanguage(text, locale);
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
-const worstFirst = (left: SeenFinding, right: SeenFinding): number => tones[left.tone] - tones[right.tone];
+const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
+  tones[left.tone] - tones[right.tone] || (right.affected ?? 0) - (left.affected ?? 0);
 
 /** Uses the last scan. Scans pause while a cluster has no application and no viewer, so a viewer resumes them. */
 export function applicationCount(cluster: ClusterSettings): number {
@@ -82,11 +84,15 @@ export const commandIn = (locale: Locale, command: Command | null): SuggestedCom
 });
 const noCommand: SuggestedCommand = { command: null, dataLoss: null };
 
-function findingsOf({ findings, fault, path, report }: SeenRoot, locale: Locale): LensReport['findings'] {
+function findingsOf(
+  { lens, findings, fault, path, report }: SeenRoot,
+  locale: Locale,
+): LensReport['findings'] {
   const key = report === null ? 'lenses.notRead' : 'lenses.outdated';
   const why = fault === null ? null : textIn(locale, localize(key, { why: fault }));
   const failed = why === null ? [] : [{ tone: 'note' as const, text: why, since: null, ...noCommand, path }];
   const found = [...findings].sort(worstFirst).map((finding) => ({
+    target: finding.subject && targetOf(lens.system, path, finding.subject),
     tone: finding.tone,
     text: textIn(locale, explanation(finding)),
     since: finding.since,

@@ -44,10 +44,11 @@ export function reachableRoots(cluster: ClusterSettings): SeenRoot[] {
 
 /** The whole system's readings show when a finding began, and whether it was only transient. */
 function findingsOf(report: ReadReport, whole: SeenRoot): SeenFinding[] {
+  const byKind = new Map(whole.findings.map((one) => [one.kind, one]));
   return report.findings.flatMap((finding) => {
-    const known = whole.findings.find(({ kind }) => kind === finding.kind);
+    const known = byKind.get(finding.kind);
     if (known === undefined && finding.isBrief === true && whole.isPending) return [];
-    const isSame = known?.is.en === finding.is.en;
+    const isSame = known !== undefined && (known.subject !== undefined || known.is.en === finding.is.en);
     const unchecked = whole.fault === null ? null : (known?.unchecked ?? null);
     const since = finding.since ?? (isSame ? known.since : null);
     return [{ ...finding, since, seen: known?.seen ?? whole.at, unchecked }];
@@ -56,7 +57,8 @@ function findingsOf(report: ReadReport, whole: SeenRoot): SeenFinding[] {
 
 async function partOf(whole: SeenRoot, access: ClusterPermissions): Promise<SeenRoot | null> {
   const { lens, path, reading } = whole;
-  const options = { wasSeen: true, memory: whole.report?.memory, role: visibilityOf(access) };
+  const { memory, owners } = whole.report ?? {};
+  const options = { wasSeen: true, memory, owners, role: visibilityOf(access) };
   const report = await readReport(lens, new Reading(reading!.replay(), Infinity), path, options);
   return report && { ...whole, report, findings: findingsOf(report, whole) };
 }

@@ -58,7 +58,9 @@ test('an idle added cluster gets no lens reads, and its first application is fou
   for (const path of ['/services/billing/pod-7', '/services/billing', '/services'])
     await client.delete(path, -1);
   await pass(90);
-  expect(lenses.list()[0]?.findings).toMatchObject([{ is: { en: 'No instance of billing is registered' } }]);
+  expect(lenses.list()[0]?.findings).toMatchObject([
+    { is: { en: 'billing has no registered instance. Clients cannot find it' } },
+  ]);
 
   await setFormClusters([]);
   const last = lenses.requests;

@@ -39,7 +39,7 @@ const dubboFor = async (user: string) => (await ask<LensesResponse>('lenses', us
 const problemsFor = async (user: string): Promise<string[]> =>
   (await dubboFor(user)).findings
     .filter(({ tone }) => tone !== 'note')
-    .map(({ text }) => text.split(',')[0]!);
+    .map(({ text }) => text.split('. ')[0]!);
 
 async function start(): Promise<void> {
   const urls = interfaces.map((name) => ({
@@ -71,7 +71,10 @@ test('a lost provider is found within 30 s, with few reads, and a team sees only
   await scene.client.delete(providerOf('shop.Task7'), -1);
   await settle();
   await clock.advance(30_000);
-  expect(await problemsFor('operator')).toEqual(['order.Refund and shop.Task7 have no provider']);
+  expect(await problemsFor('operator')).toEqual([
+    'order.Refund has no provider',
+    'shop.Task7 has no provider',
+  ]);
   expect(lenses().requests - before).toBeLessThan(30 * 100);
   expect(await problemsFor('tom')).toEqual(['order.Refund has no provider']);
   const report = await ask<LensReport>('lenses/report', 'tom', 'path=/dubbo');

@@ -115,6 +115,7 @@ export function dubbo(pick: Picker): Generated {
   const names = times(1 + pick(4)).map((index) => `shop.Service${index}`);
   const version = `1.${pick(9)}`;
   const group = ['', 'eu'][pick(2)]!;
+  const prefix = group && `${group}/`;
   const own = `version=${version}&group=${group}`;
   const accepted = [
     own,
@@ -131,9 +132,9 @@ export function dubbo(pick: Picker): Generated {
     })),
   );
   const name = names[pick(names.length)]!;
-  const asking = (query: string, wanted: string): Break => ({
+  const asking = (query: string, key: string, offered: string): Break => ({
     change: { [dubboPath('consumer', name, '10.0.0.3', query)]: held(null) },
-    names: [`${name} has no provider`, wanted],
+    names: [`${key} has no provider`, offered],
     facts: { unserved: '1' },
   });
   const route = dubboPath(
@@ -145,9 +146,13 @@ export function dubbo(pick: Picker): Generated {
   return {
     tree,
     breaks: {
-      'consumer to version': asking(`version=7.0&group=${group}`, 'version=7.0'),
-      'consumer to group': asking(`version=${version}&group=asia`, 'group=asia'),
-      'consumer to protocol': asking(`${own}&protocol=tri`, 'protocol=tri'),
+      'consumer to version': asking(`version=7.0&group=${group}`, `${prefix}${name}:7.0`, `offer ${version}`),
+      'consumer to group': asking(
+        `version=${version}&group=asia`,
+        `asia/${name}:${version}`,
+        `offer group=${group || '""'}`,
+      ),
+      'consumer to protocol': asking(`${own}&protocol=tri`, `${prefix}${name}:${version}`, 'protocol=tri'),
       'consumer to enabled provider': {
         change: { [provider(name)]: undefined, [provider(name, '&enabled=false')]: held(null) },
         names: [name, 'disabled'],

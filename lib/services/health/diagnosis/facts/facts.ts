@@ -37,6 +37,7 @@ import { limitFacts } from './limit-facts';
 import { ownSessionsOf, waitingProbes } from './probe-facts';
 import { growingQueues } from './queue-monitor';
 import { recentRestarts } from './restart-facts';
+import { systemFindingsWithin } from './system-facts';
 import { taskFacts, taskFactsWithin } from './task-facts';
 
 /** The inputs of the diagnosis. Detectors read nothing themselves, and import only types from this file. */
@@ -167,10 +168,7 @@ const sources = {
       cycles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
   }),
   closed: fact({ read: closedFacts, within: readable }),
-  systems: fact({
-    read: systemFindings,
-    within: (findings, { reach }) => findings.filter(({ root }) => reach.below('read', root)),
-  }),
+  systems: fact({ read: systemFindings, within: systemFindingsWithin }),
   drifts: fact({
     read: ({ id }) => driftFacts(id),
     within: (drifts, viewer) => drifts.filter((drift) => seesSources(viewer, drift.sources)),

@@ -1,7 +1,7 @@
 import 'server-only';
 import { isSystem } from '@/lib/base/systems';
 import { followLock, whyLocksUnchecked } from '@/lib/services/ensemble/locks/lock-monitor';
-import { whySystemUnchecked } from '../../lenses/problems';
+import { whySystemUnchecked } from '../../lenses/system-gap';
 import { whyQueueUnchecked } from '../facts/queue-monitor';
 import { whyQuotaUnchecked } from '../facts/quota-uses';
 import { checkGap } from './check-gap';
@@ -29,8 +29,8 @@ import { backupGap, historyGap, recorderGap, taskGap } from './task-gaps';
 /** The readings that `needs` names in problem-rules.ts, each with the test for whether it is missing. */
 
 /** A lens keeps the findings that it has seen until a reading shows that they are over. */
-const systemGap: ReadingGap = (cluster, { kind, from = null, isSeen }) =>
-  isSeen || !isSystem(kind) ? null : whySystemUnchecked(cluster, kind, from);
+const systemGap: ReadingGap = (cluster, { kind, target, from, isSeen }) =>
+  isSeen || !isSystem(kind) ? null : whySystemUnchecked(cluster, kind, { target, from });
 
 const queueGap: ReadingGap = (cluster, { from: [path] = [] }, now) =>
   path === undefined ? null : whyQueueUnchecked(cluster, path, now);

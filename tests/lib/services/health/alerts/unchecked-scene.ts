@@ -23,6 +23,7 @@ import { startWebhook, type ReceivedAlert, type Webhook } from '../../../../supp
 const roles = [
   { name: 'admins', who: ['user:admin'], can: ['all'] },
   { name: 'team', who: ['user:team'], on: { paths: ['/kafka/**'] }, can: ['read'] },
+  { name: 'order', who: ['user:order'], on: { paths: ['/dubbo/mall.order*/**'] }, can: ['read'] },
   { name: 'others', who: ['user:other'], on: { paths: ['/other/**'] }, can: ['read'] },
 ];
 

@@ -30,8 +30,28 @@ function commandWords({ next, command }: SystemFinding): Record<string, string> 
   };
 }
 
-const beginsWithSubject = ({ subject, application, is }: SystemFinding): boolean =>
-  [subject, application].some((name) => name !== null && is.en.toLowerCase().startsWith(name.toLowerCase()));
+/** They are stored with the problem, and decide what a role sees of it (shown-systems.ts). */
+function disclosureWords({ subject, disclosure, paths }: SystemFinding): Record<string, string> {
+  if (subject === null) return {};
+  if (disclosure === null) return { subject };
+  const { verdict, isWhole } = disclosure;
+  const namedIn = new Set(disclosure.namedIn ?? paths);
+  return {
+    subject,
+    verdictEn: verdict.en,
+    verdictZh: verdict.zh,
+    whole: isWhole ? 'yes' : 'no',
+    ...(!paths.every((path) => namedIn.has(path)) && { namedIn: [...namedIn].join('\n') }),
+  };
+}
+
+function beginsWithSubject({ subject, application, is }: SystemFinding): boolean {
+  const text = is.en.toLowerCase();
+  const starts = [text, text.replace(/^(?:an?|the) /, '')];
+  return [subject, application].some(
+    (name) => name !== null && starts.some((one) => one.startsWith(name.toLowerCase())),
+  );
+}
 
 /** A finding that begins with its subject or names its system needs no label before it, at most its root after it. */
 function namedIn(finding: SystemFinding): 'yes' | 'root' | 'no' {
@@ -75,6 +95,7 @@ export function systemProblemOf(system: System, found: readonly SystemFinding[])
       nextEn: advice.en,
       nextZh: advice.zh,
       ...commandWords(worst),
+      ...disclosureWords(worst),
       others: subject === null && found.length > 1 ? String(found.length - 1) : 'no',
     },
     origin: { place: { path: root, count: 0, watches: null }, client: null },
