@@ -17,7 +17,8 @@ export const slowFiles = {
     parser-process/simple-text subtree/pace-control subtree/usage values/hostile values/messages`,
   'lib/launch': 'dev-restart',
   'lib/lenses': `
-    bad-input dubbo-registry kafka large-clickhouse large-data-platforms large-registries references unread`,
+    bad-input dubbo-registry kafka kafka-subjects large-clickhouse large-data-platforms large-registries
+    references unread`,
   'lib/recipes': 'examples groups locks recipes',
   'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
@@ -40,7 +41,7 @@ export const slowFiles = {
     snapshots/upload users/users`,
   'lib/services/health': `
     alerts/unchecked-console alerts/unchecked-kinds alerts/unchecked-members alerts/unchecked-systems
-    alerts/watch-messages checks/checks diagnosis/checks-off
+    alerts/kafka-outages alerts/watch-messages checks/checks checks/znode-problems diagnosis/checks-off
     diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents
     diagnosis/impact diagnosis/latency diagnosis/missing-members diagnosis/quota-uses diagnosis/slow-impact
     diagnosis/slow-probes dubbo-service lens-sessions lenses lenses-new lenses-recorded lenses-watched

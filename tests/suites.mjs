@@ -166,7 +166,7 @@ export const suites = {
     about: 'Real systems under their lenses',
     share: 4,
     needs: ['lensSystems', 'root'],
-    files: { e2e: 'lens*', interop: 'console-dubbo-answer', lenses: '*' },
+    files: { e2e: 'lens*', interop: 'console-dubbo-answer console-unreadable-znodes', lenses: '*' },
   },
   login: {
     about: 'Logins, roles, tokens, the audit log and MCP',
