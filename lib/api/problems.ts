@@ -99,7 +99,7 @@ export type Difference = z.infer<typeof difference>;
 export const silence = z.strictObject({
   kind: problemKind,
   member: z.string().nullable(),
-  /** For a check: one of its znodes. Without it, the silence covers all. */
+  /** For a check: one of its znodes, or empty for its problem without a znode. Without it, the silence covers all. */
   target: z.string().optional(),
   until: epochMs,
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { silenceCovers } from '@/lib/api/silences';
+import { silenceCovers, silenceOf } from '@/lib/api/silences';
 import { alertEntry, alertTargetOf } from '@/lib/config/alert-targets';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { silencedLabels } from '@/lib/services/health/alerts/alertmanager-labels';
@@ -259,9 +259,16 @@ test('a silence covers its own subject, or all if it names none, in the console 
     { kind: 'dubbo', member: null },
     { kind: 'check', member: 'ready' },
     { kind: 'check', member: 'ready', target: '/one' },
+    silenceOf({ kind: 'check' as const, member: null, check: 'ready', words: { unread: 'yes' } }),
   ] as const;
-  const problems = [down('pay'), down('cart'), znodeOfCheck('/one'), znodeOfCheck('/two')];
-  const expected = [['pay'], ['pay', 'cart'], ['/one', '/two'], ['/one']];
+  const problems = [
+    down('pay'),
+    down('cart'),
+    znodeOfCheck('/one'),
+    znodeOfCheck('/two'),
+    { ...ofMembers('check'), check: 'ready' },
+  ];
+  const expected = [['pay'], ['pay', 'cart'], ['/one', '/two', undefined], ['/one'], [undefined]];
   const covered = (covers: (silence: (typeof silences)[number], problem: Condition) => boolean) =>
     silences.map((silence) => problems.filter((one) => covers(silence, one)).map(({ target }) => target));
   expect(covered(silenceCovers)).toEqual(expected);
