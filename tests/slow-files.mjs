@@ -40,7 +40,7 @@ export const slowFiles = {
     assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
     snapshots/upload users/users`,
   'lib/services/health': `
-    alerts/outage-model alerts/unchecked-console alerts/unchecked-kinds alerts/unchecked-members alerts/unchecked-systems
+    alerts/outage-model alerts/silences alerts/unchecked-console alerts/unchecked-kinds alerts/unchecked-members alerts/unchecked-systems
     alerts/kafka-outages alerts/watch-messages checks/checks checks/znode-problems diagnosis/checks-off
     diagnosis/generated/clients/calm diagnosis/generated/clients/experience diagnosis/generated/incidents
     diagnosis/impact diagnosis/latency diagnosis/missing-members diagnosis/quota-uses diagnosis/slow-impact

@@ -24,7 +24,8 @@ const roles = [
   { name: 'admins', who: ['user:admin'], can: ['all'] },
   { name: 'team', who: ['user:team'], on: { paths: ['/kafka/**'] }, can: ['read'] },
   { name: 'order', who: ['user:order'], on: { paths: ['/dubbo/mall.order*/**'] }, can: ['read'] },
-  { name: 'others', who: ['user:other'], on: { paths: ['/other/**'] }, can: ['read'] },
+  { name: 'operators', who: ['user:operator'], can: ['members'] },
+  { name: 'others', who: ['user:other', 'user:operator'], on: { paths: ['/other/**'] }, can: ['read'] },
 ];
 
 /** One of our servers, and a console with a webhook and a Slack target that can restart with its data. */
