@@ -64,7 +64,7 @@ describe.each(Object.entries(generators))('%s', (system, generate) => {
       expect(found, `${names.join(', ')} in: ${texts.join('\n')}`).toBeDefined();
       if (names.includes('persistent')) expect(found).not.toContain('expire');
       expect(factsOf(seen)).toMatchObject(facts);
-      if (system !== 'curator' && system !== 'dubbo') expectSubjects(seen);
+      if (system !== 'curator') expectSubjects(seen);
       expectWholeTexts(seen);
     }
   });

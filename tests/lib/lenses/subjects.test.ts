@@ -15,13 +15,10 @@ async function subjectsIn(tree: Tree): Promise<string[]> {
 const without = (tree: Tree, pattern: RegExp): Tree =>
   Object.fromEntries(Object.entries(tree).filter(([path]) => !pattern.test(path)));
 
-test.each(examples.filter(({ system }) => system !== 'dubbo'))(
-  'each outage of a broken $system has a subject',
-  async ({ system }) => {
-    const findings = (await seenIn(exampleTree(system, 'broken'))).flatMap((seen) => seen.findings);
-    expect(findings.filter(({ tone, subject }) => tone === 'danger' && subject === undefined)).toEqual([]);
-  },
-);
+test.each(examples)('each outage of a broken $system has a subject', async ({ system }) => {
+  const findings = (await seenIn(exampleTree(system, 'broken'))).flatMap((seen) => seen.findings);
+  expect(findings.filter(({ tone, subject }) => tone === 'danger' && subject === undefined)).toEqual([]);
+});
 
 test('Solr: a collection is down only once no replica answers queries', async () => {
   const { tree } = solr(() => 0);
