@@ -60,7 +60,7 @@ async function inPage(url: string, work: (page: Page) => Promise<void>, locale =
   }
 }
 
-const offline = 'Topic orders is down. No partition has a leader';
+const offline = 'Topic orders is partly down. 1 partition has no leader: orders-0';
 
 test('the overview reports Kafka’s problem and lists both systems', () =>
   inPage(pagePaths.overview('main'), async (page) => {
@@ -85,7 +85,8 @@ test('the page shows the repair command, and links to the znodes', () =>
 test('the page shows the Kafka problem in Chinese', () =>
   inPage(
     pagePaths.systems('main', { system: 'kafka', root: '/kafka' }),
-    async (page) => void (await page.getByText('Topic orders 不可用').first().waitFor()),
+    async (page) =>
+      void (await page.getByText('Topic orders 部分不可用，1 个分区没有 Leader：orders-0').first().waitFor()),
     'zh-CN',
   ));
 
