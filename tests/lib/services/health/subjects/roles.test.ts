@@ -8,6 +8,7 @@ import { Reading } from '@/lib/lenses/reading';
 import { problemWithin } from '@/lib/services/health/diagnosis/shown-problems';
 import { systemFindingsWithin } from '@/lib/services/health/diagnosis/facts/system-facts';
 import { sentences } from '../../../../support/lens-tree';
+import { kafkaOf, topicOf } from '../../../../support/lens-trees/kafka';
 import { loginWith } from '../../../../support/people';
 import { consumerOf, interfaceOf, merged, registryOf } from './registry';
 import { problemsFrom, Rounds, textsOf } from './rounds';
@@ -103,6 +104,16 @@ test('a team sees that a consumer asks for a missing version of its interface', 
   expect(Object.values(textsOf(seenBy(rounds, viewerOf('/dubbo/mall.order*/**'))))).toEqual([
     `${api}:2.0.0 has no provider. 1 consumer asks for it, and order-service offers 1.0.0`,
   ]);
+});
+
+test('a role on a Kafka topic learns that it has a problem, and nothing of the brokers', async () => {
+  const offline = (name: string) =>
+    topicOf(name, { partitions: [[2]], states: { 0: { leader: -1, isr: [2] } } });
+  const rounds = new Rounds();
+  await rounds.settle(kafkaOf([1], [offline('orders'), offline('payments')]));
+  const seen = seenBy(rounds, viewerOf('/brokers/topics/orders/**'));
+  expect(textsOf(seen)).toEqual({ 'kafka topic orders': 'topic orders has a problem' });
+  expect(JSON.stringify(seen)).not.toMatch(/payments|broker 2|\.sh/i);
 });
 
 test('only the console itself gets all paths', async () => {
