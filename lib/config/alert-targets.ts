@@ -202,6 +202,16 @@ function urlsOf(entry: AlertEntry): readonly string[] {
   return entry.type === 'alertmanager' ? [...new Set(entry.urls)] : [];
 }
 
+/** The rest of an entry decides where its secret goes. */
+export const withoutRouting = (entry: AlertEntry): object => ({
+  ...entry,
+  name: undefined,
+  clusters: undefined,
+  paths: undefined,
+  applications: undefined,
+  least: undefined,
+});
+
 /** `secretOf` reads the variable or file, checks the text with `validate`, and reports errors. */
 export function alertTargetOf(
   entry: AlertEntry,

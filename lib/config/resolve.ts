@@ -23,7 +23,7 @@ import { listedClusters } from './listed-clusters';
 import type { ClusterSettings, ClusterTls, ConsoleSettings, DisabledFileCluster } from './settings';
 import { pemOf } from './tls';
 import { z } from 'zod';
-import { alertTargetOf } from './alert-targets';
+import { alertTargetOf, withoutRouting } from './alert-targets';
 import { heartbeatOf } from './resolve-heartbeat';
 import { archiveOf } from './resolve-archive';
 import { defaultAudit } from './audit-schema';
@@ -222,14 +222,7 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueColle
 
 function alertsOf(inputs: ConfigInputs, collect: ConfigIssueCollector): ConsoleSettings['alerts'] {
   return (inputs.file?.content.alerts ?? []).flatMap((entry, index) => {
-    const owned = ownedBy(inputs, {
-      ...entry,
-      name: undefined,
-      clusters: undefined,
-      paths: undefined,
-      applications: undefined,
-      least: undefined,
-    });
+    const owned = ownedBy(inputs, withoutRouting(entry));
     const target = alertTargetOf(entry, (reference, validate) =>
       secretOf(reference, `alerts[${index}]`, owned, collect, validate),
     );

@@ -5,7 +5,7 @@ import { createTranslator } from 'use-intl/core';
 import { type ProblemKind, problemKindNames } from '@/lib/api/problem-kinds';
 import { problems } from '@/lib/i18n/en/problems';
 import { evidence } from '@/lib/i18n/en/server/evidence';
-import { noCluster } from '@/lib/services/health/alerts/rounds';
+import { noCluster } from '@/lib/services/health/alerts/notices';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
 import type { Cause } from '@/lib/services/health/diagnosis/evidence/candidates';
 import { root } from '../support/project-files.mjs';

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
-import type { Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
 import { startChild } from '../support/child';
 import { cluster, type ServicesHost, startServices } from '../support/console-host';
 import { startMailServer, type MailServerOptions } from '../support/mail-server';

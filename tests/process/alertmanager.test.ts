@@ -7,7 +7,7 @@ import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { succession } from '@/lib/services/bulk/archive/succession';
 import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { Delivery, type RoundContext } from '@/lib/services/health/alerts/delivery';
-import type { Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
 import { activeSilences, silence } from '@/lib/services/health/alerts/silences';
 import { startChild, type Child } from '../support/child';
 import { cluster, type ServicesHost, startServices } from '../support/console-host';

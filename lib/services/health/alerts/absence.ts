@@ -13,7 +13,7 @@ import { readingGaps } from '../diagnosis/unchecked/reading-gaps';
 import { PeriodStore } from '../periods/period-store';
 import { isApprovalKind } from './approval-alerts';
 import { consoleGapOf } from './console-problems';
-import { keyOf, noCluster, type Condition } from './rounds';
+import { keyOf, noCluster, type Condition } from './notices';
 
 /** Decides whether a reading shows that a condition is over, if it is no longer reported. */
 

@@ -1,22 +1,9 @@
 import { isOutageKind, problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Unchecked } from '@/lib/api/problems';
 import { uncheckedMs } from '@/lib/base/unchecked';
-import type { Absence, Condition } from './rounds';
+import type { Absence, Condition, Sent } from './notices';
 
 /** The state of one alert at one receiver, and how a round changes it. Pure. */
-
-/** What the receiver knows of an alert. */
-export interface Sent {
-  /** The highest severity that it accepted. With a `degree`, it is the last one, and `wasCritical` has the highest. */
-  readonly tone: Condition['tone'];
-  readonly degree?: number | undefined;
-  readonly wasCritical?: boolean | undefined;
-  readonly incident: string;
-  /** It knows of no current failure of this check or these znodes, so the next one is sent. */
-  readonly cannotRun?: boolean | undefined;
-  /** The last message to people about the incident, which its end repeats. */
-  readonly headline?: string | undefined;
-}
 
 export interface AlertState {
   readonly condition: Condition;

@@ -1,7 +1,7 @@
 import { silenceSubject } from '@/lib/api/problem-kinds';
 import { isSystem } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { noCluster, type Condition } from './rounds';
+import { noCluster, type Condition } from './notices';
 import type { ClusterSilence } from './silences';
 
 /**

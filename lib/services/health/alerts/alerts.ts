@@ -22,7 +22,7 @@ import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
 import { allConditions, conditionOf } from './conditions';
 import { ongoingConsoleOutage, ongoingOutage, worksAgain } from './ongoing-outage';
-import { noCluster, type Condition } from './rounds';
+import { noCluster, type Condition } from './notices';
 import { activeSilences, type ClusterSilence } from './silences';
 import { disabledAmong } from './stored-data-problems';
 import { activeTargets } from './targets';

@@ -4,7 +4,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { linkTo } from './links';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 import type { JobRecord } from '@/lib/services/bulk/jobs/store/job-store';
 import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 

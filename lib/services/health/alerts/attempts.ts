@@ -1,4 +1,4 @@
-import { keyOf, type Notice } from './rounds';
+import { keyOf, type Notice } from './notices';
 
 /** Retries failed deliveries with exponential backoff, or at once if there is a new notice. Pure. */
 

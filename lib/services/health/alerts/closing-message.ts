@@ -2,7 +2,7 @@ import type { Span } from '@/lib/api/availability';
 import { formatDuration } from '@/lib/base/format';
 import { totalOutages } from './alert-state';
 import { pastSentenceOf } from './past-sentences';
-import type { Condition, Lifetime, Notice } from './rounds';
+import type { Condition, Lifetime, Notice } from './notices';
 
 /** Writes the message that reports the end of an incident to people. Pure. */
 

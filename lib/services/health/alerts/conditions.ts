@@ -17,7 +17,7 @@ import { shortNamesOf } from '../recovery/short-names';
 import { approvalConditions } from './approval-alerts';
 import { isMemberFailure } from './incident-messages';
 import { linkTo } from './links';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 import { alertTextOf, shortTextOf } from './sentences';
 
 /** Returns the znodes that a problem of single znodes or locks is about. */

@@ -31,7 +31,7 @@ import {
   consoleReplacedProblems,
   consoleRestoredProblems,
 } from './archive-problems';
-import { noCluster } from './rounds';
+import { noCluster } from './notices';
 import {
   clusterFileProblems,
   databaseProblems,

@@ -15,7 +15,8 @@ import { Attempts } from './attempts';
 import type { Recovery } from './closing-message';
 import { digestForPeople } from './incident-messages';
 import { DeliveryResults, failureOf } from './results';
-import { AlertRounds, noCluster, type Absence, type Condition, type Notice } from './rounds';
+import { noCluster, type Absence, type Condition, type Notice } from './notices';
+import { AlertRounds } from './rounds';
 import {
   countThatFits,
   firstOfEachCluster,

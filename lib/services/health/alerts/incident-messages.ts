@@ -1,7 +1,7 @@
 import { isOutageKind, problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
 import { groupBy } from '@/lib/base/group-by';
 import { totalOutages } from './alert-state';
-import { keyOf, type Condition, type Lifetime, type Notice, type SentAlert } from './rounds';
+import { keyOf, type Condition, type Lifetime, type Notice, type SentAlert } from './notices';
 
 /**
  * Reduces notices to the messages that people read. An incident of a cluster's members has one start and one end, and

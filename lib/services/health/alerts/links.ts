@@ -2,7 +2,7 @@ import 'server-only';
 import os from 'node:os';
 import { consoleHost } from '@/lib/config/host';
 import { isWildcardHost } from '@/lib/base/listen-host';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 
 /** The console's own address, for links if `publicUrl` is not set. A proxy in front of the console makes it wrong. */
 export function assumedUrl(): string {

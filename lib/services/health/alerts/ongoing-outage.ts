@@ -2,7 +2,7 @@ import { isOutageKind } from '@/lib/api/problem-kinds';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { stallEffects } from '../diagnosis/detectors/clients/recurring-stalls';
 import { isApprovalKind } from './approval-alerts';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 
 /**
  * A problem also disappears when things get worse: it changes its kind, or can no longer be measured. So an alert ends

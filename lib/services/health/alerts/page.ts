@@ -12,7 +12,7 @@ import { PeriodStore } from '../periods/period-store';
 import { consoleProblemWithin, withConsoleProblems } from './console-problems';
 import { heartbeatView } from './heartbeat';
 import { assumedUrl } from './links';
-import { keyOf, noCluster } from './rounds';
+import { keyOf, noCluster } from './notices';
 import { visibleSilences } from './silences';
 import { visibleTargets } from './target-views';
 import { withUncheckedProblems } from './unchecked-problems';

@@ -1,6 +1,6 @@
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { visibleName } from '@/lib/base/visible-name';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 
 /** Names an alert that has ended. A sentence has no figures, because those were true for only a part of its time. Pure. */
 

@@ -4,7 +4,7 @@ import { groupBy } from '@/lib/base/group-by';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { type Refused, sendMail } from './mail';
 import { requestTarget, targetTimeoutMs } from './request';
-import type { Condition, Notice } from './rounds';
+import type { Condition, Notice } from './notices';
 import { utcText } from './sentences';
 
 export type MessageTarget = Exclude<AlertTarget, { type: 'alertmanager' }>;

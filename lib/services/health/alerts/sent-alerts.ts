@@ -6,7 +6,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { consoleHost } from '@/lib/config/host';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { SentAlert } from './rounds';
+import type { SentAlert } from './notices';
 
 /** Stores which alerts each target accepted, so that a restart neither repeats nor loses one. */
 

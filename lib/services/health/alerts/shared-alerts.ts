@@ -1,6 +1,6 @@
 import { isSystem } from '@/lib/base/systems';
 import { compareGravity, endsAfterMs, type AlertState } from './alert-state';
-import type { Absence, Condition } from './rounds';
+import type { Absence, Condition } from './notices';
 
 /**
  * Earlier releases stored one alert for all findings of a system, and one for all znodes of a check. No problem has that

@@ -21,7 +21,7 @@ import { seesCheck } from '../checks/sources';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { PeriodStore } from '../periods/period-store';
-import { noCluster } from './rounds';
+import { noCluster } from './notices';
 
 export type ClusterSilence = Silence & {
   readonly cluster: string;

@@ -8,7 +8,7 @@ import { metricsAreDurable } from '@/lib/services/core/databases/database';
 import { journalAccess, journalIsDurable } from '@/lib/services/core/databases/journal-database';
 import { trackedPeriods } from '../periods/tracked-periods';
 import { damagedDatabases } from '../tasks/database-checks';
-import { noCluster } from './rounds';
+import { noCluster } from './notices';
 
 /** The console's problems with stored data that it cannot use. */
 

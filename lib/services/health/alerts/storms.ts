@@ -1,7 +1,7 @@
 import { groupBy } from '@/lib/base/group-by';
 import { isSystem } from '@/lib/base/systems';
 import { endsAfterMs, firesAfterMs, isCritical } from './alert-state';
-import { keyOf, type Condition, type Notice, type SentAlert } from './rounds';
+import { keyOf, type Condition, type Notice, type SentAlert } from './notices';
 
 /** Makes one message of the subjects of a cluster that fail, or recover, at about the same time. Pure. */
 

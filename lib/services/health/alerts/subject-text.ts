@@ -1,7 +1,7 @@
 import { shortened } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
 import { durationText, type Recovery } from './closing-message';
-import type { Condition, Notice } from './rounds';
+import type { Condition, Notice } from './notices';
 import { withinWords } from './word-limit';
 
 /** Adds to the text of a subject's notice what happened around it: to other subjects, and to ZooKeeper. Pure. */

@@ -7,7 +7,7 @@ import {
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { totalOutages } from './alert-state';
-import type { Condition } from './rounds';
+import type { Condition } from './notices';
 
 /** Selects the problems for a target that is limited to paths or applications. Pure. */
 

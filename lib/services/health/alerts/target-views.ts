@@ -10,7 +10,7 @@ import { currentActor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { Delivery } from './delivery';
 import { linkTo } from './links';
-import { noCluster, type Condition } from './rounds';
+import { noCluster, type Condition } from './notices';
 import { urlsOf } from './sent-alerts';
 import { activeTargets, hasTargetPermission, seesTarget, type ActiveTarget } from './targets';
 

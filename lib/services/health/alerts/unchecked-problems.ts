@@ -5,7 +5,7 @@ import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { PeriodStore } from '../periods/period-store';
-import { keyOf } from './rounds';
+import { keyOf } from './notices';
 import { activeTargets } from './targets';
 
 /** Each has the values of its last period. */

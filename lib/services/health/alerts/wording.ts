@@ -3,7 +3,7 @@ import { alertsPage } from '@/lib/api/problem-page';
 import { withApprovalOutcome } from './approval-alerts';
 import { resolvedText, unresolvedText, type Recovery } from './closing-message';
 import { linkTo } from './links';
-import type { Condition, Notice, SentAlert } from './rounds';
+import type { Condition, Notice, SentAlert } from './notices';
 import { uncheckedSentenceOf } from './sentences';
 import { firingText, withOtherEnds } from './subject-text';
 import { withinWords } from './word-limit';

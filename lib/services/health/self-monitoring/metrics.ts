@@ -7,7 +7,7 @@ import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import { isSwitchBetween } from '@/lib/services/core/probes/reading';
-import { noCluster } from '../alerts/rounds';
+import { noCluster } from '../alerts/notices';
 import { activeTargets, seesTarget } from '../alerts/targets';
 import { withUncheckedProblems } from '../alerts/unchecked-problems';
 import { backgroundProblemsOf } from '../diagnosis/background';

@@ -8,7 +8,7 @@ import type { Recovery } from '@/lib/services/health/alerts/closing-message';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
 import { worksAgain, type OutageMember } from '@/lib/services/health/alerts/ongoing-outage';
 import { pastSentenceOf } from '@/lib/services/health/alerts/past-sentences';
-import type { Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
 /** The last message of an incident, as Slack receives it. */

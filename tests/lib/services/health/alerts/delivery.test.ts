@@ -8,7 +8,7 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
 import { conditionOf } from '@/lib/services/health/alerts/conditions';
-import type { Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
 import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sent-alerts';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';

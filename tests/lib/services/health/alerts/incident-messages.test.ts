@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { digestForPeople } from '@/lib/services/health/alerts/incident-messages';
-import { AlertRounds, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
+import type { Condition, Notice } from '@/lib/services/health/alerts/notices';
+import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 
 /** The messages that a person reads, judged by the problems that really occurred. */
 

@@ -5,7 +5,8 @@ import {
   ongoingOutage,
   type OutageMember,
 } from '@/lib/services/health/alerts/ongoing-outage';
-import { AlertRounds, keyOf, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
+import { keyOf, type Condition, type Notice } from '@/lib/services/health/alerts/notices';
+import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 
 /** The lifecycle of alerts, judged by what really happens to three members and by what one receiver knows. */
 

@@ -153,7 +153,7 @@ async function toggle(account: Account): Promise<void> {
 const some = (maxLength: number) => fc.uniqueArray(fc.nat(subjects.length - 1), { maxLength });
 const step = fc.record({
   toggled: some(5),
-  masked: fc.oneof(fc.constant([]), some(2)),
+  masked: fc.oneof(some(0), some(2)),
   restarts: fc.constantFrom(false, false, false, true),
   rounds: fc.constantFrom(1, 2, 4, 7, 12, 20),
 });
@@ -167,7 +167,7 @@ test.each([133, 134, 135])(
     await plantAll();
     await scene.start();
     const accounts = subjects.map((one) => new Account(one));
-    const calm = { toggled: [], masked: [], restarts: false, rounds: 6 };
+    const calm = { toggled: [] as number[], masked: [] as number[], restarts: false, rounds: 6 };
     for (const { toggled, masked, restarts, rounds } of [
       calm,
       ...(await fc.sample(step, { seed, numRuns: 25 })),
@@ -180,7 +180,7 @@ test.each([133, 134, 135])(
       accounts.forEach((account, index) => {
         if (restarts || account.isMasked) account.readableAt = scene.clock.now();
         if (restarts) account.foundAt = null;
-        account.isMasked = (masked as number[]).includes(index);
+        account.isMasked = masked.includes(index);
       });
       for (let round = 0; round < rounds; round += 1) await runRound(accounts);
     }

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { AlertRounds, type Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
+import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 
 const slow: Condition = {
   cluster: 'c',

@@ -6,7 +6,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { silencedLabels } from '@/lib/services/health/alerts/alertmanager-labels';
 import { conditionOf } from '@/lib/services/health/alerts/conditions';
 import { Delivery, type RoundContext } from '@/lib/services/health/alerts/delivery';
-import type { Condition } from '@/lib/services/health/alerts/rounds';
+import type { Condition } from '@/lib/services/health/alerts/notices';
 import { receiversOf } from '@/lib/services/health/alerts/sent-alerts';
 import { wordCount } from '@/lib/services/health/alerts/word-limit';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';

@@ -14,7 +14,7 @@ import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { consoleAbsenceChecker } from '@/lib/services/health/alerts/absence';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
-import { noCluster } from '@/lib/services/health/alerts/rounds';
+import { noCluster } from '@/lib/services/health/alerts/notices';
 import { activeTargets } from '@/lib/services/health/alerts/targets';
 import { startDiskMonitor } from '@/lib/services/health/storage/disk-monitor';
 import { mayBecomeTrend } from '@/lib/services/health/storage/filling';

@@ -2,7 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs, hourMs } from '@/lib/base/duration';
 import { digestForPeople } from '@/lib/services/health/alerts/incident-messages';
-import { AlertRounds, type Absence, type Condition, type Notice } from '@/lib/services/health/alerts/rounds';
+import type { Absence, Condition, Notice } from '@/lib/services/health/alerts/notices';
+import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 
 const why = { en: 'a mask hides /kafka', zh: '' };
 const noEvidence: Absence = { noEvidence: why };
