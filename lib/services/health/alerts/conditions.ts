@@ -17,7 +17,7 @@ import { shortNamesOf } from '../recovery/short-names';
 import { approvalConditions } from './approval-alerts';
 import { isMemberFailure } from './incident-messages';
 import { linkTo } from './links';
-import type { Condition } from './notices';
+import { downDegree, type Condition } from './notices';
 import { alertTextOf, shortTextOf } from './sentences';
 
 /** Returns the znodes that a problem of single znodes or locks is about. */
@@ -37,9 +37,9 @@ const countWords: Readonly<Partial<Record<ProblemKind, string>>> = {
 };
 
 function degreeOf({ kind, value, isDown, words }: Problem): number | undefined {
-  if (isSystem(kind)) return Number(isDown === true);
+  if (isDown) return downDegree;
   if (kind === 'unlistedDown') return value;
-  const word = countWords[kind];
+  const word = isSystem(kind) ? 'others' : countWords[kind];
   return word === undefined ? undefined : Number(words?.[word]) || 0;
 }
 
@@ -85,7 +85,7 @@ const subtreesMax = 20;
 /** The alert of a subject is about all its findings, not only the one that it shows. */
 function withFindings(system: System, shown: Condition, findings: readonly SystemFinding[]): Condition {
   // A subject is not up again while its outage cannot be checked.
-  const condition = findings.some(({ isDown }) => isDown) ? { ...shown, degree: 1 } : shown;
+  const condition = findings.some(({ isDown }) => isDown) ? { ...shown, degree: downDegree } : shown;
   const paths = [...new Set(findings.flatMap(({ from }) => from ?? []))].sort();
   const isWhole =
     paths.length === 0 || paths.length > subtreesMax || findings.some(({ from }) => from === null);

@@ -7,6 +7,9 @@ import type { LocalizedText } from '@/lib/base/localized-text';
 /** The `cluster` of the console's own problems. */
 export const noCluster = '';
 
+/** The `degree` of a subject that is down. It exceeds every count. */
+export const downDegree = 1e9;
+
 export type Condition = Pick<
   Problem,
   'tone' | 'member' | 'check' | 'target' | 'since' | 'unchecked' | 'application' | 'isDown' | 'affected'
@@ -29,7 +32,7 @@ export type Condition = Pick<
   readonly paths?: readonly string[] | undefined;
   /** It is the outage of a cluster's only server. */
   readonly stopsCluster?: boolean | undefined;
-  /** Orders the readings of one severity: 1 if a subject is down, or a count, as of missing voters or stuck locks. */
+  /** Orders the readings of one severity: `downDegree`, or a count, as of missing voters or stuck locks. */
   readonly degree?: number | undefined;
   /** A less severe finding behind an unchecked one. It can still open the alert. */
   readonly checked?: Condition | undefined;

@@ -1,6 +1,7 @@
-import { isOutageKind } from '@/lib/api/problem-kinds';
+import { isOutageKind, problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { JudgedMember } from '@/lib/services/core/probes/quorum';
 import { stallEffects } from '../diagnosis/detectors/clients/recurring-stalls';
+import { ruleOf } from '../diagnosis/problem-rules';
 import { isApprovalKind } from './approval-alerts';
 import type { Condition } from './notices';
 
@@ -17,6 +18,17 @@ export type OutageMember = Pick<JudgedMember, 'name' | 'presence'> & {
 /** A member that hides its role gives no better evidence than an answer. */
 const responds = ({ contact }: OutageMember): boolean =>
   contact.kind === 'serves' || contact.kind === 'hidesRole';
+
+/** The diagnosis leaves out the effects of a member's problem, so it cannot show their end. */
+function effectsOf(current: readonly Condition[]): (alert: Condition) => boolean {
+  const causes = current.filter(({ kind }) => problemKinds[kind as ProblemKind]?.verdict === 'members');
+  return ({ kind, member }) =>
+    causes.some((cause) => {
+      const { explains = [], explainsAll = [] } = ruleOf(cause.kind as ProblemKind) ?? {};
+      const isOwn = member !== null && member === cause.member;
+      return [...explainsAll, ...(isOwn ? explains : [])].some((one) => one === kind);
+    });
+}
 
 /** Returns a function that checks whether an outage keeps an alert of this cluster open. `current` are its problems. */
 export function ongoingOutage(
@@ -35,9 +47,12 @@ export function ongoingOutage(
   const recurs = current.some(({ kind }) => kind === 'recurringStalls');
   const isPartOfSeries = (kind: string) =>
     recurs && (isOutageKind(kind) || stallEffects.some((one) => one === kind));
-  return ({ kind, member }) =>
-    !isApprovalKind(kind) &&
-    (isClusterOut || isPartOfSeries(kind) || (member !== null && affected.has(member)));
+  const isEffect = effectsOf(current);
+  return (alert) => {
+    const { kind, member } = alert;
+    const isOfAffected = member !== null && affected.has(member);
+    return !isApprovalKind(kind) && (isClusterOut || isPartOfSeries(kind) || isOfAffected || isEffect(alert));
+  };
 }
 
 /** Returns a function that checks whether an alert's member or cluster is seen to work, without any other outage. */

@@ -15,7 +15,7 @@ import { assumedUrl } from './links';
 import { keyOf, noCluster } from './notices';
 import { visibleSilences } from './silences';
 import { visibleTargets } from './target-views';
-import { withUncheckedProblems } from './unchecked-problems';
+import { uncheckedProblems, withUncheckedProblems } from './unchecked-problems';
 
 const pastDays = 30;
 const pastMax = 200;
@@ -47,7 +47,8 @@ export function alertsPage(cluster: ClusterSettings): AlertsResponse {
   const { id } = cluster;
   const now = clock.now();
   const viewer = currentViewer(id);
-  const problems = withConsoleProblems(withUncheckedProblems(problemsOf(cluster, viewer), id, viewer), id);
+  const found = withConsoleProblems(withUncheckedProblems(problemsOf(cluster, viewer), id, viewer), id);
+  const problems = [...found, ...uncheckedProblems(noCluster, found, (one) => consoleProblemWithin(one, id))];
   const past = [
     ...pastProblems(id, now, problems, (problem) => problemWithin(problem, viewer)),
     ...pastProblems(noCluster, now, problems, (problem) => consoleProblemWithin(problem, id)),

@@ -18,7 +18,15 @@ import {
   uncheckedNotAfter,
   type AlertState,
 } from './alert-state';
-import { keyOf, type Absence, type Condition, type Notice, type Sent, type SentAlert } from './notices';
+import {
+  downDegree,
+  keyOf,
+  type Absence,
+  type Condition,
+  type Notice,
+  type Sent,
+  type SentAlert,
+} from './notices';
 import { SharedAlerts } from './shared-alerts';
 
 /**
@@ -39,7 +47,7 @@ const incidentId = (name: string, at: number): string =>
 
 function easingOf(due: Condition, sent: Sent | null): Notice['eased'] {
   if (sent === null || due.degree === undefined || compareGravity(due, sent) >= 0) return undefined;
-  return due.target !== undefined && sent.degree === 1 && due.degree === 0 ? 'up' : 'milder';
+  return sent.degree === downDegree && due.degree < downDegree ? 'up' : 'milder';
 }
 
 /** Firing notices come first, so that the incident never seems to be over in between. */

@@ -9,7 +9,11 @@ import { keyOf } from './notices';
 import { activeTargets } from './targets';
 
 /** Each has the values of its last period. */
-function uncheckedProblems(cluster: string, current: readonly Problem[], viewer: Viewer): Problem[] {
+export function uncheckedProblems(
+  cluster: string,
+  current: readonly Problem[],
+  within: (problem: Problem) => Problem | null,
+): Problem[] {
   const listed = new Set(current.map((problem) => keyOf({ ...problem, cluster })));
   const alerts = activeTargets()
     .flatMap(({ delivery }) => (delivery.covers(cluster) ? delivery.uncheckedAlerts() : []))
@@ -17,7 +21,7 @@ function uncheckedProblems(cluster: string, current: readonly Problem[], viewer:
   return [...new Map(alerts.map((alert) => [keyOf(alert), alert])).values()].flatMap((alert) => {
     const period = new PeriodStore(metricsDatabase()).last(cluster, alert.kind, subjectOf(alert));
     if (period === null) return [];
-    return problemWithin({ ...period.problem, tone: alert.tone, unchecked: alert.unchecked }, viewer) ?? [];
+    return within({ ...period.problem, tone: alert.tone, unchecked: alert.unchecked }) ?? [];
   });
 }
 
@@ -31,6 +35,9 @@ export function withUncheckedProblems(
   viewer: Viewer,
   isWanted: (problem: Problem) => boolean = () => true,
 ): Problem[] {
-  const all = [...current, ...uncheckedProblems(cluster, current, viewer).filter(isWanted)];
+  const all = [
+    ...current,
+    ...uncheckedProblems(cluster, current, (one) => problemWithin(one, viewer)).filter(isWanted),
+  ];
   return all.sort((one, other) => Number(other.tone === 'danger') - Number(one.tone === 'danger'));
 }

@@ -177,7 +177,14 @@ const rules = {
   heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode, needs: 'answerBytes' },
   passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient, needs: 'connects' },
   repeatedElections: { detect: repeatedElections, reveals: 'members', needs: 'epoch' },
-  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay', origin: 'load', needs: 'fsyncTimes' },
+  slowDisk: {
+    detect: slowness,
+    reveals: 'members',
+    explainsAll: ['slowWrites', 'slowReads'],
+    inRestart: 'delay',
+    origin: 'load',
+    needs: 'fsyncTimes',
+  },
   slowNetwork: {
     detect: slowness,
     reveals: 'members',
@@ -188,6 +195,7 @@ const rules = {
   hangs: {
     detect: slowness,
     reveals: 'members',
+    explainsAll: ['slowWrites', 'slowReads'],
     inRestart: 'delay',
     origin: 'load',
     isTimed: true,

@@ -226,3 +226,13 @@ test('an outage that changes its kind fires 30 s after it began, and a shorter o
   };
   expect([kindsAfter(27), kindsAfter(32)]).toEqual([[], ['noLeader']]);
 });
+
+test('slow writes are not resolved while a slow disk is reported in their place', () => {
+  const members = names.map((name) => ({ name, presence: 'serving', contact: { kind: 'serves' } }) as const);
+  const isKept = (cause: Condition, alert: Condition): boolean => ongoingOutage(members, [cause])(alert);
+  const writes = problem('slowWrites', null);
+  expect(isKept(problem('slowDisk', 'zk1'), writes)).toBe(true);
+  expect(isKept(problem('slowReads', 'zk1'), problem('slowWrites', 'zk1'))).toBe(true);
+  expect(isKept(problem('slowReads', 'zk1'), problem('slowWrites', 'zk2'))).toBe(false);
+  expect(isKept(problem('settingsDiffer', 'zk1'), writes)).toBe(false);
+});

@@ -127,11 +127,23 @@ test('a critical finding does not hide the outage of its own application', async
 
 test.each([
   ['stuckQueue', { others: 'no' }, { others: '1' }, 'and 1 other queue'],
+  ['kafka', { en: 'x', others: 'no' }, { en: 'x', others: '1' }, '1 more problem'],
   ['drift', { more: 'no' }, { more: '2' }, '2 saved comparisons'],
   ['notCompared', { more: 'no' }, { more: '1' }, 'nor could 1 other'],
 ] as const)('a standing %s hides no second one', async (kind, one, two, counted) => {
   const found = (words: object) => {
-    const given = { path: '/jobs', comparison: 'daily', fault: 'x', several: 'no', ...words };
+    const given = {
+      system: 'Kafka',
+      named: 'no',
+      zh: 'x',
+      nextEn: '',
+      nextZh: '',
+      path: '/jobs',
+      comparison: 'daily',
+      fault: 'x',
+      several: 'no',
+      ...words,
+    };
     return [finding('', '', { kind, target: undefined, tone: 'warn', against: 1, words: given })];
   };
   await pass(120, found(one));

@@ -56,6 +56,7 @@ test.each([
   expect(await failFor(130, before, kind)).toEqual(['firing']);
   await scene.restart(async () => before.stop());
   expect(await scene.rounds(120, kind)).toEqual([]);
+  expect((await scene.page()).problems.find((one) => one.kind === kind)?.unchecked).toBeDefined();
   const task = new Task('rare', options);
   onTestFinished(() => task.stop());
   expect(await failFor(10, task, kind)).toEqual([]);
