@@ -1,5 +1,6 @@
 import 'server-only';
 import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
+import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -48,7 +49,10 @@ export function alertsPage(cluster: ClusterSettings): AlertsResponse {
   const now = clock.now();
   const viewer = currentViewer(id);
   const found = withConsoleProblems(withUncheckedProblems(problemsOf(cluster, viewer), id, viewer), id);
-  const problems = [...found, ...uncheckedProblems(noCluster, found, (one) => consoleProblemWithin(one, id))];
+  const problems = [
+    ...found,
+    ...uncheckedProblems(noCluster, found, (one) => consoleProblemWithin(one, id)),
+  ].sort(byUrgency);
   const past = [
     ...pastProblems(id, now, problems, (problem) => problemWithin(problem, viewer)),
     ...pastProblems(noCluster, now, problems, (problem) => consoleProblemWithin(problem, id)),

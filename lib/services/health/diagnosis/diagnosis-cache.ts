@@ -10,15 +10,6 @@ import type { Facts } from './facts/facts';
 const keptMs = 15_000;
 const diagnosesMax = 16;
 
-const findingIds = new WeakMap<object, number>();
-let lastId = 0;
-
-/** The findings of systems can fill megabytes, and stay the same objects until the next round. */
-function idOf(finding: object): number {
-  if (!findingIds.has(finding)) findingIds.set(finding, (lastId += 1));
-  return findingIds.get(finding)!;
-}
-
 /** `quotasAt` is the current time until the quotas have been read. */
 const keyPart = (name: string, value: unknown): unknown =>
   name === 'quotasAt' ? undefined : typeof value === 'bigint' ? String(value) : value;
@@ -30,6 +21,8 @@ export class DiagnosisCache<Derived extends Partial<Facts>> {
     readonly facts: Derived;
   } | null = null;
   private readonly diagnoses = new Map<string, readonly Problem[]>();
+  private readonly findingIds = new WeakMap<object, number>();
+  private lastId = 0;
 
   /** Returns the facts that were derived from these `sources`, which are compared by identity. */
   derived(sources: readonly unknown[], now: number, derive: () => Derived): Derived {
@@ -52,7 +45,7 @@ export class DiagnosisCache<Derived extends Partial<Facts>> {
       name === 'now' || facts[name] === shared[name]
         ? 0
         : name === 'systems'
-          ? facts.systems.map(idOf)
+          ? facts.systems.map((one) => this.idOf(one))
           : facts[name],
     );
     const key = JSON.stringify(own, keyPart);
@@ -62,5 +55,11 @@ export class DiagnosisCache<Derived extends Partial<Facts>> {
     const found = diagnose(facts);
     this.diagnoses.set(key, found);
     return found;
+  }
+
+  /** The findings of systems can fill megabytes, and stay the same objects until the next round. */
+  private idOf(finding: object): number {
+    if (!this.findingIds.has(finding)) this.findingIds.set(finding, (this.lastId += 1));
+    return this.findingIds.get(finding)!;
   }
 }

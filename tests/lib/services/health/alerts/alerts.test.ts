@@ -225,16 +225,17 @@ test('users see and test only the targets of their clusters, and nobody sees a s
   const seen = async (user: string) => {
     const { targets } = await pageOf(user);
     const { problems } = await overviewOf('a', user);
+    // Both tests ran at once, so either target may have failed first.
     const failing = (problems as AlertsResponse['problems']).flatMap(({ target }) => target ?? []);
-    return [targets?.map(({ name, addresses }) => `${name} ${addresses.length}`), failing];
+    return [targets?.map(({ name, addresses }) => `${name} ${addresses.length}`), failing.sort()];
   };
   expect(await seen('admin')).toEqual([
     ['slack 0', 'of-b 1'],
-    ['slack', 'of-b'],
+    ['of-b', 'slack'],
   ]);
   expect(await seen('reader')).toEqual([
     ['slack 0', 'of-b 0'],
-    ['slack', 'of-b'],
+    ['of-b', 'slack'],
   ]);
   expect(await seen('team')).toEqual([['slack 0'], ['slack']]);
   expect(await seen('app')).toEqual([undefined, []]);
