@@ -48,6 +48,7 @@ export function AlertsFrame({ cluster, tab, actions, children }: AlertsFrameProp
             isCurrent={one === tab}
             count={countOf(data, one)}
             isCalm={one === 'silences'}
+            isCritical={one === 'problems' && data?.problems.some(({ tone }) => tone === 'danger')}
           >
             {t(`tabs.${one}`)}
           </LinkTab>

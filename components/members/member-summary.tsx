@@ -43,7 +43,7 @@ export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
       <div className="flex max-lg:flex-col">
         <EnsemblePicture cluster={cluster} overview={overview} />
         <Table
-          className="min-w-0 grow"
+          className="min-w-0 grow lg:*:h-full"
           label={t('title')}
           columns={columns}
           rows={overview.members}

@@ -24,7 +24,7 @@ interface EventMarksProps {
 }
 
 /** The part of the narrowest chart that a mark takes. */
-const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 7 };
+const markShare = { small: 1 / 5, large: 1 / 16, labelled: 1 / 12 };
 const listedMax = 5;
 
 function rankOf(entry: TimelineEntry): number {

@@ -14,47 +14,61 @@ import { pagePaths } from '@/lib/queries/paths';
 /** An election explains errors that clients have just seen. Older ones are on the Members page. */
 const recentMs = 900_000;
 
+type Departure = NonNullable<LeaderTerm['departure']>;
+
 interface Election {
-  readonly term: LeaderTerm;
-  readonly departure: NonNullable<LeaderTerm['departure']>;
-  /** The previous leader. */
-  readonly before: string;
+  readonly at: number;
+  /** Null behind an address of several members, where only the epoch is known. */
+  readonly change: { readonly leader: string; readonly before: string; readonly departure: Departure } | null;
+  readonly epoch: string;
 }
 
-export function recentElection({ terms: [term, previous], refreshedAt }: OverviewResponse): Election | null {
-  if (!term?.departure || previous === undefined || term.to !== null || refreshedAt - term.from > recentMs)
-    return null;
-  return { term, departure: term.departure, before: previous.leader };
+export function recentElection({
+  terms: [term, previous],
+  events,
+  refreshedAt,
+}: OverviewResponse): Election | null {
+  if (term?.departure && previous !== undefined && term.to === null && refreshedAt - term.from <= recentMs) {
+    const change = { leader: term.leader, before: previous.leader, departure: term.departure };
+    return { at: term.from, change, epoch: '' };
+  }
+  const event = events.find(({ kind, at }) => kind === 'election' && refreshedAt - at <= recentMs);
+  return event === undefined ? null : { at: event.at, change: null, epoch: event.to ?? '' };
 }
 
 export function ElectionRow({
   cluster,
-  term,
-  departure,
-  before,
+  at,
+  change,
+  epoch,
   ...disclosure
 }: Election & Disclosure & { readonly cluster: string }) {
   const { nameOf } = useMemberNames();
   const t = useTranslations('overview');
-  const { locale } = useDisplay();
-  const { cause, writes } = leaderChangeValues(departure, nameOf(before), locale);
+  const title =
+    change === null
+      ? t('events.election', { epoch })
+      : t('problems.elected', { leader: nameOf(change.leader) });
   return (
-    <ProblemRow
-      {...disclosure}
-      tone="note"
-      title={t('problems.elected', { leader: nameOf(term.leader) })}
-      since={term.from}
-      isOver
-    >
-      <p className="text-ink-2">
-        {formatSentences(
-          [t(`terms.cause.${departure.cause}`, cause), writes !== null && t('terms.noWrites', writes)],
-          locale,
-        )}
-      </p>
+    <ProblemRow {...disclosure} tone="note" title={title} since={at} isOver>
+      {change !== null && <DepartureLine departure={change.departure} before={nameOf(change.before)} />}
       <Link href={pagePaths.members(cluster)} className={buttonClass()}>
         {t('problems.pages.members')}
       </Link>
     </ProblemRow>
+  );
+}
+
+function DepartureLine({ departure, before }: { readonly departure: Departure; readonly before: string }) {
+  const t = useTranslations('overview.terms');
+  const { locale } = useDisplay();
+  const { cause, writes } = leaderChangeValues(departure, before, locale);
+  return (
+    <p className="text-ink-2">
+      {formatSentences(
+        [t(`cause.${departure.cause}`, cause), writes !== null && t('noWrites', writes)],
+        locale,
+      )}
+    </p>
   );
 }

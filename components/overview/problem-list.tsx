@@ -25,7 +25,7 @@ export interface ProblemListProps {
 }
 
 /** With these, the charts and the members are still in view on a laptop. */
-const rowsShown = 4;
+const rowsShown = 3;
 
 /** Lists the most urgent problems and notes, and counts the rest. */
 export function ProblemList({ cluster, overview, whatChanged }: ProblemListProps) {

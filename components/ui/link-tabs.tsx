@@ -17,10 +17,19 @@ export interface LinkTabProps {
   /** The number of things in the tab. Unless they are `isCalm`, they need attention. */
   readonly count?: number;
   readonly isCalm?: boolean;
+  readonly isCritical?: boolean;
   readonly children: ReactNode;
 }
 
-export function LinkTab({ href, isCurrent, count = 0, isCalm = false, children }: LinkTabProps) {
+export function LinkTab({
+  href,
+  isCurrent,
+  count = 0,
+  isCalm = false,
+  isCritical = false,
+  children,
+}: LinkTabProps) {
+  const troubleClass = isCritical ? 'bg-danger-soft text-danger-text' : 'bg-warn-soft text-warn-text';
   return (
     <Link
       href={href}
@@ -34,10 +43,7 @@ export function LinkTab({ href, isCurrent, count = 0, isCalm = false, children }
       {count > 0 && (
         <span
           aria-hidden
-          className={cx(
-            'tnum rounded-full px-1.5 text-xs',
-            isCalm ? 'bg-selected text-ink' : 'bg-warn-soft text-warn-text',
-          )}
+          className={cx('tnum rounded-full px-1.5 text-xs', isCalm ? 'bg-selected text-ink' : troubleClass)}
         >
           {count}
         </span>

@@ -305,9 +305,9 @@ test('another critical problem leaves no plain "Healthy"', () => {
 
 test('the first rows begin with their subjects, and the rest are counted', () => {
   show(healthy(...Array.from({ length: 3_000 }, (_, index) => gone(`app-${index}`))));
-  expect(titles()).toEqual([0, 1, 2, 3].map((index) => `app-${index} has no provider.`));
-  fireEvent.click(screen.getByText('Show 50 more of 2,996'));
-  expect(titles()).toHaveLength(54);
+  expect(titles()).toEqual([0, 1, 2].map((index) => `app-${index} has no provider.`));
+  fireEvent.click(screen.getByText('Show 50 more of 2,997'));
+  expect(titles()).toHaveLength(53);
 });
 
 test('a recovered cluster is green and says what happened, but programs still get a warning', () => {
@@ -322,4 +322,10 @@ test('a cluster whose outages keep returning is not green', () => {
   show(healthy(problem('recentOutage', { tone: 'note', value: 24_000, words: { outages: '4' } })));
   expect(headline()).toEqual(['Clients could not write for 24 s of the last five minutes', 'warn']);
   screen.getByText(/failed 4 times in 30 minutes/);
+});
+
+test('an election behind one address has a row', () => {
+  const events = [{ kind: 'election', at: Date.now(), member: null, from: '4', to: '5' } as const];
+  show({ ...healthy(), events, refreshedAt: Date.now() });
+  screen.getByText('An election led to epoch 5');
 });

@@ -78,7 +78,14 @@ test('an election says when the leader was seen, and how long writes stopped', (
   expect(english).toMatch(/first seen as leader .*00:00:01/);
   expect(chinese).toContain('00:00:01 首次观测到其为 Leader');
   const rows = textsOf(
-    <ElectionRow cluster="a" before="zk1" {...{ term, departure }} isOpen onToggle={() => {}} />,
+    <ElectionRow
+      cluster="a"
+      at={term.from}
+      epoch=""
+      change={{ leader: term.leader, before: 'zk1', departure }}
+      isOpen
+      onToggle={() => {}}
+    />,
   );
   expect(rows[0]).toContain('The process of zk1 ended. No writes for 0.97 s to 2 s.');
   expect(rows[1]).toContain('zk1 的进程已退出。写入中断 0.97 秒～2 秒。');
