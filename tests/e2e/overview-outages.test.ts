@@ -83,7 +83,7 @@ test('the Overview names what is down, fits a laptop, and agrees with Alerts and
   expect(await factsOf(rows)).toEqual(shown);
 
   await page.goto(`${pageUrl(stage.console.url, 'mall', 'metrics')}?view=timeline`);
-  const entries = page.locator('[data-at]').filter({ hasText: /Critical.*com\.acme/ });
+  const entries = page.locator('[data-at]').filter({ hasText: /com\.acme.*Critical/ });
   await expect.poll(() => entries.count(), patience).toBe(3);
   const starts = (facts: typeof shown) => new Set(facts.map(([, subject, start]) => `${subject} ${start}`));
   expect(starts(await factsOf(entries))).toEqual(starts(shown));

@@ -230,7 +230,9 @@ describe('stalls', () => {
     );
     expect(at(110)[0]!.candidates!.map(({ cause }) => cause)).toContain('slowStorage');
     expect(at(300)).toMatchObject([{ kind: 'recurringStalls', tone: 'warn', since: 61_000, value: 4 }]);
-    expect(at(310)).toMatchObject([{ kind: 'recentOutage', tone: 'note', value: 24_000 }]);
+    expect(at(310)).toMatchObject([
+      { kind: 'recentOutage', tone: 'note', value: 24_000, words: { outages: '4' } },
+    ]);
     expect(ever.filter(({ kind, tone }) => tone !== 'note' && kind !== 'recurringStalls')).toEqual([]);
     expect(record.figure(0).downMs).toBe(24_000);
   });

@@ -83,6 +83,15 @@ test('a member that is down and then cannot join is critical five minutes after 
   ]);
 });
 
+test('a voter that has just stopped leads, also while an observer’s absence is critical', () => {
+  const observer: Life = (second) => (second < 60 ? { ...follows, role: 'observer' } : refuses);
+  const voter: Life = (second) => (second < 360 ? follows : refuses);
+  expect(diagnose(factsAt(400, observer, voter, ...healthy))).toMatchObject([
+    { member: 'zk2', tone: 'warn' },
+    { member: 'zk1', tone: 'danger', isOfObserver: true },
+  ]);
+});
+
 test('the time in which a working member was out of reach does not count', () => {
   const counting: Life = (second) => ({ ...leads, quorumSize: 3, syncedFollowers: second < 400 ? 2 : 1 });
   const zk1 = restarted(Infinity, () => refuses);
