@@ -2,6 +2,7 @@ import 'server-only';
 import type { ConfigurationStatus } from '@/lib/api/configuration';
 import { shortened } from '@/lib/api/errors';
 import { isConsoleKind, type ConsoleKind } from '@/lib/api/problem-kinds';
+import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
@@ -222,18 +223,9 @@ export function visibleConsoleProblems(viewed: string): Problem[] {
   );
 }
 
-/** Adds the console's problems that the caller may see to those of a cluster, and keeps the most severe first. */
-export function withConsoleProblems(problems: readonly Problem[], viewed: string): Problem[] {
-  const own = visibleConsoleProblems(viewed);
-  const isCritical = ({ tone }: Problem) => tone === 'danger';
-  const firstWarning = problems.findLastIndex(isCritical) + 1;
-  return [
-    ...problems.slice(0, firstWarning),
-    ...own.filter(isCritical),
-    ...problems.slice(firstWarning),
-    ...own.filter((problem) => !isCritical(problem)),
-  ];
-}
+/** Adds the console's problems that the caller may see to those of a cluster, and ranks them. */
+export const withConsoleProblems = (problems: readonly Problem[], viewed: string): Problem[] =>
+  [...problems, ...visibleConsoleProblems(viewed)].sort(byUrgency);
 
 /** Stores their periods for the list of past problems. A failure is logged, so that it stops no alert. */
 export function recordConsoleProblems(problems: readonly Problem[]): void {

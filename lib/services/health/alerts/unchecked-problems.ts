@@ -1,6 +1,7 @@
 import 'server-only';
 import type { Viewer } from '@/lib/access/viewer';
 import { subjectOf } from '@/lib/api/problem-kinds';
+import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemWithin } from '../diagnosis/shown-problems';
@@ -39,5 +40,5 @@ export function withUncheckedProblems(
     ...current,
     ...uncheckedProblems(cluster, current, (one) => problemWithin(one, viewer)).filter(isWanted),
   ];
-  return all.sort((one, other) => Number(other.tone === 'danger') - Number(one.tone === 'danger'));
+  return all.sort(byUrgency);
 }

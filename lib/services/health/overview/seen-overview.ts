@@ -1,7 +1,6 @@
 import 'server-only';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { problemKinds } from '@/lib/api/problem-kinds';
-import { byUrgency } from '@/lib/api/problem-ranking';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
@@ -67,7 +66,7 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
     restart: runningRestart(cluster),
     emptyTree: offersSample ? current.emptyTree : null,
     sampleLoaded: offersSample ? current.sampleLoaded : null,
-    problems: withConsoleProblems(problems, cluster.id).sort(byUrgency),
+    problems: withConsoleProblems(problems, cluster.id),
     notes: findings.filter(({ tone }) => tone === 'note'),
     differences: differencesOf(cluster),
     silences: sendsAlerts() && reach.hasAll('members') ? visibleSilences(cluster) : null,
