@@ -84,6 +84,35 @@ describe.each(['apache 3.9', 'zoodeck'] as const)('on %s', (kind) => {
     },
   );
 
+  test('a watched registry notices its first unreadable provider, which comes after an outage began', async () => {
+    const { client, main, pass } = await start();
+    const names = times(1_100).map((index) => `shop.Task${index}`);
+    const own = names.slice(-3);
+    const urlOf = (name: string, host: string): string =>
+      dubboPath('provider', name, `${host}:20880`, `application=${own.includes(name) ? 'a' : 'b'}&version=1`);
+    const urls = names.map((name) => ({
+      [urlOf(name, '10.0.0.1')]: held(null),
+      [dubboPath('consumer', name, '10.0.0.2', 'version=1')]: held(null),
+    }));
+    await plant(client, merged(urls));
+    const lenses = clusterLenses(main);
+    await lenses.ready(120_000);
+    const checked = () => lenses.findings.filter(({ unchecked }) => unchecked === null);
+    await pass(40);
+    expect(lenses.list()).toMatchObject([{ isWatched: true, findings: [] }]);
+
+    for (const name of own) await client.delete(urlOf(name, '10.0.0.1'), -1);
+    await pass(40);
+    expect(checked()).toMatchObject([{ subject: 'a', isDown: true }]);
+
+    const successors = own.map((name) => urlOf(name, '10.0.0.3'));
+    for (const path of successors) await client.create(path, null, granting(permissions.WRITE), 'ephemeral');
+    await pass(30);
+    const { unread } = lenses.list()[0]!.report!;
+    expect(unread.map(({ path }) => path).sort()).toEqual(successors);
+    expect(checked()).toEqual([]);
+  });
+
   test('a check notices when an unreadable znode is created and deleted', async () => {
     const { client, main, pass } = await start([{ name: 'up', path: '/app/*', expect: { value: 'up' } }]);
     await plant(client, { '/app/a': 'up' });

@@ -3,13 +3,16 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { liveHub } from '@/lib/services/tree/live/feeds';
+import { OutageSources } from './outage-sources';
 import { msPerRead } from './scan-schedule';
+import type { SeenRoot } from './seen-root';
 import type { LensZnodeCache } from './znode-cache';
 
 /**
  * Keeps the cache of large subtrees current with recursive watches (3.6+), so that a round reads only their changes.
  * No watch reports a change of an ACL, so the znodes are also read again in turn, and unreadable ones sooner
- * (refused-znodes.ts). A reconnect loses events, so everything is read again after it.
+ * (refused-znodes.ts, outage-sources.ts). A reconnect loses events, so everything is read again
+ * after it.
  */
 
 /** A turn through all znodes takes at least this long, and at most this share of the lenses' reads. */
@@ -21,6 +24,7 @@ export class FollowedTrees {
   /** Since when events may be missing. Null once everything has been read again. */
   missedSince: number | null = null;
   private readonly asked = new Set<string>();
+  private readonly outages = new OutageSources();
   /** A watch may begin late in a round, so the next one fills the cache too. */
   private fillsLeft = 0;
   /** The time that the last full readings still take from the budget, as of `at`. */
@@ -78,6 +82,13 @@ export class FollowedTrees {
       }
     }
     this.takeTurn(now);
+  }
+
+  /** Call this before a round without a recorder that reads these roots. */
+  doubtOutages(roots: readonly SeenRoot[]): void {
+    const { znodes, outages } = this;
+    if (znodes.watched.size === 0) return;
+    for (const path of outages.next(roots, (one) => znodes.needsEvent(one))) znodes.evictStat(path);
   }
 
   /** The recorder has reported every change since the last round. */

@@ -25,6 +25,11 @@ export class PathCache<T> {
     return isKnown ? (answers as T[]) : Promise.all(answers.map((answer) => Promise.resolve(answer)));
   }
 
+  /** Returns undefined if the path is not cached. */
+  peek(path: string): T | Promise<T> | undefined {
+    return this.entries.get(path);
+  }
+
   evict(path: string): void {
     this.entries.delete(path);
   }

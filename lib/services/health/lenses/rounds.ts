@@ -239,7 +239,7 @@ export class ClusterLenses {
     this.release ??= clusterSession(this.cluster).hold();
     let isRead = false;
     try {
-      await this.forgetChanged(began);
+      await this.forgetChanged(began, due);
       this.znodes.beginRound();
       const isScan = due.round && clock.now() >= this.scans.dueAt;
       const reports = due.round ? 'reports' : due.watched ? 'watchedRoots' : 'newRoots';
@@ -302,7 +302,7 @@ export class ClusterLenses {
       : Math.min(emptyRoundMs, Math.max(roundMs.least, this.scans.dueAt - clock.now()));
   }
 
-  private async forgetChanged(now: number): Promise<void> {
+  private async forgetChanged(now: number, due: Due): Promise<void> {
     const changed = await this.recorded.since();
     this.scans.noteChanges(changed?.length ?? null, this.recorded.hasCreations);
     if (changed !== null) {
@@ -313,6 +313,7 @@ export class ClusterLenses {
       return;
     }
     this.followed.beginRound(now);
+    this.followed.doubtOutages(this.list().filter((root) => this.isDue(root, due)));
   }
 
   private async search(now: number): Promise<void> {

@@ -141,6 +141,19 @@ export class LensZnodeCache {
     }
   }
 
+  /** Whether only a watch keeps a znode's Stat or its absence current. */
+  needsEvent(path: string): boolean {
+    return (
+      (this.statCache.peek(path) !== undefined || this.values.peek(path) === null) && this.isWatched(path)
+    );
+  }
+
+  /** Its new Stat shows whether its list is current. Its value stays, because it may be large. */
+  evictStat(path: string): void {
+    this.statCache.evict(path);
+    if (this.values.peek(path) === null) this.values.evict(path);
+  }
+
   async znodes(paths: readonly string[]): Promise<(Znode | null | Unread)[]> {
     const masked = paths.filter((path) => isMaskedByUser(this.cluster.id, path));
     this.kept.noteUse(paths);
