@@ -12,6 +12,7 @@ import type { Sources } from './unread';
  *
  * - Report a missing znode only if all releases of the system write it.
  * - Give facts and findings their sources in `from`, and call `noteSkipped` where the lens stops at a limit of its own.
+ * - List a check in `skipped` if a graver state rules it out. Otherwise its problem ends when things get worse.
  * - Recognise the system without its containers, because members remove them when it is down.
  * - Resolve each name in a znode before you count it as a leader or owner (references.ts).
  * - Say that a znode will expire only if its Stat shows a session.
@@ -130,6 +131,16 @@ export interface Finding {
   readonly from?: readonly string[];
 }
 
+/** A check that a graver state rules out. Its open findings stay as unchecked, and it opens none. */
+export interface SkippedCheck {
+  /** The name of a subject that still exists, or `everySubject`. By default, the check is about the root. */
+  readonly subject?: string;
+  /** By default, all findings of the subject. */
+  readonly kinds?: readonly string[];
+  /** It follows "because". It names nothing, because a role may cover only the subject. */
+  readonly why: LocalizedText;
+}
+
 export interface Fact {
   readonly name: string;
   readonly label: LocalizedText;
@@ -183,6 +194,7 @@ export interface Report {
   readonly title: string;
   readonly facts: readonly Fact[];
   readonly findings: readonly Finding[];
+  readonly skipped?: readonly SkippedCheck[] | undefined;
   readonly tables: readonly Table[];
   /** The most specific first. */
   readonly warnings: readonly Warning[];

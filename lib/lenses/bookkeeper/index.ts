@@ -8,9 +8,10 @@ import {
   type Lens,
   type LensReader,
   type Report,
+  type SkippedCheck,
   type Table,
 } from '../lens';
-import { countFacts, derivedFrom, exactly, readListing, type Listing } from '../listing';
+import { countFacts, derivedFrom, exactly, hasChildren, readListing, type Listing } from '../listing';
 import { createdAt, utf8Text } from '../values';
 import { counted, listSome, figure, shorten } from '../phrases';
 import { loopbackFindings, persistentFindings, readHolders } from '../references';
@@ -206,6 +207,22 @@ function recoveryFindings(
   return findings;
 }
 
+function skippedChecks(
+  { alive, cookies, hasWritable }: Bookies,
+  { disabledAt, auditors }: Recovery,
+): SkippedCheck[] {
+  const skipped: SkippedCheck[] = [];
+  const noWrites = say('no bookie accepts writes', '没有可写的 Bookie');
+  const disabled = say('autorecovery is disabled', 'AutoRecovery 已关闭');
+  if ((auditors ?? 0) === 0 && (hasWritable === false || typeof disabledAt === 'number'))
+    skipped.push({ subject: 'auditor', why: hasWritable === false ? noWrites : disabled });
+  if (hasWritable === false && alive.size === 0)
+    skipped.push({ kinds: ['cookie'], why: say('no bookie is registered', '没有已注册的 Bookie') });
+  else if (hasChildren(cookies) === false)
+    skipped.push({ kinds: ['cookie'], why: say('no bookie has a cookie', '所有 Bookie 都没有 Cookie') });
+  return skipped;
+}
+
 function warningsOf(root: string, recovery: Recovery): Report['warnings'] {
   return [
     {
@@ -313,6 +330,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ...derivedFrom([available.path], persistentFindings(say('A bookie', '有 Bookie'), holders)),
       ...derivedFrom([available.path], loopbackFindings(announced, 'advertisedAddress')),
     ],
+    skipped: skippedChecks(bookies, recovery),
     tables: [bookieTable(bookies, under)],
     warnings: warningsOf(root, recovery),
   };

@@ -10,18 +10,27 @@ import { replicaSubject } from './replica';
 const behindMax = 10;
 
 /** Older releases write no `active` znode, so its absence counts only if another replica has one. */
-async function inactiveFindings(
+async function checkActivity(
   reader: LensReader,
   root: string,
   names: readonly string[],
-): Promise<Finding[]> {
+): Promise<Pick<Report, 'findings' | 'skipped'>> {
   const parent = joinPath(root, 'replicas');
   const stats = await reader.someStats(names.map((name) => joinPath(parent, `${name}/active`)));
   const inactive = names.filter((_, index) => stats[index] === null);
-  if (!stats.some(Boolean)) return [];
-  return inactive.map((name) => ({
+  const subjectOf = (name: string) => replicaSubject({ name, path: joinPath(parent, name) });
+  if (!stats.some(Boolean)) {
+    const why = say('no replica of the database is marked as active', '数据库的所有副本都没有活跃标记');
+    const skipped = inactive.map((name) => ({
+      subject: subjectOf(name).name,
+      kinds: [`inactive ${name}`],
+      why,
+    }));
+    return { findings: [], skipped };
+  }
+  const findings = inactive.map((name): Finding => ({
     kind: `inactive ${name}`,
-    subject: replicaSubject({ name, path: joinPath(parent, name) }),
+    subject: subjectOf(name),
     isDown: true,
     tone: 'warn',
     is: say(
@@ -38,6 +47,7 @@ async function inactiveFindings(
     from: [joinPath(parent, name)],
     isBrief: true,
   }));
+  return { findings };
 }
 
 export async function databaseReport(reader: LensReader, root: string): Promise<Report | null> {
@@ -57,6 +67,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
     };
   });
   const late = replicas.filter(({ behind }) => behind !== null && behind > behindMax);
+  const activity = await checkActivity(reader, root, names);
   return {
     title: root,
     facts: [
@@ -72,7 +83,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         : [{ name: 'queries', label: say('Newest query', '最新语句编号'), value: figure(last), from: [] }]),
     ],
     findings: [
-      ...(await inactiveFindings(reader, root, names)),
+      ...activity.findings,
       ...late.map(({ name, path, behind }): Finding => ({
         kind: `database ${name}`,
         subject: replicaSubject({ name, path }),
@@ -92,6 +103,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         isBrief: true,
       })),
     ],
+    skipped: activity.skipped,
     tables: [
       {
         name: 'replicas',

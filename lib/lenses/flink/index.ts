@@ -9,6 +9,7 @@ import {
   type Lens,
   type LensReader,
   type Report,
+  type SkippedCheck,
   type Table,
   type Znode,
 } from '../lens';
@@ -61,16 +62,24 @@ async function readComponents(reader: LensReader, root: string): Promise<Compone
   };
 }
 
+/** Only a leader publishes addresses. A job that was cancelled has no plan. */
+async function skippedJobs(reader: LensReader, plans: string): Promise<SkippedCheck[]> {
+  const why = say('Flink has no leading JobManager', 'Flink 没有 Leader JobManager');
+  const jobs = (await reader.someChildren(plans)).map((id) => namedSubject('job', id).name);
+  return jobs.length === 0 ? [] : [...jobs, 'further jobs'].map((subject) => ({ subject, why }));
+}
+
 /** The JobManager that holds the latch publishes the address of each component, in its own session. */
-async function leaderFindings(
+async function checkLeader(
   reader: LensReader,
   root: string,
   plans: string,
   { published, silent }: Components,
-): Promise<Finding[]> {
+): Promise<Pick<Report, 'findings' | 'skipped'>> {
   const parent = joinPath(root, 'leader');
   const latch = joinPath(parent, 'latch');
-  const holders = (await ifRead(() => readElection(reader, latch), [])).map((znode) => holderOf('', znode));
+  const election = await ifRead(() => readElection(reader, latch), null);
+  const holders = (election ?? []).map((znode) => holderOf('', znode));
   const [leader = null] = holders;
   const findings = [
     ...derivedFrom(
@@ -85,7 +94,9 @@ async function leaderFindings(
     ),
     ...derivedFrom([parent], persistentFindings(say('A component', '有组件'), published)),
   ];
-  if (leader === null || leader.session === 0n) return findings;
+  if (election === null) return { findings };
+  if (leader === null || leader.session === 0n)
+    return { findings, skipped: await skippedJobs(reader, plans) };
   const jobs = (await reader.someChildren(plans)).map((id) => `job-${id}`);
   const expected = new Set(['dispatcher', 'resource_manager', 'rest_server', ...jobs]);
   const outdated = published.filter(({ session }) => session !== leader.session).map(({ name }) => name);
@@ -129,7 +140,7 @@ async function leaderFindings(
         path: joinPath(parent, name),
       };
     });
-  return [...findings, ...withSubjectLimit(reader, 'jobs', unreachable)];
+  return { findings: [...findings, ...withSubjectLimit(reader, 'jobs', unreachable)] };
 }
 
 function stoppedFinding(reader: LensReader, root: string, jobs: number, changed: number | null): Finding {
@@ -263,7 +274,8 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     return null;
   const participants = participantsOf(latch, components);
   const waiting = plans.count ?? 0;
-  const findings = await leaderFindings(reader, root, plans.path, components);
+  const checked = await checkLeader(reader, root, plans.path, components);
+  const findings = [...checked.findings];
   if (participants === 0 && waiting > 0)
     findings.unshift(
       stoppedFinding(reader, root, waiting, await ifRead(() => lastRunOf(reader, root), null)),
@@ -290,6 +302,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     title: root,
     facts,
     findings,
+    skipped: checked.skipped,
     tables: [await componentTable(reader, root, components), await jobTable(reader, jobs.path, jobs.names)],
     warnings: warningsOf(root, participants),
   };

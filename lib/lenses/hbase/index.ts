@@ -5,7 +5,7 @@ import { countFacts, exactly, type Listing } from '../listing';
 import { numberOf } from '../values';
 import { readReplication, replicationFindings, replicationTable } from './replication';
 import { hostOf, serverFindings } from './servers';
-import { masterFindings, readState, stateFacts, stateFindings } from './state';
+import { masterFindings, readState, skippedChecks, stateFacts, stateFindings } from './state';
 import { switchFindings } from './switches';
 
 /** Based on ZNodePaths.java. HBase 2.6 and later store less here, so a missing znode is normal unless noted otherwise. */
@@ -98,6 +98,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...replicationFindings(replication, state.servers, needs),
       ...switches,
     ],
+    skipped: skippedChecks(state),
     tables: [serverTable(state.servers), replicationTable(replication)],
     warnings: warningsOf(root, needs),
   };

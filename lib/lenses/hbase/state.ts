@@ -1,7 +1,15 @@
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
-import { say, type Fact, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
+import {
+  say,
+  type Fact,
+  type Finding,
+  type LensReader,
+  type LocalizedText,
+  type SkippedCheck,
+  type Znode,
+} from '../lens';
 import { countFacts, derivedFrom, exactly, hasChildren, readListing, type Listing } from '../listing';
 import { listSome, shorten } from '../phrases';
 import { lockFindings } from '../references';
@@ -89,11 +97,30 @@ const masterSubject = { name: 'master' };
 const metaSubject = { name: 'hbase:meta' };
 const common = { since: null, isBrief: true } as const;
 
+const shutDown = say('HBase is shut down', 'HBase 已关闭');
+const noMaster = say('HBase has no active master', 'HBase 没有 Active Master');
+
+const mayBeShutDown = ({ running, masterStat, backups }: State): boolean =>
+  !running && !masterStat && backups.names.length === 0;
+
+export function skippedChecks(state: State): SkippedCheck[] {
+  const { running, masterStat, backups, hasMaster, servers, metaNode } = state;
+  const hasServers = hasChildren(servers);
+  if (mayBeShutDown(state)) {
+    const isCertain = running === null && masterStat === null && backups.isAll;
+    const subjects = hasServers === true ? [metaSubject] : [metaSubject, allServers];
+    return isCertain ? subjects.map(({ name }) => ({ subject: name, why: shutDown })) : [];
+  }
+  if (metaNode !== null || (hasMaster !== false && hasServers !== false)) return [];
+  const noServer = say('no region server is running', '没有正在运行的 RegionServer');
+  return [{ subject: metaSubject.name, why: hasMaster === false ? noMaster : noServer }];
+}
+
 export function stateFindings(state: State): Finding[] {
   const { root, masterStat, backups, servers, running } = state;
   const from = [joinPath(root, 'running'), joinPath(root, 'master'), backups.path];
   // A shutdown explains all other findings, so they need a sign that there was none.
-  if (!running && !masterStat && backups.names.length === 0) {
+  if (mayBeShutDown(state)) {
     if (running === undefined || masterStat === undefined || !backups.isAll) return [];
     return [
       {
@@ -101,7 +128,7 @@ export function stateFindings(state: State): Finding[] {
         subject: masterSubject,
         isDown: true,
         tone: 'danger',
-        is: say('HBase is shut down', 'HBase 已关闭'),
+        is: shutDown,
         next: say('Start it:', '请启动 HBase：'),
         command: harmless('start-hbase.sh', always),
         path: root,
@@ -117,7 +144,7 @@ export function stateFindings(state: State): Finding[] {
       subject: masterSubject,
       isDown: true,
       tone: 'danger',
-      is: say('HBase has no active master', 'HBase 没有 Active Master'),
+      is: noMaster,
       next:
         backups.names.length > 0
           ? say(

@@ -23,6 +23,7 @@ import { readBrokers } from './brokers';
 import { hasController, isOffline, isUnderReplicated, type Cluster } from './cluster';
 import { missingBrokers, partitionFindings } from './findings';
 import { plannedIn, readTopics, type Partition } from './partitions';
+import { skippedChecks } from './skipped';
 import { warningsOf } from './warnings';
 
 /** Kafka up to 3.9, based on core/src/main/scala/kafka/zk/ZkData.scala. Kafka 4.0 and later do not use ZooKeeper. */
@@ -251,6 +252,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...(isStale ? [] : partitionFacts(cluster)),
     ],
     findings: withSources(cluster, findings),
+    skipped: skippedChecks(cluster, isStale),
     tables: [brokerTable(cluster), partitionTable(cluster, isStale ? [] : partitions)],
     warnings: warningsOf(cluster),
     names: new Map(brokers.flatMap(({ path, address: at }) => (at === null ? [] : [[path, at]]))),

@@ -1,7 +1,16 @@
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
-import { say, type Fact, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
+import {
+  say,
+  type Fact,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type SkippedCheck,
+  type Znode,
+} from '../lens';
 import { countFacts, derivedFrom, exactly, readListing } from '../listing';
 import { ifRead } from '../unread';
 import { utf8Text } from '../values';
@@ -103,6 +112,14 @@ function electionFindings(root: string, elections: readonly Election[]): Finding
   }));
 }
 
+/** An election that ZooKeeper has deleted counts only while a node is running, or once the other one is deleted too. */
+function skippedElections(elections: readonly Election[]): SkippedCheck[] {
+  const deleted = elections.filter(({ stat }) => stat === null);
+  if (deleted.length === elections.length || hasRunningNode(elections) !== false) return [];
+  const why = say('no NiFi node is taking part in an election', '没有 NiFi 实例参与选举');
+  return deleted.map(({ role }) => ({ subject: role, why }));
+}
+
 function leaderFacts(name: string, { role, path, znodes }: Election, link?: string): Fact[] {
   if (znodes === undefined) return [];
   const [first] = znodes;
@@ -139,6 +156,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ...sizeFindings(components),
       ...derivedFrom([leaders], participantFindings(reader, elections)),
     ],
+    skipped: skippedElections(elections),
     tables: [await componentTable(reader, listing, components)],
     warnings: [
       {

@@ -20,6 +20,7 @@ import { addressFindings, persistentFindings } from '../references';
 import { hasAllMembers, hasLeader, lagOf, pathsIn, type Cluster, type Member } from './cluster';
 import { memberFindings, missingMembers, modeFindings, warningsOf } from './findings';
 import { leaderFindings } from './leader';
+import { skippedChecks } from './skipped';
 
 /** Patroni's state of one PostgreSQL cluster, based on patroni/dcs/{__init__,zookeeper}.py and patroni/ha.py. */
 
@@ -241,6 +242,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ...members.flatMap((member) => memberFindings(cluster, member)),
       ...(await modeFindings(reader, cluster)),
     ],
+    skipped: skippedChecks(cluster),
     tables: [memberTable(cluster)],
     warnings: warningsOf(cluster),
   };

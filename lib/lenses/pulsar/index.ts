@@ -152,7 +152,7 @@ function registrationFindings(reader: LensReader, brokers: Brokers, leader: Lead
   return [
     ...derivedFrom(
       leader.paths,
-      withSubject({ name: 'leader' }, lockFindings(reader, say('The leader broker', 'Leader Broker'), lock)),
+      withSubject({ name: 'brokers' }, lockFindings(reader, say('The leader broker', 'Leader Broker'), lock)),
     ),
     ...derivedFrom([brokers.path], persistentFindings(say('A broker', '有 Broker'), holders)),
     ...derivedFrom([brokers.path], addressFindings(holders, 'advertisedAddress')),
@@ -205,9 +205,11 @@ function warningsOf(root: string, needs: Preconditions): Report['warnings'] {
   ];
 }
 
-async function report(reader: LensReader, root: string): Promise<Report | null> {
+async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
   const parent = joinPath(root, 'loadbalance/brokers');
-  const signs = await reader.someStats([parent, joinPath(root, 'admin/clusters')]);
+  // The brokers' list is a container, and the configuration store may be elsewhere. The topics outlast both.
+  const others = wasSeen ? ['admin/clusters', 'managed-ledgers'] : ['admin/clusters'];
+  const signs = await reader.someStats([parent, ...others.map((name) => joinPath(root, name))]);
   if (signs.every((stat) => stat === null)) return null;
   const brokers = await readBrokers(reader, parent);
   const leader = await readLeader(reader, root, brokers);
@@ -225,6 +227,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...storageFacts(storage),
     ],
     findings: [...findings, ...storage.findings],
+    skipped: storage.skipped,
     tables: [storageTable(storage), brokerTable(brokers)],
     warnings: warningsOf(root, { 'a broker is registered': hasChildren(brokers) }),
   };

@@ -1,6 +1,6 @@
 import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
-import { say, type Finding, type LensReader } from '../lens';
+import { say, type Finding, type LensReader, type SkippedCheck } from '../lens';
 import { readEach } from '../lists';
 import { listSome, shorten } from '../phrases';
 import { namedSubject, withSubjectLimit } from '../subjects';
@@ -55,15 +55,26 @@ export class LedgerSearch {
     }
   }
 
+  /** The topics whose ledgers do not count as missing, because no other one was found either. */
+  skipped(): SkippedCheck[] {
+    const why = say('no ledger of any topic was found here', '此处找不到任何 Topic 的 Ledger');
+    const unknown = this.unlisted.filter(({ id }) => !this.foundForms.has(isShort(id)));
+    const paths = [...new Set(unknown.map(({ topic }) => topic))];
+    return paths.map((path) => ({ subject: namedSubject('topic', this.nameOf(path)).name, why }));
+  }
+
+  private nameOf(topic: string): string {
+    return topic.slice(joinPath(this.root, 'managed-ledgers').length + 1);
+  }
+
   /** BookKeeper can keep its metadata elsewhere, so a ledger counts as missing only if another one is found here. */
   async findings(): Promise<Finding[]> {
     const suspects = this.unlisted.filter(({ id }) => this.foundForms.has(isShort(id)));
     // A list may be incomplete, or older than the topic's value.
     const stats = await this.reader.someStats(suspects.map(({ id }) => ledgerPath(this.top, id)));
     const missing = suspects.filter((_, index) => stats[index] === null);
-    const topics = joinPath(this.root, 'managed-ledgers');
     const findings = [...groupBy(missing, ({ topic }) => topic)].map(([path, own]): Finding => {
-      const name = path.slice(topics.length + 1);
+      const name = this.nameOf(path);
       const ids = listSome(own.map(({ id }) => String(id)));
       return {
         kind: `ledgers ${name}`,

@@ -1,5 +1,13 @@
 import { isWithin, joinPath, pathNames } from '@/lib/protocol/path';
-import { say, type Cell, type Fact, type Finding, type LensReader, type Table } from '../lens';
+import {
+  say,
+  type Cell,
+  type Fact,
+  type Finding,
+  type LensReader,
+  type SkippedCheck,
+  type Table,
+} from '../lens';
 import { readListing, type Listing } from '../listing';
 import { readEach } from '../lists';
 import type { Sources } from '../unread';
@@ -27,6 +35,7 @@ interface Storage {
   readonly namespaces: readonly Namespace[];
   readonly hasAllNamespaces: boolean;
   readonly findings: readonly Finding[];
+  readonly skipped: readonly SkippedCheck[];
 }
 
 const pathsIn = ({ path, names }: Listing): string[] => names.map((name) => joinPath(path, name));
@@ -45,7 +54,7 @@ async function readTopics(
   reader: LensReader,
   root: string,
   namespaces: readonly Namespace[],
-): Promise<Finding[]> {
+): Promise<Pick<Storage, 'findings' | 'skipped'>> {
   const [ledgersStat] = await reader.someStats([joinPath(root, 'ledgers')]);
   const search = ledgersStat === null ? null : new LedgerSearch(reader, root);
   const topics = namespaces.flatMap((namespace) =>
@@ -71,7 +80,7 @@ async function readTopics(
     await search?.add(ledgers);
     await reader.yieldIfDue();
   }
-  return (await search?.findings()) ?? [];
+  return { findings: (await search?.findings()) ?? [], skipped: search?.skipped() ?? [] };
 }
 
 /** The subtree is not watched, because the cursors of subscriptions change all the time. */
@@ -82,12 +91,12 @@ export async function readStorage(reader: LensReader, root: string): Promise<Sto
   const namespaces = await readEach(reader, lists.flatMap(pathsIn), (path) =>
     readNamespace(reader, top, path),
   );
-  const findings = await readTopics(reader, root, namespaces);
+  const checked = await readTopics(reader, root, namespaces);
   return {
     top,
     namespaces: namespaces.sort((left, right) => right.bytes - left.bytes),
     hasAllNamespaces: tenants.isAll && lists.every(({ isAll }) => isAll),
-    findings,
+    ...checked,
   };
 }
 

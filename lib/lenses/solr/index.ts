@@ -9,6 +9,7 @@ import {
   type Lens,
   type LensReader,
   type Report,
+  type SkippedCheck,
   type Warning,
 } from '../lens';
 import { countFacts, derivedFrom, readListing, type Listing } from '../listing';
@@ -118,6 +119,17 @@ function replicaFindings(root: string, shards: readonly Shard[]): Finding[] {
     };
   });
   return firstFindings(findings, replicaFindingsMax, unhealthy.length);
+}
+
+/** The state of a replica counts only while its node is live. */
+function skippedReplicas(root: string, shards: readonly Shard[]): SkippedCheck[] {
+  const why = say('the node of a replica is down', '副本所在的实例已离线');
+  const down = replicasWith(shards, ({ isLive, state }) => !isLive && state !== 'active');
+  return [...groupBy(down, ({ shard }) => shard.collection)].map(([collection, own]) => ({
+    subject: collectionSubject(root, collection).name,
+    kinds: own.map(({ replica }) => `replica ${collection}/${replica.name}`),
+    why,
+  }));
 }
 
 async function collectionFindings(
@@ -328,6 +340,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...(await overseerFindings(reader, root, overseer)),
       ...(await registrationFindings(reader, nodes)),
     ],
+    skipped: skippedReplicas(root, shards),
     tables: tablesOf(leaders, from),
     warnings: warningsOf(root, api, toChange),
   };

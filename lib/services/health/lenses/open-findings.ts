@@ -2,12 +2,14 @@ import { uncheckedMs } from '@/lib/base/unchecked';
 import { localize } from '@/lib/i18n/localize';
 import type { Finding, LocalizedText } from '@/lib/lenses/lens';
 import type { ReadReport } from '@/lib/lenses/read-report';
+import { whySkippedIn } from '@/lib/lenses/skipped-checks';
 import { affects, type Unread } from '@/lib/lenses/unread';
 import { unreadClause } from '@/lib/lenses/unread-notes';
 
 /**
  * Follows the findings of one root from reading to reading. A finding ends only if a reading shows that: each of its
- * sources that was read while it was open is still read. Otherwise it stays open as unchecked, for a day. Pure.
+ * sources that was read while it was open is still read, and its check was not skipped. Otherwise it stays open as
+ * unchecked, for a day. Pure.
  */
 
 /** A requested scan can follow a round at once, and must not confirm a transient finding. */
@@ -51,7 +53,7 @@ export class OpenFindings {
   constructor(private readonly root: string) {}
 
   /** Leaves out a transient finding that has only just appeared. */
-  read({ facts, findings, unread, serving }: ReadReport, now: number): SeenFinding[] {
+  read({ facts, findings, skipped, unread, serving }: ReadReport, now: number): SeenFinding[] {
     if (facts.length === 0) {
       const notes = findings.map((note) => ({ ...note, seen: now, unchecked: null }));
       return [...this.fail(unreadClause(this.root, unread), now), ...notes];
@@ -63,13 +65,17 @@ export class OpenFindings {
     const current = new Map(findings.map(({ kind, is }) => [kind, is.en]));
     this.handOver(findings, current);
     const found = findings.flatMap((finding) => this.confirm(finding, now, before !== null) ?? []);
+    const whySkipped = whySkippedIn(skipped);
     const unchecked = [...this.open].flatMap(([kind, open]) => {
       const { isDown, subject } = open.finding;
       if (isDown === true && subject?.isApplication === true && serving?.has(subject.name) === true)
         open.doubt = null;
       const { doubt } = open;
       const why = doubt && unreadClause(this.root, doubt.unread);
-      if (!current.has(kind)) return this.keep(open, doubt?.finding ?? open.finding, why, now) ?? [];
+      if (!current.has(kind))
+        return (
+          this.keep(open, doubt?.finding ?? open.finding, why ?? whySkipped(subject?.name, kind), now) ?? []
+        );
       // The finding may now name other znodes than those that became unread.
       if (doubt !== null && doubt.finding.is.en !== current.get(kind))
         return this.unchecked(open, doubt.finding, why, now) ?? [];

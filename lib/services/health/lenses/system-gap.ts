@@ -5,6 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { decoded } from '@/lib/lenses/dubbo/entries';
 import type { Finding, LocalizedText } from '@/lib/lenses/lens';
+import { whySkippedIn } from '@/lib/lenses/skipped-checks';
 import { affects } from '@/lib/lenses/unread';
 import { unreadClause } from '@/lib/lenses/unread-notes';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
@@ -62,6 +63,11 @@ function isServing({ lens, path, report }: SeenRoot, target: string | undefined)
   return name !== undefined && report?.serving?.has(name) === true;
 }
 
+function whySkipped({ lens, path, report }: SeenRoot, target: string | undefined): LocalizedText | null {
+  const subject = target === undefined ? null : subjectAt(lens.system, path, target);
+  return subject && whySkippedIn(report?.skipped)(subject.name);
+}
+
 export function whySystemUnchecked(
   cluster: ClusterSettings,
   system: System,
@@ -87,6 +93,8 @@ export function whySystemUnchecked(
   if (own.some((one) => isServing(one, target))) return null;
   const [unread] = roots.flatMap((one) => whyUnread(one, from) ?? []);
   if (unread !== undefined) return unread;
+  const [skipped] = own.flatMap((one) => whySkipped(one, target) ?? []);
+  if (skipped !== undefined) return skipped;
   const gone = goneService(roots, from ?? [], stored);
   if (gone !== undefined) return localize('unread.gone', { path: gone });
   // An ACL may now hide the root from the scan.
