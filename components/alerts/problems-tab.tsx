@@ -22,7 +22,7 @@ import type { AlertsResponse, PastProblem } from '@/lib/api/alerts';
 import { problemCommand } from '@/lib/api/problem-figures';
 import { isConsoleKind } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
-import { byUrgency, problemKey, startOf } from '@/lib/api/problem-ranking';
+import { problemKey, startOf } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
@@ -37,7 +37,7 @@ interface TabProps {
 export function ProblemsTab({ cluster, alerts }: TabProps) {
   const t = useTranslations('alerts.current');
   const seesAll = usePermissions(cluster).hasAll('read');
-  const [problems, more] = useFirstRows([...alerts.problems].sort(byUrgency), rowsShown);
+  const [problems, more] = useFirstRows(alerts.problems, rowsShown);
   return (
     <>
       <Panel flush>

@@ -18,12 +18,8 @@ export async function outageLines(
 ): Promise<Line[]> {
   const named = (registration: string): string[] =>
     model.applications.filter((one) => one.registration === registration).map(({ name }) => name);
-  const [standing, ...others] = [
-    named('all')[1]!,
-    named('all')[0]!,
-    named('interface')[0]!,
-    named('instance')[0]!,
-  ];
+  const standing = named('all')[1]!;
+  const others = [named('all')[0]!, named('interface')[0]!, named('instance')[0]!];
   const stop = async (name: string): Promise<number> => {
     hook.take();
     await applications.stop(name);

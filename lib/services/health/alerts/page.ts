@@ -9,6 +9,7 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { problemWithin } from '../diagnosis/shown-problems';
+import { withBurstsCut } from '../periods/bursts';
 import { PeriodStore } from '../periods/period-store';
 import { consoleProblemWithin, withConsoleProblems } from './console-problems';
 import { heartbeatView } from './heartbeat';
@@ -21,7 +22,7 @@ import { uncheckedProblems, withUncheckedProblems } from './unchecked-problems';
 const pastDays = 30;
 const pastMax = 200;
 /** More than are shown, so that hidden problems do not fill the list. */
-const readMax = 2_000;
+const readMax = 7_000;
 
 /** Returns the periods that the viewer may see, and that are not among the `current` problems. */
 function pastProblems(
@@ -53,10 +54,10 @@ export function alertsPage(cluster: ClusterSettings): AlertsResponse {
     ...found,
     ...uncheckedProblems(noCluster, found, (one) => consoleProblemWithin(one, id)),
   ].sort(byUrgency);
-  const past = [
+  const past = withBurstsCut([
     ...pastProblems(id, now, problems, (problem) => problemWithin(problem, viewer)),
     ...pastProblems(noCluster, now, problems, (problem) => consoleProblemWithin(problem, id)),
-  ].sort((one, other) => other.began - one.began);
+  ]);
   const managesMembers = viewer.reach.hasAll('members');
   const seesTargets = managesMembers || viewer.reach.hasAll('read');
   return {
