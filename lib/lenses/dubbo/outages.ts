@@ -100,6 +100,38 @@ function outageOf(
   };
 }
 
+/** `interfaces` are those of the application that still have a znode. */
+function unneededOutageOf(
+  name: string,
+  interfaces: readonly Interface[],
+  owned: readonly Ownership[],
+): Finding {
+  const folder = interfaces
+    .flatMap((one) => one.applicationPaths)
+    .findLast((path) => nodeName(path) === name);
+  const folders = folder === undefined ? [] : [folder];
+  return {
+    kind: `down ${name}`,
+    subject: { name, isApplication: true, paths: [...owned.map(({ path }) => path), ...folders] },
+    disclosure: {
+      verdict: noProvider,
+      isWhole: true,
+      namedIn: [...owned.map(({ namedIn }) => namedIn), ...folders],
+    },
+    isDown: true,
+    tone: 'warn',
+    is: sentenceOf(name, noProvider, say('No consumer is registered either', '也没有已注册的消费者')),
+    next: say(
+      'Start the application. If it is no longer used, this warning ends after a day.',
+      '请启动应用；如果应用已不再使用，此警告会在一天后消失。',
+    ),
+    since: null,
+    command: null,
+    path: interfaces[0]!.znode,
+    from: [...new Set(interfaces.flatMap(({ sources }) => sources))],
+  };
+}
+
 export function outageFindings(
   interfaces: readonly Interface[],
   owners: Owners,
@@ -111,15 +143,18 @@ export function outageFindings(
       stoppedOwnersOf(of.name, demand, own, owners.running).map((name) => ({ name, of, demand })),
     );
   });
-  if (needs.length === 0) return [];
+  if (owners.missed.size === 0 && needs.length === 0) return [];
   const byApplication = interfacesByApplication(owners);
-  return [...groupBy(needs, ({ name }) => name)].map(([name, own]) => {
-    const owned = byApplication.get(name)!.filter(({ path }) => mayRead(path));
-    return outageOf(
-      name,
-      own,
-      owned,
-      owned.some(({ namedIn }) => mayRead(namedIn)),
-    );
+  const byName = groupBy(needs, ({ name }) => name);
+  const byPath = new Map(interfaces.map((one) => [one.znode, one]));
+  return [...new Set([...byName.keys(), ...owners.missed.keys()])].flatMap((name) => {
+    const owned = (byApplication.get(name) ?? []).filter(({ path }) => mayRead(path));
+    const isNamed = owned.some(({ namedIn }) => mayRead(namedIn));
+    const own = byName.get(name);
+    if (own !== undefined) return outageOf(name, own, owned, isNamed);
+    const listed = owned.flatMap(({ path }) => byPath.get(path) ?? []);
+    // An unread part may have consumers or a provider, so the earlier finding stays as unchecked.
+    const isKnown = listed.length > 0 && !listed.some(({ isPartial }) => isPartial);
+    return isNamed && isKnown ? unneededOutageOf(name, listed, owned) : [];
   });
 }

@@ -14,6 +14,8 @@ import { hasRevision } from './verdict';
 
 /** An application unregisters its interfaces one by one when it stops. */
 const shutdownMs = 30_000;
+/** A shorter outage sends no alert, as when providers and consumers are shut down together. */
+const missedMinMs = 15_000;
 const none = new Map<string, never>();
 
 /** Dubbo's own notation, as in its errors: `gray/com.shop.Stock:1.0.0`. */
@@ -122,6 +124,25 @@ function offersOf(
   return kept.length === 0 ? offers : new Map([...kept, ...offers]);
 }
 
+/** An outage does not end because its consumers stop too. It is remembered for a day, like a vanished service. */
+function missedOf(
+  interfaces: readonly Interface[],
+  { interfaces: all, running }: Omit<Owners, 'missed'>,
+  before: Owners['missed'],
+  now: number,
+): Owners['missed'] {
+  const missed = new Map(
+    [...before].filter(
+      ([name, { from, to }]) => !running.has(name) && to - from >= missedMinMs && now - to < dayMs,
+    ),
+  );
+  for (const one of interfaces)
+    for (const demand of unmetDemands(one))
+      for (const name of stoppedOwnersOf(one.name, demand, all.get(one.name)!, running))
+        missed.set(name, { from: before.get(name)?.from ?? now, to: now });
+  return missed;
+}
+
 export function followOwners(
   interfaces: readonly Interface[],
   earlier: Owners | undefined,
@@ -138,7 +159,8 @@ export function followOwners(
     const unmet = isUnread ? (before?.unmet ?? none) : unmetOf(one, own, before?.unmet ?? none, running);
     all.set(one.name, { ...own, path: one.znode, namedIn, unmet });
   }
-  return { interfaces: all, running };
+  const owners = { interfaces: all, running };
+  return { ...owners, missed: missedOf(interfaces, owners, earlier?.missed ?? none, now) };
 }
 
 /** Returns the interfaces of each application. */

@@ -28,6 +28,8 @@ export interface Owners {
   readonly interfaces: ReadonlyMap<string, Ownership>;
   /** The applications with an enabled provider or a usable instance. */
   readonly running: ReadonlySet<string>;
+  /** The applications that have not run since consumers needed them, with the first and last time at which they did. */
+  readonly missed: ReadonlyMap<string, { readonly from: number; readonly to: number }>;
 }
 
 export const anyKey = '';

@@ -94,8 +94,11 @@ export async function registryReport(
   earlier: Owners | undefined,
 ): Promise<Report | null> {
   const interfaces = await readInterfaces(reader, root);
-  if (!interfaces.some(isRegistered) && !(wasSeen && interfaces.some(({ isMappedOnly }) => isMappedOnly)))
-    return null;
+  // A registry whose applications have all stopped has only empty lists.
+  const isKnown = interfaces.some(
+    ({ isMappedOnly }) => (wasSeen && isMappedOnly) || (earlier?.missed.size ?? 0) > 0,
+  );
+  if (!interfaces.some(isRegistered) && !isKnown) return null;
   const providers = new Set(interfaces.flatMap((one) => one.addresses));
   const directory = await directoryOf(reader, root, interfaces);
   const { from } = directory;

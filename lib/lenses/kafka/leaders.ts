@@ -2,7 +2,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LocalizedText } from '../lens';
-import { counted, figure, joinSentences, listSome, shorten } from '../phrases';
+import { counted, joinSentences, listSome, shorten, shownNames } from '../phrases';
 import {
   isOffline,
   oldestChange,
@@ -84,12 +84,16 @@ function adviceFor(cluster: Cluster, partition: Partition): Pick<Finding, 'next'
 function offlineText(topic: Topic, found: readonly Partition[], isDown: boolean): LocalizedText {
   const name = shorten(topic.name);
   const names = listSome(found.map(partitionName));
-  const count = figure(found.length);
+  // A Chinese list that is cut already has the count.
+  const whichZh =
+    found.length > shownNames
+      ? `${names.zh}分区没有 Leader`
+      : `${found.length} 个分区没有 Leader：${names.zh}`;
   return isDown
     ? say(`Topic ${name} is down. No partition has a leader`, `Topic ${name} 不可用，所有分区都没有 Leader`)
     : say(
         `Topic ${name} is partly down. ${counted(found.length, 'partition has', 'partitions have')} no leader: ${names.en}`,
-        `Topic ${name} 部分不可用，${count.zh} 个分区没有 Leader：${names.zh}`,
+        `Topic ${name} 部分不可用，${whichZh}`,
       );
 }
 

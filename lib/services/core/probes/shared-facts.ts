@@ -3,6 +3,7 @@ import { epochOf } from '@/lib/protocol/zxid';
 import type { SrvrAnswer } from '../command-output/state';
 import { votingFollowers } from './observations';
 import {
+  closes,
   type LeaderCount,
   nothingMeasured,
   type ProbeReading,
@@ -49,7 +50,9 @@ export class SharedRecord {
     const earlier = epochIn(this.zxid);
     for (const { zxid } of states) if (zxid !== null) this.addZxid(at, zxid);
     const epoch = epochIn(this.zxid);
-    if (epoch !== earlier || !reading.up) this.forget(['leader']);
+    // A balancer without members still accepts connections.
+    const isSilent = !reading.up || (states.length === 0 && closes(reading));
+    if (epoch !== earlier || isSilent) this.forget(['leader']);
     if (reading.role === 'looking' || reading.role === 'readOnly') this.forget(quorumRoles);
     // A leader that was cut off keeps its role until it notices.
     const current = states.filter(({ mode, zxid }) => mode !== 'leader' || epochIn(zxid) === epoch);

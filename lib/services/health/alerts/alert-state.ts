@@ -1,7 +1,7 @@
 import { isOutageKind, problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Unchecked } from '@/lib/api/problems';
 import { uncheckedMs } from '@/lib/base/unchecked';
-import type { Absence, Condition, Sent } from './notices';
+import { downDegree, type Absence, type Condition, type Sent } from './notices';
 
 /** The state of one alert at one receiver, and how a round changes it. Pure. */
 
@@ -82,13 +82,19 @@ function shifted(
   condition: Condition,
   now: number,
   isHeld: boolean,
-): Pick<AlertState, 'due' | 'shift'> {
+): Pick<AlertState, 'due' | 'shift'> & Partial<Pick<AlertState, 'began'>> {
   const sign = compareGravity(condition, before);
-  if (sign === 0) return { due: condition, shift: null };
+  const isStillDown = before.degree === downDegree && condition.degree === downDegree;
+  // An outage has not improved because fewer depend on it.
+  if (sign === 0 || (sign < 0 && isStillDown))
+    return { due: { ...condition, tone: before.tone }, shift: null };
   const since = shift?.sign === sign && wasSeen ? Math.min(shift.since, now) : now;
   const isDue =
     sign > 0 ? now - since >= firesAfterMs && !isHeld : now - since >= endsAfterMs && !isUnsent(before, sent);
-  return isDue ? { due: condition, shift: null } : { due: before, shift: { sign, since } };
+  if (!isDue) return { due: before, shift: { sign, since } };
+  // The end of an outage must not count the time of a finding before it.
+  const isTurn = (before.degree === downDegree) !== (condition.degree === downDegree);
+  return { due: condition, shift: null, ...(isTurn && { began: since }) };
 }
 
 /** These take turns in one outage, and the first needs some time to be confirmed. So the wait counts from its start. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
+import type { Span } from '@/lib/api/availability';
 import { problemPage } from '@/lib/api/problem-page';
 import { silenceCovers } from '@/lib/api/silences';
 import { groupBy } from '@/lib/base/group-by';
@@ -16,6 +17,7 @@ import { every } from '@/lib/services/core/periodic/every';
 import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
 import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { readStored } from '../periods/tracked-periods';
 import { absenceChecker, consoleAbsenceChecker } from './absence';
 import type { Recovery } from './closing-message';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
@@ -46,12 +48,18 @@ const sameOutageMs = 5_000;
 const isRecentLoss = ({ kind, since }: Condition): boolean =>
   kind === 'dataLost' && clock.now() - since < 600_000;
 
+function lastSilenceOf({ id }: ClusterSettings): Span | null {
+  const period = readStored(id, (store) => store.last(id, 'noneAnswers', null));
+  return period && { from: Math.min(period.began, period.problem.since), to: period.seen };
+}
+
 function recoveryOf(cluster: ClusterSettings, current: readonly Condition[]): Recovery {
   const { members, quorum } = availabilityNow(cluster);
   return {
     works: worksAgain(members, current),
     isStandalone: quorum.mode === 'standalone',
     failure: quorum.writes === 'no' ? 'down' : current.some(isRecentLoss) ? 'dataLost' : undefined,
+    lastSilence: () => lastSilenceOf(cluster),
     downtimes: () =>
       hasEnded(cluster) ? [] : unionOf(impactRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),
   };

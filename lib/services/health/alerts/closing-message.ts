@@ -15,6 +15,8 @@ export interface Recovery {
   readonly failure?: 'down' | 'dataLost' | undefined;
   /** The recorded times in which no client could write. */
   readonly downtimes: () => readonly Span[];
+  /** The last time in which no member answered the console. It may not have been proven to be downtime. */
+  readonly lastSilence?: () => Span | null;
 }
 
 /** Something had stopped working. */

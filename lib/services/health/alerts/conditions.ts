@@ -104,9 +104,11 @@ function withFindings(system: System, shown: Condition, findings: readonly Syste
 
 /** Says what a member's outage means for the cluster. */
 function withQuorum(cluster: ClusterSettings, condition: Condition): Condition {
-  const { mode, writes, canLose } = availabilityNow(cluster).quorum;
+  const { mode, writes, canLose, voters, votersUp } = availabilityNow(cluster).quorum;
   if (mode === 'standalone') return { ...condition, stopsCluster: true };
-  if (writes !== 'yes' || canLose !== 0) return condition;
+  // Stock members do not show whether a silent voter still votes, but those that answer are a bare majority.
+  const isBare = voters !== null && votersUp === Math.floor(voters / 2) + 1 && votersUp < voters;
+  if (writes !== 'yes' || !(canLose === null ? isBare : canLose === 0)) return condition;
   return { ...condition, shortText: `${condition.shortText}. If another voter fails, writes can stop` };
 }
 

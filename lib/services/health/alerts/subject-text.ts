@@ -1,3 +1,4 @@
+import type { Span } from '@/lib/api/availability';
 import { shortened } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
 import { durationText, type Recovery } from './closing-message';
@@ -7,6 +8,7 @@ import { withinWords } from './word-limit';
 /** Adds to the text of a subject's notice what happened around it: to other subjects, and to ZooKeeper. Pure. */
 
 const namesMax = 4;
+const otherNamesMax = 2;
 const nameCharsMax = 100;
 /** The worst problem of several gets this many words. */
 const leadWordsMax = 14;
@@ -15,9 +17,9 @@ const aftermathMs = 180_000;
 
 const figure = (count: number): string => count.toLocaleString('en');
 
-function namesOf(conditions: readonly Condition[]): string {
+function namesOf(conditions: readonly Condition[], max = namesMax): string {
   const names = conditions
-    .slice(0, namesMax)
+    .slice(0, max)
     .map(({ kind, target, check }) => visibleName(shortened(target ?? check ?? kind, nameCharsMax)));
   const more = conditions.length - names.length;
   return `${names.join(', ')}${more === 0 ? '' : ` and ${figure(more)} more`}`;
@@ -28,28 +30,34 @@ function failureBefore({ since, isDown }: Condition, recovery: Recovery | undefi
   if (recovery === undefined || isDown !== true) return '';
   if (recovery.failure === 'down') return 'ZooKeeper itself is failing. ';
   if (recovery.failure === 'dataLost') return 'ZooKeeper has lost data. ';
-  const outage = recovery.downtimes().findLast(({ from, to }) => from <= since && since <= to + aftermathMs);
-  return outage === undefined
-    ? ''
-    : `After ZooKeeper itself was down for ${durationText(outage.to - outage.from)}: `;
+  const isBefore = ({ from, to }: Span): boolean => from <= since && since <= to + aftermathMs;
+  const outage = recovery.downtimes().findLast(isBefore);
+  if (outage !== undefined)
+    return `After ZooKeeper itself was down for ${durationText(outage.to - outage.from)}: `;
+  const silence = recovery.lastSilence?.();
+  return silence && isBefore(silence)
+    ? `After ZooKeeper itself did not answer for ${durationText(silence.to - silence.from)}: `
+    : '';
 }
+
+const isDownApplication = ({ isDown, application }: Condition): boolean =>
+  isDown === true && application !== undefined;
 
 function worseText(worst: Condition, others: readonly Condition[]): string {
   if (others.length === 0) return worst.text;
   const all = [worst, ...others];
-  const down = all.filter(({ isDown, application }) => isDown && application !== undefined);
+  const down = all.filter(isDownApplication);
   if (down.length < 2 || down[0] !== worst)
     return `${figure(all.length)} problems. ${withinWords(worst.text, leadWordsMax)}. Also: ${namesOf(others)}`;
-  const rest = all.length - down.length;
-  const more = rest === 0 ? '' : `. ${figure(rest)} other ${rest === 1 ? 'problem' : 'problems'}`;
+  const rest = all.filter((one) => !isDownApplication(one));
+  const more = rest.length === 0 ? '' : `. Other problems: ${namesOf(rest, otherNamesMax)}`;
   return `${figure(down.length)} applications are down: ${namesOf(down)}${more}`;
 }
 
 function easedText({ condition, eased, others = [] }: Notice): string {
-  const names = namesOf([condition, ...others]);
-  if (others.length > 0)
-    return `${eased === 'up' ? 'No longer down' : 'Improved'}, but still with problems: ${names}`;
-  return `${eased === 'up' ? `${names} is no longer down.` : 'Improved:'} ${condition.text}`;
+  const change = eased === 'up' ? 'No longer down' : 'Improved';
+  if (others.length === 0) return `${change}: ${condition.text}`;
+  return `${change}, but still with problems: ${namesOf([condition, ...others])}`;
 }
 
 export function firingText(notice: Notice, recovery: Recovery | undefined): string {

@@ -46,9 +46,12 @@ function withPeriod(known: Ownership, { problem, seen }: Period, mapping: string
 
 export function recalledOwners(root: string, periods: readonly Period[]): Owners | undefined {
   const interfaces = new Map<string, Ownership>();
+  const missed = new Map<string, { from: number; to: number }>();
   for (const period of periods) {
-    const { paths = [], words, origin } = period.problem;
+    const { paths = [], words, origin, application, isDown } = period.problem;
     if (words?.['subject'] === undefined || placeOf('dubbo', origin?.place?.path ?? '/') !== root) continue;
+    if (isDown && words['subject'] === application)
+      missed.set(application, { from: period.began, to: period.seen });
     for (const path of paths.filter((one) => one !== '/' && parentPath(one) === root)) {
       const name = decoded(nodeName(path));
       const empty = {
@@ -65,5 +68,5 @@ export function recalledOwners(root: string, periods: readonly Period[]): Owners
       );
     }
   }
-  return interfaces.size === 0 ? undefined : { interfaces, running: new Set() };
+  return interfaces.size === 0 ? undefined : { interfaces, running: new Set(), missed };
 }

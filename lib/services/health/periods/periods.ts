@@ -42,7 +42,7 @@ const findAgainMs = 90_000;
 const phaseMinMs = 30_000;
 
 /** The fields that identify a problem and its start. */
-export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'target' | 'since' | 'origin'>;
+export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'target' | 'since' | 'origin' | 'isDown'>;
 
 /** Each diagnosis looks up all its problems in the same list, which is never changed. */
 const indexes = new WeakMap<readonly Period[], Map<string, Period[]>>();
@@ -74,6 +74,7 @@ export function sinceOf(problem: Onset, tracked: readonly Period[], now: number,
   if (!isSubject && meaning !== 'reading' && Math.abs(since - startedAt) > findAgainMs) return since;
   const period = periodOf(problem, tracked, now, startedAt);
   if (period === undefined || meaning === 'baseline') return since;
+  if (isSubject && period.problem.isDown !== problem.isDown) return period.next?.began ?? now;
   if (isSubject) return isCorrection(period, since) ? since : period.began;
   // One problem represents all znodes of its kind, and the viewer may see a different one than the console.
   const isSame =

@@ -38,7 +38,7 @@ const isLowerWorse: ReadonlySet<ProblemKind> = new Set([
 ] as const);
 const toneRanks = { note: 0, warn: 1, danger: 2 } as const;
 
-/** An application, a broker or a check's znode has one period, however the wording and the counts of its problem change. */
+/** An application, a broker or a check's znode begins a new phase only when it goes down or comes back. */
 export const hasOwnSubject = ({ kind, target }: Pick<Problem, 'kind' | 'target'>): boolean =>
   target !== undefined && (kind === 'check' || isSystem(kind));
 
@@ -67,18 +67,19 @@ export function isSameTopic(one: Problem, other: Problem): boolean {
 }
 
 export const isSamePhase = (one: Problem, other: Problem): boolean =>
-  hasOwnSubject(one) || (isSameTopic(one, other) && stateOf(one) === stateOf(other));
+  hasOwnSubject(one)
+    ? one.isDown === other.isDown
+    : isSameTopic(one, other) && stateOf(one) === stateOf(other);
 
 /** Whether a new phase must be recorded however brief it is. */
 export const isGraver = (found: Problem, kept: Problem): boolean =>
   toneRanks[found.tone] > toneRanks[kept.tone] ||
+  (found.isDown === true && kept.isDown !== true) ||
   (found.kind === 'noLeader' && found.tone === kept.tone && found.value < kept.value);
 
 /** Returns the worse of two readings of one phase. The severity counts before the effect, and that before the value. */
 export function worse(kept: Problem, found: Problem): Problem {
   const rise = isLowerWorse.has(found.kind) ? kept.value - found.value : found.value - kept.value;
-  const harm =
-    Number(found.isDown ?? false) - Number(kept.isDown ?? false) ||
-    (found.affected ?? 0) - (kept.affected ?? 0);
+  const harm = (found.affected ?? 0) - (kept.affected ?? 0);
   return (toneRanks[found.tone] - toneRanks[kept.tone] || harm || rise) > 0 ? found : kept;
 }

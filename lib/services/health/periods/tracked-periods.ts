@@ -17,7 +17,7 @@ interface Tracked {
 }
 
 /** Returns null if the database cannot be read. */
-function readStored<Result>(cluster: string, read: (store: PeriodStore) => Result): Result | null {
+export function readStored<Result>(cluster: string, read: (store: PeriodStore) => Result): Result | null {
   try {
     return read(new PeriodStore(metricsDatabase()));
   } catch (error) {

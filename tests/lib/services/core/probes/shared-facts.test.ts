@@ -55,6 +55,9 @@ test('a leader’s answer is dropped with its epoch or the quorum, and not becau
   expect(roles(40, { role: 'looking' })).toEqual([]);
   expect(roles(50, asLeader, leader('0x300000000'))).toEqual(['leader']);
   expect(roles(60, { up: false, role: 'down' })).toEqual([]);
+  expect(roles(70, asLeader, leader('0x300000000'))).toEqual(['leader']);
+  const blindSpots = [{ what: 'closes' }] as unknown as ProbeReading['blindSpots'];
+  expect(roles(80, { role: 'unknown', blindSpots })).toEqual([]);
 });
 
 test('the count ends with its leader’s term', () => {

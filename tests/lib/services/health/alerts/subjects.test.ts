@@ -111,13 +111,30 @@ test('an application with a standing warning reports each outage and its end, bu
     if (restarts) start();
     expect(await pass(120, [warned('pay')])).toMatchObject({
       alerts: ['firing changed warn pay'],
-      chat: ['a: pay is no longer down. pay has an unused rule'],
+      chat: ['a: No longer down: pay has an unused rule'],
     });
   }
   expect(await pass(120, [])).toMatchObject({
     alerts: ['resolved ended danger pay'],
     chat: [expect.stringMatching(/Resolved: .* Dubbo had a problem with pay$/)],
   });
+});
+
+test('an outage does not improve when its consumers stop, and lasts only from its own start', async () => {
+  await pass(600, [warned('pay')]);
+  const outage = down('pay');
+  await pass(120, [outage]);
+  expect(await pass(120, [{ ...outage, tone: 'warn' }])).toEqual(nothing);
+  expect((await pass(120, [])).chat).toEqual(['a: Resolved: Lasted 3 min 50 s. pay was down']);
+});
+
+test('applications that vanish after ZooKeeper was silent say so, and other problems are named', async () => {
+  now = 200_000;
+  const lastSilence = () => ({ from: 60_000, to: 150_000 });
+  const recoveryOf = () => ({ works: () => true, isStandalone: false, downtimes: () => [], lastSilence });
+  expect((await pass(60, [down('pay', 2), down('cart'), warned('web')], { recoveryOf })).chat).toEqual([
+    'a: After ZooKeeper itself did not answer for 90 s: 2 applications are down: pay, cart. Other problems: web',
+  ]);
 });
 
 test('a critical finding does not hide the outage of its own application', async () => {

@@ -73,6 +73,17 @@ test('a subject keeps one start when its wording, counts and severity change', (
   ]);
 });
 
+test('an outage lasts only while its subject is down, not during a finding before or after it', () => {
+  const lagging = Array<Problem[]>(6).fill([down('broker 3', { tone: 'warn' })]);
+  const outage = Array<Problem[]>(6).fill([down('broker 3', { tone: 'warn', isDown: true })]);
+  expect(follow(...lagging, ...outage).current).toMatchObject([{ since: at(60), began: at(60) }]);
+  const { entries } = follow(...lagging, ...outage, ...lagging, []);
+  expect(entries.filter((one) => one.kind === 'problem' && one.problem.isDown)).toMatchObject([
+    { at: at(60), until: at(110) },
+  ]);
+  expect(entries).toHaveLength(3);
+});
+
 test('subjects do not take each other’s times', () => {
   const order = down('order-service');
   const stock = down('acme-stock', { since: at(20) });

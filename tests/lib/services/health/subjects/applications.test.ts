@@ -93,6 +93,20 @@ describe('a stopped Dubbo application', () => {
     ]);
   });
 
+  test('is no problem if its consumers are shut down with it, or once its interfaces are deleted', async () => {
+    const own = { ...order, mode: 'interface' } as const;
+    const idle = registryOf({ ...stopped(own), consumers: 0 }, pay);
+    const together = await after(registryOf(own, pay));
+    await together.read(registryOf(stopped(own), pay));
+    expect(await together.settle(idle)).toEqual([]);
+    const retired = await after(registryOf(own, pay));
+    for (let round = 0; round < 3; round += 1) await retired.read(registryOf(stopped(own), pay));
+    expect(textsOf(await retired.settle(idle))).toEqual({
+      'dubbo order-service': 'order-service has no provider. No consumer is registered either',
+    });
+    expect(await retired.settle(registryOf(pay))).toEqual([]);
+  });
+
   test('keeps its start, without a pause, when its finding changes', async () => {
     const other = { ...order, mode: 'interface', interfaces: 1 } as const;
     const rounds = await after(registryOf(other));

@@ -41,6 +41,29 @@ test('an application keeps its alert and its start, although no znode names it a
   expect(await notices(120)).toEqual(['resolved order-service']);
 });
 
+test.for([
+  ['interface', false],
+  ['interface', true],
+  ['all', true],
+  ['instance', true],
+] as const)(
+  'an outage does not end when its consumers stop too (%s, restart: %s)',
+  async ([mode, restarts]) => {
+    const own = { ...order, mode };
+    await outageOf(own);
+    if (restarts) await scene.restart();
+    await notices(30);
+    for (const path of Object.keys(registryOf(own)).filter((one) => one.includes('/consumers/')))
+      await scene.client.delete(path, -1);
+    expect(await notices(180)).toEqual([]);
+    if (restarts) await scene.restart();
+    expect(await notices(180)).toEqual([]);
+    expect(await listed()).toMatchObject([{ target: 'order-service', isDown: true }]);
+    await plant(scene.client, processOf(own));
+    expect(await notices(120)).toEqual(['resolved order-service']);
+  },
+);
+
 test('a mask on one application keeps only that one unchecked', async () => {
   await outageOf(order, pay);
   await scene.mask(['/dubbo/mapping/mall.order*']);
