@@ -56,7 +56,7 @@ export function readLogOn(disk: Disk, file: string, visit: EntryVisitor, isNewes
 export function* logReading(file: string, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
   const window = new FileWindow(file, windowBytes, yield 'size');
   const header = yield* readHeader(window, isNewest);
-  if (header === 'whole') return yield* readEntries(window, visit, isNewest);
+  if (header === 'whole') return yield* readGrowingEntries(window, visit, isNewest);
   const isTorn = header === 'torn';
   return { entries: 0, repeats: 0, offset: isTorn ? 0 : fileHeaderBytes, isTorn, isGuess: isTorn };
 }
@@ -87,13 +87,46 @@ interface Position {
   readonly isNewest: boolean;
 }
 
-function* readEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
-  let at = fileHeaderBytes;
-  let entries = 0;
-  let repeats = 0;
-  let newest: bigint | null = null;
+/** The entries that have been read. */
+interface Progress {
+  entries: number;
+  repeats: number;
+  newest: bigint | null;
+}
+
+class DamagedEntry extends StorageError {
+  offset = 0;
+}
+
+/**
+ * Tools also read the log of a running server. An entry that it appends between two reads looks like damage, so an entry
+ * of the newest file counts as damaged only if a second reading agrees.
+ */
+function* readGrowingEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
+  const progress: Progress = { entries: 0, repeats: 0, newest: null };
+  let rereadAt = -1;
+  for (let at = fileHeaderBytes; ; at = 0)
+    try {
+      return yield* readEntries(window, at, progress, visit, isNewest);
+    } catch (error) {
+      if (!isNewest || !(error instanceof DamagedEntry) || error.offset === rereadAt) throw error;
+      rereadAt = error.offset;
+      yield* window.seek(rereadAt, entryHeadBytes);
+    }
+}
+
+/** `from` is an index in the window. */
+function* readEntries(
+  window: FileWindow,
+  from: number,
+  progress: Progress,
+  visit: EntryVisitor,
+  isNewest: boolean,
+): FileWork<LogEnd> {
+  let at = from;
   for (;;) {
     const head = window.has(at, entryHeadBytes) ? at : yield* window.ensure(at, entryHeadBytes);
+    const { entries, repeats, newest } = progress;
     const position: Position = { offset: window.base + Math.max(head, 0), entries, repeats, isNewest };
     if (head < 0) return yield* endOfLog(window, position, window.base + window.filled);
     at = head;
@@ -119,12 +152,12 @@ function* readEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean
       throw damage(window.file, position.offset, `${length} bytes are too few for a transaction`);
     const zxid = window.bytes.readBigInt64BE(at + entryHeadBytes + zxidOffsetInPayload);
     if (newest !== null && zxid <= newest) {
-      repeats += 1;
+      progress.repeats += 1;
     } else {
-      newest = zxid;
+      progress.newest = zxid;
       visit(window.bytes.subarray(at + entryHeadBytes, end), zxid, markerOffset + 1);
     }
-    entries += 1;
+    progress.entries += 1;
     at = end + 1;
   }
 }
@@ -213,8 +246,9 @@ function* hasCorruptLength(window: FileWindow, offset: number): FileWork<boolean
 const wrongChecksum = 'its checksum does not match its bytes';
 
 function damage(file: string, offset: number, what: string): StorageError {
-  return new StorageError(
+  const error = new DamagedEntry(
     `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A member can get the data from the others (docs/operate/recovery.md). To discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
     { exception: what === wrongChecksum ? 'IOException: CRC check failed' : undefined },
   );
+  return Object.assign(error, { offset });
 }
