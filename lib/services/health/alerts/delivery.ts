@@ -27,6 +27,7 @@ import {
 } from './send';
 import { withSender } from './sender';
 import { gathered, summarized, worstFirst, type Round } from './storms';
+import { withRetirement } from './subject-text';
 import { limitsOf } from './target-limits';
 import { forAlertmanager, forPeople, forPrograms, wordedFor } from './wording';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
@@ -165,7 +166,9 @@ export class Delivery {
     const round = { now, reported: wanted, isHeldBack };
     const waitingAt = (channel: Channel): readonly Notice[] => {
       const sent = channel.rounds.sentAlerts();
-      const waiting = gathered(channel.rounds.waiting(), { ...round, sent });
+      const waiting = gathered(channel.rounds.waiting(), { ...round, sent }).map((one) =>
+        withRetirement(one, recoveryOf?.(one.condition.cluster)),
+      );
       return isForPeople(target) ? this.digest(channel, waiting, { ...round, sent }, isSilenced) : waiting;
     };
     this.isSending = true;

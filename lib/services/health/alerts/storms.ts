@@ -77,8 +77,8 @@ export function gathered(waiting: readonly Notice[], round: Round): readonly Not
   ];
 }
 
-const courseOf = ({ condition, status, eased, expired }: Notice): string =>
-  JSON.stringify([condition.cluster, status, eased, expired !== undefined]);
+const courseOf = ({ condition, status, eased, expired, isRetired }: Notice): string =>
+  JSON.stringify([condition.cluster, status, eased, expired !== undefined, isRetired]);
 
 function summaryOf(notices: readonly Notice[]): Notice {
   // The alert that all findings of a system or a check once shared is not a further problem.

@@ -65,6 +65,16 @@ export function firingText(notice: Notice, recovery: Recovery | undefined): stri
   return eased ? easedText(notice) : `${failureBefore(condition, recovery)}${worseText(condition, others)}`;
 }
 
+/** Marks the end of an application's outage that is no recovery. */
+export function withRetirement(notice: Notice, recovery: Recovery | undefined): Notice {
+  const { status, condition } = notice;
+  const isGone =
+    status === 'resolved' &&
+    isDownApplication(condition) &&
+    recovery?.isRegistered?.(condition.target!) === false;
+  return isGone ? { ...notice, isRetired: true } : notice;
+}
+
 /** `text` is about the end of the worst problem. */
 export const withOtherEnds = ({ others = [] }: Notice, text: string): string =>
   others.length === 0 ? text : `${text}. Also ended: ${namesOf(others)}`;

@@ -1,5 +1,6 @@
 import 'server-only';
 import { alertsPage } from '@/lib/api/problem-page';
+import { visibleName } from '@/lib/base/visible-name';
 import { withApprovalOutcome } from './approval-alerts';
 import { resolvedText, unresolvedText, type Recovery } from './closing-message';
 import { linkTo } from './links';
@@ -42,6 +43,10 @@ const quotedWordsMax = 14;
 
 function endText({ isPerson, isCovered }: Reader, notice: Notice, recovery: Recovery | undefined): string {
   const { condition, expired } = notice;
+  if (expired === undefined && isCovered && notice.isRetired) {
+    const text = `${visibleName(condition.target!)} has not registered again, and the console no longer expects it`;
+    return isPerson ? unresolvedText(notice, text) : text;
+  }
   if (expired === undefined && isCovered) {
     const { text } = withApprovalOutcome(condition);
     return isPerson ? resolvedText(notice, withinWords(text), recovery) : text;

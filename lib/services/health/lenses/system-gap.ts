@@ -68,6 +68,13 @@ function whySkipped({ lens, path, report }: SeenRoot, target: string | undefined
   return subject && whySkippedIn(report?.skipped)(subject.name);
 }
 
+/** Whether an instance or a provider of the application is registered. Its outage also ends when it is deleted or forgotten. */
+export const isRegistered = ({ id }: ClusterSettings, target: string): boolean =>
+  clusterLenses
+    .made(id)
+    ?.list()
+    .some((root) => isServing(root, target)) === true;
+
 export function whySystemUnchecked(
   cluster: ClusterSettings,
   system: System,

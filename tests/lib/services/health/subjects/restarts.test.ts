@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { dayMs } from '@/lib/base/duration';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { plant } from '../../../../support/plant';
 import { alertScene } from '../alerts/unchecked-scene';
@@ -63,6 +64,19 @@ test.for([
     expect(await notices(120)).toEqual(['resolved order-service']);
   },
 );
+
+test('an application that stays away for a day is not called resolved, and one that returns is', async () => {
+  const own = [order, pay].map((one) => ({ ...one, mode: 'instance', interfaces: 0 }) as const);
+  await outageOf(...own);
+  await plant(scene.client, processOf(own[1]!));
+  expect(await notices(120)).toEqual(['resolved pay-service']);
+  await scene.clock.skip(dayMs);
+  expect(await notices(180)).toEqual(['resolved order-service']);
+  expect(scene.hook.chat.slice(1)).toEqual([
+    expect.stringMatching(/^a: Resolved: .* pay-service was down/),
+    expect.stringMatching(/^a: Alert ended after .*: order-service has not registered again/),
+  ]);
+});
 
 test('a mask on one application keeps only that one unchecked', async () => {
   await outageOf(order, pay);
