@@ -1,7 +1,7 @@
 import { remainingCauses } from '@/lib/api/causes';
 import type { Problem, Unchecked } from '@/lib/api/problems';
 import { originSentences, problemFigures } from '@/lib/api/problem-figures';
-import { problemKinds } from '@/lib/api/problem-kinds';
+import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import { withMemberNames } from '@/lib/base/member-names';
 import { visibleName } from '@/lib/base/visible-name';
 import { problems } from '@/lib/i18n/en/problems';
@@ -59,11 +59,21 @@ export function nextStepOf(problem: Problem, texts: Texts = problems): string {
   return [...originTextsOf(problem, texts), advice, ...causesOf(problem)].join(' ');
 }
 
+/** The advice of these kinds begins with the error that the console got. */
+const kindsWithError: readonly ProblemKind[] = ['backupFailing', 'recorderStopped', 'archiveFailing'];
+
+function errorOf(problem: Problem): string[] {
+  const { reason } = kindsWithError.includes(problem.kind) ? problemFigures(problem, 'en', 'plain') : {};
+  return typeof reason === 'string' && reason !== 'no' ? [reason] : [];
+}
+
 /** The text for webhooks and Alertmanager. It has all of the advice or none, because a part may lack its warning. */
 export function alertTextOf(problem: Problem): string {
   const sentence = `${sentenceOf(problem)}.`;
   const whole = `${sentence} ${nextStepOf(problem)}`;
   if (wordCount(whole) <= textWordsMax) return whole;
   const cause = confirmedCauseOf(problem).map((text) => `${text}.`);
-  return withinWords([sentence, ...cause, ...originTextsOf(problem, problems)].join(' '));
+  return withinWords(
+    [sentence, ...errorOf(problem), ...cause, ...originTextsOf(problem, problems)].join(' '),
+  );
 }
