@@ -263,7 +263,7 @@ test.each<[string, string, string, OverviewResponse]>([
   ],
   [
     'app-0, app-1 and 2,998 more are down. ZooKeeper is healthy',
-    'app-0、app-1 等 3,000 项均不可用，ZooKeeper 状态健康',
+    'app-0、app-1 和另外 2,998 项均不可用，ZooKeeper 状态健康',
     'danger',
     healthy(...Array.from({ length: 3_000 }, (_, index) => gone(`app-${index}`))),
   ],

@@ -16,7 +16,7 @@ export const overview: Translation<typeof source> = {
     },
     down: {
       subjects:
-        '{count, plural, =1 {{first} } =2 {{first} 和 {second} } other {{first}、{second} 等 {count, number} 项}}',
+        '{count, plural, =1 {{first} } =2 {{first} 和 {second} } other {{first}、{second} 和另外 {more, number} 项}}',
       now: '{subjects}{count, plural, =1 {} other {均}}不可用',
       unchecked: '{subjects}上次检查时{count, plural, =1 {} other {均}}不可用',
       both: '{down}，{zookeeper}',
