@@ -195,6 +195,8 @@ export interface Report {
   readonly facts: readonly Fact[];
   readonly findings: readonly Finding[];
   readonly skipped?: readonly SkippedCheck[] | undefined;
+  /** Whether a subject has no registration. The end of its problem is then no recovery. */
+  readonly isGone?: ((subject: string) => boolean) | undefined;
   readonly tables: readonly Table[];
   /** The most specific first. */
   readonly warnings: readonly Warning[];

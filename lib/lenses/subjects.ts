@@ -18,6 +18,12 @@ export const namedSubject = (type: string, name: string | number, path?: string)
   ...(path !== undefined && { paths: [path] }),
 });
 
+/** For `Report.isGone`. `names` are all subjects of this type that are registered. */
+export function goneUnless(type: string, names: readonly string[]): (subject: string) => boolean {
+  const present = new Set(names.map((name) => namedSubject(type, name).name));
+  return (subject) => subject.startsWith(`${type} `) && !present.has(subject);
+}
+
 export const withSubject = (subject: Subject, findings: readonly Finding[]): Finding[] =>
   findings.map((finding) => ({ ...finding, subject }));
 

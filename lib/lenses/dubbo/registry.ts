@@ -106,11 +106,15 @@ export async function registryReport(
   const isDecided =
     reader.withoutRole() !== reader && interfaces.every(({ name }) => earlier?.interfaces.has(name));
   const owners = (isDecided ? earlier : undefined) ?? followOwners(interfaces, earlier, reader.now);
+  const empty = new Set(
+    interfaces.flatMap((one) => (one.providerCount === 0 && !one.isPartial ? one.name : [])),
+  );
   return {
     title: root,
     directory,
     owners,
     serving: owners.running,
+    isGone: (subject) => empty.has(subject),
     facts: [
       {
         name: 'interfaces',

@@ -17,6 +17,7 @@ import {
 } from '../values';
 import { bytes, shorten } from '../phrases';
 import { addressFindings, persistentFindings } from '../references';
+import { goneUnless } from '../subjects';
 import { hasAllMembers, hasLeader, lagOf, pathsIn, type Cluster, type Member } from './cluster';
 import { memberFindings, missingMembers, modeFindings, warningsOf } from './findings';
 import { leaderFindings } from './leader';
@@ -243,6 +244,12 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ...(await modeFindings(reader, cluster)),
     ],
     skipped: skippedChecks(cluster),
+    isGone: hasAllMembers(cluster)
+      ? goneUnless(
+          'member',
+          members.map(({ name }) => name),
+        )
+      : undefined,
     tables: [memberTable(cluster)],
     warnings: warningsOf(cluster),
   };

@@ -27,6 +27,8 @@ function ledgerPath(top: string, id: number): string {
   return joinPath(top, below);
 }
 
+export const noLedgers = say('no ledger of any topic was found here', '此处找不到任何 Topic 的 Ledger');
+
 /** One list shows up to 10,000 ledgers, which costs far less than a Stat for each. */
 export class LedgerSearch {
   private readonly top: string;
@@ -57,10 +59,9 @@ export class LedgerSearch {
 
   /** The topics whose ledgers do not count as missing, because no other one was found either. */
   skipped(): SkippedCheck[] {
-    const why = say('no ledger of any topic was found here', '此处找不到任何 Topic 的 Ledger');
     const unknown = this.unlisted.filter(({ id }) => !this.foundForms.has(isShort(id)));
     const paths = [...new Set(unknown.map(({ topic }) => topic))];
-    return paths.map((path) => ({ subject: namedSubject('topic', this.nameOf(path)).name, why }));
+    return paths.map((path) => ({ subject: namedSubject('topic', this.nameOf(path)).name, why: noLedgers }));
   }
 
   private nameOf(topic: string): string {

@@ -13,7 +13,8 @@ import { readEach } from '../lists';
 import type { Sources } from '../unread';
 import { fieldsIn, fieldsOf, listOf, numberOf } from '../values';
 import { bytes, figure } from '../phrases';
-import { LedgerSearch, type Ledger } from './ledgers';
+import { everySubject } from '../skipped-checks';
+import { noLedgers, LedgerSearch, type Ledger } from './ledgers';
 
 /** How much each namespace stores: the sum of the ledgers of its topics (MLDataFormats.proto, ManagedLedgerInfo). */
 
@@ -80,7 +81,8 @@ async function readTopics(
     await search?.add(ledgers);
     await reader.yieldIfDue();
   }
-  return { findings: (await search?.findings()) ?? [], skipped: search?.skipped() ?? [] };
+  if (search === null) return { findings: [], skipped: [{ subject: everySubject('topic'), why: noLedgers }] };
+  return { findings: await search.findings(), skipped: search.skipped() };
 }
 
 /** The subtree is not watched, because the cursors of subscriptions change all the time. */

@@ -17,7 +17,7 @@ import { ifRead, type Sources } from '../unread';
 import { isName } from '../values';
 import { bytes, counted, figure, shorten } from '../phrases';
 import { firstFindings, loopbackFindings, persistentFindings, readHolders } from '../references';
-import { namedSubject, withSubjectLimit } from '../subjects';
+import { goneUnless, namedSubject, withSubjectLimit } from '../subjects';
 import { readCollections, type Collection, type Replica, type Shard } from './collections';
 import { leaderlessFindings, leaderSources, readLeaders, type Leadership } from './leaders';
 import { linkFindings } from './links';
@@ -341,6 +341,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...(await registrationFindings(reader, nodes)),
     ],
     skipped: skippedReplicas(root, shards),
+    isGone: nodes.isAll ? goneUnless('node', nodes.names.map(hostOf)) : undefined,
     tables: tablesOf(leaders, from),
     warnings: warningsOf(root, api, toChange),
   };

@@ -17,7 +17,7 @@ import { every } from '@/lib/services/core/periodic/every';
 import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
 import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
-import { isRegistered } from '../lenses/system-gap';
+import { hasVanished } from '../lenses/system-gap';
 import { readStored } from '../periods/tracked-periods';
 import { absenceChecker, consoleAbsenceChecker } from './absence';
 import type { Recovery } from './closing-message';
@@ -60,7 +60,7 @@ function recoveryOf(cluster: ClusterSettings, current: readonly Condition[]): Re
     works: worksAgain(members, current),
     isStandalone: quorum.mode === 'standalone',
     failure: quorum.writes === 'no' ? 'down' : current.some(isRecentLoss) ? 'dataLost' : undefined,
-    isRegistered: (target) => isRegistered(cluster, target),
+    hasVanished: (alert) => hasVanished(cluster, alert),
     lastSilence: () => lastSilenceOf(cluster),
     downtimes: () =>
       hasEnded(cluster) ? [] : unionOf(impactRecordOf(cluster).episodes.filter(isOutage), sameOutageMs),

@@ -11,8 +11,8 @@ export interface Recovery {
   /** Whether the alert's member or cluster serves, and the cluster has no other outage. */
   readonly works: (alert: Condition) => boolean;
   readonly isStandalone: boolean;
-  /** Whether the application with this target runs. */
-  readonly isRegistered?: (target: string) => boolean;
+  /** Whether the alert's subject is not registered. */
+  readonly hasVanished?: (alert: Condition) => boolean;
   /** ZooKeeper's own failure, if one lasts. */
   readonly failure?: 'down' | 'dataLost' | undefined;
   /** The recorded times in which no client could write. */

@@ -60,7 +60,7 @@ export interface Notice {
   readonly firstAt?: number;
   /** Set if the alert stays open, but is milder than the receiver knows it. `up`: its subject is no longer down. */
   readonly eased?: 'up' | 'milder' | undefined;
-  /** The alert of an application that was down ends, although the application has not returned. */
+  /** The alert ends, although its subject is not registered. */
   readonly isRetired?: boolean;
   /** Set if the alert ends because it could not be checked for a day. */
   readonly expired?: Unchecked | undefined;

@@ -10,7 +10,7 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { withBurstsCut } from '../periods/bursts';
-import { PeriodStore } from '../periods/period-store';
+import { periodsMax, PeriodStore } from '../periods/period-store';
 import { consoleProblemWithin, withConsoleProblems } from './console-problems';
 import { heartbeatView } from './heartbeat';
 import { assumedUrl } from './links';
@@ -21,8 +21,6 @@ import { uncheckedProblems, withUncheckedProblems } from './unchecked-problems';
 
 const pastDays = 30;
 const pastMax = 200;
-/** More than are shown, so that hidden problems do not fill the list. */
-const readMax = 7_000;
 
 /** Returns the periods that the viewer may see, and that are not among the `current` problems. */
 function pastProblems(
@@ -35,7 +33,7 @@ function pastProblems(
   // The newest period of an unchecked problem has ended only for lack of readings.
   const unchecked = new Set(current.flatMap((one) => (one.unchecked ? keyOf({ ...one, cluster }) : [])));
   return new PeriodStore(metricsDatabase())
-    .list(cluster, { from: now - pastDays * 86_400_000, to: now, limit: readMax })
+    .list(cluster, { from: now - pastDays * 86_400_000, to: now, limit: periodsMax })
     .flatMap(({ problem: stored, began, seen, ended }) => {
       const problem = within(stored);
       const key = keyOf({ ...stored, cluster });

@@ -65,13 +65,9 @@ export function firingText(notice: Notice, recovery: Recovery | undefined): stri
   return eased ? easedText(notice) : `${failureBefore(condition, recovery)}${worseText(condition, others)}`;
 }
 
-/** Marks the end of an application's outage that is no recovery. */
+/** Marks an end that is no recovery. */
 export function withRetirement(notice: Notice, recovery: Recovery | undefined): Notice {
-  const { status, condition } = notice;
-  const isGone =
-    status === 'resolved' &&
-    isDownApplication(condition) &&
-    recovery?.isRegistered?.(condition.target!) === false;
+  const isGone = notice.status === 'resolved' && recovery?.hasVanished?.(notice.condition) === true;
   return isGone ? { ...notice, isRetired: true } : notice;
 }
 

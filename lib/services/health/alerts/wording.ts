@@ -44,7 +44,7 @@ const quotedWordsMax = 14;
 function endText({ isPerson, isCovered }: Reader, notice: Notice, recovery: Recovery | undefined): string {
   const { condition, expired } = notice;
   if (expired === undefined && isCovered && notice.isRetired) {
-    const text = `${visibleName(condition.target!)} has not registered again, and the console no longer expects it`;
+    const text = `${visibleName(condition.target!)} is not registered, and the console no longer expects it`;
     return isPerson ? unresolvedText(notice, text) : text;
   }
   if (expired === undefined && isCovered) {

@@ -5,7 +5,7 @@ import { decoded } from '@/lib/lenses/dubbo/entries';
 import { anyKey, type Owners, type Ownership } from '@/lib/lenses/dubbo/ownership';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { PeriodStore, problemsKeptMax } from '../periods/period-store';
+import { periodsMax, PeriodStore } from '../periods/period-store';
 import type { Period } from '../periods/periods';
 import { placeOf } from './problem-targets';
 
@@ -15,7 +15,7 @@ import { placeOf } from './problem-targets';
 export function interruptedProblems(cluster: string, now: number): Period[] {
   try {
     return new PeriodStore(metricsDatabase())
-      .list(cluster, { from: now - dayMs, to: now, limit: problemsKeptMax })
+      .list(cluster, { from: now - dayMs, to: now, limit: periodsMax })
       .filter(
         ({ problem, ended, isEndUnknown }) => problem.kind === 'dubbo' && (ended === null || isEndUnknown),
       )

@@ -68,12 +68,24 @@ function whySkipped({ lens, path, report }: SeenRoot, target: string | undefined
   return subject && whySkippedIn(report?.skipped)(subject.name);
 }
 
-/** Whether an instance or a provider of the application is registered. Its outage also ends when it is deleted or forgotten. */
-export const isRegistered = ({ id }: ClusterSettings, target: string): boolean =>
-  clusterLenses
-    .made(id)
-    ?.list()
-    .some((root) => isServing(root, target)) === true;
+/** Whether the subject of a problem that has ended is still not registered, because it was deleted or forgotten. */
+export function hasVanished(
+  { id }: ClusterSettings,
+  {
+    kind,
+    target,
+    application,
+    isDown,
+  }: Pick<Problem, 'target' | 'application' | 'isDown'> & { readonly kind: string },
+): boolean {
+  const roots = clusterLenses.made(id)?.list() ?? [];
+  if (target === undefined) return false;
+  if (isDown && application !== undefined) return !roots.some((root) => isServing(root, target));
+  return roots.some(({ lens: { system }, path, report }) => {
+    const name = system === kind ? subjectAt(system, path, target)?.name : undefined;
+    return name !== undefined && report?.isGone?.(name) === true;
+  });
+}
 
 export function whySystemUnchecked(
   cluster: ClusterSettings,

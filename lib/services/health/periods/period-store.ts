@@ -15,6 +15,8 @@ export const problemsKeptMs = 90 * 86_400_000;
 export const problemsKeptMax = 2_000;
 /** The rest of a burst has a limit of its own, so that it displaces nothing else. */
 const surplusKeptMax = 5_000;
+/** A reader that filters periods asks for all, so that neither hidden ones nor a burst fill its list. */
+export const periodsMax = problemsKeptMax + surplusKeptMax;
 
 interface PeriodRow {
   readonly began: number;

@@ -25,7 +25,7 @@ import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
-import { PeriodStore } from '../periods/period-store';
+import { periodsMax, PeriodStore } from '../periods/period-store';
 import { electionsOf } from './elections';
 import { outageEntriesOf } from './outage-entries';
 import { problemEntriesOf } from './problem-entries';
@@ -43,8 +43,6 @@ const eventsMax = 2_000;
 const termsMax = 500;
 /** How many changes are scanned for a user who may see only some. */
 const changesReadMax = 10_000;
-/** More than are shown, so that neither hidden problems nor a burst fill the list. */
-const problemsReadMax = 7_000;
 
 interface Range {
   readonly from: number;
@@ -145,7 +143,7 @@ export function readTimeline(
   const notes = reach.hasAll('read')
     ? new NoteStore(journal).list(cluster, { ...range, limit: perKindMax + 1 })
     : [];
-  const periods = new PeriodStore(metrics).list(cluster, { ...range, limit: problemsReadMax });
+  const periods = new PeriodStore(metrics).list(cluster, { ...range, limit: periodsMax });
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax), events),
     ...outageEntriesOf([...events.reverse(), ...store.listAfter(cluster, readTo, now)]),

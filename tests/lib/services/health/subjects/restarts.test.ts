@@ -3,7 +3,7 @@ import { dayMs } from '@/lib/base/duration';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { plant } from '../../../../support/plant';
 import { alertScene } from '../alerts/unchecked-scene';
-import { interfaceOf, processOf, registryOf, type Application } from './registry';
+import { consumerOf, interfaceOf, processOf, registryOf, type Application } from './registry';
 
 // The alerts of two stopped applications, when the console restarts.
 
@@ -74,8 +74,18 @@ test('an application that stays away for a day is not called resolved, and one t
   expect(await notices(180)).toEqual(['resolved order-service']);
   expect(scene.hook.chat.slice(1)).toEqual([
     expect.stringMatching(/^a: Resolved: .* pay-service was down/),
-    expect.stringMatching(/^a: Alert ended after .*: order-service has not registered again/),
+    expect.stringMatching(/^a: Alert ended after .*: order-service is not registered/),
   ]);
+});
+
+test('an interface without an application is not called resolved when only its consumer leaves', async () => {
+  const consumer = consumerOf('mall.Orphan');
+  await plant(scene.client, { ...registryOf(pay), ...consumer });
+  await scene.start();
+  expect(await notices(120)).toEqual(['firing mall.Orphan']);
+  await scene.client.delete(Object.keys(consumer).at(-1)!, -1);
+  expect(await notices(120)).toEqual(['resolved mall.Orphan']);
+  expect(scene.hook.chat.at(-1)).toMatch(/^a: Alert ended after .*: mall.Orphan is not registered/);
 });
 
 test('a mask on one application keeps only that one unchecked', async () => {

@@ -51,6 +51,20 @@ test.each(worsenings.filter(({ removed }) => removed !== undefined))(
   },
 );
 
+test('a Patroni member or a Solr node is gone only if it is not registered', async () => {
+  const isGone = async (tree: Tree, subject: string) => {
+    const rounds = new Rounds();
+    await rounds.settle(tree);
+    return rounds.roots[0]!.report!.isGone!(subject);
+  };
+  const { healthy, removed } = worsenings.find(({ name }) => name === 'Patroni timeline')!;
+  expect([await isGone(healthy, 'member db1'), await isGone(removed!, 'member db1')]).toEqual([false, true]);
+  const { tree } = solr(() => 0);
+  const dead = { ...without(tree, /live_nodes\/s0/), '/live_nodes': null };
+  expect([await isGone(tree, 'node s0:8983'), await isGone(dead, 'node s0:8983')]).toEqual([false, true]);
+  expect(await isGone(dead, 'collection books')).toBe(false);
+});
+
 test('a problem stays unchecked for a day at most', async () => {
   const { bad, worse, target } = worsenings[0]!;
   const rounds = new Rounds();

@@ -214,6 +214,7 @@ export const worsenings: readonly Worsening[] = [
   ofClickHouse(),
   ofPatroni(),
   ofPulsar(),
+  { ...ofPulsar(), name: 'Pulsar without /ledgers', worse: without(ofPulsar().bad, /^\/ledgers/) },
   ofBookKeeper(),
   ofNifi(),
 ].flat();
