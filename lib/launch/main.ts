@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
+import { runMain } from '@/lib/command/run';
 import { ensembleMembers } from '@/lib/config/bundled';
 import { installBundledSwitch } from '@/lib/config/bundled-switch';
 import { type BuildCommit, type ConsoleHost, installHost } from '@/lib/config/host';
@@ -50,7 +51,10 @@ export interface Builder extends Installation {
   buildConsole(stop?: AbortSignal): Promise<void>;
 }
 
-export async function main(argv: readonly string[], builder: Builder): Promise<void> {
+export const main = (argv: readonly string[], builder: Builder): Promise<never> =>
+  runMain(() => launch(argv, builder), { isService: !isCommand(argv) });
+
+async function launch(argv: readonly string[], builder: Builder): Promise<number | void> {
   const { version } = JSON.parse(readFileSync(path.join(builder.root, 'package.json'), 'utf8')) as {
     version: string;
   };
@@ -67,7 +71,7 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   if (options.dev && !(await followWatcher())) {
     const args = [...process.execArgv, path.join(builder.root, 'lib', 'launch', 'start.mjs'), ...argv];
     const { signal } = stopSignal(process.env);
-    process.exit(await runAndRestart({ root: builder.root, args, signal, printLine }));
+    return runAndRestart({ root: builder.root, args, signal, printLine });
   }
   const open = options.open && new OpenCommand({ ...options, open: options.open }, workingDir);
   if (!open) {
@@ -87,8 +91,6 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     if (opensBrowser && error instanceof AlreadyRunning) await openBrowser(error.url);
     throw error;
   }
-  // Next's timers would keep the process alive for a while.
-  process.exit(0);
 }
 
 interface Start extends ReturnType<typeof readConfig> {

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { withSharedOutput } from '@/lib/command/arguments';
 import type { CommandLine } from '@/lib/config/resolve';
 
 /** The arguments of `open`, as they were typed. */
@@ -61,7 +62,7 @@ const openCommand = (): Command =>
     .option('--log-dir <folder>', 'the folder of the transaction logs (dataLogDir), if it is separate')
     .option('--sandbox', 'serve a writable copy from the bundled servers, for clients to connect to');
 
-/** Parses the command line. `--help`, `--version` and usage errors print a message and exit. */
+/** Parses the command line. `--help`, `--version` and usage errors print a message, and throw an `Exit`. */
 export function parseOptions(
   argv: readonly string[],
   version: string,
@@ -100,7 +101,7 @@ export function parseOptions(
     .allowExcessArguments(false);
   if (!isOpen) command.option('--rehearsal', 'start read-only, without schedules, alerts or a takeover');
   if (checkout) command.option('--dev', 'run the console in development mode');
-  command.parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
+  withSharedOutput(command, 1).parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
   const options = command.opts<Record<string, string & true>>();
   return {
     port: options.port,

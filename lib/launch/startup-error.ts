@@ -1,6 +1,4 @@
-/** An expected startup failure, which is shown without a stack trace. */
+/** An expected failure, whose message is complete advice. */
 export class StartupError extends Error {
   override readonly name = 'StartupError';
-  /** start.mjs checks this flag, because it cannot import the class. */
-  readonly expected = true;
 }

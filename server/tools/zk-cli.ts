@@ -1,6 +1,8 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { print, printError } from '@/lib/command/output';
+import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, CommandNotFound } from '@/lib/shell/words';
 import { outputs, formatCliResult, type Output } from './cli/answer';
@@ -65,9 +67,6 @@ const defaults: Options = {
   clientConfiguration: null,
   command: [],
 };
-
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
-const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 async function runOne(client: ZooKeeperClient, { command, output }: Options): Promise<number> {
   try {
@@ -147,10 +146,4 @@ async function closeSession(client: ZooKeeperClient): Promise<void> {
   });
 }
 
-main(process.argv.slice(2)).then(
-  (code) => process.exit(code),
-  (error: unknown) => {
-    printError(failureText(error));
-    process.exit(1);
-  },
-);
+void runMain(() => main(process.argv.slice(2)));

@@ -1,5 +1,7 @@
 import { parseArgs } from 'node:util';
 import { parseConnectionString } from '@/lib/base/connection-string';
+import { errors, out, print } from '@/lib/command/output';
+import { runMain } from '@/lib/command/run';
 import { replaceMembers, type DoneMember } from './rolling/replace-members';
 
 const usage = `Usage: zkRolling --connect host:port,host:port,… [--exec COMMAND] [--wait SECONDS] [--grace SECONDS] [--json]
@@ -15,8 +17,6 @@ Replaces the members of an ensemble one at a time: observers, then followers, th
   --json     prints the result as JSON. Progress and the command's output then go to standard error.
 
 Members must allow srvr. If a health check fails, the exit code is 1. See docs/server/migration.md.`;
-
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function secondsOf(flag: string, text: string): number {
   const seconds = Number(text);
@@ -47,7 +47,7 @@ async function main(): Promise<void> {
   if (typeof connection === 'string') throw new Error(`--connect: ${connection}.`);
   if (connection.members.length < 3)
     throw new Error('Name all members: an ensemble of fewer than three loses its quorum when one stops.');
-  const output = values.json ? process.stderr : process.stdout;
+  const output = values.json ? errors : out;
   const members: DoneMember[] = [];
   const printResult = (error: string | null): void => {
     if (values.json) print(JSON.stringify({ ok: error === null, members, error }));
@@ -57,8 +57,8 @@ async function main(): Promise<void> {
       command: values.exec,
       waitSeconds,
       graceSeconds,
-      output,
-      print: (line) => void output.write(`${line}\n`),
+      output: values.json ? process.stderr : process.stdout,
+      print: (line) => output.line(line),
       onDone: (member) => void members.push(member),
     });
   } catch (error) {
@@ -68,11 +68,4 @@ async function main(): Promise<void> {
   printResult(null);
 }
 
-main().then(
-  // A session that is still connecting must not keep the process alive.
-  () => process.stdout.write('', () => process.exit(0)),
-  (error: unknown) => {
-    process.stderr.write(`${messageOf(error)}\n`);
-    process.stdout.write('', () => process.exit(1));
-  },
-);
+void runMain(main);

@@ -3,6 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { print as say, printError } from '@/lib/command/output';
+import { runMain } from '@/lib/command/run';
 import { versionText } from '@/server/admin/version';
 import { processLabel } from '@/server/config/jvm-flags';
 import { requestStop } from '@/server/runtime/stop-pipe';
@@ -24,9 +26,6 @@ const startWaitMsMax = 15_000;
 const stopWaitMsMax = 60_000;
 const pollMs = 50;
 const askTimeoutMs = 5_000;
-
-const say = (text: string): void => void process.stdout.write(`${text}\n`);
-const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 function serverCommand(files: ServerFiles): string[] {
   const flags = (process.env.SERVER_NODE_FLAGS ?? '').split(/\s+/).filter((flag) => flag !== '');
@@ -222,10 +221,4 @@ async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
-main(process.argv.slice(2)).then(
-  (code) => process.exit(code),
-  (error: unknown) => {
-    printError(error instanceof Error ? error.message : String(error));
-    process.exit(1);
-  },
-);
+void runMain(() => main(process.argv.slice(2)));

@@ -1,4 +1,4 @@
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 
 /** Collects the lines that a command prints. */
 export class Lines extends LineOutput {

@@ -5,7 +5,7 @@ import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
 import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
 import { parseCredential } from '@/server/tools/data/cluster-client';
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 import { runApply } from '@/server/tools/data/plan-commands';
 import { runRestore, type RestoreOptions } from '@/server/tools/data/restore-cluster';
 import { compare, tree } from './comparisons';

@@ -3,16 +3,9 @@ import { matchedBy, matchRole, type PermissionQuery, type RoleMatch } from '@/li
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
 import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { Claims, Role } from '@/lib/access/roles';
+import { print } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
-import {
-  collect,
-  command,
-  readCliConfig,
-  print,
-  withAccounts,
-  type CliConfig,
-  type CliContext,
-} from './accounts';
+import { collect, command, readCliConfig, withAccounts, type CliConfig, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;

@@ -8,6 +8,7 @@ import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { readArchiveState } from '@/lib/archive/state';
 import { accountNameMax, isAccountName } from '@/lib/base/account';
+import { print, printError } from '@/lib/command/output';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
 import { readStoredClusters } from '@/lib/config/stored-clusters';
@@ -129,7 +130,7 @@ function warnIfReplaced(dataDir: string): void {
     if (replacedBy === null) return;
     const successor =
       replacedBy.console === null ? 'another console' : `the console on ${replacedBy.console}`;
-    printToStderr(
+    printError(
       `Warning: ${successor} has replaced this one, and has its own users and tokens. Run the command there too.`,
     );
   } catch {
@@ -190,10 +191,6 @@ export function checkedName(what: string, name: string): string {
     throw new StartupError(`${what} has ${name.length} characters; the limit is ${accountNameMax}.`);
   return name;
 }
-
-/** Results go to standard output, for scripts. All other messages go to standard error. */
-export const print = (line: string): void => void process.stdout.write(`${line}\n`);
-export const printToStderr = (line: string): void => void process.stderr.write(`${line}\n`);
 
 export function printTable(rows: readonly (readonly string[])[]): void {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));

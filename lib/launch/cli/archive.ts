@@ -6,18 +6,11 @@ import { formatBytes } from '@/lib/base/format';
 import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/resolve-archive';
 import type { Secret } from '@/lib/config/secret';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { print, printError } from '@/lib/command/output';
 import { isTrialFolder, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
 import { StartupError } from '../startup-error';
-import {
-  becomeOwner,
-  command,
-  readCliConfig,
-  formatUtcMinute,
-  print,
-  printToStderr,
-  type CliContext,
-} from './accounts';
+import { becomeOwner, command, readCliConfig, formatUtcMinute, type CliContext } from './accounts';
 import { askIsTrial, canAsk } from './restore-question';
 
 /** `zoodeck backup`, `restore` and `archive-key`. Their modules load only when they run, so that the console starts without them. */
@@ -75,7 +68,7 @@ async function backUp(
   const size = formatBytes(statSync(file).size, 'en');
   print(`Backed up ${manifest.files.length} files of ${dataDir} to ${file} (${size}).`);
   if (leftOut.length > 0)
-    printToStderr(`These entries of the data folder are not in the archive: ${leftOut.join(', ')}.`);
+    printError(`These entries of the data folder are not in the archive: ${leftOut.join(', ')}.`);
 }
 
 async function restore(

@@ -1,14 +1,7 @@
 import { Command } from 'commander';
 import { Audit } from '@/lib/access/accounts/audit';
-import {
-  collect,
-  command,
-  openCliAccounts,
-  readCliConfig,
-  print,
-  printToStderr,
-  type CliContext,
-} from './accounts';
+import { print, printError } from '@/lib/command/output';
+import { collect, command, openCliAccounts, readCliConfig, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -32,7 +25,7 @@ function verifyAudit(context: CliContext, options: Options): void {
   try {
     const { lines, first, last, fault } = new Audit(db).check(options.has);
     print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);
-    if (fault === null && first !== null) printToStderr(`The oldest is ${first}, the newest ${last}.`);
+    if (fault === null && first !== null) printError(`The oldest is ${first}, the newest ${last}.`);
     process.exitCode = fault === null ? 0 : 1;
   } finally {
     db.close();

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { withSharedOutput } from '@/lib/command/arguments';
 import { accessCommand } from './access';
 import type { CliContext } from './accounts';
 import { archiveKeyCommand, backupCommand, restoreCommand } from './archive';
@@ -24,5 +25,5 @@ export async function runCommand(argv: readonly string[], context: CliContext): 
     .addCommand(restoreCommand(context))
     .addCommand(archiveKeyCommand())
     .addCommand(takeoverCommand(context));
-  await program.parseAsync(argv, { from: 'user' });
+  await withSharedOutput(program, 1).parseAsync(argv, { from: 'user' });
 }

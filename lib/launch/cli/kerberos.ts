@@ -6,9 +6,10 @@ import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/chec
 import type { ConnectionTls } from '@/lib/client/tls';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { describeConfigIssue } from '@/lib/config/errors';
+import { print } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
 import { readConfig, withoutStack } from '../read-config';
-import { command, print, type CliContext } from './accounts';
+import { command, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import {
   isJSONRPCRequest,
   ProtocolError,
@@ -7,6 +8,7 @@ import {
 } from '@modelcontextprotocol/client';
 import { StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import type { ApiErrorBody } from '@/lib/api/errors';
+import { out, printError } from '@/lib/command/output';
 
 /** Relays MCP messages between stdio and a console. The console implements the tools and all checks. */
 
@@ -45,10 +47,7 @@ async function fetchFromConsole(url: string | URL, init?: RequestInit): Promise<
   throw await refusalOf(response);
 }
 
-/** The SDK's transport stops writing when the input ends, which would lose the last responses. */
-const write = (message: JSONRPCMessage): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
-
-/** The process exits when its input has ended and all responses are written. */
+/** Resolves when the input has ended and all responses are written. Rejects if one cannot be written. */
 export async function relay(endpoint: URL, token: string): Promise<void> {
   const headers: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${token}` };
   const remote = new StreamableHTTPClientTransport(endpoint, {
@@ -56,12 +55,16 @@ export async function relay(endpoint: URL, token: string): Promise<void> {
     fetch: fetchFromConsole,
   });
   const local = new StdioServerTransport();
+  const output = Promise.withResolvers<never>();
+  // The SDK's transport stops writing when the input ends, which would lose the last responses.
+  const write = (message: JSONRPCMessage): void =>
+    void out.deliver(`${JSON.stringify(message)}\n`).catch(output.reject);
   remote.onmessage = (message) => {
     const version = 'result' in message ? message.result['protocolVersion'] : undefined;
     if (typeof version === 'string') remote.setProtocolVersion(version);
     write(message);
   };
-  local.onerror = () => void process.stderr.write('A line of the input is not a valid JSON-RPC message.\n');
+  local.onerror = () => printError('A line of the input is not a valid JSON-RPC message.');
   local.onmessage = (sent) => {
     remote.send(sent).catch((failure: Error) => {
       const { message } = failure;
@@ -69,12 +72,11 @@ export async function relay(endpoint: URL, token: string): Promise<void> {
         failure instanceof ProtocolError
           ? failure
           : { code: ProtocolErrorCode.InternalError, data: undefined };
-      process.stderr.write(`${message}\n`);
+      printError(message);
       if (isJSONRPCRequest(sent)) write({ jsonrpc: '2.0', id: sent.id, error: { code, message, data } });
     });
   };
-  // The assistant has exited.
-  process.stdout.on('error', () => process.exit(0));
   await remote.start();
   await local.start();
+  await Promise.race([output.promise, once(process, 'beforeExit')]);
 }

@@ -2,8 +2,8 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/base/account';
+import { errors, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
-import { printToStderr } from './accounts';
 
 function checked(password: string): string {
   const { length } = [...password];
@@ -15,7 +15,7 @@ function checked(password: string): string {
 }
 
 async function prompt(question: string): Promise<string> {
-  process.stderr.write(question);
+  errors.write(question);
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
   const lines = createInterface({ input: process.stdin, output: silent, terminal: true, historySize: 0 });
   try {
@@ -27,7 +27,7 @@ async function prompt(question: string): Promise<string> {
     });
   } finally {
     lines.close();
-    printToStderr('');
+    printError('');
   }
 }
 

@@ -1,8 +1,8 @@
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { isatty } from 'node:tty';
+import { out, print } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
-import { print } from './accounts';
 
 const patienceSeconds = 60;
 const explanation = `This console saves archives. After the restore, it can start in two modes:
@@ -23,7 +23,7 @@ export const canAsk = (): boolean => isatty(0) && isatty(1);
 export async function askIsTrial(signal: AbortSignal, input: Readable = process.stdin): Promise<boolean> {
   signal.throwIfAborted();
   print(explanation);
-  process.stdout.write(question);
+  out.write(question);
   // The terminal stays in its normal mode, so that Ctrl-C remains a signal.
   const lines = createInterface({ input, terminal: false, signal });
   let isUnattended = false;
@@ -36,7 +36,7 @@ export async function askIsTrial(signal: AbortSignal, input: Readable = process.
       clearTimeout(timer);
       const answer = line.trim().toLowerCase();
       if (answer === 'trial' || answer === 'takeover') return answer === 'trial';
-      process.stdout.write(question);
+      out.write(question);
     }
   } finally {
     clearTimeout(timer);

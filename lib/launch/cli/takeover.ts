@@ -6,10 +6,11 @@ import {
   removeTakeoverRequest,
   writeTakeoverRequest,
 } from '@/lib/archive/takeover-request';
+import { print } from '@/lib/command/output';
 import { filesAt } from '../archive/capture';
 import { lockDataFolder } from '../data-folder';
 import { StartupError } from '../startup-error';
-import { becomeOwner, command, print, readCliConfig, systemUser, type CliContext } from './accounts';
+import { becomeOwner, command, readCliConfig, systemUser, type CliContext } from './accounts';
 
 /** `zoodeck takeover`. The running console does the work, because only it may have the secrets of the archives' location. */
 

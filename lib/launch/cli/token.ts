@@ -8,6 +8,7 @@ import {
 } from '@/lib/access/permissions';
 import { isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
+import { print, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
 import {
   checkedName,
@@ -15,9 +16,7 @@ import {
   command,
   readCliConfig,
   formatUtcMinute,
-  print,
   printTable,
-  printToStderr,
   withAccounts,
   type CliContext,
 } from './accounts';
@@ -109,7 +108,7 @@ async function addToken(context: CliContext, given: string, options: Options): P
         );
       note('token add', name);
       print(text);
-      printToStderr(
+      printError(
         `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
       );
     },
@@ -117,7 +116,7 @@ async function addToken(context: CliContext, given: string, options: Options): P
   );
   const names = roleSubjectsOf({ user: null, groups: [], token: name });
   if (!roles.some((role) => isAssignedTo(role, names)))
-    printToStderr(
+    printError(
       `No role applies to this token yet. Add to a role of the configuration: who: ['token:${name}']`,
     );
 }
@@ -125,7 +124,7 @@ async function addToken(context: CliContext, given: string, options: Options): P
 async function listTokens(context: CliContext, options: Options): Promise<void> {
   const { dataDir } = readCliConfig(context, options);
   const tokens = await withAccounts(dataDir, (accounts) => accounts.tokens.list());
-  if (tokens.length === 0) return printToStderr(`There are no tokens in ${dataDir}.`);
+  if (tokens.length === 0) return printError(`There are no tokens in ${dataDir}.`);
   const now = Date.now();
   printTable([
     ['NAME', 'OWNER', 'ENDS (UTC)', 'LAST USED (UTC)', 'FROM'],

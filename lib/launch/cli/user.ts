@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { print, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
 import {
   checkedName,
@@ -6,9 +7,7 @@ import {
   command,
   readCliConfig,
   formatUtcMinute,
-  print,
   printTable,
-  printToStderr,
   withAccounts,
   type CliContext,
 } from './accounts';
@@ -53,19 +52,19 @@ async function addUser(context: CliContext, given: string, options: Options): Pr
       await users.set(name, password, next);
       note('user add', name);
       const inGroups = next.length === 0 ? 'no groups' : next.join(', ');
-      printToStderr(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
+      printError(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
     },
     { mayCreate: true },
   );
   if (!hasUsers)
-    printToStderr('The configuration does not let users log in yet. Add to it: login: { users: true }');
+    printError('The configuration does not let users log in yet. Add to it: login: { users: true }');
 }
 
 async function listUsers(context: CliContext, options: Options): Promise<void> {
   const { dataDir } = readCliConfig(context, options);
   const users = await withAccounts(dataDir, (accounts) => accounts.users.list());
   if (users.length === 0)
-    return printToStderr(`There are no users in ${dataDir}. Add one: ${context.start} user add <name>`);
+    return printError(`There are no users in ${dataDir}. Add one: ${context.start} user add <name>`);
   printTable([
     ['NAME', 'GROUPS', 'ADDED (UTC)'],
     ...users.map(({ name, groups, added }) => [name, groups.join(', ') || '-', formatUtcMinute(added)]),

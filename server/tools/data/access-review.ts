@@ -8,7 +8,7 @@ import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
 import type { ClusterClientHandle } from './cluster-client';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 import { readLiveZnode } from './restore-node';
 import { Tally } from './restore-plan';

@@ -10,7 +10,7 @@ import { checkBackup, incompleteCountOf, type CheckedBackup } from '@/lib/data/b
 import { compareFiles } from '@/lib/data/backup/series';
 import { notedLossOf } from './backup-retention';
 import { gapsText, lossText, partsText } from './backup-text';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 
 /** `zkData check-backup`. An intact file is not good if it is incomplete, or if the cluster had lost its data when it was made. */

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
 import { roundTrip } from '@/lib/client/presence';
 import type { BackupOwner } from '@/lib/data/backup/folder';
@@ -25,7 +24,7 @@ import { StorageError } from '@/server/storage/errors';
 import { dropSurplus } from './backup-retention';
 import { gapsText, missingLines } from './backup-text';
 import { openClusterClient, type ClusterClientOptions } from './cluster-client';
-import type { LineOutput } from './output';
+import { out as standardOutput, type LineOutput } from '@/lib/command/output';
 import { counted, Progress } from './progress';
 import { withQuotaClient } from './quota-client';
 
@@ -61,7 +60,7 @@ async function write(
     return { name: path.join(folder, name), gaps };
   }
   if (file === '-') {
-    await pipeline(gzipText(backupText(source, totals)), process.stdout, { end: false });
+    for await (const chunk of gzipText(backupText(source, totals))) await standardOutput.deliver(chunk);
     return null;
   }
   const into = path.dirname(path.resolve(file!));

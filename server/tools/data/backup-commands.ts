@@ -7,7 +7,7 @@ import { runCheckBackup, type CheckOptions } from './backup-check';
 import { runBackup, type BackupOptions } from './backup-cluster';
 import { paceDefault } from './cluster-client';
 import { newAclOption } from './live-new-acls';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
 import { runRestore, type RestoreOptions } from './restore-cluster';

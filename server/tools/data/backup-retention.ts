@@ -5,7 +5,7 @@ import { dataLoss, type DataLoss } from '@/lib/api/backups';
 import { listBackups, parseBackupName, syncFolder, toFolderError } from '@/lib/data/backup/folder';
 import { applyRetention } from '@/lib/data/backup/series';
 import { lossText } from './backup-text';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 
 /** `zkData backup --keep`. A note beside a backup records the loss after it, because the next backup is deleted in time. */
 

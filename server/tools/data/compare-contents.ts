@@ -19,7 +19,7 @@ import { relationOf } from '@/lib/data/compare/value-relation';
 import { isWithinAny } from '@/lib/data/subtree/roots';
 import { StorageError } from '@/server/storage/errors';
 import { localSourceOf, openSource, type Source, type SourceOptions } from './compare-sources';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
 

@@ -25,7 +25,7 @@ import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, paceDefault, type ClusterClientHandle, type Credential } from './cluster-client';
 import type { SideContent } from './compare-contents';
 import { LiveNewAcls } from './live-new-acls';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */

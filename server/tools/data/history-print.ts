@@ -12,7 +12,7 @@ import { loadFirstReadable, snapshotsForHistory } from '@/server/storage/loader'
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { initialDatabase, snapshotDatabase } from './empty-database';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import type { DataLocation } from './data-location';
 import type { Touch } from '@/server/tree/touched';
 import { ZnodeHistory, type Content, type ZnodeChange } from './znode-history';

@@ -8,7 +8,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { typedAcl } from '@/lib/shell/typed-acl';
 import { StorageError } from '@/server/storage/errors';
 import type { AccessReview } from './access-review';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 
 /** Applies the console's rule for the ACLs of new znodes to a running cluster. */

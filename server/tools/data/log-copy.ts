@@ -8,7 +8,7 @@ import { BlockingFile } from '@/server/storage/blocking';
 import { diskError, StorageError } from '@/server/storage/errors';
 import { lockFolder } from '@/server/storage/lock';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/server/storage/log-format';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 
 /**
  * `zkData repair` copies a log with corrected checksums (Apache's TxnLogToolkit -r). `zkData chop` copies it up to a

@@ -3,7 +3,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import { readLog } from '@/server/storage/blocking';
 import { readTxn, type Txn } from '@/server/tree/txn';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { txnJson, txnText } from './txn-text';
 
 /** `zkData log` streams a log in the format of Apache's TxnLogToolkit. */

@@ -11,7 +11,7 @@ import { StorageError } from '@/server/storage/errors';
 import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import { LiveNewAcls, type NewZnode } from './live-new-acls';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { requirePermitted } from './plan-permissions';
 import { requirePlannedTarget, serverOf } from './plan-target';
 import { counted } from './progress';

@@ -1,3 +1,5 @@
+import { errors } from '@/lib/command/output';
+
 /** A progress line that is updated in place. It prints nothing unless standard error is a terminal. */
 
 const everyMs = 200;
@@ -6,18 +8,17 @@ export class Progress {
   private shownAt = 0;
   private isShown = false;
 
-  constructor(private readonly out: NodeJS.WriteStream = process.stderr) {}
-
   show(text: string): void {
     const now = performance.now();
-    if (!this.out.isTTY || now - this.shownAt < everyMs) return;
+    if (!errors.isTerminal || now - this.shownAt < everyMs) return;
     this.shownAt = now;
     this.isShown = true;
-    this.out.write(`\r\u001b[K${text}`);
+    errors.write(`\r\u001b[K${text}`);
+    errors.flush();
   }
 
   clear(): void {
-    if (this.isShown) this.out.write('\r\u001b[K');
+    if (this.isShown) errors.write('\r\u001b[K');
     this.isShown = false;
   }
 }

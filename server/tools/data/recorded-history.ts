@@ -1,7 +1,7 @@
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { jsonOf, formatChange, type HistoryOptions } from './history-print';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import type { Content } from './znode-history';
 
 /** `zkData history` for a recorder's folder, in the same format as for transaction logs. */

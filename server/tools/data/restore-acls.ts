@@ -17,7 +17,7 @@ import { StorageError } from '@/server/storage/errors';
 import type { AccessReview } from './access-review';
 import type { ClusterClientHandle } from './cluster-client';
 import { LiveNewAcls } from './live-new-acls';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 import { hasSameAcl, type LiveZnode } from './restore-node';
 

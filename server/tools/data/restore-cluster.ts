@@ -12,7 +12,7 @@ import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
 import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted, Progress } from './progress';
 import { RestoredAcls, type RestoreAclOptions } from './restore-acls';
 import { UnsavedAncestors } from './restore-ancestors';

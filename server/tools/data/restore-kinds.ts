@@ -9,7 +9,7 @@ import { createOperation, type MultiOp } from '@/lib/protocol/multi';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { missingLines } from './backup-text';
 import type { ClusterClientHandle } from './cluster-client';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 import { dataOf, readLiveZnode } from './restore-node';
 import { Tally } from './restore-plan';

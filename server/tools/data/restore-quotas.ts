@@ -6,7 +6,7 @@ import { absolutePath } from '@/lib/protocol/path';
 import { limitsName } from '@/lib/protocol/quota';
 import { failureText } from '@/lib/shell/text';
 import type { ClusterClientHandle, ClusterClientOptions } from './cluster-client';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 import { withQuotaClient, type QuotaClient } from './quota-client';
 import { Tally } from './restore-plan';

@@ -1,4 +1,4 @@
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
 import type { LeftOut, Tally } from './restore-plan';
 

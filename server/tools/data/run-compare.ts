@@ -7,7 +7,7 @@ import { StorageError } from '@/server/storage/errors';
 import { compareTrees, type ComparedTree, type TreeDifference, type NodeRecord } from './compare';
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import { dataLocationOf } from './data-location';
 
 export interface CompareOptions {

@@ -6,7 +6,7 @@ import type { SnapshotFile } from '@/server/storage/files';
 import { purgeable } from '@/server/storage/purge';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { snapshotDatabase } from './empty-database';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 import type { DataLocation } from './data-location';
 
 /**

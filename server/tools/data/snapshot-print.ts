@@ -6,7 +6,7 @@ import { javaDate } from '@/lib/base/java-text';
 import type { SnapshotSink } from '@/server/storage/contract';
 import type { SnapshotFile } from '@/server/storage/files';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
-import type { LineOutput } from './output';
+import type { LineOutput } from '@/lib/command/output';
 
 /**
  * `zkData snapshot` streams a snapshot in the format of Apache's SnapshotFormatter. A first pass counts and verifies,

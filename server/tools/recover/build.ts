@@ -4,7 +4,6 @@ import { build } from '@/server/recover/build';
 import { RecoverError } from '@/server/recover/error';
 import type { CrcHelper } from '@/server/storage/snapshot-reader';
 import type { CommandShell } from '../data/backup-commands';
-import { OutputClosedError } from '../data/output';
 import { counted, Progress } from '../data/progress';
 import { epochFrom, membersOf, pointOf } from './build-options';
 import { planLines, resultLines } from './build-text';
@@ -31,13 +30,8 @@ async function runBuild(
   const progress = new Progress();
   const print = (lines: readonly string[]): void => {
     progress.clear();
-    try {
-      for (const line of lines) out.line(line);
-      out.flush();
-    } catch (error) {
-      // A reader that leaves must not end the build with the exit code of a success.
-      if (!(error instanceof OutputClosedError)) throw error;
-    }
+    for (const line of lines) out.line(line);
+    out.flush();
   };
   try {
     const result = await build({

@@ -1,7 +1,7 @@
 import { statPersisted } from '@/lib/protocol/data';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { isWithin, nodeName, pathDepth } from '@/lib/protocol/path';
-import type { LineOutput } from '../data/output';
+import { onlyPrints, type LineOutput } from '@/lib/command/output';
 import { snapshotFile } from '../data/data-location';
 import { printSnapshot } from '../data/snapshot-print';
 import { exitDone, exitInvocation, type Toolkit } from './toolkit';
@@ -13,6 +13,7 @@ const usage = `USAGE: zkSnapShotToolkit.sh [-d|-json] snapshot_file
        -json dump the sizes of znodes in the format of ncdu`;
 
 export const snapshot: Toolkit = async (words, out, printError) => {
+  onlyPrints();
   const options = words.slice(0, -1);
   const file = words.at(-1);
   const isJson = options.includes('-json');
@@ -77,6 +78,7 @@ zkSnapshotRecursiveSummaryToolkit.sh  <snapshot_file>  <starting_node>  <max_dep
 max_depth: how many levels below the starting node to print; 0 for all. The sums count everything.`;
 
 export const summary: Toolkit = async (words, out, printError) => {
+  onlyPrints();
   const [file, start, depth] = words;
   if (words.length !== 3 || !/^\d{1,9}$/.test(depth!)) {
     printError(summaryUsage);

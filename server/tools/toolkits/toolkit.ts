@@ -1,4 +1,4 @@
-import type { LineOutput } from '../data/output';
+import type { LineOutput } from '@/lib/command/output';
 
 /**
  * One of Apache's tools, with the name and flags of its script (zkCleanup.sh, zkTxnLogToolkit.sh and so on). It returns

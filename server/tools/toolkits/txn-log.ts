@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { parseArgs } from 'node:util';
+import { drainOutput, onlyPrints, out as standardOutput } from '@/lib/command/output';
 import { StorageError } from '@/server/storage/errors';
 import { readLog } from '@/server/storage/blocking';
 import { chopLog, repairLog } from '../data/log-copy';
@@ -29,7 +30,7 @@ const flags = {
 
 const everything = { isJson: false, from: 0n, to: (1n << 63n) - 1n };
 
-export const txnLog: Toolkit = (words, out, printError) => {
+export const txnLog: Toolkit = async (words, out, printError) => {
   let given;
   try {
     given = parseArgs({ args: [...words], options: flags, allowPositionals: true });
@@ -56,13 +57,18 @@ export const txnLog: Toolkit = (words, out, printError) => {
     const copy = { out: `${file}.chopped${last}`, isInPlace: false };
     return chopLog(file, last, copy, out, printError) ? exitDone : exitFailed;
   }
-  if (!values.recover) return printLog(file, everything, out, printError) ? exitDone : exitFailed;
+  if (!values.recover) {
+    onlyPrints();
+    return printLog(file, everything, out, printError) ? exitDone : exitFailed;
+  }
   const fault = firstErrorOf(file);
-  if (fault !== null && !values.yes && !confirmRepair(fault)) {
+  if (fault !== null && !values.yes && !(await confirmRepair(fault))) {
     printError('Recovery aborted.');
     return exitDone;
   }
   repairLog(file, { out: `${file}.fixed`, isInPlace: false }, out, printError);
+  await drainOutput();
+  onlyPrints();
   if (values.verbose) printLog(`${file}.fixed`, everything, out, printError);
   return exitDone;
 };
@@ -79,8 +85,9 @@ function firstErrorOf(file: string): string | null {
 }
 
 /** Asks once for the whole file. No answer means no. */
-function confirmRepair(fault: string): boolean {
-  process.stdout.write(`${fault}\nWould you like to fix it (Yes/No/Abort) ? `);
+async function confirmRepair(fault: string): Promise<boolean> {
+  standardOutput.write(`${fault}\nWould you like to fix it (Yes/No/Abort) ? `);
+  await drainOutput();
   const answer = Buffer.alloc(256);
   try {
     return /^\s*y/i.test(answer.toString('utf8', 0, fs.readSync(process.stdin.fd, answer)));

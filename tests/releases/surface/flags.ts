@@ -4,6 +4,7 @@ import { vi } from 'vitest';
 import { runCommand } from '@/lib/launch/cli/commands';
 import { parseOptions } from '@/lib/launch/options';
 import { helpText } from '@/server/tools/cli/shell';
+import { zkDataCommands } from '@/server/tools/data/commands';
 import type { Schema } from '../../docs/settings-schema';
 import { root } from '../../support/project-files.mjs';
 import { sources } from '../../support/sources';
@@ -49,7 +50,7 @@ async function commanderEntries(): Promise<Entry[]> {
   const spies = (['parseAsync', 'parse'] as const).map((name) =>
     vi.spyOn(Command.prototype, name).mockReturnThis(),
   );
-  await import('@/server/tools/zk-data');
+  await zkDataCommands(new URL(import.meta.url)).parseAsync();
   await runCommand([], { start: 'zoodeck', workingDir: root, defaultDataDir: undefined });
   for (const words of [[], ['open']]) parseOptions(words, '0.0.0', { checkout: true, start: 'zoodeck' });
   const programs = spies.flatMap((spy) => spy.mock.contexts as Command[]);

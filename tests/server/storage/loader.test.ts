@@ -11,7 +11,7 @@ import { dataLocationOf } from '@/server/tools/data/data-location';
 import { directoryDatabase } from '@/server/tools/data/directory-tree';
 import { emptyDatabase } from '@/server/tools/data/empty-database';
 import { printHistory } from '@/server/tools/data/history-print';
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 import { verify } from '@/server/tools/data/verify';
 import { Random } from '../../sim/random';
 import { MemberFolder, modelOf } from '../source/histories';

@@ -8,7 +8,7 @@ import { newDatabase } from '@/server/source/source';
 import { listLogs } from '@/server/storage/blocking';
 import { printHistory } from '@/server/tools/data/history-print';
 import { dataLocationOf } from '@/server/tools/data/data-location';
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 import { membersOf } from '@/server/tools/recover/build-options';
 import { inspect, inspectionLines } from '@/server/tools/recover/inspect';
 import {

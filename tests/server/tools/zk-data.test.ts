@@ -5,7 +5,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 import { printLog } from '@/server/tools/data/log-print';
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 import { dataLocationOf, logFiles, snapshotFile } from '@/server/tools/data/data-location';
 import { runCompare } from '@/server/tools/data/run-compare';
 import { runPurge } from '@/server/tools/data/run-purge';

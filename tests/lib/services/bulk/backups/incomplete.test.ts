@@ -13,7 +13,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { defaultBackupFolder } from '@/lib/services/bulk/backups/schedules';
 import { runCheckBackup } from '@/server/tools/data/backup-check';
 import { runBackup } from '@/server/tools/data/backup-cluster';
-import { LineOutput } from '@/server/tools/data/output';
+import { LineOutput } from '@/lib/command/output';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { exported, plan, run } from '../../../../support/import-jobs';
 import { zkDataWrites } from '../../../../support/restore-methods';

@@ -1,0 +1,45 @@
+import { constants } from 'node:os';
+
+/**
+ * Cleans up after a command that is interrupted. Signals are caught only from the first registration on, because a
+ * caught signal has to wait for the end of a long computation.
+ */
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const cleanUps = new Set<() => void>();
+let isListening = false;
+
+function cleanUpAll(): void {
+  for (const cleanUp of [...cleanUps].reverse()) {
+    cleanUps.delete(cleanUp);
+    try {
+      cleanUp();
+    } catch {
+      // The others must still run.
+    }
+  }
+}
+
+/** Ends the process by the signal itself. Only then does a shell also stop its script after Ctrl-C. */
+export function endBySignal(signal: (typeof signals)[number]): void {
+  cleanUpAll();
+  if (process.platform === 'win32') process.exit(128 + constants.signals[signal]);
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+  // A container's first process cannot kill itself.
+  process.exit(128 + constants.signals[signal]);
+}
+
+/** Calls `cleanUp` if a signal or a crash ends the process before the result is disposed of. */
+export function onInterrupt(cleanUp: () => void): Disposable {
+  if (!isListening) {
+    isListening = true;
+    process.on('exit', cleanUpAll);
+    // Another listener means that the program stops in its own way, as the console does.
+    for (const signal of signals)
+      process.on(signal, () => process.listenerCount(signal) === 1 && endBySignal(signal));
+  }
+  const own = (): void => cleanUp();
+  cleanUps.add(own);
+  return { [Symbol.dispose]: () => void cleanUps.delete(own) };
+}
