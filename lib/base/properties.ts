@@ -106,11 +106,11 @@ export function parseProperties(text: string): Map<string, string> {
   return properties;
 }
 
-export function repeatedKeys(pairs: readonly (readonly [key: string, value: string])[]): string[] {
-  const seen = new Set<string>();
-  const repeated = new Set<string>();
-  for (const [key] of pairs) (seen.has(key) ? repeated : seen).add(key);
-  return [...repeated];
+/** Returns the keys that have different values on several lines. Spaces around a value do not count, as in zoo.cfg. */
+export function conflictingKeys(pairs: readonly (readonly [key: string, value: string])[]): string[] {
+  const last = new Map(pairs);
+  const conflicts = pairs.filter(([key, value]) => value.trim() !== last.get(key)!.trim());
+  return [...new Set(conflicts.map(([key]) => key))];
 }
 
 /** Escapes everything except ASCII, because Java reads the file as ISO-8859-1. */

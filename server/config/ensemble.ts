@@ -2,6 +2,7 @@ import path from 'node:path';
 import { addressesShared, addressesUsedTwice } from '@/server/quorum/addresses';
 import type { HostPort, QuorumConfig } from '@/server/quorum/contract';
 import {
+  conflictText,
   isHierarchical,
   isQuorumKey,
   parseQuorumConfig,
@@ -11,7 +12,7 @@ import type { EnsembleConfig } from './ensemble-config';
 import type { EnsembleDraft } from './ensemble-keys';
 import type { ConfigErrors } from './errors';
 import { readMyId } from './myid';
-import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
+import { PropertiesError, propertyPairs, conflictingKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { int31 } from './readers';
@@ -27,7 +28,7 @@ export interface EnsembleSource {
   /** The path of zoo.cfg, or null if there is none. */
   readonly file: string | null;
   readonly settings: ReadonlyMap<string, string>;
-  readonly repeatedKeys: readonly string[];
+  readonly conflictingKeys: readonly string[];
   readonly dataDir: string;
   readonly dataDirWarning: string | null;
   readonly tickTimeMs: number;
@@ -109,7 +110,7 @@ function assemble(source: EnsembleSource, members: Members, faults: ConfigErrors
 function initialConfig(source: EnsembleSource, faults: ConfigErrors): QuorumConfig | null {
   const { settings, draft } = source;
   const lines = [...settings].filter(([key]) => isQuorumKey(key));
-  for (const key of source.repeatedKeys.filter(isQuorumKey)) faults.add(`${key} is set more than once.`);
+  for (const key of source.conflictingKeys.filter(isQuorumKey)) faults.add(conflictText(key));
   const dynamicFile = draft.dynamicConfigFile;
   if (dynamicFile === null) {
     if (lines.length > 0) return parsed(lines, '', faults);
@@ -161,7 +162,7 @@ function readDynamicFile(file: string, faults: ConfigErrors): [string, string][]
   }
   const pairs = pairsOf(file, text, faults);
   if (pairs === null) return null;
-  for (const key of repeatedKeys(pairs)) faults.add(`${file}: ${key} is set more than once.`);
+  for (const key of conflictingKeys(pairs)) faults.add(`${file}: ${conflictText(key)}`);
   if (pairs.some(([key]) => key === 'version'))
     faults.add(`${file}: version does not belong in it; the version is the suffix of the file name.`);
   else if (!pairs.some(([key]) => key.startsWith('server.')))

@@ -2,7 +2,7 @@ import { ConfigError } from './errors';
 import { flagsIn, monitoringWarnings, processLabel, propertiesOf } from './jvm-flags';
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { windowsPathFaults } from './windows-paths';
-import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
+import { PropertiesError, propertyPairs, conflictingKeys } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { upgradeWarning } from '@/server/runtime/portable-folder';
 
@@ -70,7 +70,7 @@ function sourceOf(argv: readonly string[], properties: ReadonlyMap<string, strin
     const text = readText(file);
     const pairs = pairsOf(file, text);
     const settings = new Map(pairs);
-    return { name: file, file, text, settings, repeatedKeys: repeatedKeys(pairs), properties };
+    return { name: file, file, text, settings, conflictingKeys: conflictingKeys(pairs), properties };
   }
   if (rest.length < 2 || rest.length > 4) throw new ConfigError('The command line', [usage]);
   const keys = ['clientPort', 'dataDir', 'tickTime', 'maxClientCnxns'];

@@ -64,8 +64,8 @@ export interface ConfigSource {
   readonly file: string | null;
   readonly text?: string;
   readonly settings: ReadonlyMap<string, string>;
-  /** Keys that occur on several lines. `settings` has the last value. */
-  readonly repeatedKeys?: readonly string[];
+  /** Keys with different values on several lines. `settings` has the last value. */
+  readonly conflictingKeys?: readonly string[];
   /** -D properties under their full names. */
   readonly properties: ReadonlyMap<string, string>;
 }
@@ -295,12 +295,12 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   complete(server, source, faults);
   const dataDirWarning = warnOfTypos(source, faults);
   const { dataDir, tickTimeMs } = server;
-  const { file, settings, repeatedKeys = [] } = source;
+  const { file, settings, conflictingKeys = [] } = source;
   const { ensemble: draft, security, quorumTls } = drafts;
   const parts = {
     file,
     settings,
-    repeatedKeys,
+    conflictingKeys,
     dataDir,
     dataDirWarning,
     tickTimeMs,

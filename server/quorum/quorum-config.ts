@@ -38,7 +38,9 @@ export function isQuorumKey(key: string): boolean {
   return /^(server\.|group|weight)/.test(key);
 }
 
-/** Throws a QuorumConfigError that lists all errors. An unknown key is an error. */
+export const conflictText = (key: string): string => `${key} is set more than once, with different values.`;
+
+/** Throws a QuorumConfigError that lists all errors. An unknown key is an error, and a repeated line is not. */
 export function parseQuorumConfig(entries: Iterable<readonly [key: string, value: string]>): QuorumConfig {
   const draft = new Draft();
   for (const [key, value] of entries) draft.set(key, value.trim());
@@ -65,6 +67,7 @@ class Draft {
   private readonly servers = new Map<ServerId, QuorumServer>();
   private readonly groups = new Map<number, Set<ServerId>>();
   private readonly weights = new Map<ServerId, number>();
+  private readonly values = new Map<string, string>();
   private version = 0n;
   private readonly faults: string[] = [];
 
@@ -76,6 +79,13 @@ class Draft {
       return;
     }
     const number = Number(match[2]);
+    const name = `${match[1]}.${number}`;
+    const first = this.values.get(name);
+    if (first !== undefined) {
+      if (first !== value) this.faults.push(conflictText(name));
+      return;
+    }
+    this.values.set(name, value);
     if (match[1] === 'server') this.setServer(number, value);
     else if (match[1] === 'group') this.setGroup(number, value);
     else this.setWeight(number, value);
@@ -88,7 +98,6 @@ class Draft {
 
   private setServer(serverId: number, value: string): void {
     if (serverId < 0 || serverId > 255) this.faults.push(`server.${serverId}: ids are 0 to 255.`);
-    if (this.servers.has(serverId)) this.faults.push(`server.${serverId} is set more than once.`);
     const server = parseServer(serverId, value);
     if (typeof server === 'string') this.faults.push(server);
     else this.servers.set(serverId, server);

@@ -136,3 +136,14 @@ test('without a file everything stays in memory', async () => {
   await saves.idle();
   expect(store.next).toBeNull();
 });
+
+test('a zoo.cfg whose lines were appended twice starts again after a reconfig', async () => {
+  const lines = `dataDir=${home}\nclientPort=2181\n${limits}${three}`;
+  write('myid', '1');
+  write('zoo.cfg', lines + lines);
+  const saves = newSaves();
+  new DynamicConfigStore(file, 1, null, saves).commit(grouped);
+  await saves.idle();
+  expect(read('zoo.cfg')).toBe(`dataDir=${home}\n${limits}dynamicConfigFile=${file}.dynamic.100000000\n`);
+  expect(loadConfig([file], {}).config.ensemble?.initial.toText()).toBe(grouped.toText());
+});

@@ -253,7 +253,7 @@ test('initLimit and syncLimit default to 10 and 5 ticks', () => {
 });
 
 test.each([
-  [`${limits}${three}server.2=h9:1:2\n`, ['server.2 is set more than once.']],
+  [`${limits}${three}server.2=h9:1:2\n`, ['server.2 is set more than once, with different values.']],
   [`${limits}${three}server.4=h4:1:2;h4:1\n`, ['server.4 uses h4:1 twice.']],
   [
     `${limits}server.1=h1:1:2|g1:1:2\nserver.2=h2:2:3\n`,
@@ -358,11 +358,29 @@ test.each([
     `${three}clientPort=1\n`,
     '~/m.1: clientPort=1: only server.N, group.N, weight.N and version belong here.',
   ],
-  [`${three}server.3=x:1:2\n`, '~/m.1: server.3 is set more than once.'],
+  [`${three}server.3=x:1:2\n`, '~/m.1: server.3 is set more than once, with different values.'],
 ])('reports a dynamic file containing %j as an error', (text, fault) => {
   write('m.1', text);
   const faults = faultsOf(`clientPort=2181\n${limits}dynamicConfigFile=${at('m.1')}\n`);
   expect(faults[0]).toBe(fault);
+});
+
+const grouped = `${three}group.1=1:2:3\nweight.1=2\n`;
+
+test.each([
+  ['as they are', grouped],
+  ['with other spaces and line ends', grouped.replaceAll('=', ' : ').replaceAll('\n', ' \t\r\n')],
+  ['with escapes', grouped.replaceAll(':', '\\:')],
+])('lines that are repeated %s count once', (_name, again) => {
+  const members = (text: string) => load(text).config.ensemble?.initial.toText();
+  const common = `clientPort=2181\n${limits}`;
+  const once = members(common + grouped);
+  expect(once).toContain('weight.1=2');
+  expect(members(common + grouped + common + again)).toBe(once);
+  write('members', grouped + again);
+  expect(members(`${common}dynamicConfigFile=${at('members')}\n`.repeat(2))).toBe(once);
+  write('zoo.cfg.dynamic.next', `${grouped}version=20\n${again}version=20`);
+  expect(load(common + grouped).config.ensemble?.next?.voters.size).toBe(3);
 });
 
 test('loads a proposed config, skips one not newer than the committed config, and reports an empty one', () => {

@@ -124,7 +124,7 @@ test.each([
   ['server.x=a:1:2', 'server.x=a:1:2: only server.N, group.N, weight.N and version belong here.'],
   ['foo=1', 'foo=1: only server.N, group.N, weight.N and version belong here.'],
   ['version=xyz', 'version=xyz: must be hexadecimal digits, at most 16.'],
-  ['server.1=a:1:2@server.1=b:1:2', 'server.1 is set more than once.'],
+  ['server.1=a:1:2@server.1=b:1:2', 'server.1 is set more than once, with different values.'],
   ['server.1=a:1:2@server.2=a:2:3', 'server.1 and server.2 both use a:2.'],
   ['server.1=a:1:2;a:2', 'server.1 uses a:2 twice.'],
   ['server.1=a:1:2@server.2=b:1:2@group.1=1', 'server.2 votes but is in no group.'],
