@@ -1,6 +1,8 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { propertyPairs } from '@/lib/base/properties';
+import { isQuorumKey, parseQuorumConfig } from '@/server/quorum/quorum-config';
 import { runToEnd } from '../support/child';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
@@ -80,4 +82,104 @@ test('does not overwrite a manually edited zoo.cfg or an existing myid', async (
   expect(await enter({ ZOO_MY_ID: '3', ZOO_TICK_TIME: '3000' })).toContain('ZOO_MY_ID=3 is ignored');
   expect(config()).toContain(defaults.replace('tickTime=2000', 'tickTime=2500'));
   expect(readFileSync(inFolder('data/myid'), 'utf8')).toBe('1\n');
+});
+
+const meant = 'server.1=a:2888:3888 server.2=b:2888:3888 server.3=c:2888:3888';
+const withPorts = meant.replaceAll('3888', '3888;2181');
+const correction = (value: string) => `spaces separate the members: ${value}\n`;
+
+test.each([
+  ['a:2888:3888,b:2888:3888,c:2888:3888', meant],
+  ['a:2888:3888, b:2888:3888, c:2888:3888', meant],
+  ['a:2888:3888;b:2888:3888;c:2888:3888', meant],
+  ['a:2888:3888 b:2888:3888 c:2888:3888\r\n', meant],
+  ['a:2888:3888;2181,b:2888:3888;2181,c:2888:3888;2181', withPorts],
+  ['a:2888:3888::7,b:2888:3888:observer::5', 'server.7=a:2888:3888 server.5=b:2888:3888:observer'],
+  ['0.0.0.0:2888:3888', 'server.1=0.0.0.0:2888:3888'],
+  ['[::1]:2888:3888,[::2]:2888:3888', 'server.1=[::1]:2888:3888 server.2=[::2]:2888:3888'],
+  ['a,b,c', meant],
+  ['a b c', meant],
+  ['a;b;c', meant],
+  ['a:2181,b:2181,c:2181', withPorts],
+  ['a:2181;b:2181;c:2181', withPorts],
+  ['["a:2888:3888", "b:2888:3888", "c:2888:3888"]', meant],
+  [`[${meant}]`, meant],
+  ['server.1=a server.2=b server.3=c', meant],
+  [withPorts.replaceAll(' ', ','), withPorts],
+  [withPorts.replaceAll(' ', ', '), withPorts],
+  [withPorts.replaceAll(' ', ';'), withPorts],
+  [withPorts.replaceAll(';', '; '), withPorts],
+  [`"${withPorts}"`, withPorts],
+  [`'${withPorts}'`, withPorts],
+  [`“${withPorts}”`, withPorts],
+  [`ZOO_SERVERS=${meant}`, meant],
+  [`\ufeff${meant}`, meant],
+  [meant.replaceAll('=', ' = '), meant],
+  [meant.replaceAll('=', '＝'), meant],
+  [withPorts.replaceAll(':', '：').replaceAll(';', '；').replaceAll(' ', '，'), withPorts],
+  [meant.replaceAll(' ', '\u3000'), meant],
+  [meant.replaceAll(' ', ' \u00a0'), meant],
+  [meant.replaceAll('server.', 'Server.'), meant],
+  [meant.replaceAll('server.', 'server'), meant],
+  [meant.replaceAll('server.', 'SERVER_'), meant],
+  [meant.replaceAll('server.', ''), meant],
+  [meant.replace('server.3', 'sever.3'), meant],
+  ['server.1=a:2888:3888 b:2888:3888 c', meant],
+  [`${meant.replaceAll(' ', ',')} clientPort=2182`, `${meant} clientPort=2182`],
+])('refuses ZOO_SERVERS=%j with its correction, and writes nothing', async (servers, corrected) => {
+  await expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow(correction(corrected));
+  expect(['conf/zoo.cfg', 'data/myid'].filter((name) => existsSync(inFolder(name)))).toEqual([]);
+  await enter({ ZOO_SERVERS: corrected });
+});
+
+test.each(['localhost:2181,localhost:2182', '${SERVERS}', 'a:2888:3888::1,b:2888:3888::1', 'hosts=a,b,c'])(
+  'refuses ZOO_SERVERS=%s with an example, because its meaning is not certain',
+  (servers) => expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow('with spaces, as in: server.1='),
+);
+
+test.each([
+  `${meant} ${meant}`,
+  `${withPorts.replaceAll(' ', '\r\n')}\r\n`,
+  `# the members, in two zones\n${meant.replaceAll(' ', '\n')}\n#server.4=d:2888:3888`,
+  `- ${meant.replaceAll(' ', '\n- ')}`,
+  meant.replaceAll(' ', ' \\\n'),
+  meant.replaceAll(' ', '\\n'),
+  meant.replaceAll('=', ':'),
+  meant.replaceAll(':', '\\:'),
+  `${meant} clientPort=2182 standaloneEnabled=false 4lw.commands.whitelist=* group.1=1:2:3 weight.1=2`,
+  'server.1=[::1]:2888:3888:participant;[::]:2181;2281 server.2=b:1:2;;2281 server.3=zk_3.a-b:1:2:OBSERVER;',
+])('ZOO_SERVERS=%j makes an ensemble of three', async (servers) => {
+  await enter({ ZOO_SERVERS: servers, ZOO_CFG_EXTRA: 'snapCount=5000 snapCount=5000' });
+  const members = propertyPairs(config()).filter(([key]) => isQuorumKey(key));
+  expect([...parseQuorumConfig(members).servers.keys()]).toEqual([1, 2, 3]);
+});
+
+test('a list that an earlier start copied into zoo.cfg is refused until it is corrected', async () => {
+  const list = 'a:2888:3888,b:2888:3888,c:2888:3888';
+  const own = inFolder('conf/zoo.cfg');
+  await enter({ ZOO_SERVERS: 'server.1=x:1:2' });
+  for (const file of [own, inFolder('conf/.zoo-servers')])
+    writeFileSync(file, readFileSync(file, 'utf8').replace('server.1=x:1:2', list));
+  const generated = readFileSync(own, 'utf8');
+  await expect(enter({ ZOO_SERVERS: list })).rejects.toThrow(correction(meant));
+
+  writeFileSync(own, generated.replace('tickTime=2000', 'tickTime=2500'));
+  for (const servers of [list, meant])
+    await expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow('Correct it there too');
+
+  writeFileSync(own, generated);
+  await enter({ ZOO_SERVERS: meant });
+  expect(config()).toBe(`${defaults}${meant.replaceAll(' ', '\n')}\nclientPort=2181\n`);
+});
+
+test('a mounted zoo.cfg wins over a list that is not understood', async () => {
+  writeFileSync(inFolder('conf/zoo.cfg'), defaults);
+  await enter({ ZOO_SERVERS: 'a,b,c' });
+  expect(config()).toBe(defaults);
+});
+
+test('a changed setting keeps a list without client ports', async () => {
+  await enter({ ZOO_SERVERS: meant });
+  await enter({ ZOO_SERVERS: meant, ZOO_TICK_TIME: '3000' });
+  expect(config()).toContain(`${meant.replaceAll(' ', '\n')}\nclientPort=2181\n`);
 });
