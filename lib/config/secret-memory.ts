@@ -14,6 +14,7 @@ export interface MissingFile {
 
 interface RememberedSecret {
   readonly owner: string;
+  readonly field: string;
   readonly value: unknown;
   /** The files that `value` was read from. */
   readonly files: ReadonlySet<string>;
@@ -47,6 +48,10 @@ export class SecretMemory {
     return this.#last.get(key);
   }
 
+  hadSecret(owner: string, field: string): boolean {
+    return this.#last.values().some((secret) => secret.owner === owner && secret.field === field);
+  }
+
   store(key: string, secret: RememberedSecret): void {
     this.#current.set(key, secret);
   }
@@ -65,20 +70,36 @@ export const ownedBy = <Inputs extends MemoryInputs>(
   owner: unknown,
 ): Inputs & { readonly owner: string } => ({ ...inputs, owner: JSON.stringify(owner) });
 
+interface SecretUse {
+  readonly field: string;
+  readonly reference: unknown;
+}
+
+/** An entry may move within its list. */
+const unnumbered = (field: string): string => field.replaceAll(/\[\d+\]/g, '');
+
+const keyOf = (owner: string, { field, reference }: SecretUse): string =>
+  JSON.stringify([owner, unnumbered(field), reference]);
+
+/** Whether the settings in force have a secret for this field, under another reference. */
+export function replacesSecret(use: SecretUse, { memory, owner }: MemoryInputs): boolean {
+  if (memory === undefined || owner === undefined) return false;
+  return memory.recall(keyOf(owner, use)) === undefined && memory.hadSecret(owner, unnumbered(use.field));
+}
+
 /**
  * Returns the result of `read`, or its last result if files that it read then are missing now. Files that only work
  * together, such as a certificate and its key, belong in one call, so that an old one is never paired with a new one.
  */
 export function readOrKeep<Inputs extends MemoryInputs, Value>(
-  { field, reference }: { readonly field: string; readonly reference: unknown },
+  use: SecretUse,
   inputs: Inputs,
   collect: ConfigIssueCollector,
   read: (inputs: Inputs, collect: ConfigIssueCollector, last: Value | undefined) => Value,
 ): Value {
   const { memory, owner } = inputs;
   if (memory === undefined || owner === undefined) return read(inputs, collect, undefined);
-  // An entry may move within its list.
-  const key = JSON.stringify([owner, field.replaceAll(/\[\d+\]/g, ''), reference]);
+  const key = keyOf(owner, use);
   const last = memory.recall(key);
   const files = new Set<string>();
   const readText = (name: string): string => {
@@ -88,7 +109,7 @@ export function readOrKeep<Inputs extends MemoryInputs, Value>(
   const own = new ConfigIssueCollector();
   const value = read({ ...inputs, readText, owner: undefined }, own, last?.value as Value | undefined);
   if (own.faults.length === 0) {
-    memory.store(key, { owner, value, files, missing: [] });
+    memory.store(key, { owner, field: unnumbered(use.field), value, files, missing: [] });
     return value;
   }
   const missing = own.faults.flatMap((issue): MissingFile[] => {

@@ -1,8 +1,9 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
+import { passwordIn, tokenIn } from '@/lib/base/secret-text';
 import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
-import { type MemoryInputs, readOrKeep } from './secret-memory';
+import { type MemoryInputs, readOrKeep, replacesSecret } from './secret-memory';
 import type { ClusterCredential, ClusterSasl, PrometheusSettings } from './settings';
 
 const secretBytesMax = 65_536;
@@ -19,26 +20,30 @@ interface SecretReference {
   readonly username?: string | undefined;
 }
 
-/** Returns the text of a referenced secret. If it is missing or invalid, records an error and returns null. */
+/**
+ * Returns the text of a referenced secret. If it is missing or invalid, records an error and returns null. `validate` is
+ * for a token, a URL or a key. Any other secret is a password.
+ */
 export function secretOf(
   entry: SecretReference,
   field: string,
   inputs: SecretInputs,
   collect: ConfigIssueCollector,
-  validate: (text: string) => string | null = () => null,
+  validate?: (text: string) => string | null,
 ): string | null {
   const reference = [entry.secretEnv, entry.secretFile, entry.scheme, entry.username];
+  const isReplacement = replacesSecret({ field, reference }, inputs);
   return readOrKeep({ field, reference }, inputs, collect, (own, issues) =>
-    readSecret(entry, field, own, issues, validate),
+    readSecret({ ...entry, isReplacement }, field, own, issues, validate),
   );
 }
 
 function readSecret(
-  reference: SecretReference,
+  reference: SecretReference & { readonly isReplacement: boolean },
   field: string,
   inputs: SecretInputs,
   collect: ConfigIssueCollector,
-  validate: (text: string) => string | null,
+  validate: ((text: string) => string | null) | undefined,
 ): string | null {
   const source = inputs.file?.name ?? '';
   const name = reference.secretEnv !== undefined ? 'secretEnv' : 'secretFile';
@@ -58,14 +63,21 @@ function readSecret(
     const path = reference.secretFile ?? '';
     text = collect.attempt(source, `${field}.secretFile`, path, () => inputs.readText(path));
     if (text === null) return null;
-    text = text.replace(/[\r\n]+$/, '');
-    if (text === '') return addMissing(`${path} is empty`, path);
+    const found = validate === undefined ? passwordIn(text, 'secretEnv') : { secret: tokenIn(text) };
+    if ('fault' in found) return addError(`${path} ${found.fault}`);
+    text = found.secret;
+    // A missing secret disables its cluster. One that works is not given up for an empty file.
+    if (text === '')
+      return reference.isReplacement ? addError(`${path} is empty`) : addMissing(`${path} is empty`, path);
   }
   if (Buffer.byteLength(text) > secretBytesMax) return addError(`is longer than ${secretBytesMax} bytes`);
   if (isPlaceholder(text)) return addError('contains a placeholder such as ${NAME} that was not expanded');
-  const error = validate(text);
+  const error = validate?.(text) ?? null;
   return error === null ? text : addError(error);
 }
+
+const oneLineError = (text: string): string | null =>
+  /[\r\n]/.test(text.trim()) ? 'must be a bearer token on one line' : null;
 
 export function prometheusOf(
   entry: ClusterEntry,
@@ -76,10 +88,11 @@ export function prometheusOf(
   if (entry.prometheus === undefined) return null;
   const { scheme, secretEnv, secretFile, ...settings } = entry.prometheus;
   const reference = { secretEnv, secretFile };
+  const validate = scheme === 'bearer' ? oneLineError : undefined;
   const secret =
     secretEnv === undefined && secretFile === undefined
       ? null
-      : secretOf(reference, `clusters[${index}].prometheus`, inputs, collect);
+      : secretOf(reference, `clusters[${index}].prometheus`, inputs, collect, validate);
   const header = (text: string) =>
     scheme === 'bearer' ? `Bearer ${text}` : `Basic ${Buffer.from(text, 'utf8').toString('base64')}`;
   const authorization = secret === null ? null : new Secret(header(secret));

@@ -76,7 +76,8 @@ test('removing a user removes that user’s tokens, and keeps a service token of
 
 test.each([
   ['user add ann', 'short', 'has 8 to 1000 characters; this one has 5'],
-  ['user add ann', 'correct horse\nbattery staple', 'must be one line'],
+  ['user add ann', 'correct horse\nbattery staple', 'has 2 different lines'],
+  ['user add ann', 'correct horse battery \r', 'has a space or a tab after the secret'],
   ['user add', '', "missing required argument 'name'"],
   ['token add t --ends soon', '', '"soon" is not a valid expiry time'],
   ['token add t --ends 2001-01-01', '', 'is not in the future'],

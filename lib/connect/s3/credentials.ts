@@ -1,4 +1,5 @@
 import { readFile, stat } from 'node:fs/promises';
+import { tokenIn } from '@/lib/base/secret-text';
 import { minuteMs } from '@/lib/base/duration';
 import type { AccessKeys, BackupDestination, WebIdentity } from '@/lib/config/backup-destinations';
 import { clock } from '@/lib/config/clock';
@@ -35,7 +36,7 @@ async function readToken(destination: BackupDestination, file: string): Promise<
   const found = await stat(file).catch(unreadable);
   if (!found.isFile()) throw fail('is not a regular file');
   if (found.size > tokenBytesMax) throw fail(`has ${found.size} bytes; the limit is ${tokenBytesMax}`);
-  const token = (await readFile(file, 'utf8').catch(unreadable)).trim();
+  const token = tokenIn(await readFile(file, 'utf8').catch(unreadable));
   if (token === '') throw new TransientError(fail('is empty'));
   return token;
 }

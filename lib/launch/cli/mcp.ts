@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Command, Option } from 'commander';
+import { tokenIn } from '@/lib/base/secret-text';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { StartupError } from '../startup-error';
 import type { CliContext } from './accounts';
 
@@ -39,10 +40,12 @@ function endpointOf(text: string): URL {
 function tokenOf({ workingDir }: CliContext, file: string | undefined): string {
   let text = process.env.ZOODECK_TOKEN ?? '';
   try {
-    if (file !== undefined) text = readFileSync(path.resolve(workingDir, file), 'utf8');
+    if (file !== undefined) text = readTextFile(path.resolve(workingDir, file));
   } catch (error) {
     throw new StartupError(`The token file cannot be read: ${(error as Error).message}`);
   }
-  if (/^[!-~]*$/.test(text.trim())) return text.trim();
+  const token = tokenIn(text);
+  if (file !== undefined && token === '') throw new StartupError(`The token file ${file} is empty.`);
+  if (/^[!-~]*$/.test(token)) return token;
   throw new StartupError(`${file ?? 'ZOODECK_TOKEN'} must contain one token and nothing else.`);
 }

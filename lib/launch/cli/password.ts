@@ -1,8 +1,10 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/base/account';
 import { errors, printError } from '@/lib/command/output';
+import { passwordIn } from '@/lib/base/secret-text';
+import { decodeText } from '@/lib/store/files/text-file';
 import { StartupError } from '../startup-error';
 
 function checked(password: string): string {
@@ -34,10 +36,9 @@ async function prompt(question: string): Promise<string> {
 /** Prompts twice without echo. Piped input must be a single line. */
 export async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
-    const [line = '', ...more] = (await text(process.stdin)).split(/\r?\n/);
-    if (more.some((rest) => rest !== ''))
-      throw new StartupError('The password on standard input must be one line.');
-    return checked(line);
+    const found = passwordIn(decodeText(await buffer(process.stdin)), 'the prompt in a terminal');
+    if ('fault' in found) throw new StartupError(`Standard input ${found.fault}.`);
+    return checked(found.secret);
   }
   const password = checked(await prompt(`Password for ${name}: `));
   if ((await prompt('Again: ')) !== password)

@@ -6,6 +6,7 @@ import { Pacer } from '@/lib/data/subtree/pace';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { digestId } from '@/lib/services/core/acls/digest';
 import type { AclIdentity } from '@/lib/services/core/acls/lockout';
+import { passwordIn } from '@/lib/base/secret-text';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
@@ -66,10 +67,12 @@ function credentialsIn(file: string): Credential[] {
   } catch (error) {
     throw new StorageError(`--auth-file ${file} cannot be read: ${(error as Error).message}`);
   }
-  const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
-  return lines.flatMap((line, index) => {
-    if (line.trim() === '') return [];
-    const credential = parseCredential(line.trimStart());
+  if (text.trim() === '') throw new StorageError(`--auth-file ${file} is empty.`);
+  return text.split(/\r\n?|\n/).flatMap((line, index) => {
+    const found = passwordIn(line, '--auth');
+    if ('fault' in found) throw new StorageError(`--auth-file ${file}: line ${index + 1} ${found.fault}.`);
+    if (found.secret === '') return [];
+    const credential = parseCredential(found.secret.trimStart());
     if (credential !== null) return [credential];
     const form = 'scheme:auth, such as digest:user:password';
     throw new StorageError(`--auth-file ${file}: line ${index + 1} must be ${form}.`);

@@ -39,11 +39,16 @@ test('a secret is kept only by a running cluster with the same addresses and ref
       const clusters = ids.map((id, index) => ({ id, label: `step ${at}`, ...entries[index]! }));
       const next = new Map<string, string>();
       const kept = new Set<string>();
+      let isRejected = false;
       const expected = clusters.flatMap(({ label, auth: [auth], sasl, ...place }) => {
         const reads = [auth, sasl].map((reference) => {
           const key = JSON.stringify([place, reference]);
           const file = reference.secretFile;
           const isThere = stateOf(file) === 'new';
+          // The key without its reference's values.
+          const field = key.slice(0, key.lastIndexOf('{') + 4);
+          const isReplacement = !running.has(key) && running.keys().some((one) => one.startsWith(field));
+          isRejected ||= isReplacement && stateOf(file) === 'empty';
           return { key, file, isThere, secret: isThere ? readText(file) : running.get(key) };
         });
         if (reads.some(({ secret }) => secret === undefined)) return [];
@@ -53,18 +58,15 @@ test('a secret is kept only by a running cluster with the same addresses and ref
         }
         return [[place.id, label, ...reads.map(({ secret }) => secret)]];
       });
-      memory = new SecretMemory(memory);
+      const file = { name: 'z.yaml', content: parseConfigFile('z.yaml', JSON.stringify({ clusters })) };
+      const inputs = { options: {}, env: {}, file, readText, absolutePath: String };
+      const reloaded = new SecretMemory(memory);
+      const reload = () => resolveConfig({ ...inputs, memory: reloaded });
+      if (isRejected) return expect(reload).toThrow('is empty');
+      const { settings } = reload();
+      memory = reloaded;
       running = next;
       keptCount += kept.size;
-      const file = { name: 'z.yaml', content: parseConfigFile('z.yaml', JSON.stringify({ clusters })) };
-      const { settings } = resolveConfig({
-        options: {},
-        env: {},
-        file,
-        readText,
-        absolutePath: String,
-        memory,
-      });
       const actual = settings.clusters.map(({ id, label, credentials, sasl }) => [
         id,
         label,

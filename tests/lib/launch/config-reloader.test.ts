@@ -304,3 +304,38 @@ test('a file without clusters does not list bundled servers that were never star
   await reload('mcp: true\n');
   expect(ids()).toEqual([]);
 });
+
+const withSecret = (file: string) => `${clusters('a')}    sasl: { username: ann, secretFile: ${file} }\n`;
+const password = () => consoleHost().settings.clusters[0]?.sasl?.password.reveal();
+
+test.each([
+  ['new\r\n', 'new'],
+  ['new\n  \n\t\n', 'new'],
+  ['\nnew\r', 'new'],
+  ['new\nnew\n', 'new'],
+  [' two words\n', ' two words'],
+])('a secret file with %j has the password %j', async (content, expected) => {
+  const { dir, reload } = await start((to) => write(to, { 'zoodeck.yaml': withSecret('one'), one: 'old' }));
+  write(dir, { one: content });
+  expect([(await reload(withSecret('one'))).invalid, password()]).toEqual([null, expected]);
+});
+
+test.each([
+  ['one', 'new \r\n', 'one has a space or a tab after the secret. Remove it, or use secretEnv'],
+  ['one', 'new\u3000', 'one has a space or a tab after the secret'],
+  ['one', 'new\n# rotated in May\n', 'one has 2 different lines'],
+  ['two', '', 'two is empty'],
+  ['two', ' \r\n', 'two is empty'],
+])('a reload keeps the password if the file %s has %j', async (file, content, message) => {
+  const { dir, reload } = await start((to) => write(to, { 'zoodeck.yaml': withSecret('one'), one: 'old' }));
+  write(dir, { [file]: content });
+  const { invalid } = await reload(withSecret(file));
+  expect(invalid?.issues).toMatchObject([{ message: expect.stringContaining(message) }]);
+  expect(password()).toBe('old');
+});
+
+test('spaces after a URL in a secret file are ignored', async () => {
+  const text = `${clusters('a')}heartbeat: { secretFile: url }\n`;
+  await start((to) => write(to, { 'zoodeck.yaml': text, url: 'http://127.0.0.1:1/beat \r\n' }));
+  expect(consoleHost().settings.heartbeat?.url.reveal()).toBe('http://127.0.0.1:1/beat');
+});

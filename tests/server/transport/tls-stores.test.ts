@@ -1,3 +1,4 @@
+import { createPrivateKey } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -49,6 +50,23 @@ test('keeps spaces around the password in a password file', () => {
   const file = path.join(home, 'password');
   fs.writeFileSync(file, ' two words \n\n');
   expect(readPassword(file)).toBe(' two words \n');
+});
+
+test.each([
+  ['word', ['word \r\n', 'word\n\n', 'word\n  \n', 'word\r', '\nword\t\n']],
+  ['word ', ['word ', 'word \n', 'word \r\n\r\n']],
+  [' word', [' word \n']],
+  ['word\r', ['word\r\n']],
+  ['word\n', ['word\n\n']],
+])('a store with the password %j opens with the files %j', (passphrase, contents) => {
+  const file = path.join(home, 'password');
+  const location = path.join(home, 'key.pem');
+  const encryption = { type: 'pkcs8', format: 'pem', cipher: 'aes-128-cbc', passphrase } as const;
+  fs.writeFileSync(location, `${String(createPrivateKey(memberKey).export(encryption))}${memberPem}`);
+  for (const content of contents) {
+    fs.writeFileSync(file, content);
+    expect(keyOptions('ssl.', { location, password: readPassword(file), type: 'PEM' }).key).toHaveLength(1);
+  }
 });
 
 test('a key store named tls.crt takes its key from tls.key, unless it has one', () => {
