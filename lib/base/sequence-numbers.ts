@@ -21,8 +21,14 @@ export function nextSequence({
   return (cversion + numChildren) >>> 1;
 }
 
+/** A UUID, or an MD5, SHA-1 or SHA-256 in hex. One in a hundred ends in ten digits by chance. */
+const randomIdAtEnd =
+  /(?<![\da-f])(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{32}|[\da-f]{40}|[\da-f]{64})$/i;
+
 /** Returns the number at the end of a sequential znode's name, or null. Its prefix may end in a digit too. */
 export function sequenceNumberOf(path: string): number | null {
   const digits = /(?:(?<!\d)\d|0)\d{9}$/.exec(path.slice(-11))?.[0];
-  return digits === undefined || Number(digits) >= sequenceMax ? null : Number(digits);
+  if (digits === undefined || Number(digits) >= sequenceMax) return null;
+  // A counter below a million is far likelier than an id with four zeros at that place.
+  return !digits.startsWith('0000') && randomIdAtEnd.test(path.slice(-65)) ? null : Number(digits);
 }

@@ -164,7 +164,7 @@ export function wantedStep(parent: ParentCounter, existing: number): CounterStep
   const reached = existing + parent.created;
   if (next <= reached) return null;
   const { path, source } = parent;
-  const wasBehind = source !== null && source <= reached;
+  const wasBehind = source !== null && (source <= reached || source <= parent.lowestNumber);
   return { path, next, distance: next - reached, isNeeded: neededOf(parent) > reached, wasBehind };
 }
 

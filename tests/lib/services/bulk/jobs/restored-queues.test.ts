@@ -53,6 +53,14 @@ test('reads the number of a sequential name, whatever its prefix is', () => {
   expect(names.map(sequenceNumberOf)).toEqual([12, 12, 12, null, null]);
 });
 
+test('a random id has no sequence number, unless one follows it', () => {
+  const uuid = '1b4e28ba-2fa1-41d2-883f-ab0552824798';
+  const ids = [uuid, `job_${uuid.toUpperCase()}`, uuid.replaceAll('-', ''), `${'a'.repeat(54)}0552824798`];
+  expect(ids.map((id) => sequenceNumberOf(`/q/${id}`))).toEqual([null, null, null, null]);
+  const numbered = ids.flatMap((id) => [`/q/${id}0552824798`, `/q/_c_${id}-lock-0552824798`]);
+  expect(new Set(numbered.map(sequenceNumberOf))).toEqual(new Set([552_824_798]));
+});
+
 test('a file without Stats gives the counter by its names, also for a parent that exists', async () => {
   await make('/names');
   await makeQueue(scene.client, '/names/old', 3, 0);
