@@ -144,7 +144,7 @@ export const suites = {
     files: {
       e2e: 'recovery snapshots',
       interop: 'accidents advice damaged-data data-directory empty-data former-leader zk-data-logs',
-      process: 'large-snapshot toolkits zk-data',
+      process: 'interrupted-files large-snapshot piped-files toolkits zk-data zk-data-verdicts',
     },
   },
   disks: {

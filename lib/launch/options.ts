@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { refuseDash } from '@/lib/command/file-names';
 import { withSharedOutput } from '@/lib/command/arguments';
 import type { CommandLine } from '@/lib/config/resolve';
 
@@ -103,6 +104,8 @@ export function parseOptions(
   if (checkout) command.option('--dev', 'run the console in development mode');
   withSharedOutput(command, 1).parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
   const options = command.opts<Record<string, string & true>>();
+  refuseDash('--config', options.config, 'a file that the console can read again');
+  refuseDash('open', command.args[0], 'a file or a folder that the console can read again');
   return {
     port: options.port,
     host: options.host,

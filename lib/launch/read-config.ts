@@ -14,7 +14,8 @@ import {
 import { SecretMemory } from '@/lib/config/secret-memory';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { storedClusterIds } from '@/lib/config/stored-clusters';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { refuseDash } from '@/lib/command/file-names';
+import { readInputText } from '@/lib/command/input-file';
 import { isTrialFolder } from './archive/trial';
 import { ConfigReloader } from './config-reloader';
 import { type MovablePorts, movablePorts } from './movable-ports';
@@ -28,9 +29,10 @@ export function configInputs(
   env: NodeJS.ProcessEnv,
   workingDir: string,
   defaultDataDir?: () => string,
-  read: (file: string) => string = readTextFile,
+  read: (file: string) => string = readInputText,
 ): ConfigInputs {
   const named = options.config ?? (env.ZOODECK_CONFIG || undefined);
+  refuseDash('--data', options.data, 'a folder');
   const file = named === undefined ? null : path.resolve(workingDir, named);
   return {
     options,
@@ -40,7 +42,10 @@ export function configInputs(
     file:
       file === null
         ? null
-        : { name: named ?? '', content: parseConfigFile(named ?? '', readFile(file, read)) },
+        : {
+            name: named ?? '',
+            content: parseConfigFile(named ?? '', readFile(named === '-' ? named : file, read)),
+          },
     readText: (name) => read(path.resolve(path.dirname(file ?? workingDir), name)),
     absolutePath: (name, from) =>
       path.resolve(from === 'file' && file !== null ? path.dirname(file) : workingDir, name),

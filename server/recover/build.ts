@@ -34,6 +34,8 @@ export interface BuildRequest extends Omit<LoadOptions, 'isStrict'> {
   readonly nowMs: number;
   /** Called before anything is written. */
   readonly onPlan?: (plan: BuildPlan) => void;
+  /** Registers what a command must remove if a signal ends it. */
+  readonly onInterrupt?: (cleanUp: () => void) => Disposable;
 }
 
 export interface BuildPlan {
@@ -169,6 +171,7 @@ export async function build(request: BuildRequest): Promise<BuildResult> {
   if (isDryRun || !out) return { ...plan, folders: [] };
   const folder = withOut(out, (opened) => opened);
   const names = ids.map(String);
+  using _guard = request.onInterrupt?.(() => folder.discard());
   try {
     folder.begin();
     await writeMembers(

@@ -149,7 +149,8 @@ export class OutFolder {
         fs.mkdirSync(path.dirname(from), { recursive: true });
         fs.renameSync(to, from);
       }
-      fs.rmSync(this.staging, { recursive: true, force: true });
+      // After a signal, other threads may still create files.
+      fs.rmSync(this.staging, { recursive: true, force: true, maxRetries: 3 });
       for (const folder of this.madeParents) if (fs.existsSync(folder)) fs.rmdirSync(folder);
     } catch {
       // The next build removes the rest.

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream, rmSync } from 'node:fs';
 import { rename, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -41,7 +41,7 @@ export const incompleteCountOf = ({
 }: Pick<SubtreeBackupProgress, 'unread' | 'masked'>): number => unread + masked;
 
 /** Znodes may hold secrets. */
-const fileMode = 0o600;
+export const backupFileMode = 0o600;
 
 export interface CheckedBackup extends MaskedCount {
   readonly head: BackupHead;
@@ -77,48 +77,48 @@ export async function checkBackup(file: string | Chunks): Promise<CheckedBackup>
   return { head, nodes, unread: unread + unlistedUnread(), masked, gaps };
 }
 
-/** Writes and verifies a file, or leaves nothing. Calls `nameOf` again at the end, when completeness is known. */
-export async function writeBackupFile(
-  folder: string,
-  nameOf: () => string,
-  source: BackupSource,
-  progress: BackupProgress,
-): Promise<Pick<MadeBackup, 'name' | 'gaps'>> {
-  const unfinished = path.join(
-    /* turbopackIgnore: true */ folder,
-    `${nameOf()}.${randomUUID().slice(0, 8)}${unfinishedExtension}`,
-  );
-  try {
-    const disk = createWriteStream(unfinished, { flags: 'wx', mode: fileMode, flush: true });
-    await pipeline(gzipText(backupText(source, progress)), disk);
-    if (progress.nodes === 0) throw new BackupError('no znode could be read: check the credentials');
-    const read = await checkBackup(unfinished);
-    if (read.nodes !== progress.nodes || read.unread !== progress.unread)
-      throw new BackupError(`the saved file has ${read.nodes} znodes, but ${progress.nodes} were written`);
-    const name = nameOf();
-    await rename(unfinished, path.join(/* turbopackIgnore: true */ folder, name));
-    await syncFolder(folder);
-    return { name, gaps: read.gaps };
-  } catch (error) {
-    await unlink(unfinished).catch(() => undefined);
-    throw toFolderError(error, folder);
-  }
+/** Yields the bytes of a backup. */
+export async function* packedBackup(source: BackupSource, progress: BackupProgress): AsyncGenerator<Buffer> {
+  yield* gzipText(backupText(source, progress));
+  if (progress.nodes === 0) throw new BackupError('no znode could be read: check the credentials');
 }
 
-/** Like `writeBackupFile`, with a file name derived from the owner. */
+/** Reads a new backup back. Throws a BackupError if it differs from what was written. */
+export async function checkWritten(file: string, progress: BackupProgress): Promise<CheckedBackup> {
+  const read = await checkBackup(file);
+  if (read.nodes !== progress.nodes || read.unread !== progress.unread)
+    throw new BackupError(`the saved file has ${read.nodes} znodes, but ${progress.nodes} were written`);
+  return read;
+}
+
+/** Writes and verifies a file, or leaves nothing. A command passes `onInterrupt`, so that this also holds after a signal. */
 export async function makeBackup(
   folder: string,
   owner: BackupOwner,
   source: BackupSource,
   progress: SubtreeBackupProgress,
+  onInterrupt?: (cleanUp: () => void) => Disposable,
 ): Promise<MadeBackup> {
   const began = Date.now();
-  await removeAbandoned(folder, owner.mark, began).catch((error: unknown) => {
+  const isComplete = (): boolean => incompleteCountOf(progress) === 0;
+  const pathOf = (name: string): string => path.join(/* turbopackIgnore: true */ folder, name);
+  const draftName = `${backupFileName(owner, began, true)}.${randomUUID().slice(0, 8)}${unfinishedExtension}`;
+  const unfinished = pathOf(draftName);
+  const guard = onInterrupt?.(() => rmSync(unfinished, { force: true }));
+  try {
+    await removeAbandoned(folder, owner.mark, began);
+    const disk = createWriteStream(unfinished, { flags: 'wx', mode: backupFileMode, flush: true });
+    await pipeline(packedBackup(source, progress), disk);
+    const { gaps, nodes } = await checkWritten(unfinished, progress);
+    const { size } = await stat(unfinished);
+    const name = backupFileName(owner, began, isComplete());
+    await rename(unfinished, pathOf(name));
+    await syncFolder(folder);
+    return { name, at: Math.floor(began / 1_000) * 1_000, bytes: size, complete: isComplete(), nodes, gaps };
+  } catch (error) {
+    await unlink(unfinished).catch(() => undefined);
     throw toFolderError(error, folder);
-  });
-  const nameOf = (): string => backupFileName(owner, began, incompleteCountOf(progress) === 0);
-  const { name, gaps } = await writeBackupFile(folder, nameOf, source, progress);
-  const { size } = await stat(path.join(/* turbopackIgnore: true */ folder, name));
-  const at = Math.floor(began / 1_000) * 1_000;
-  return { name, at, bytes: size, complete: incompleteCountOf(progress) === 0, nodes: progress.nodes, gaps };
+  } finally {
+    guard?.[Symbol.dispose]();
+  }
 }

@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
-import { createWriteStream, existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { realpathSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
+import os from 'node:os';
 import path from 'node:path';
 import { PassThrough, Readable, type Writable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
-import { moveFileNow, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
+import { OutputFile } from '@/lib/command/output-file';
+import { temporaryFolder } from '@/lib/command/temporary-folder';
 import { StartupError } from '../startup-error';
 import { captureData, capturedFolders, filesAt, namesIn, type CaptureOptions } from './capture';
 import {
@@ -19,50 +21,62 @@ import {
 } from './format';
 import { Archive } from './read';
 
-/** `zoodeck backup`. The file gets its name only after it is on disk and was read back. */
+/** `zoodeck backup`. A plain file gets its name only after it is on disk and was read back. */
 
 export interface BackupOptions {
   readonly dataDir: string;
+  /** As on a command line. */
   readonly file: string;
   readonly force: boolean;
-  readonly signal?: AbortSignal;
 }
 
 export interface WrittenArchive {
   readonly manifest: Manifest;
+  readonly output: OutputFile;
+  readonly bytes: number;
   /** Entries of the data folder that the archive does not have. */
   readonly leftOut: readonly string[];
 }
 
 const privateMode = 0o600;
 
-export async function writeArchive(options: BackupOptions): Promise<WrittenArchive> {
-  const { dataDir, file, signal } = options;
-  checkPaths(options);
-  // Only the owner can read this folder. It is next to the file, because the system's temporary folder may be small.
-  const staging = mkdtempSync(`${file}.tmp-`);
-  try {
-    const unfinished = path.join(staging, 'archive.zip');
-    const output = createWriteStream(unfinished, { flags: 'wx', mode: privateMode });
-    const manifest = await zipData({ dataDir, staging }, output, signal);
-    syncFileNow(unfinished);
-    await verify(unfinished, signal);
-    moveFileNow(unfinished, file);
-    syncFolderNow(path.dirname(file));
-    const known = [...capturedFolders(dataDir), 'backups'].map((name) => path.join(dataDir, name));
-    const leftOut = namesIn(dataDir).filter(
-      (name) => ![...known, file, staging].includes(path.join(dataDir, name)),
-    );
-    return { manifest, leftOut };
-  } finally {
-    rmSync(staging, { recursive: true, force: true });
+export async function writeArchive({ dataDir, file, force }: BackupOptions): Promise<WrittenArchive> {
+  if (filesAt(dataDir, 'console').length === 0)
+    throw new StartupError(`${dataDir} has no data of a console. Name the data folder with --data.`);
+  const ifExists = force ? undefined : 'choose another name, or replace it with --force';
+  const output = new OutputFile(file, { mode: privateMode, ifExists });
+  const { target } = output;
+  if (target !== null) requireOutside(dataDir, target);
+  const known = [...capturedFolders(dataDir), 'backups'].map((name) => path.join(dataDir, name));
+  const leftOut = namesIn(dataDir).filter((name) => ![...known, file].includes(path.join(dataDir, name)));
+  // It is next to the file, because the system's temporary folder may be small.
+  using staging = temporaryFolder(`${target ?? path.join(os.tmpdir(), 'zoodeck-backup')}.tmp-`);
+  let manifest!: Manifest;
+  let bytes = 0;
+  async function* chunks(): AsyncGenerator<Buffer> {
+    const zip = new PassThrough();
+    const zipping = zipData({ dataDir, staging: staging.path }, zip);
+    const ended = Promise.allSettled([zipping]);
+    try {
+      for await (const chunk of zip as AsyncIterable<Buffer>) {
+        bytes += chunk.length;
+        yield chunk;
+      }
+    } catch {
+      // The stream is only closed. `zipping` has the cause.
+    } finally {
+      await ended;
+    }
+    manifest = await zipping;
   }
+  await output.write(chunks(), verify);
+  return { manifest, output, bytes, leftOut };
 }
 
 /** Writes the zip file to `output`. After a failure, `output` is destroyed. */
-export function zipData(options: CaptureOptions, output: Writable, signal?: AbortSignal): Promise<Manifest> {
+export function zipData(options: CaptureOptions, output: Writable): Promise<Manifest> {
   const { dataDir, staging } = options;
-  const writer = new ArchiveWriter(output, signal);
+  const writer = new ArchiveWriter(output);
   return writer.write({ at: new Date().toISOString(), dataDir }, async () => {
     const parts = captureData(options);
     while (parts.next().done !== true) {
@@ -77,21 +91,14 @@ export function zipData(options: CaptureOptions, output: Writable, signal?: Abor
   });
 }
 
-function checkPaths({ dataDir, file, force }: BackupOptions): void {
-  if (filesAt(dataDir, 'console').length === 0)
-    throw new StartupError(`${dataDir} has no data of a console. Name the data folder with --data.`);
-  const folder = path.dirname(file);
-  if (!existsSync(folder)) throw new StartupError(`The folder ${folder} does not exist.`);
-  const [top = ''] = path.relative(realpathSync(dataDir), realpathSync(folder)).split(path.sep);
+function requireOutside(dataDir: string, file: string): void {
+  const [top = ''] = path
+    .relative(realpathSync.native(dataDir), realpathSync.native(path.dirname(file)))
+    .split(path.sep);
   if (isOwnFolder(top))
     throw new StartupError(
       `${file} is inside the data that it would hold. Choose a file outside ${dataDir}.`,
     );
-  const found = statSync(file, { throwIfNoEntry: false });
-  if (found === undefined) return;
-  if (!found.isFile()) throw new StartupError(`${file} is not a regular file. Name the archive to write.`);
-  if (!force)
-    throw new StartupError(`${file} already exists. Choose another name, or replace it with --force.`);
 }
 
 /** A schedule deletes an old file after writing a new one, so a missing file means that there is a new one to add. */
@@ -106,11 +113,10 @@ async function addStoredBackups(writer: ArchiveWriter, dataDir: string): Promise
   }
 }
 
-async function verify(file: string, signal: AbortSignal | undefined): Promise<void> {
+async function verify(file: string): Promise<void> {
   const archive = await Archive.open(file);
   try {
-    for (const one of archive.manifest.files)
-      await finished(Readable.from(archive.read(one), { signal }).resume());
+    for (const one of archive.manifest.files) await finished(Readable.from(archive.read(one)).resume());
   } finally {
     archive.close();
   }
@@ -122,14 +128,11 @@ class ArchiveWriter {
   /** Stops the reading of a file when the archive cannot be written. */
   private readonly stop = new AbortController();
 
-  constructor(
-    private readonly output: Writable,
-    private readonly signal: AbortSignal | undefined,
-  ) {}
+  constructor(private readonly output: Writable) {}
 
   /** Writes the files that `fill` adds, and then the manifest. */
   async write(source: Pick<Manifest, 'at' | 'dataDir'>, fill: () => Promise<void>): Promise<Manifest> {
-    const { zip, files, stop, signal, output } = this;
+    const { zip, files, stop, output } = this;
     const manifest: Manifest = { format: archiveFormat, version: archiveVersion, ...source, files };
     const fail = (error: unknown): void => {
       stop.abort(error);
@@ -142,7 +145,7 @@ class ArchiveWriter {
       });
       zip.end();
     });
-    await Promise.all([filled.catch(fail), pipeline(zip.outputStream, output, { signal }).catch(fail)]);
+    await Promise.all([filled.catch(fail), pipeline(zip.outputStream, output).catch(fail)]);
     stop.signal.throwIfAborted();
     return manifest;
   }

@@ -5,8 +5,9 @@ import { Command, Option } from 'commander';
 import { formatBytes } from '@/lib/base/format';
 import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/resolve-archive';
 import type { Secret } from '@/lib/config/secret';
-import { readTextFile } from '@/lib/store/files/text-file';
-import { print, printError } from '@/lib/command/output';
+import { requireOneStandardInput } from '@/lib/command/file-names';
+import { inputNameOf, readInputText, withInput, type InputFile } from '@/lib/command/input-file';
+import { out, print, printError } from '@/lib/command/output';
 import { isTrialFolder, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
 import { StartupError } from '../startup-error';
@@ -24,18 +25,21 @@ interface Options {
   readonly takeover?: boolean;
 }
 
+const resolved = ({ workingDir }: CliContext, file: string): string =>
+  file === '-' ? file : path.resolve(workingDir, file);
+
 export function backupCommand(context: CliContext): Command {
   return command('backup', "writes the console's data to one archive, also while the console runs")
-    .argument('<file>', 'the archive to write, a zip file')
+    .argument('<file>', 'the archive to write, a zip file; - is standard output')
     .option('--force', 'replace the file if it exists')
     .action((file: string, options: Options) =>
-      run('backup', (signal) => backUp(context, path.resolve(context.workingDir, file), options, signal)),
+      backUp(context, resolved(context, file), options).catch(failureOf('backup')),
     );
 }
 
 export function restoreCommand(context: CliContext): Command {
   return command('restore', "restores the console's data from an archive; stop the console first")
-    .argument('<file>', 'an archive of the command backup, or a scheduled one')
+    .argument('<file>', 'an archive of the command backup, or a scheduled one; - is standard input')
     .option('--key <file>', 'the key of an encrypted archive (default: that of the configuration)')
     .option('--force', 'restore although the data folder has data, which is then moved aside')
     .option('--trial', 'the restored console always starts as a read-only rehearsal')
@@ -45,35 +49,39 @@ export function restoreCommand(context: CliContext): Command {
         'the restored console replaces the current one (default without a terminal)',
       ).conflicts('trial'),
     )
-    .action((file: string, options: Options) =>
-      run('restore', (signal) => restore(context, path.resolve(context.workingDir, file), options, signal)),
-    );
+    .action((file: string, options: Options) => {
+      requireOneStandardInput([file, options.key, options.config]);
+      return withInput(resolved(context, file), (input) =>
+        cancellable((signal) => restore(context, input, options, signal)).catch(failureOf('restore')),
+      );
+    });
 }
 
 export function archiveKeyCommand(): Command {
   return new Command('archive-key')
     .description('prints a new key for scheduled archives; keep a copy of it outside this machine')
-    .action(async () => print(await (await import('age-encryption')).generateX25519Identity()));
+    .action(async () => out.deliver(`${await (await import('age-encryption')).generateX25519Identity()}\n`));
 }
 
-async function backUp(
-  context: CliContext,
-  file: string,
-  options: Options,
-  signal: AbortSignal,
-): Promise<void> {
+async function backUp(context: CliContext, file: string, options: Options): Promise<void> {
   const { writeArchive } = await import('../archive/write');
   const { dataDir } = readCliConfig(context, options);
-  const { manifest, leftOut } = await writeArchive({ dataDir, file, force: options.force === true, signal });
-  const size = formatBytes(statSync(file).size, 'en');
-  print(`Backed up ${manifest.files.length} files of ${dataDir} to ${file} (${size}).`);
+  const { manifest, output, bytes, leftOut } = await writeArchive({
+    dataDir,
+    file,
+    force: options.force === true,
+  });
+  const size = formatBytes(bytes, 'en');
+  output
+    .messages(out)
+    .line(`Backed up ${manifest.files.length} files of ${dataDir} to ${output.name} (${size}).`);
   if (leftOut.length > 0)
     printError(`These entries of the data folder are not in the archive: ${leftOut.join(', ')}.`);
 }
 
 async function restore(
   context: CliContext,
-  file: string,
+  { path: readable, name: file }: InputFile,
   options: Options,
   signal: AbortSignal,
 ): Promise<void> {
@@ -86,18 +94,22 @@ async function restore(
   const isDecided = options.trial === true || options.takeover === true;
   // The owner of the data folder may not be allowed to open the archive and its key.
   let openArchive: Parameters<typeof restoreArchive>[0];
-  const isEncrypted = await beginsWith(file, encryptedStart);
+  const isEncrypted = await beginsWith(readable, encryptedStart);
   if (isEncrypted) {
     const keys = keysOf(context, file, options);
-    const source = await open(file);
+    const source = await open(readable);
     openArchive = async (copy) => {
       await decryptTo(copy, source.createReadStream(), { label: file, keys, signal });
       return Archive.open(copy, file);
     };
   } else {
-    const archive = await Archive.open(file);
+    const archive = await Archive.open(readable, file);
     openArchive = () => Promise.resolve(archive);
   }
+  // The copy of a stream belongs to the user who ran the command.
+  const user = process.geteuid?.() ?? 0;
+  using cleanUp = new DisposableStack();
+  if (readable !== file) cleanUp.defer(() => process.seteuid?.(user));
   becomeOwner(dataDir);
   const { manifest, kept } = await restoreArchive(openArchive, {
     dataDir,
@@ -123,9 +135,9 @@ async function beginsWith(file: string, text: string): Promise<boolean> {
 
 function keysOf(context: CliContext, file: string, { key, config }: Options): Secret[] {
   if (key !== undefined) {
-    const text = readTextFile(path.resolve(context.workingDir, key));
+    const text = readInputText(resolved(context, key));
     const error = archiveKeysError(text);
-    if (error !== null) throw new StartupError(`${key} ${error}.`);
+    if (error !== null) throw new StartupError(`${inputNameOf(key)} ${error}.`);
     return parseArchiveKeys(text);
   }
   const keys = resolvePart((collect) =>
@@ -135,16 +147,21 @@ function keysOf(context: CliContext, file: string, { key, config }: Options): Se
   throw new StartupError(`${file} is encrypted. Name the file with its key with --key.`);
 }
 
-/** A signal cancels the work gracefully, so that it removes its temporary files. */
-async function run(name: string, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
+const failureOf =
+  (name: string) =>
+  (cause: unknown): never => {
+    const { syscall, message } = cause as NodeJS.ErrnoException;
+    throw syscall === undefined ? cause : new StartupError(`The ${name} failed: ${message}.`, { cause });
+  };
+
+/** A signal cancels a restore gracefully, so that it removes its temporary files and releases the folder. */
+async function cancellable(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
   const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
   try {
     await work(stop.signal);
   } catch (cause) {
-    if (stop.signal.aborted)
-      throw new StartupError(`The ${name} was cancelled. Nothing was changed.`, { cause });
-    const { syscall, message } = cause as NodeJS.ErrnoException;
-    throw syscall === undefined ? cause : new StartupError(`The ${name} failed: ${message}.`, { cause });
+    if (!stop.signal.aborted) throw cause;
+    throw new StartupError('The restore was cancelled. Nothing was changed.', { cause });
   }
 }

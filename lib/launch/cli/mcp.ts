@@ -2,6 +2,7 @@ import path from 'node:path';
 import { Command, Option } from 'commander';
 import { tokenIn } from '@/lib/base/secret-text';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { refuseDash } from '@/lib/command/file-names';
 import { StartupError } from '../startup-error';
 import type { CliContext } from './accounts';
 
@@ -38,6 +39,7 @@ function endpointOf(text: string): URL {
 
 /** Empty for a console without a login. */
 function tokenOf({ workingDir }: CliContext, file: string | undefined): string {
+  refuseDash('--token-file', file, 'a file of its own');
   let text = process.env.ZOODECK_TOKEN ?? '';
   try {
     if (file !== undefined) text = readTextFile(path.resolve(workingDir, file));

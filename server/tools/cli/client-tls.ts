@@ -6,7 +6,7 @@ import { PropertiesError, propertyPairs } from '@/lib/base/properties';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readInputText } from '@/lib/command/input-file';
 import { CredentialsError } from '@/server/transport/credentials-error';
 import { fipsPasswordMessage, loginOf } from '@/server/transport/jaas';
 import { keyOptions, trusted } from '@/server/transport/tls-stores';
@@ -25,7 +25,7 @@ function clientProperties(file: string | null, environment: Environment): Map<st
   const properties = propertiesOf(flagsIn(environment, 'CLIENT_JVMFLAGS', 'JVMFLAGS'));
   if (file === null) return properties;
   try {
-    for (const [key, value] of propertyPairs(readTextFile(file))) properties.set(key, value.trim());
+    for (const [key, value] of propertyPairs(readInputText(file))) properties.set(key, value.trim());
   } catch (error) {
     const line = error instanceof PropertiesError ? `line ${error.line ?? ''}: ` : '';
     throw new CommandError(

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
+import { withInput, type InputFile } from '@/lib/command/input-file';
 import type { DataLoss } from '@/lib/api/backups';
 import { hourMs } from '@/lib/base/duration';
 import { BackupError } from '@/lib/data/backup/error';
@@ -112,36 +113,40 @@ function report(intact: readonly IntactFile[], failOnDeletions: boolean, out: Li
   return shortfalls.filter(fails).length + incomplete.length;
 }
 
-/** Reads backups completely. Returns the number of damaged files, incomplete series, unrepaired losses and locations without a recent backup. */
-export async function runCheckBackup(
-  locations: readonly string[],
+async function checkLocation(
+  input: InputFile,
   { maxAgeHours, failOnDeletions = false }: CheckOptions,
   out: LineOutput,
 ): Promise<number> {
-  let faults = 0;
-  for (const location of locations) {
-    const files = await filesOf(location);
-    const intact: IntactFile[] = [];
-    for (const file of files) {
-      try {
-        intact.push(await readIntact(file, intact));
-      } catch (error) {
-        if (!(error instanceof BackupError)) throw error;
-        faults += 1;
-        out.line(`damaged ${file}: ${error.message}`);
-        out.flush();
-      }
+  const files = await filesOf(input.path);
+  const intact: IntactFile[] = [];
+  for (const file of files) {
+    try {
+      intact.push({ ...(await readIntact(file, intact)), file: input.named(file) });
+    } catch (error) {
+      if (!(error instanceof BackupError)) throw error;
+      out.line(`damaged ${input.named(file)}: ${error.message}`);
     }
-    faults += report(intact, failOnDeletions, out);
-    if (files.length === 0) out.line(`${location} has no backup.`);
-    const newest = intact
-      .filter(isComplete)
-      .reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
-    const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;
-    if (isOld && files.length > 0)
-      out.line(`${location} has no good backup of the last ${maxAgeHours} hours.`);
-    if (files.length === 0 || isOld) faults += 1;
-    out.flush();
   }
+  const faults = files.length - intact.length + report(intact, failOnDeletions, out);
+  if (files.length === 0) out.line(`${input.name} has no backup.`);
+  const newest = intact
+    .filter(isComplete)
+    .reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
+  const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;
+  if (isOld && files.length > 0)
+    out.line(`${input.name} has no good backup of the last ${maxAgeHours} hours.`);
+  return faults + Number(files.length === 0 || isOld);
+}
+
+/** Reads backups completely. Returns the number of damaged files, incomplete series, unrepaired losses and locations without a recent backup. */
+export async function runCheckBackup(
+  locations: readonly string[],
+  options: CheckOptions,
+  out: LineOutput,
+): Promise<number> {
+  let faults = 0;
+  for (const location of locations)
+    faults += await withInput(location, (input) => checkLocation(input, options, out));
   return faults;
 }

@@ -1,19 +1,21 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
+import { onInterrupt } from '@/lib/command/interrupt';
+import { OutputFile } from '@/lib/command/output-file';
 import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
 import { roundTrip } from '@/lib/client/presence';
 import type { BackupOwner } from '@/lib/data/backup/folder';
 import {
+  backupFileMode,
+  checkWritten,
   incompleteCountOf,
   makeBackup,
-  writeBackupFile,
-  type MadeBackup,
+  packedBackup,
   type SubtreeBackupProgress,
 } from '@/lib/data/backup/make';
-import { gzipText } from '@/lib/data/backup/pack';
 import { readQuotas } from '@/lib/data/backup/quotas';
 import { walkForBackup } from '@/lib/data/backup/subtrees';
-import { backupText, missingIn, type BackupSource } from '@/lib/data/backup/write';
+import { missingIn, type BackupSource } from '@/lib/data/backup/write';
 import { pathError } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { readFingerprints } from '@/lib/data/backup/anchors';
@@ -24,7 +26,7 @@ import { StorageError } from '@/server/storage/errors';
 import { dropSurplus } from './backup-retention';
 import { gapsText, missingLines } from './backup-text';
 import { openClusterClient, type ClusterClientOptions } from './cluster-client';
-import { out as standardOutput, type LineOutput } from '@/lib/command/output';
+import type { LineOutput } from '@/lib/command/output';
 import { counted, Progress } from './progress';
 import { withQuotaClient } from './quota-client';
 
@@ -47,32 +49,26 @@ function markOf(server: string, { name }: BackupOptions, paths: readonly string[
     .slice(0, 8);
 }
 
-/** Writes the backup. Returns the file's name and its gaps, or null for standard output. */
+/** Returns the file's name, and its gaps. These are null for a stream, which cannot be read back. */
 async function write(
-  options: BackupOptions,
+  into: OutputFile | string,
   owner: BackupOwner,
   source: BackupSource,
   totals: SubtreeBackupProgress,
-): Promise<Pick<MadeBackup, 'name' | 'gaps'> | null> {
-  const { folder, file } = options;
-  if (folder !== undefined) {
-    const { name, gaps } = await makeBackup(folder, owner, source, totals);
-    return { name: path.join(folder, name), gaps };
+): Promise<{ readonly name: string; readonly gaps: readonly string[] | null }> {
+  if (typeof into === 'string') {
+    const { name, gaps } = await makeBackup(into, owner, source, totals, onInterrupt);
+    return { name: path.join(into, name), gaps };
   }
-  if (file === '-') {
-    for await (const chunk of gzipText(backupText(source, totals))) await standardOutput.deliver(chunk);
-    return null;
-  }
-  const into = path.dirname(path.resolve(file!));
-  const name = path.basename(file!);
-  return { ...(await writeBackupFile(into, () => name, source, totals)), name: file! };
+  const read = await into.write(packedBackup(source, totals), (draft) => checkWritten(draft, totals));
+  return { name: into.name, gaps: read?.gaps ?? null };
 }
 
 /** Returns how many znodes were written, and how many could not be read. */
 export async function runBackup(
   given: readonly string[],
   options: BackupOptions,
-  out: LineOutput,
+  usual: LineOutput,
 ): Promise<SubtreeBackupProgress> {
   const paths = given.length === 0 ? ['/'] : given;
   const { folder, file, keep, name, exclude } = options;
@@ -85,6 +81,8 @@ export async function runBackup(
   }
   const exclusion = exclusionFaultOf(paths, exclude);
   if (exclusion !== null) throw new StorageError(`${exclusionFaultText(exclusion)}.`);
+  const into = folder ?? new OutputFile(file!, { mode: backupFileMode });
+  const out = typeof into === 'string' ? usual : into.messages(usual);
   const cluster = openClusterClient(options, true);
   const { tree } = cluster;
   const progress = new Progress();
@@ -114,14 +112,12 @@ export async function runBackup(
       nodes: nodes(),
     };
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
-    const written = await write(options, owner, source, totals);
+    const { name: written, gaps } = await write(into, owner, source, totals);
     progress.clear();
-    if (written !== null) {
-      out.line(`${written.name}: ${counted(totals.nodes, 'znode')}, checked`);
-      if (written.gaps.length > 0)
-        out.line(`It is incomplete${gapsText(written.gaps, incompleteCountOf(totals))}.`);
-      for (const line of missingLines(missingIn(source))) out.line(line);
-    }
+    out.line(`${written}: ${counted(totals.nodes, 'znode')}, ${gaps === null ? 'not read back' : 'checked'}`);
+    if (gaps !== null && gaps.length > 0)
+      out.line(`It is incomplete${gapsText(gaps, incompleteCountOf(totals))}.`);
+    for (const line of missingLines(missingIn(source))) out.line(line);
     out.flush();
     if (folder !== undefined && keep !== undefined) await dropSurplus(folder, owner.mark, keep, out);
     return totals;

@@ -94,7 +94,7 @@ export function addBackupCommands(
     zkData
       .command('restore')
       .description('restore a backup into a running cluster; prints its plan first')
-      .argument('<file>', 'a backup from zkData or the console'),
+      .argument('<file>', 'a backup from zkData or the console; - is standard input'),
     authOf,
   )
     .option('--to <path>', 'restore to this znode instead of the original path')
@@ -119,7 +119,7 @@ export function addBackupCommands(
   zkData
     .command('check-backup')
     .description('verify backups: checksums, counts, unread znodes, age, lost data')
-    .argument('<place...>', 'backups, or folders of them')
+    .argument('<place...>', 'backups, or folders of them; - is standard input')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
     .option('--fail-on-deletions', 'also exit with 1 if clients have deleted most znodes')
     .action((locations: string[], options: CheckOptions) =>
@@ -138,7 +138,7 @@ function addApplyCommand(
     zkData
       .command('apply')
       .description('apply a plan from compare or the console, checking the versions that it names')
-      .argument('<file>', 'the plan')
+      .argument('<file>', 'the plan; - is standard input')
       .option(
         '-s, --server <connect>',
         'host:port,host:port/chroot (default: the cluster that was compared)',

@@ -1,9 +1,12 @@
 import { createReadStream } from 'node:fs';
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
+import { sentenceOf, systemReason } from '@/lib/command/sentence';
+import { OutputFile } from '@/lib/command/output-file';
 import { dataLoss, type DataLoss } from '@/lib/api/backups';
-import { listBackups, parseBackupName, syncFolder, toFolderError } from '@/lib/data/backup/folder';
+import { listBackups, parseBackupName } from '@/lib/data/backup/folder';
 import { applyRetention } from '@/lib/data/backup/series';
+import { StorageError } from '@/server/storage/errors';
 import { lossText } from './backup-text';
 import type { LineOutput } from '@/lib/command/output';
 
@@ -44,11 +47,13 @@ export async function dropSurplus(
   const at = (name: string): string => path.join(folder, name);
   const storeLoss = async (name: string, loss: DataLoss | null): Promise<void> => {
     if (loss === null) return;
-    await writeFile(at(name) + noteExtension, `${JSON.stringify(loss)}\n`, { flush: true });
-    await syncFolder(folder);
+    await new OutputFile(at(name) + noteExtension, { mode: 0o666 }).write([`${JSON.stringify(loss)}\n`]);
   };
   const remove = async (name: string): Promise<void> => {
-    for (const file of [at(name), at(name) + noteExtension]) await rm(file, { force: true });
+    for (const file of [at(name), at(name) + noteExtension])
+      await rm(file, { force: true }).catch((cause: unknown) => {
+        throw new StorageError(`${file} cannot be removed: ${systemReason(cause)}.`, { cause });
+      });
     out.line(`removed ${at(name)}`);
   };
   try {
@@ -58,7 +63,7 @@ export async function dropSurplus(
     const kept = await applyRetention({ files, losses, storeLoss, open, remove }, keep);
     for (const [name, loss] of kept)
       out.line(`kept ${at(name)}: made before ${lossText(loss)}. Delete it when you no longer need it.`);
-  } catch (error) {
-    throw toFolderError(error, folder);
+  } catch (cause) {
+    throw new StorageError(`The backup was written, but --keep failed: ${sentenceOf(cause)}`, { cause });
   }
 }

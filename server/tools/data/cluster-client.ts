@@ -1,3 +1,4 @@
+import { FileError } from '@/lib/command/file-names';
 import { formatConnectionString, parseConnectionString, type Member } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -7,7 +8,7 @@ import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { digestId } from '@/lib/services/core/acls/digest';
 import type { AclIdentity } from '@/lib/services/core/acls/lockout';
 import { passwordIn } from '@/lib/base/secret-text';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readInputText } from '@/lib/command/input-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
 
@@ -63,8 +64,9 @@ export function parseCredential(text: string): Credential | null {
 function credentialsIn(file: string): Credential[] {
   let text: string;
   try {
-    text = readTextFile(file);
+    text = readInputText(file);
   } catch (error) {
+    if (error instanceof FileError) throw error;
     throw new StorageError(`--auth-file ${file} cannot be read: ${(error as Error).message}`);
   }
   if (text.trim() === '') throw new StorageError(`--auth-file ${file} is empty.`);

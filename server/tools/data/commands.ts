@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
+import { refuseDash, requireOneStandardInput } from '@/lib/command/file-names';
 import { onlyPrints, out, printError } from '@/lib/command/output';
 import { pathError } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -13,7 +14,7 @@ import { addCompareCommand } from './compare-command';
 import { printHistory } from './history-print';
 import { chopLog, repairLog, type CopyOptions } from './log-copy';
 import { printLog } from './log-print';
-import { dataLocationOf, logFiles, snapshotFile } from './data-location';
+import { dataLocationOf, logFiles, snapshotFile, withData, withPrinted } from './data-location';
 import type { PrintRecorded } from './recorded-history';
 import { runPurge } from './run-purge';
 import { printSnapshot } from './snapshot-print';
@@ -57,15 +58,17 @@ export function zkDataCommands(bundle: URL): Command {
   zkData
     .command('log')
     .description("print transaction logs, one entry per line, as Apache's TxnLogToolkit does")
-    .argument('<file...>', 'log files, or folders: all their logs')
+    .argument('<file...>', 'log files, or folders: all their logs; - is standard input')
     .option('--json', 'one JSON object per line')
     .option('--from <zxid>', 'the first transaction to print', zxidOf)
     .option('--to <zxid>', 'the last one', zxidOf)
-    .action((files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
+    .action(async (files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
       onlyPrints();
       const shape = { isJson: options.json === true, from: options.from ?? 0n, to: options.to ?? zxidMax };
       for (const file of files.flatMap(logFiles))
-        if (!printLog(file, shape, out, printError)) process.exitCode = exitFailed;
+        await withPrinted(file, ({ path: log, named }) => {
+          if (!printLog(log, shape, out, (text) => printError(named(text)))) process.exitCode = exitFailed;
+        });
     });
   zkData
     .command('history')
@@ -83,13 +86,13 @@ export function zkDataCommands(bundle: URL): Command {
   zkData
     .command('snapshot')
     .description("print a snapshot, as Apache's SnapshotFormatter does")
-    .argument('<file>', 'a snapshot, or a folder: its newest')
+    .argument('<file>', 'a snapshot, or a folder: its newest; - is standard input')
     .option('-d, --data', 'the data too, as base64')
     .option('--json', 'one JSON object per line, with ACLs')
     .action(async (file: string, options: { json?: boolean; data?: boolean }) => {
       onlyPrints();
       const shape = { isJson: options.json === true, hasData: options.data === true };
-      await printSnapshot(snapshotFile(file), shape, out);
+      await withPrinted(file, (input) => printSnapshot(snapshotFile(input.path), shape, out));
     });
   zkData
     .command('verify')
@@ -120,7 +123,18 @@ export function zkDataCommands(bundle: URL): Command {
   addLogCopies(zkData);
   addBackupCommands(zkData, authOf, shell);
   addRecoverCommands(zkData, authOf, shell, crcThread(bundle));
-  return zkData;
+  return zkData.hook('preAction', (_, command) => checkDashes(command));
+}
+
+/** Refuses a `-` that can have no meaning, before any work begins. */
+function checkDashes(command: Command): void {
+  const given = command.opts<Record<string, string | string[] | undefined>>();
+  const valuesOf = (...keys: string[]): string[] => keys.flatMap((key) => given[key] ?? []);
+  for (const folder of valuesOf('logDir')) refuseDash('--log-dir', folder, 'a folder');
+  for (const folder of valuesOf('folder')) refuseDash('--folder', folder, 'a folder');
+  // A side of a comparison can name a subtree, as in `-:/app`.
+  const files = command.args.map((word) => word.replace(/:\/.*/, ''));
+  requireOneStandardInput([...files, ...valuesOf('authFile', 'clientConfiguration', 'against')]);
 }
 
 interface CopyGiven {
@@ -134,7 +148,7 @@ const copyOptions = ({ out: file, inPlace }: CopyGiven): CopyOptions => {
 };
 
 function addLogCopies(zkData: Command): void {
-  const outOption = ['--out <file>', 'the new file, which must not exist yet'] as const;
+  const outOption = ['--out <file>', 'the new file, which must not exist yet; - is standard output'] as const;
   const inPlaceOption = [
     '--in-place',
     'replace the log with the copy, and keep the original under another name',
@@ -153,8 +167,8 @@ function addLogCopies(zkData: Command): void {
     .argument('<zxid>', 'the last transaction to keep', zxidOf)
     .option(...outOption)
     .option(...inPlaceOption)
-    .action((file: string, last: bigint, given: CopyGiven) => {
-      if (!chopLog(file, last, copyOptions(given), out, printError)) process.exitCode = exitFailed;
+    .action(async (file: string, last: bigint, given: CopyGiven) => {
+      if (!(await chopLog(file, last, copyOptions(given), out, printError))) process.exitCode = exitFailed;
     });
 }
 
@@ -197,7 +211,7 @@ async function runVerify(
     out.flush();
   };
   const result = await verify(
-    dataLocationOf(location, options.logDir),
+    withData(dataLocationOf(location, options.logDir)),
     options.checksumsOnly === true,
     found,
   );

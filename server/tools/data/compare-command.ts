@@ -8,6 +8,7 @@ import type { AuthParser, CommandShell } from './backup-commands';
 import type { Credential } from './cluster-client';
 import { compareContents, isPart } from './compare-contents';
 import { ComparePlan } from './compare-plan';
+import { withSide } from './compare-sources';
 import { newAclOption } from './live-new-acls';
 import { runCompare } from './run-compare';
 import { zxidMax, zxidOf } from './zxid-option';
@@ -36,7 +37,7 @@ const collect = (text: string, before: readonly string[]): string[] => [...befor
 
 export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: CompareShell): void {
   const sideHelp =
-    'host:port/path of a running cluster, a data folder, a backup or an export; FOLDER:/path and FILE:/path for a part';
+    'host:port/path of a running cluster, a data folder, a backup or an export (- is standard input); FOLDER:/path and FILE:/path for a part';
   zkData
     .command('compare')
     .description(
@@ -76,12 +77,19 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
     .option('--json', 'one JSON object per line')
     .option(
       '--plan <file>',
-      'write a plan that syncs the second side with the first, to review and then run with zkData apply',
+      'write a plan that syncs the second side with the first, to review and then run with zkData apply; - is standard output',
     )
     .option('--new', 'with --plan: only what the second side lacks')
     .option('--keep-acls', 'compare ACLs, but keep those of existing znodes')
     .addOption(newAclOption())
-    .action((a: string, b: string, given: CompareGiven) => runCompareCommand(a, b, given, shell));
+    .action((a: string, b: string, given: CompareGiven) =>
+      withSide(a, (left, leftNamed) =>
+        withSide(b, (right, rightNamed) => {
+          const printError = (text: string): void => shell.printError(leftNamed(rightNamed(text)));
+          return runCompareCommand(left, right, given, { ...shell, printError });
+        }),
+      ),
+    );
 }
 
 async function runCompareCommand(
@@ -121,8 +129,9 @@ async function runCompareCommand(
     rules,
     ...(plan && { onDifference: plan.add.bind(plan), onPair: plan.notePair.bind(plan) }),
   };
-  const { differences, isPartial } = await compareContents([a, b], options, out);
-  await plan?.write(out);
+  const messages = plan?.file.messages(out) ?? out;
+  const { differences, isPartial } = await compareContents([a, b], options, messages);
+  await plan?.write(messages);
   if (isPartial) shell.markPartial();
   else if (differences > 0) shell.markFailed();
 }

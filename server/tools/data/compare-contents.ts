@@ -213,6 +213,8 @@ export async function compareContents(
   );
   if (missing === 'left' && options.onDifference !== undefined)
     throw new StorageError(`No plan was written. ${missingSourceText(sides.left.name, sides.right.name)}`);
+  if (left + right + different + equal + unread.size === 0 && missing === undefined)
+    throw new StorageError('Nothing was compared: every znode is ignored, or is not covered by both sides.');
   return {
     differences: Math.max(left + right + different, Number(missing !== undefined)),
     isPartial: unread.size > 0,

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { OutputFile } from '@/lib/command/output-file';
 import type { AclOptions } from '@/lib/api/job-requests';
 import type { MisreadField } from '@/lib/api/text-writing';
 import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
@@ -68,6 +69,7 @@ function liveSideOf(given: string): { readonly server: string; readonly root: st
 }
 
 export class ComparePlan {
+  readonly file: OutputFile;
   private readonly lines: PlannedLine[] = [];
   private readonly notes: string[] = [];
   /** The number of children of each znode on the right side. */
@@ -81,14 +83,14 @@ export class ComparePlan {
   private keptAcls = 0;
 
   constructor(
-    private readonly file: string,
+    file: string,
     private readonly sides: readonly [left: string, right: string],
     private readonly options: PlanOptions,
   ) {
     const target = liveSideOf(sides[1]);
     if (target === null)
       throw new StorageError('--plan needs a running cluster as the second side, such as host:port/path.');
-    if (fs.existsSync(file)) throw new StorageError(`${file} exists already; name another file.`);
+    this.file = new OutputFile(file, { mode: 0o600, ifExists: 'name another file', isText: true });
     this.server = target.server;
     this.root = target.root;
   }
@@ -152,12 +154,12 @@ export class ComparePlan {
         ...(await this.counterLines(creates)),
         planEndLine,
       ];
-      fs.writeFileSync(this.file, text.join(''), { mode: 0o600, flag: 'wx' });
+      await this.file.write([text.join('')]);
       for (const note of this.notes) out.line(note);
       access.print(out);
       acls.print(out);
       if (this.keptAcls > 0) out.line(`The ACLs of ${counted(this.keptAcls, 'znode')} differ, and are kept.`);
-      out.line(`${this.file}: ${counted(ordered.length, 'change')} of ${root}`);
+      out.line(`${this.file.name}: ${counted(ordered.length, 'change')} of ${root}`);
     } finally {
       cluster.close();
     }
@@ -197,20 +199,24 @@ export class ComparePlan {
   private async counterLines(creates: readonly PlannedLine[]): Promise<string[]> {
     if (!this.isLeftLive || creates.length === 0) return [];
     const { counters } = this;
+    const created = new Set(creates.map(({ path }) => path));
     const cluster = this.connect(this.sides[0]);
     try {
-      const paths = creates.map(({ path }) => path);
-      const stats = await readZnodeStats(cluster.tree, paths);
-      for (const [index, stat] of stats.entries()) {
-        counters.noteChild(paths[index]!, true);
+      for (const path of created) counters.noteChild(path, true);
+      const paths = [...created.union(new Set(counters.behind().map(({ path }) => path)))];
+      for (const [index, stat] of (await readZnodeStats(cluster.tree, paths)).entries())
         if (stat !== null && stat !== 'hidden') counters.noteSource(paths[index]!, nextSequence(stat));
-      }
     } finally {
       cluster.close();
     }
     return counters.behind().flatMap((parent) => {
-      const step = parent.source === null ? null : wantedStep(withKeptCounter(parent, copiedCounters), 0);
-      return step === null ? [] : [counterLineText(step.path, step.next)];
+      const { path, source } = parent;
+      if (source === null) return [];
+      // Names that the counter has not reached end in ids or times. Only the counter shows that to `zkData apply`.
+      if (source < Math.max(parent.afterNumbers, parent.afterTimestamps))
+        return counterLineText(path, source);
+      const step = created.has(path) ? wantedStep(withKeptCounter(parent, copiedCounters), 0) : null;
+      return step === null ? [] : counterLineText(path, step.next);
     });
   }
 

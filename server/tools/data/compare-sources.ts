@@ -1,4 +1,6 @@
 import fs from 'node:fs';
+import { withInput, type InputFile } from '@/lib/command/input-file';
+import { isStream } from '@/lib/command/file-names';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -49,12 +51,23 @@ interface LocalSource {
 /** Parses a local folder or file. Returns null for a running cluster. */
 export function localSourceOf(given: string): LocalSource | null {
   const [, before = '', path = ''] = /^(.*?):(\/.*)$/.exec(given) ?? [];
-  const isWhole = fs.existsSync(given);
+  const exists = (name: string): boolean => isStream(name) || fs.existsSync(name);
+  const isWhole = exists(given);
   const name = isWhole ? given : before;
-  if (!isWhole && (before === '' || !fs.existsSync(before))) return null;
+  if (!isWhole && !exists(before)) return null;
   // A zoo.cfg refers to its data folder.
-  const isFolder = fs.statSync(name).isDirectory() || name.endsWith('.cfg');
+  const isFolder = name.endsWith('.cfg') || (!isStream(name) && fs.statSync(name).isDirectory());
   return { name, path: isWhole ? '/' : path, isFolder };
+}
+
+/** Passes the side with a file that can be read again in place of a stream. */
+export function withSide<Result>(
+  given: string,
+  use: (side: string, named: InputFile['named']) => Promise<Result>,
+): Promise<Result> {
+  const local = localSourceOf(given);
+  if (local === null) return use(given, (text) => text);
+  return withInput(local.name, ({ path, named }) => use(path + given.slice(local.name.length), named));
 }
 
 function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Pick<Content, 'kind' | 'ttlMs'> {

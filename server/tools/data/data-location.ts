@@ -4,7 +4,9 @@ import { StorageError } from '@/server/storage/errors';
 import { listLogs, listSnapshots } from '@/server/storage/blocking';
 import type { Folders, SnapshotFile } from '@/server/storage/files';
 import { findDataFolder } from '@/server/config/data-folder';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { isStream } from '@/lib/command/file-names';
+import { inputNameOf, readInputText, withInput, type InputFile } from '@/lib/command/input-file';
+import { withCompression } from '@/server/source/find';
 
 export interface DataLocation extends Folders {
   /** The folder that contains myid. */
@@ -24,6 +26,12 @@ function existing(folder: string): string {
   return folder;
 }
 
+function isFile(given: string): boolean {
+  if (isStream(given)) return true;
+  if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
+  return fs.statSync(given).isFile();
+}
+
 function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefined {
   const folder = findDataFolder(text, key);
   if (folder === null || folder.rival === null) return folder?.path;
@@ -32,11 +40,11 @@ function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefin
 
 /** `given` is a dataDir, its version-2, or a zoo.cfg. `logGiven` is the dataLogDir, if that is separate. */
 export function dataLocationOf(given: string, logGiven?: string): DataLocation {
-  if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
-  if (fs.statSync(given).isFile()) {
-    const text = readTextFile(given);
+  if (isFile(given)) {
+    const text = readInputText(given);
     const dataDir = folderIn(text, 'dataDir');
-    if (dataDir === undefined) throw new StorageError(`${given} is not a zoo.cfg: it has no dataDir.`);
+    if (dataDir === undefined)
+      throw new StorageError(`${inputNameOf(given)} is not a zoo.cfg: it has no dataDir.`);
     return dataLocationOf(dataDir, logGiven ?? folderIn(text, 'dataLogDir'));
   }
   const snapDir = existing(versionFolder(given));
@@ -44,26 +52,40 @@ export function dataLocationOf(given: string, logGiven?: string): DataLocation {
   return { snapDir, logDir, dataDir: path.dirname(path.resolve(snapDir)) };
 }
 
+/** Passes a log, a snapshot or a folder to a reader that only prints. */
+export const withPrinted = <Result>(
+  given: string,
+  use: (input: InputFile) => Result | Promise<Result>,
+): Promise<Result> => withInput(given, use, { isBlocking: true });
+
 /** Returns the given file, or all logs of the given folder, oldest first. */
 export function logFiles(given: string): string[] {
-  if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
-  if (fs.statSync(given).isFile()) return [given];
-  return listLogs(existing(versionFolder(given))).map((log) => log.path);
+  if (isFile(given)) return [given];
+  const logs = listLogs(existing(versionFolder(given))).map((log) => log.path);
+  if (logs.length > 0) return logs;
+  throw new StorageError(
+    `${given} holds no transaction log. If the server has a dataLogDir, name that folder.`,
+  );
 }
 
 /** Returns the given file, whatever its name, or the newest snapshot of the given folder. */
 export function snapshotFile(given: string): SnapshotFile {
-  if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
-  if (fs.statSync(given).isFile()) {
+  if (isFile(given)) {
     const named = /^snapshot\.([0-9a-f]{1,16})/i.exec(path.basename(given));
     const suffix = /\.(gz|snappy)$/i.exec(given)?.[1]?.toLowerCase();
-    return {
-      path: given,
-      zxid: named === null ? -1n : BigInt.asIntN(64, BigInt(`0x${named[1]}`)),
-      compression: suffix === 'gz' || suffix === 'snappy' ? suffix : 'none',
-    };
+    const file = { path: given, zxid: named === null ? -1n : BigInt.asIntN(64, BigInt(`0x${named[1]}`)) };
+    return suffix === 'gz' || suffix === 'snappy' ? { ...file, compression: suffix } : withCompression(file);
   }
   const newest = listSnapshots(existing(versionFolder(given))).at(-1);
   if (newest === undefined) throw new StorageError(`${given} holds no snapshot.`);
   return newest;
+}
+
+/** A check of nothing must not pass. */
+export function withData(location: DataLocation): DataLocation {
+  const { snapDir, logDir } = location;
+  if (listSnapshots(snapDir).length + listLogs(logDir).length > 0) return location;
+  throw new StorageError(
+    `${snapDir} holds no snapshot, and ${logDir === snapDir ? '' : `${logDir} `}no transaction log.`,
+  );
 }

@@ -1,11 +1,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { isStream } from '@/lib/command/file-names';
+import { withInput, type InputFile } from '@/lib/command/input-file';
+import { onInterrupt } from '@/lib/command/interrupt';
+import { OutputFile } from '@/lib/command/output-file';
 import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { syncFolderNow } from '@/lib/store/files/durable-file';
+import { moveFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { adler32 } from '@/server/storage/adler32';
 import { BlockingFile } from '@/server/storage/blocking';
-import { diskError, StorageError } from '@/server/storage/errors';
+import { StorageError } from '@/server/storage/errors';
 import { lockFolder } from '@/server/storage/lock';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/server/storage/log-format';
 import type { LineOutput } from '@/lib/command/output';
@@ -19,7 +23,7 @@ import type { LineOutput } from '@/lib/command/output';
 const windowBytes = 1 << 20;
 
 export interface CopyOptions {
-  /** The new file, which must not exist. Null puts it next to the original. */
+  /** The new file, which must not exist, or a stream. Null puts it next to the original. */
   readonly out: string | null;
   /** Whether the copy replaces the original, which is kept under a name that no server reads. */
   readonly isInPlace: boolean;
@@ -34,7 +38,10 @@ interface Entry {
 }
 
 /** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `printError`. */
-function* entriesOf(file: string, printError: (sentence: string) => void): Generator<Entry> {
+function* entriesOf(
+  { path: file, name }: InputFile,
+  printError: (sentence: string) => void,
+): Generator<Entry> {
   const open = new BlockingFile(file);
   try {
     const window = open.window(windowBytes);
@@ -50,7 +57,7 @@ function* entriesOf(file: string, printError: (sentence: string) => void): Gener
       if (length === 0) return;
       const whole = length < txnHeaderBytes ? -1 : open.ensure(window, at, entryHeadBytes + length + 1);
       if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
-        return printError(`${file}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
+        return printError(`${name}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
       at = whole;
       const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
       const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
@@ -63,130 +70,121 @@ function* entriesOf(file: string, printError: (sentence: string) => void): Gener
   }
 }
 
-class NewLog {
-  private readonly fd: number;
-  private readonly pending: Buffer[] = [logHeader()];
-  private pendingBytes = fileHeaderBytes;
-
-  constructor(readonly file: string) {
-    try {
-      this.fd = fs.openSync(file, 'wx');
-    } catch (error) {
-      throw diskError('Creating', file, error);
-    }
+/** Yields a log with these entries. Nothing comes before the first of them has been read. */
+function* logOf(entries: Iterable<Entry>): Generator<Buffer> {
+  const pending = [logHeader()];
+  let pendingBytes = 0;
+  for (const { bytes } of entries) {
+    pending.push(Buffer.from(bytes));
+    pendingBytes += bytes.length;
+    if (pendingBytes < windowBytes) continue;
+    pendingBytes = 0;
+    yield Buffer.concat(pending.splice(0));
   }
-
-  add(entry: Buffer): void {
-    this.pending.push(Buffer.from(entry));
-    this.pendingBytes += entry.length;
-    if (this.pendingBytes >= windowBytes) this.flush();
-  }
-
-  private flush(): void {
-    const bytes = Buffer.concat(this.pending.splice(0));
-    this.pendingBytes = 0;
-    for (let from = 0; from < bytes.length;) from += fs.writeSync(this.fd, bytes, from);
-  }
-
-  finish(): void {
-    this.flush();
-    fs.fsyncSync(this.fd);
-  }
-
-  close(): void {
-    fs.closeSync(this.fd);
-  }
+  yield Buffer.concat(pending);
 }
 
+/** It does not wait, so no signal is handled while the log has no name. */
 function replace(file: string, copied: string, kept: string): void {
-  fs.renameSync(file, kept);
   try {
-    fs.renameSync(copied, file);
+    moveFileNow(file, kept);
+    moveFileNow(copied, file);
   } catch (error) {
-    fs.renameSync(kept, file);
+    if (!fs.existsSync(file)) moveFileNow(kept, file);
+    fs.rmSync(copied);
     throw error;
   }
+  syncFolderNow(path.dirname(file));
 }
 
-/** Writes the copy with `fill`, and returns its name. Returns null if `fill` returns false. Only a success leaves a file. */
-function copy(
-  file: string,
+/** Returns the entries to copy, or null if nothing is to be written. */
+type Selection = (input: InputFile, messages: LineOutput) => Iterable<Entry> | null;
+
+/** Returns the name of the copy and the place for messages, or null if `select` does. Only a success leaves a file. */
+async function copy(
+  given: string,
   suffix: string,
   options: CopyOptions,
-  fill: (into: NewLog) => boolean,
-): string | null {
-  const lock = options.isInPlace ? lockFolder(path.dirname(path.resolve(file)), () => {}) : null;
-  try {
-    const kept = path.join(path.dirname(file), `before-${suffix}.${path.basename(file)}`);
-    if (options.isInPlace && fs.existsSync(kept))
+  usual: LineOutput,
+  select: Selection,
+): Promise<{ readonly written: string; readonly out: LineOutput } | null> {
+  const { isInPlace } = options;
+  if (options.out === null && isStream(given))
+    throw new StorageError(
+      `${given} is not a plain file, so the copy needs --out, and cannot be made --in-place.`,
+    );
+  // A link stays, and its target is replaced.
+  const file = isInPlace && fs.lstatSync(given).isSymbolicLink() ? fs.realpathSync(given) : given;
+  const kept = path.join(path.dirname(file), `before-${suffix}.${path.basename(file)}`);
+  using held = new DisposableStack();
+  if (isInPlace) {
+    held.use(onInterrupt(() => held.dispose()));
+    for (const folder of new Set([given, file].map((one) => fs.realpathSync(path.dirname(one)))))
+      held.adopt(
+        lockFolder(folder, () => {}),
+        (lock) => lock.release(),
+      );
+    if (fs.existsSync(kept))
       throw new StorageError(`${kept} already exists, and ${file} would be renamed to it; move it away.`);
-    const into = new NewLog(options.out ?? `${file}.${suffix}`);
-    let written: string | null = null;
-    try {
-      try {
-        if (!fill(into)) return null;
-        into.finish();
-      } finally {
-        into.close();
-      }
-      if (options.isInPlace) replace(file, into.file, kept);
-      written = options.isInPlace ? file : into.file;
-    } finally {
-      if (written === null) fs.rmSync(into.file, { force: true });
-    }
-    syncFolderNow(path.dirname(written));
-    return written;
-  } finally {
-    lock?.release();
   }
+  const mode = isInPlace ? fs.statSync(file).mode & 0o666 : 0o666;
+  const into = new OutputFile(options.out ?? `${file}.${suffix}`, { mode, ifExists: 'move it away' });
+  const out = into.messages(usual);
+  return await withInput(file, async (input) => {
+    const entries = select(input, out);
+    if (entries === null) return null;
+    await into.write(logOf(entries));
+    if (isInPlace) replace(file, into.target!, kept);
+    return { written: isInPlace ? given : into.name, out };
+  });
 }
 
 /** Copies every complete entry with a recomputed checksum. Corrupt data can no longer be detected afterwards. */
-export function repairLog(
+export async function repairLog(
   file: string,
   options: CopyOptions,
-  out: LineOutput,
+  usual: LineOutput,
   printError: (sentence: string) => void,
-): void {
+): Promise<void> {
   let entries = 0;
   let repairedCount = 0;
-  const written = copy(file, 'repaired', options, (into) => {
-    for (const { zxid, offset, bytes, isValid } of entriesOf(file, printError)) {
+  const made = await copy(file, 'repaired', options, usual, function* (input, out) {
+    for (const entry of entriesOf(input, printError)) {
+      const { zxid, offset, bytes, isValid } = entry;
       entries += 1;
       if (!isValid) {
         repairedCount += 1;
         bytes.writeBigInt64BE(BigInt(adler32(bytes, entryHeadBytes, bytes.length - 1)), 0);
         out.line(`The checksum of transaction ${formatZxid(zxid)} at offset ${offset} is repaired.`);
       }
-      into.add(bytes);
+      yield entry;
     }
-    return true;
   });
-  out.line(`${written}: ${entries} transactions, ${repairedCount} checksums repaired.`);
+  made?.out.line(`${made.written}: ${entries} transactions, ${repairedCount} checksums repaired.`);
 }
 
 /** Copies the log up to and including `last`. Returns false and writes nothing if that zxid is not found. */
-export function chopLog(
+export async function chopLog(
   file: string,
   last: bigint,
   options: CopyOptions,
-  out: LineOutput,
+  usual: LineOutput,
   printError: (sentence: string) => void,
-): boolean {
+): Promise<boolean> {
   let entries = 0;
-  const written = copy(file, 'chopped', options, (into) => {
-    for (const { zxid, offset, bytes, isValid } of entriesOf(file, printError)) {
+  // A pipe cannot take back what it got, so the transaction is found first.
+  const made = await copy(file, 'chopped', options, usual, (input) => {
+    for (const { zxid, offset, isValid } of entriesOf(input, printError)) {
       if (!isValid)
         throw new StorageError(
-          `${file} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Choose an earlier zxid, or repair the log first.`,
+          `${input.name} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Choose an earlier zxid, or repair the log first.`,
         );
       entries += 1;
-      into.add(bytes);
-      if (zxid === last) return true;
+      if (zxid === last) return entriesOf(input, printError).take(entries);
     }
-    return false;
+    printError(`${input.name} holds no transaction ${formatZxid(last)}: nothing is written.`);
+    return null;
   });
-  if (written !== null) out.line(`${written}: ${entries} transactions up to ${formatZxid(last)}.`);
-  else printError(`${file} holds no transaction ${formatZxid(last)}: nothing is written.`);
-  return written !== null;
+  made?.out.line(`${made.written}: ${entries} transactions up to ${formatZxid(last)}.`);
+  return made !== null;
 }

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { withInput } from '@/lib/command/input-file';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { BackupError } from '@/lib/data/backup/error';
 import { planHeadOf, planLines, plannedOf, type PlannedLine } from '@/lib/data/compare/plan-file';
@@ -126,7 +127,11 @@ async function accessOf(file: string, root: string, cluster: ClusterClientHandle
 const words = { create: 'create', set: 'set value', acl: 'set ACL', delete: 'delete' } as const;
 
 /** Returns how many changes were not made, including counters that stay behind a new child. */
-export async function runApply(file: string, options: ApplyOptions, out: LineOutput): Promise<number> {
+export const runApply = (file: string, options: ApplyOptions, out: LineOutput): Promise<number> =>
+  withInput(file, ({ path }) => applyFile(path, options, out));
+
+async function applyFile(file: string, options: ApplyOptions, out: LineOutput): Promise<number> {
+  fs.accessSync(file, fs.constants.R_OK);
   const isDry = options.dryRun === true;
   const head = await planHeadOf(fs.createReadStream(file, { end: 65_535 }));
   if (head === null) throw new StorageError(`${file} is not a plan file.`);

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { withInput, type InputFile } from '@/lib/command/input-file';
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
@@ -22,6 +23,7 @@ import {
   differenceOf,
   isEphemeralZnode,
   isUnfinished,
+  isValueHidden,
   readLiveZnode,
   replace,
   type LiveZnode,
@@ -215,7 +217,7 @@ class Restore {
     if (now === null) return null;
     if (one.isImplied) return 'same';
     const difference = differenceOf(node, now);
-    if (difference === null) return now.data === 'noAuth' ? 'hidden' : 'same';
+    if (difference === null) return isValueHidden(now) ? 'hidden' : 'same';
     if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
     await replace(client, path, this.asWritten(one), now, difference);
     return 'replaced';
@@ -237,7 +239,7 @@ class Restore {
     if (now === null) return 'create';
     if (isEphemeralZnode(now)) return 'ofSession';
     if (isUnfinished(node, now)) parents.noteUnfinished(path, node.acl!);
-    return difference !== null ? 'differs' : now.data === 'noAuth' ? 'hidden' : 'same';
+    return difference !== null ? 'differs' : isValueHidden(now) ? 'hidden' : 'same';
   }
 
   private async tryCreate(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
@@ -251,8 +253,15 @@ class Restore {
   }
 }
 
-/** Returns the number of znodes that conflict with the backup, that it lacks, or that could not be restored. */
-export async function runRestore(file: string, options: RestoreOptions, out: LineOutput): Promise<number> {
+/** Returns the number of znodes that conflict with the backup, that it lacks, or that are not known to be restored. */
+export const runRestore = (file: string, options: RestoreOptions, out: LineOutput): Promise<number> =>
+  withInput(file, (input) => restoreFile(input, options, out));
+
+async function restoreFile(
+  { path: file, name }: InputFile,
+  options: RestoreOptions,
+  out: LineOutput,
+): Promise<number> {
   const cluster = openClusterClient(options, options.dryRun === true);
   try {
     const quotas = new RestoredQuotas(cluster, options, out);
@@ -260,7 +269,7 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     const target = options.to ?? head.root;
     const fault = pathError(target);
     if (fault !== null) throw new StorageError(`--to ${target}: ${fault}.`);
-    out.line(`${file}: ${head.cluster}:${head.root}, made ${head.at}`);
+    out.line(`${name}: ${head.cluster}:${head.root}, made ${head.at}`);
     out.line(`into ${cluster.name}, ${target}`);
     out.flush();
     const access = new AccessReview(liveAcls(cluster));
@@ -285,18 +294,17 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
       );
       return conflicts;
     }
-    if (options.dryRun === true) return broken;
+    if (options.dryRun === true) return broken + found.of('hidden');
     const notRaised = await quotas.apply('early');
     const done = await restore.run(target, found);
     printResult(done, restore.failures, out);
     out.flush();
     const unfinished = printParentsResult(await restore.parents.finish(), out);
     const notSet = notRaised + (await quotas.apply('late'));
-    // A value that could not be compared may still need to be replaced.
-    const hidden = overwrite ? done.of('hidden') : 0;
-    return done.of('failed') + done.of('differs') + hidden + broken + unfinished + notSet;
+    // A value that could not be compared may differ from the backup.
+    return done.of('failed') + done.of('differs') + done.of('hidden') + broken + unfinished + notSet;
   } catch (error) {
-    if (error instanceof BackupError) throw new StorageError(`${file} cannot be restored: ${error.message}.`);
+    if (error instanceof BackupError) throw new StorageError(`${name} cannot be restored: ${error.message}.`);
     throw isKeeperError(error) ? new StorageError(failureText(error)) : error;
   } finally {
     cluster.close();

@@ -70,6 +70,10 @@ export function differenceOf(node: BackupNode, now: LiveZnode): DifferingParts |
   return difference.data || difference.acl ? difference : null;
 }
 
+/** The Stat is enough to show that a value is empty. */
+export const isValueHidden = ({ data, stat }: LiveZnode): boolean =>
+  data === 'noAuth' && stat?.dataLength !== 0;
+
 export const isEphemeralZnode = ({ stat }: LiveZnode): boolean =>
   stat !== null && nodeKindOf(stat.ephemeralOwner).kind === 'ephemeral';
 

@@ -96,6 +96,7 @@ export async function printSnapshot(
   const sessions = new Map<bigint, { readonly timeoutMs: number; ephemerals: number }>();
   const acls = new Map<bigint, readonly Acl[]>([[-1n, openAcl]]);
   let digest: { readonly zxid: bigint; readonly treeDigest: bigint } | null = null;
+  let newest = 0n;
   const sink: SnapshotSink = {
     session: (sessionId, timeoutMs) => void sessions.set(sessionId, { timeoutMs, ephemerals: 0 }),
     acl: (aclId, acl) => void acls.set(aclId, acl),
@@ -103,6 +104,7 @@ export async function printSnapshot(
       const data = reader.buffer();
       const acl = acls.get(reader.long()) ?? [];
       const node = { path, data, acl, stat: statPersisted.read(reader) };
+      for (const zxid of [node.stat.mzxid, node.stat.pzxid]) if (zxid > newest) newest = zxid;
       const owner = sessions.get(node.stat.ephemeralOwner);
       if (owner !== undefined) owner.ephemerals += 1;
       out.line(isJson ? nodeJson(node, hasData) : nodeLines(node, hasData));
@@ -111,15 +113,17 @@ export async function printSnapshot(
     finish() {},
   };
   await readSnapshot(file, sink);
-  if (isJson) return printEnd(file, count, sessions, digest, out);
+  // A pipe or a renamed file has no zxid in its name.
+  const lastZxid = file.zxid < 0n ? newest : file.zxid;
+  if (isJson) return printEnd(lastZxid, count, sessions, digest, out);
   out.line('----\nSession Details (sid, timeout, ephemeralCount):');
   for (const [sessionId, { timeoutMs, ephemerals }] of sessions)
     out.line(`${paddedHex(sessionId)}, ${timeoutMs}, ${ephemerals}`);
-  out.line(`----\nLast zxid: ${formatZxid(file.zxid)}`);
+  out.line(`----\nLast zxid: ${formatZxid(lastZxid)}`);
 }
 
 function printEnd(
-  file: SnapshotFile,
+  lastZxid: bigint,
   nodes: number,
   sessions: ReadonlyMap<bigint, { readonly timeoutMs: number; readonly ephemerals: number }>,
   digest: { readonly zxid: bigint; readonly treeDigest: bigint } | null,
@@ -133,7 +137,7 @@ function printEnd(
     JSON.stringify({
       kind: 'end',
       nodes,
-      zxid: formatZxid(file.zxid),
+      zxid: formatZxid(lastZxid),
       digest:
         digest === null ? null : { zxid: formatZxid(digest.zxid), treeDigest: formatZxid(digest.treeDigest) },
     }),

@@ -1,4 +1,7 @@
 import type { Command } from 'commander';
+import { refuseDash } from '@/lib/command/file-names';
+import { withInput, type InputFile } from '@/lib/command/input-file';
+import { onInterrupt } from '@/lib/command/interrupt';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build } from '@/server/recover/build';
 import { RecoverError } from '@/server/recover/error';
@@ -22,7 +25,7 @@ interface BuildGiven {
 }
 
 async function runBuild(
-  source: string,
+  { path: source, name, named }: InputFile,
   given: BuildGiven,
   { out, printError }: CommandShell,
   crcHelper: CrcHelper,
@@ -30,7 +33,7 @@ async function runBuild(
   const progress = new Progress();
   const print = (lines: readonly string[]): void => {
     progress.clear();
-    for (const line of lines) out.line(line);
+    for (const line of lines) out.line(named(line));
     out.flush();
   };
   try {
@@ -46,15 +49,17 @@ async function runBuild(
       isDryRun: given.dryRun,
       nowMs: Date.now(),
       crcHelper,
+      onInterrupt,
       onProgress: (_, znodes, transactions) =>
         progress.show(`Reading: ${counted(znodes, 'znode')}, ${counted(transactions, 'transaction')}`),
       onPlan: (plan) => print(given.json ? [] : planLines(plan)),
     });
-    print(given.json ? [JSON.stringify(result)] : resultLines(result));
+    print(given.json ? [JSON.stringify({ ...result, source: name })] : resultLines(result));
   } catch (error) {
     progress.clear();
     if (!(error instanceof RecoverError)) throw error;
-    const { code, message, lastReachableZxid: last, isUncertain } = error;
+    const { code, lastReachableZxid: last, isUncertain } = error;
+    const message = named(error.message);
     process.exitCode = code === 'unreachable' || code === 'verification' ? 1 : 2;
     const lastReachableZxid = last === null ? null : formatZxid(last);
     if (given.json) print([JSON.stringify({ error: { code, message, lastReachableZxid, isUncertain } })]);
@@ -77,5 +82,8 @@ export function addBuild(recover: Command, shell: CommandShell, crcHelper: CrcHe
     .option('--include-dropped', 'also apply logged transactions that a later snapshot lacks')
     .option('--dry-run', 'only print what would be lost')
     .option('--json', 'print one JSON object')
-    .action((source: string, given: BuildGiven) => runBuild(source, given, shell, crcHelper));
+    .action((source: string, given: BuildGiven) => {
+      refuseDash('--out', given.out, 'a folder');
+      return withInput(source, (input) => runBuild(input, given, shell, crcHelper));
+    });
 }

@@ -4,6 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
+import { onInterrupt } from '@/lib/command/interrupt';
+import { temporaryFolder } from '@/lib/command/temporary-folder';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import {
   beginsWith,
@@ -58,6 +60,7 @@ function sparseWriter(target: string) {
 
 async function runInto([program, ...words]: readonly string[], target: string): Promise<void> {
   const child = spawn(program!, words, { stdio: ['ignore', 'pipe', 'ignore'] });
+  using _guard = onInterrupt(() => child.kill());
   const failure = new Promise<string | null>((resolve) => {
     child.once('error', () => resolve(`${program} is not installed`));
     child.once('close', (code) => resolve(code === 0 ? null : `${program} failed`));
@@ -97,7 +100,7 @@ export async function withUnpacked<Result>(
   const packed = [...layout.snapshots, ...layout.logs].filter((file) => !isLoadable(file));
   const needed = neededPacked(layout);
   const old = packed.filter((file) => !needed.includes(file)).slice(-oldFilesMax);
-  const folder = packed.length === 0 ? null : fs.mkdtempSync(path.join(os.tmpdir(), 'zkdata-'));
+  using folder = packed.length === 0 ? null : temporaryFolder(path.join(os.tmpdir(), 'zkdata-'));
   const copies = new Map<FoundFile, string>();
   const readable = (files: readonly FoundFile[]): DataFile[] =>
     files
@@ -108,18 +111,14 @@ export async function withUnpacked<Result>(
     [...copies]
       .sort(([, a], [, b]) => b.length - a.length)
       .reduce((result, [file, copy]) => result.replaceAll(copy, () => file.path), text);
-  try {
-    for (const file of [...needed, ...old]) {
-      const copy = path.join(folder!, unpackedNameOf(file));
-      try {
-        await unpack(file, copy);
-        copies.set(file, copy);
-      } catch (error) {
-        if (needed.includes(file) || !(error instanceof UnreadError)) throw error;
-      }
+  for (const file of [...needed, ...old]) {
+    const copy = path.join(folder!.path, unpackedNameOf(file));
+    try {
+      await unpack(file, copy);
+      copies.set(file, copy);
+    } catch (error) {
+      if (needed.includes(file) || !(error instanceof UnreadError)) throw error;
     }
-    return await use({ snapshots: readable(layout.snapshots), logs: readable(layout.logs), original });
-  } finally {
-    if (folder !== null) fs.rmSync(folder, { recursive: true, force: true });
   }
+  return await use({ snapshots: readable(layout.snapshots), logs: readable(layout.logs), original });
 }

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
-import { buffer } from 'node:stream/consumers';
 import { type Command, InvalidArgumentError } from 'commander';
-import { decodeText } from '@/lib/store/files/text-file';
-import { diskError, StorageError } from '@/server/storage/errors';
+import { withInput, type InputFile } from '@/lib/command/input-file';
+import { readTextFile } from '@/lib/store/files/text-file';
+import { StorageError } from '@/server/storage/errors';
 import type { CommandShell } from '../data/backup-commands';
 import { counted, Progress } from '../data/progress';
 import { adviceFor, type Advice } from './inspect-advice';
@@ -32,10 +32,9 @@ interface Inspection extends Advice {
 
 type Input = { readonly given: string; readonly settings: MemberSettings } | readonly MemberReport[];
 
-async function readInput(given: string): Promise<Input> {
-  if (given === '-') return parseReports(decodeText(await buffer(process.stdin)), 'standard input');
+function readInput({ path: file, name: given }: InputFile): Input {
   if (given === '') throw new StorageError('The name of a folder is empty.');
-  const stat = fs.statSync(given, { throwIfNoEntry: false });
+  const stat = fs.statSync(file, { throwIfNoEntry: false });
   if (stat === undefined && /\.(json|cfg|txt)$/i.test(given))
     throw new StorageError(`${given} does not exist.`);
   if (stat === undefined || stat.isDirectory())
@@ -43,11 +42,8 @@ async function readInput(given: string): Promise<Input> {
   const unknown = new StorageError(
     `${given} is not a data folder, a zoo.cfg or a report of zkData recover inspect --json.`,
   );
-  if (stat.size > reportBytesMax || !(stat.isFile() || stat.isFIFO())) throw unknown;
-  const bytes = await fs.promises.readFile(given).catch((error: unknown) => {
-    throw diskError('Reading', given, error);
-  });
-  const text = decodeText(bytes);
+  if (stat.size > reportBytesMax) throw unknown;
+  const text = readTextFile(file);
   if (/^\s*([{[]|$)/.test(text)) return parseReports(text, given);
   const settings = text.includes('\0') ? null : settingsIn(text, given);
   if (settings === null) throw unknown;
@@ -56,7 +52,7 @@ async function readInput(given: string): Promise<Input> {
 
 export async function reportsOn(given: readonly string[], options: InspectOptions): Promise<MemberReport[]> {
   const inputs: Input[] = [];
-  for (const one of given) inputs.push(await readInput(one));
+  for (const one of given) inputs.push(await withInput(one, readInput));
   const logDirs = [...(options.logDir ?? [])];
   const folders = inputs.filter((input) => 'settings' in input).length;
   if (logDirs.length > 0 && logDirs.length !== folders)

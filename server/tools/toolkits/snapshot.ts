@@ -1,8 +1,9 @@
+import { inputNameOf } from '@/lib/command/input-file';
 import { statPersisted } from '@/lib/protocol/data';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { isWithin, nodeName, pathDepth } from '@/lib/protocol/path';
 import { onlyPrints, type LineOutput } from '@/lib/command/output';
-import { snapshotFile } from '../data/data-location';
+import { snapshotFile, withPrinted } from '../data/data-location';
 import { printSnapshot } from '../data/snapshot-print';
 import { exitDone, exitInvocation, type Toolkit } from './toolkit';
 
@@ -19,12 +20,13 @@ export const snapshot: Toolkit = async (words, out, printError) => {
   const isJson = options.includes('-json');
   const hasData = options.includes('-d');
   const isKnown = options.every((word) => word === '-d' || word === '-json');
-  if (file === undefined || file.startsWith('-') || !isKnown || (isJson && hasData)) {
+  if (file === undefined || /^-./.test(file) || !isKnown || (isJson && hasData)) {
     printError(usage);
     return exitInvocation;
   }
-  if (isJson) await printSizes(file, out);
-  else await printSnapshot(snapshotFile(file), { isJson: false, hasData }, out);
+  await withPrinted(file, ({ path }) =>
+    isJson ? printSizes(path, out) : printSnapshot(snapshotFile(path), { isJson: false, hasData }, out),
+  );
   return exitDone;
 };
 
@@ -87,7 +89,7 @@ export const summary: Toolkit = async (words, out, printError) => {
   const root = start === '/' ? '' : start!;
   const levelsMax = Number(depth) === 0 ? Infinity : Number(depth);
   const sums = new Map<string, { children: number; dataBytes: number; isParent: boolean }>();
-  await eachNode(file!, ({ path, dataBytes }) => {
+  const add = ({ path, dataBytes }: Sized): void => {
     if (!isWithin(path, root)) return;
     for (let at = path; ; at = at.slice(0, at.lastIndexOf('/'))) {
       const shown = pathDepth(at) - pathDepth(root) <= levelsMax;
@@ -98,9 +100,10 @@ export const summary: Toolkit = async (words, out, printError) => {
       sum.isParent ||= at !== path;
       if (at === root) break;
     }
-  });
+  };
+  await withPrinted(file!, ({ path }) => eachNode(path, add));
   if (sums.size === 0) {
-    printError(`${file} holds no znode ${start}.`);
+    printError(`${inputNameOf(file!)} holds no znode ${start}.`);
     return exitInvocation;
   }
   for (const [path, { children, dataBytes, isParent }] of sums) {

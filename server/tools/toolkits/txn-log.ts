@@ -1,8 +1,10 @@
 import fs from 'node:fs';
 import { parseArgs } from 'node:util';
+import { isStream } from '@/lib/command/file-names';
 import { drainOutput, onlyPrints, out as standardOutput } from '@/lib/command/output';
 import { StorageError } from '@/server/storage/errors';
 import { readLog } from '@/server/storage/blocking';
+import { withPrinted } from '../data/data-location';
 import { chopLog, repairLog } from '../data/log-copy';
 import { printLog } from '../data/log-print';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
@@ -44,7 +46,13 @@ export const txnLog: Toolkit = async (words, out, printError) => {
     out.line(usage);
     return values.help ? exitDone : exitFailed;
   }
-  if (!fs.existsSync(file)) {
+  if (isStream(file) && (values.recover || values.chop)) {
+    printError(
+      `-r and -c write beside the log, so ${file} must be a plain file. Use zkData repair or chop with --out.`,
+    );
+    return exitFailed;
+  }
+  if (!isStream(file) && !fs.existsSync(file)) {
     printError(`File doesn't exist or not readable: ${file}`);
     return exitFailed;
   }
@@ -55,18 +63,20 @@ export const txnLog: Toolkit = async (words, out, printError) => {
     }
     const last = BigInt(values.zxid);
     const copy = { out: `${file}.chopped${last}`, isInPlace: false };
-    return chopLog(file, last, copy, out, printError) ? exitDone : exitFailed;
+    return (await chopLog(file, last, copy, out, printError)) ? exitDone : exitFailed;
   }
   if (!values.recover) {
     onlyPrints();
-    return printLog(file, everything, out, printError) ? exitDone : exitFailed;
+    return withPrinted(file, ({ path, named }) =>
+      printLog(path, everything, out, (text) => printError(named(text))) ? exitDone : exitFailed,
+    );
   }
   const fault = firstErrorOf(file);
   if (fault !== null && !values.yes && !(await confirmRepair(fault))) {
     printError('Recovery aborted.');
     return exitDone;
   }
-  repairLog(file, { out: `${file}.fixed`, isInPlace: false }, out, printError);
+  await repairLog(file, { out: `${file}.fixed`, isInPlace: false }, out, printError);
   await drainOutput();
   onlyPrints();
   if (values.verbose) printLog(`${file}.fixed`, everything, out, printError);
@@ -84,14 +94,13 @@ function firstErrorOf(file: string): string | null {
   }
 }
 
-/** Asks once for the whole file. No answer means no. */
+/** Asks once for the whole file. Throws if there is no answer, as under cron. */
 async function confirmRepair(fault: string): Promise<boolean> {
   standardOutput.write(`${fault}\nWould you like to fix it (Yes/No/Abort) ? `);
   await drainOutput();
   const answer = Buffer.alloc(256);
-  try {
-    return /^\s*y/i.test(answer.toString('utf8', 0, fs.readSync(process.stdin.fd, answer)));
-  } catch {
-    return false;
-  }
+  const length = fs.readSync(0, answer);
+  if (length === 0)
+    throw new StorageError('Recovery aborted: there was no answer. Add -y to repair without the question.');
+  return /^\s*y/i.test(answer.toString('utf8', 0, length));
 }

@@ -105,10 +105,9 @@ test('a failed backup leaves no partial file and keeps the earlier archive', asy
   await expect(backUp({ dataDir: target })).rejects.toThrow('has no data of a console');
   await expect(backUp({ file: path.join(target, 'a.zip') })).rejects.toThrow(`${target} does not exist`);
   await expect(backUp({ file: path.join(source, 'backups/a.zip') })).rejects.toThrow('is inside the data');
-  await expect(backUp({ file: home, force: true })).rejects.toThrow('is not a regular file');
+  await expect(backUp({ file: home, force: true })).rejects.toThrow('it is a folder');
   writeFileSync(file, 'earlier');
   await expect(backUp()).rejects.toThrow('already exists');
-  await expect(backUp({ force: true, signal: AbortSignal.abort() })).rejects.toThrow('aborted');
   put(source, { 'backups/a\\b': '' });
   await expect(backUp({ force: true })).rejects.toThrow('cannot hold the name');
   put(source, { 'console/changes.db': 'damaged '.repeat(100) });
