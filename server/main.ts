@@ -12,8 +12,8 @@ import type { Log } from './runtime/log';
 import { openProcessLog, type ProcessLog } from './runtime/process-log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
+import { refuseStartInUse } from './tools/folder-guard';
 import { portFailureLines } from './tools/port-failure';
-import { isUsedByApache } from './tools/running-servers';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
@@ -30,6 +30,7 @@ async function main(output: ProcessLog): Promise<void> {
   if (config.file !== null) log.info(`Reading configuration from: ${config.file}`);
   for (const warning of warnings) log.warn(warning);
   const signals = stopOnSignals(log, (error) => exitWith(output, error));
+  refuseStartInUse([config.dataDir, config.dataLogDir], (sentence) => log.warn(sentence));
   const faults = failureInjector(log);
   tuneHeapGrowth();
   const crcHelper = crcThread(new URL(import.meta.url));
@@ -38,7 +39,6 @@ async function main(output: ProcessLog): Promise<void> {
       log,
       faults,
       crcHelper,
-      isInUse: (folders) => isUsedByApache(folders, process.env),
       onFailure: (failure) => exitWith(output, failure, config),
     }),
   );

@@ -24,18 +24,20 @@ function mountsIn(table: string): Mount[] {
   });
 }
 
+/** Returns the mounts that contain this real path. The last one hides the others, even at the same mount point. */
+export const mountsAbove = (folder: string, mountTable: string): Mount[] =>
+  mountsIn(mountTable)
+    .filter(({ point }) => point === '/' || `${folder}/`.startsWith(`${point}/`))
+    .sort((one, other) => one.point.length - other.point.length);
+
 /** Returns the type of the network file system at this real path, or null for a local one. */
 export function networkTypeOf(folder: string, mountTable: string): string | null {
   if (folder.startsWith('\\\\')) return 'a network share';
-  const above = mountsIn(mountTable).filter(
-    ({ point }) => point === '/' || `${folder}/`.startsWith(`${point}/`),
-  );
-  // If several mounts share a mount point, the last one hides the others.
-  const type = above.sort((one, other) => one.point.length - other.point.length).at(-1)?.type ?? '';
+  const type = mountsAbove(folder, mountTable).at(-1)?.type ?? '';
   return networkTypes.test(type) ? type : null;
 }
 
-function mountTable(): string {
+export function mountTable(): string {
   if (process.platform === 'linux') return readFileSync('/proc/self/mounts', 'utf8');
   return process.platform === 'darwin'
     ? execFileSync('/sbin/mount', { encoding: 'utf8', timeout: 2_000 })

@@ -20,7 +20,7 @@ const standaloneServerId = 1;
 
 /** Starts a standalone server or an ensemble member. Throws a StorageError or the listener's error if it cannot. */
 export async function startServer(config: ServerConfig, given: StartOptions): Promise<RunningServer> {
-  const options = { ...given, isPurgeDue: await loggedPurgeAtStart(config, given.log, given.isInUse) };
+  const options = { ...given, isPurgeDue: await loggedPurgeAtStart(config, given.log) };
   const { audit } = config;
   if (audit === null) return startNode(config, { ...options, auditLog: null });
   return startAudited(config, options, openAuditLog(audit, config.dataDirAutocreate, options.log));

@@ -29,7 +29,6 @@ import { bindException } from '@/server/transport/connect-phrases';
 import { LimitedLog } from '@/server/transport/limited-log';
 import { znodesMax } from '@/server/tree/node-store';
 import type { Replayable, Snapshotable } from '@/server/storage/contract';
-import type { IsInUse } from '@/server/storage/purge-log';
 import { Storage, type StorageEvents } from '@/server/storage/storage';
 import { permissionBits } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -69,7 +68,6 @@ export interface StartOptions {
   readonly faults?: FailureInjector;
   /** Computes checksums while large snapshots are loaded. */
   readonly crcHelper?: StorageEvents['crcHelper'];
-  readonly isInUse?: IsInUse;
   /** Called once when the disk fails. Nothing more is acknowledged, and the process should exit. */
   readonly onFailure: (failure: ServerFailure) => void;
 }

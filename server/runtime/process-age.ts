@@ -21,24 +21,27 @@ export const runCommand: RunCommand = (command, ...args) => {
   return status === 0 ? stdout : null;
 };
 
+export const runPowerShell = (script: string, run: RunCommand): string | null =>
+  run('powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script);
+
 /**
  * Whether a process already existed when `file` was written, for systems without /proc. A process that started later
- * has only reused the pid. Returns true if the age of the process is unknown.
+ * has only reused the pid. Returns null if the age of the process is unknown.
  */
 export function isAsOldAs(
   pid: number,
   file: string,
   platform: string = process.platform,
   run: RunCommand = runCommand,
-): boolean {
+): boolean | null {
   const writtenMs = fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs;
   if (writtenMs === undefined) return false;
   const seconds = platform === 'win32' ? secondsOnWindows(pid, run) : secondsByPs(pid, run);
-  return seconds === null || seconds + toleranceSeconds >= (Date.now() - writtenMs) / 1000;
+  return seconds === null ? null : seconds + toleranceSeconds >= (Date.now() - writtenMs) / 1000;
 }
 
 /** Parses POSIX's `etime` format: `[[days-]hours:]minutes:seconds`. */
-function secondsByPs(pid: number, run: RunCommand): number | null {
+export function secondsByPs(pid: number, run: RunCommand): number | null {
   const answer = run('ps', '-o', 'etime=', '-p', String(pid)) ?? '';
   const [, days, hours, minutes, seconds] = /^\s*(?:(?:(\d+)-)?(\d+):)?(\d+):(\d+)\s*$/.exec(answer) ?? [];
   if (seconds === undefined) return null;
@@ -48,6 +51,6 @@ function secondsByPs(pid: number, run: RunCommand): number | null {
 function secondsOnWindows(pid: number, run: RunCommand): number | null {
   // Cast to an integer, because fractions are printed with the locale's decimal separator.
   const script = `[int64]((Get-Date) - (Get-Process -Id ${pid}).StartTime).TotalSeconds`;
-  const answer = run('powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script)?.trim() ?? '';
+  const answer = runPowerShell(script, run)?.trim() ?? '';
   return /^\d+$/.test(answer) ? Number(answer) : null;
 }

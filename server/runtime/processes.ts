@@ -1,42 +1,21 @@
 import fs from 'node:fs';
 import { BlockList, isIPv6 } from 'node:net';
 import os from 'node:os';
-import { runCommand, type RunCommand } from './process-age';
+import {
+  attempt,
+  hasProc,
+  linkOrNull,
+  namesIn,
+  nestedPidsOf,
+  procPids,
+  readOrEmpty,
+  startTicksOf,
+} from './proc-files';
+import { runCommand, secondsByPs, type RunCommand } from './process-age';
+import { logPath, type Listener, type OpenLog, type ProcessTable } from './process-table';
+import { windowsTable } from './windows-processes';
 
-/**
- * Lists this machine's processes, and finds which of them listen on a port: from /proc, or else with `ps` and `lsof`.
- * Anything that cannot be read is left out, so an empty answer proves nothing. `zkServer status` then compares only the
- * mode, and can mistake one member for another.
- */
-
-export interface ProcessEntry {
-  readonly pid: number;
-  readonly words: readonly string[];
-}
-
-export interface Listener {
-  readonly pid: number;
-  readonly address: string;
-}
-
-export interface ProcessTable {
-  list(): ProcessEntry[];
-  /** Returns the sockets of these processes that listen on the TCP port. */
-  listeners(pids: readonly number[], port: number): Listener[];
-  /** Returns the path by which this process reaches a file that `pid` named, or null if that is unknown. */
-  fileOf(pid: number, name: string): string | null;
-}
-
-function attempt<Value>(read: () => Value): Value | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
-}
-
-const readOrEmpty = (file: string): string => attempt(() => fs.readFileSync(file, 'utf8')) ?? '';
-const namesIn = (folder: string): string[] => attempt(() => fs.readdirSync(folder)) ?? [];
+/** Inspects this machine's processes: from /proc, or else with `ps` and `lsof`. */
 
 export function isSameFile(one: string, other: string): boolean {
   const [left, right] = [one, other].map((file) => attempt(() => fs.statSync(file, { bigint: true })));
@@ -63,41 +42,87 @@ function socketsAt(port: number): Map<string, string> {
   return sockets;
 }
 
+/** Linux reports times in hundredths of a second. */
+const tickMs = 10;
+
+/** In a container, the same path may be another file. */
+function reach(pid: number, file: string): string {
+  const inside = `/proc/${pid}/root${file}`;
+  const sharesMounts = linkOrNull(`/proc/${pid}/ns/mnt`) === linkOrNull('/proc/self/ns/mnt');
+  return sharesMounts || isSameFile(inside, file) ? file : inside;
+}
+
+const logsOpenIn = (pid: number): OpenLog[] =>
+  namesIn(`/proc/${pid}/fd`).flatMap((fd) => {
+    const link = `/proc/${pid}/fd/${fd}`;
+    const folder = logPath.exec(linkOrNull(link) ?? '')?.[1];
+    // The link's permissions show how the file was opened.
+    if (folder === undefined || ((attempt(() => fs.lstatSync(link).mode) ?? 0) & 0o200) === 0) return [];
+    return [{ pid, folder: reach(pid, folder) }];
+  });
+
 const procTable: ProcessTable = {
   list: () =>
-    namesIn('/proc')
-      .filter((name) => /^\d+$/.test(name))
-      .map((name) => ({
-        pid: Number(name),
-        words: readOrEmpty(`/proc/${name}/cmdline`).split('\0').slice(0, -1),
-      })),
+    procPids().map((pid) => ({ pid, words: readOrEmpty(`/proc/${pid}/cmdline`).split('\0').slice(0, -1) })),
   listeners(pids, port) {
     const sockets = socketsAt(port);
     if (sockets.size === 0) return [];
     return pids.flatMap((pid) =>
       namesIn(`/proc/${pid}/fd`).flatMap((fd) => {
-        const address = sockets.get(attempt(() => fs.readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '');
+        const address = sockets.get(linkOrNull(`/proc/${pid}/fd/${fd}`) ?? '');
         return address === undefined ? [] : [{ pid, address }];
       }),
     );
   },
   fileOf(pid, name) {
-    const folder = attempt(() => fs.readlinkSync(`/proc/${pid}/cwd`));
+    const folder = linkOrNull(`/proc/${pid}/cwd`);
     const isAbsolute = name.startsWith('/');
     // The folders of another user's process cannot be read.
-    if (folder === null) return isAbsolute ? name : null;
-    const file = isAbsolute ? name : `${folder}/${name}`;
-    // In a container, the same path may be another file.
-    return isSameFile(`/proc/${pid}/root${file}`, file) ? file : null;
+    if (folder === null) return isAbsolute && nestedPidsOf(pid).length === 1 ? name : null;
+    return reach(pid, isAbsolute ? name : `${folder}/${name}`);
   },
+  detailsOf(pid) {
+    const uid = /^Uid:\s+\d+\s+(\d+)/m.exec(readOrEmpty(`/proc/${pid}/status`))?.[1];
+    const ticks = startTicksOf(pid);
+    return {
+      uid: uid === undefined ? null : Number(uid),
+      startedMs: ticks === '' ? null : Date.now() - os.uptime() * 1000 + Number(ticks) * tickMs,
+      isPrivate: linkOrNull(`/proc/${pid}/cwd`) === null,
+    };
+  },
+  openLogs: () => procPids().flatMap(logsOpenIn),
 };
 
 /** `ps` joins the words with spaces, which paths may contain too. So only options, absolute paths and Java classes begin a word. */
+const wordBreak = / (?=[-/]|org\.apache\.)|(?<= org\.apache\.[\w.]+(?: \d+)?) /;
+
+function workingDirOf(pid: number, run: RunCommand): string | null {
+  return /^fcwd\nn(\/.*)$/m.exec(run('lsof', '-a', '-p', `${pid}`, '-d', 'cwd', '-Ffn') ?? '')?.[1] ?? null;
+}
+
+/** `lsof` prints each field on a line: the pid, and then the access mode and the name of each file. */
+function logsByLsof(run: RunCommand): OpenLog[] {
+  const found: OpenLog[] = [];
+  let pid = 0;
+  let isWriting = false;
+  for (const line of (run('lsof', '-nPw', '-c', '/^(java|jsvc|node)/', '-Fpan') ?? '').split('\n')) {
+    if (line.startsWith('p')) pid = Number(line.slice(1));
+    if (line.startsWith('a')) isWriting = line === 'aw' || line === 'au';
+    const folder = line.startsWith('n') ? logPath.exec(line.slice(1))?.[1] : undefined;
+    if (folder !== undefined && isWriting) found.push({ pid, folder });
+  }
+  return found;
+}
+
 export const commandTable = (run: RunCommand = runCommand): ProcessTable => ({
-  list: () =>
-    [...(run('ps', '-A', '-ww', '-o', 'pid=', '-o', 'args=') ?? '').matchAll(/^ *(\d+) +(.*)$/gm)].map(
-      ([, pid, line]) => ({ pid: Number(pid), words: line!.split(/ (?=[-/]|org\.apache\.)/) }),
-    ),
+  list() {
+    const lines = [
+      ...(run('ps', '-A', '-ww', '-o', 'pid=', '-o', 'args=') ?? '').matchAll(/^ *(\d+) +(.*)$/gm),
+    ];
+    // A complete list has at least this process.
+    if (lines.length === 0) return null;
+    return lines.map(([, pid, line]) => ({ pid: Number(pid), words: line!.split(wordBreak) }));
+  },
   listeners(pids, port) {
     const found: Listener[] = [];
     let pid = 0;
@@ -109,10 +134,27 @@ export const commandTable = (run: RunCommand = runCommand): ProcessTable => ({
     }
     return found;
   },
-  fileOf: (_pid, name) => (name.startsWith('/') ? name : null),
+  fileOf(pid, name) {
+    if (name.startsWith('/')) return name;
+    const folder = workingDirOf(pid, run);
+    return folder === null ? null : `${folder}/${name}`;
+  },
+  detailsOf(pid) {
+    const uid = /^\s*(\d+)\s*$/.exec(run('ps', '-o', 'uid=', '-p', `${pid}`) ?? '')?.[1];
+    const seconds = secondsByPs(pid, run);
+    return {
+      uid: uid === undefined ? null : Number(uid),
+      startedMs: seconds === null ? null : Date.now() - seconds * 1000,
+      isPrivate: workingDirOf(pid, run) === null,
+    };
+  },
+  openLogs: () => logsByLsof(run),
 });
 
-export const processTable = (): ProcessTable => (fs.existsSync('/proc/self/fd') ? procTable : commandTable());
+export function processTable(): ProcessTable {
+  if (process.platform === 'win32') return windowsTable();
+  return hasProc() ? procTable : commandTable();
+}
 
 const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIPv6(address) ? 'ipv6' : 'ipv4');
 

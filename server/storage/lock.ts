@@ -1,6 +1,18 @@
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { announcePresence, isPresent } from '@/server/runtime/presence';
+import {
+  attempt,
+  hidesOtherUsers,
+  isInContainer,
+  isRunning,
+  linkOrNull,
+  nestedPidsOf,
+  procPids,
+  readOrEmpty,
+  startTicksOf,
+} from '@/server/runtime/proc-files';
 import { isAsOldAs } from '@/server/runtime/process-age';
 import { diskError, FolderInUseError, StorageError } from './errors';
 import { lockName } from './files';
@@ -8,8 +20,8 @@ import { lockName } from './files';
 /**
  * Ensures that only one server uses a data folder. Apache has no such lock, and ignores the file. Node has no flock, so
  * the lock is a file that identifies its owner by pid, start time, boot id and pid namespace. The lock of a dead owner
- * (kill -9, power loss) is taken over. Two containers that share a folder cannot see each other's processes, so the
- * later one takes over the lock with a warning.
+ * (kill -9, power loss) is taken over, and so is the lock in a copy of the folder. A lock whose owner cannot be checked,
+ * such as that of another container, is taken over with a warning, because every restarted container leaves one.
  */
 
 interface Owner {
@@ -19,86 +31,134 @@ interface Owner {
   /** The boot id and pid namespace in which `pid` is valid. */
   readonly system: string;
   readonly token: string;
+  /** The locked folder. A copy differs in both, whereas some file systems renumber a folder. */
+  readonly folder?: { readonly path: string; readonly inode: string };
+  /** Whether the owner has announced its presence under `token`. */
+  readonly isAnnounced?: boolean;
+  readonly isCommand?: boolean;
 }
 
 export interface FolderLock {
   release(): void;
 }
 
-function readOrEmpty(file: string): string {
-  try {
-    return fs.readFileSync(file, 'utf8').trim();
-  } catch {
-    return '';
-  }
-}
+export type LockHolder =
+  /** `pid` is valid in this namespace. It is null if the holder runs where this process cannot see it. */
+  | { readonly state: 'running'; readonly pid: number | null; readonly isCommand: boolean }
+  /** `doubt` is a sentence without its period. */
+  | { readonly state: 'unknown'; readonly doubt: string };
 
-function startTimeOf(pid: number): string {
-  const text = readOrEmpty(`/proc/${pid}/stat`);
-  // Field 2, the program's name in parentheses, may contain spaces. Field 22 is the 20th after it.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-  // A zombie has exited and has no open files.
-  return fields[0] === 'Z' ? '' : (fields[19] ?? '');
-}
+const thisSystem = (): string =>
+  `${readOrEmpty('/proc/sys/kernel/random/boot_id').trim()} ${linkOrNull('/proc/self/ns/pid') ?? ''}`;
 
-function thisSystem(): string {
-  let namespace = '';
-  try {
-    namespace = fs.readlinkSync('/proc/self/ns/pid');
-  } catch {
-    // Without /proc, only the pid is available.
-  }
-  return `${readOrEmpty('/proc/sys/kernel/random/boot_id')} ${namespace}`;
-}
-
-function isRunning(owner: Owner, file: string): boolean {
-  try {
-    process.kill(owner.pid, 0);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
-  }
-  if (startTimeOf(owner.pid) !== owner.startTime) return false;
-  return owner.startTime !== '' || isAsOldAs(owner.pid, file);
+function identify(folder: string): NonNullable<Owner['folder']> {
+  const { dev, ino } = fs.statSync(folder, { bigint: true });
+  return { path: fs.realpathSync(folder), inode: `${dev}:${ino}` };
 }
 
 function readOwner(file: string): Owner | null {
-  try {
-    const value = JSON.parse(fs.readFileSync(file, 'utf8')) as Partial<Owner>;
-    return typeof value.pid === 'number' && typeof value.token === 'string' ? (value as Owner) : null;
-  } catch {
-    return null;
-  }
+  const value = attempt(() => JSON.parse(fs.readFileSync(file, 'utf8')) as Partial<Owner>);
+  const { pid = 0, token, system } = value ?? {};
+  const isValid = Number.isInteger(pid) && pid > 0 && typeof token === 'string' && typeof system === 'string';
+  return isValid ? (value as Owner) : null;
 }
 
-/** Returns the running process that holds the lock. A process of another host or container cannot be checked. */
-export function lockHolder(folder: string): number | 'unknown' | null {
-  const file = path.join(folder, lockName);
-  const owner = readOwner(file);
-  if (owner === null) return null;
-  if (owner.system !== thisSystem()) return 'unknown';
-  return isRunning(owner, file) ? owner.pid : null;
+/** An owner that has ended never returns, and asking takes time. */
+const absentTokens = new Set<string>();
+
+function answers({ isAnnounced, token }: Owner): boolean {
+  if (isAnnounced === true && !absentTokens.has(token) && isPresent(token)) return true;
+  absentTokens.add(token);
+  return false;
 }
 
-/** Locks `folder`, or throws an error that names the owner. Calls `warn` if it takes over a lock that it cannot check. */
-export function lockFolder(folder: string, warn: (sentence: string) => void): FolderLock {
+const running = (owner: Owner, pid: number | null): LockHolder => ({
+  state: 'running',
+  pid,
+  isCommand: owner.isCommand === true,
+});
+
+/** The host sees the processes of its containers, under other pids. */
+function holderInOtherNamespace(owner: Owner, file: string): LockHolder | null {
+  const pid = procPids().find(
+    (one) =>
+      startTicksOf(one) === owner.startTime && nestedPidsOf(one).at(-1) === owner.pid && isRunning(one),
+  );
+  if (pid !== undefined || answers(owner)) return running(owner, pid ?? null);
+  if (!isInContainer() && !hidesOtherUsers()) return null;
+  return { state: 'unknown', doubt: `${file} was written by process ${owner.pid} of another container` };
+}
+
+/** For a process whose start time cannot be compared. */
+function holderWithoutProc(owner: Owner, file: string): LockHolder | null {
+  if (answers(owner)) return running(owner, owner.pid);
+  // Linux has these addresses once for each network namespace, so only on Windows does silence prove the end.
+  if (owner.isAnnounced === true && process.platform === 'win32') return null;
+  const isOldEnough = isAsOldAs(owner.pid, file);
+  if (isOldEnough !== null) return isOldEnough ? running(owner, owner.pid) : null;
+  return { state: 'unknown', doubt: `${file} names process ${owner.pid}, which cannot be identified` };
+}
+
+function holderOf(owner: Owner | null, file: string): LockHolder | null {
+  const here = attempt(() => identify(path.dirname(file)));
+  if (owner === null || here === null) return null;
+  const [boot, namespace] = owner.system.split(' ');
+  const [thisBoot, thisNamespace] = thisSystem().split(' ');
+  if (boot && thisBoot && boot !== thisBoot) return null;
+  const isElsewhere = Boolean(namespace && thisNamespace && namespace !== thisNamespace);
+  const locked = owner.folder ?? here;
+  if (locked.inode !== here.inode && (isElsewhere || locked.path !== here.path)) return null;
+  if (isElsewhere) return holderInOtherNamespace(owner, file);
+  if (!isRunning(owner.pid)) return null;
+  const startTime = startTicksOf(owner.pid);
+  if (startTime === '' || owner.startTime === '') return holderWithoutProc(owner, file);
+  return startTime === owner.startTime ? running(owner, owner.pid) : null;
+}
+
+/** Returns null if the folder has no lock, or a stale one. */
+export function lockHolder(folder: string): LockHolder | null {
   const file = path.join(folder, lockName);
-  const system = thisSystem();
-  const mine: Owner = { pid: process.pid, startTime: startTimeOf(process.pid), system, token: randomUUID() };
-  const draft = `${file}.${mine.token}`;
+  return holderOf(readOwner(file), file);
+}
+
+/**
+ * Locks `folder`, or throws an error that names the owner. Calls `warn` if it takes over a lock that it cannot check.
+ * `zkServer stop` ends the holder only if that is a server.
+ */
+export function lockFolder(
+  folder: string,
+  warn: (sentence: string) => void,
+  holder: 'server' | 'command' = 'server',
+): FolderLock {
+  const file = path.join(folder, lockName);
+  const token = randomUUID();
+  const draft = `${file}.${token}`;
+  const presence = announcePresence(token);
   try {
+    const mine: Owner = {
+      pid: process.pid,
+      startTime: startTicksOf(process.pid),
+      system: thisSystem(),
+      token,
+      folder: identify(folder),
+      isAnnounced: presence !== null,
+      isCommand: holder === 'command',
+    };
     try {
       fs.writeFileSync(draft, `${JSON.stringify(mine)}\n`);
-      holdLock(file, draft, mine, warn);
+      holdLock(file, draft, warn);
     } finally {
       fs.rmSync(draft, { force: true });
     }
   } catch (error) {
+    presence?.close();
     if (error instanceof StorageError) throw error;
     throw diskError('Locking the data folder with', file, error);
   }
   return {
     release() {
-      if (readOwner(file)?.token === mine.token) fs.rmSync(file, { force: true });
+      if (readOwner(file)?.token === token) fs.rmSync(file, { force: true });
+      presence?.close();
     },
   };
 }
@@ -114,9 +174,9 @@ function placeLock(draft: string, file: string): void {
   }
 }
 
-function holdLock(file: string, draft: string, mine: Owner, warn: (sentence: string) => void): void {
+function holdLock(file: string, draft: string, warn: (sentence: string) => void): void {
   const attemptsMax = 5;
-  for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
+  for (let round = 0; round < attemptsMax; round += 1) {
     try {
       placeLock(draft, file);
       return;
@@ -124,16 +184,12 @@ function holdLock(file: string, draft: string, mine: Owner, warn: (sentence: str
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
     const owner = readOwner(file);
-    if (owner !== null && owner.system === mine.system && isRunning(owner, file)) break;
-    if (
-      owner !== null &&
-      owner.system !== mine.system &&
-      owner.system.split(' ')[0] === mine.system.split(' ')[0]
-    ) {
+    const holder = holderOf(owner, file);
+    if (holder?.state === 'running') break;
+    if (holder !== null)
       warn(
-        `${file} was left by process ${owner.pid} of another container; it is taken over. Make sure that no server runs there on the same folder.`,
+        `${holder.doubt}; the lock is taken over. Make sure that no other server runs on the same folder.`,
       );
-    }
     removeStale(file, owner);
   }
   const owner = readOwner(file);

@@ -13,22 +13,8 @@ export function purgeLogOf(log: BurstLog): PurgeEvents {
   };
 }
 
-/** Whether a server that takes no lock uses one of the folders. */
-export type IsInUse = (folders: readonly string[]) => boolean;
-
 /** `purgeAtStart` with its lines. Returns true if a purge is still due after the recovery. */
-export async function loggedPurgeAtStart(
-  settings: PurgeSettings,
-  log: Log,
-  isInUse?: IsInUse,
-): Promise<boolean> {
-  const { autopurgePurgeIntervalHours: hours, dataDir, dataLogDir } = settings;
-  if (hours > 0 && isInUse?.([dataDir, dataLogDir]) === true) {
-    log.warn(
-      `Nothing is purged, because a running Apache ZooKeeper uses ${[...new Set([dataDir, dataLogDir])].join(' or ')}. Stop that server first.`,
-    );
-    return false;
-  }
+export async function loggedPurgeAtStart(settings: PurgeSettings, log: Log): Promise<boolean> {
   const bursts = new BurstLog(log);
   try {
     return await purgeAtStart(settings, {

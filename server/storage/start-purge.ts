@@ -27,7 +27,7 @@ const room = { bytes: 256 << 20, snapshots: 2, files: 100 };
 
 /** As for the lock itself, a holder that cannot be checked counts as gone: every restarted container leaves one. */
 const isHeld = ({ snapDir, logDir }: Folders): boolean =>
-  [snapDir, logDir].some((folder) => typeof lockHolder(folder) === 'number');
+  [snapDir, logDir].some((folder) => lockHolder(folder)?.state === 'running');
 
 async function newestReadable(disk: Disk, { snapDir }: Folders): Promise<bigint | null> {
   return loadFirstReadable(

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isSameFile } from '@/server/runtime/processes';
 import { describeServer, filesOf, howToStop, listeningAt, runningServers } from './running-servers';
-import { livePid, type Environment, type ServerFiles } from './server-process';
+import type { Environment, ServerFiles } from './server-process';
 
 /** Copies of a zoo.cfg easily share a port or a pid file. This notices when either leads to another file's server. */
 
@@ -38,7 +38,7 @@ export async function otherServerAnswered(
   return `${opening}: it is ${answered}, but this file describes ${described}.\nStop that server, or restart it if you changed its file.`;
 }
 
-/** Returns a note if the process in the pid file of `files` was started with another file, or else null. */
+/** Returns a note if the process shares the dataDir or the pid file of `files`, but was started with another file, or else null. */
 export function sharedPidFile(files: ServerFiles, pid: number, env: Environment): string | null {
   const server = runningServers().find((one) => one.pid === pid);
   const other = server === undefined ? null : filesOf(server, env);
@@ -46,21 +46,6 @@ export function sharedPidFile(files: ServerFiles, pid: number, env: Environment)
   const fact = `Process ${pid} was started with another file, ${other.configFile}.`;
   if (isSameFile(other.dataDir, files.dataDir))
     return `${fact} Both files have dataDir=${files.dataDir}, but each server needs its own.`;
-  if (env.ZOOPIDFILE !== undefined)
-    return `${fact} Both use ZOOPIDFILE=${files.pidFile}. Unset it, or give each server its own.`;
-  return `${fact} ${files.pidFile} names it. If you copied a running server's dataDir, use an empty folder instead.`;
-}
-
-/**
- * Returns null unless Apache's server runs on this dataDir and the pid file names it. Its zkServer.sh needs that file to
- * stop it. The pid file in a copy of the folder names the same process, but nobody needs that one.
- */
-export function apacheInPidFile(files: ServerFiles, env: Environment): { pid: number; note: string } | null {
-  const pid = livePid(files);
-  if (pid === null) return null;
-  const server = runningServers().find((one) => one.pid === pid && one.kind === 'apache');
-  if (server === undefined) return null;
-  const used = filesOf(server, env);
-  if (used === null || !isSameFile(used.dataDir, files.dataDir)) return null;
-  return { pid, note: `${describeServer(server)}, uses ${files.dataDir}.\n${howToStop(server, env)}` };
+  if (env.ZOOPIDFILE === undefined) return null;
+  return `${fact} Both use ZOOPIDFILE=${files.pidFile}. Unset it, or give each server its own.`;
 }

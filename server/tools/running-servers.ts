@@ -1,15 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  isSameFile,
-  overlap,
-  processTable,
-  type ProcessEntry,
-  type ProcessTable,
-} from '@/server/runtime/processes';
+import { isJava, type ProcessEntry, type ProcessTable } from '@/server/runtime/process-table';
+import { isSameFile, overlap, processTable } from '@/server/runtime/processes';
 import { terminalWord } from '@/server/runtime/terminal-line';
-import { locateServer, runningPid, type Environment, type ServerFiles } from './server-process';
+import { livePid, locateServer, type Environment, type ServerFiles } from './server-process';
 
 /** Recognizes the ZooKeeper servers that run on this machine, so that a message can name one and say how to stop it. */
 
@@ -27,21 +22,28 @@ const apacheMain = /^org\.apache\.zookeeper\.server\.(quorum\.QuorumPeerMain|Zoo
 const isOurMain = (word: string): boolean =>
   /^\/.*\/server\/main\.js$/.test(word) && fs.existsSync(path.join(path.dirname(word), 'zk-server.js'));
 
-function recognize({ pid, words }: ProcessEntry, table: ProcessTable): ServerProcess[] {
-  const at = words.findIndex((word) => apacheMain.test(word) || isOurMain(word));
-  if (at < 1) return [];
-  const [named, ...more] = words.slice(at + 1).filter((word) => !word.startsWith('-D'));
-  const file = named === undefined || more.length > 0 ? null : table.fileOf(pid, named);
-  const isBundled = words.slice(0, at).some((word) => word.endsWith('/launch/follow-parent.js'));
-  const ours = isBundled ? 'bundled' : 'zoodeck';
-  return [{ pid, kind: apacheMain.test(words[at]!) ? 'apache' : ours, configFile: file }];
+const isNode = ({ words: [program = ''] }: ProcessEntry): boolean => /(^|\/)node[^/]*$/.test(program);
+
+/** Returns what follows the main class or script, except properties. Null for other programs, such as `sudo` or `grep`. */
+export function serverArguments(entry: ProcessEntry): string[] | null {
+  const { words } = entry;
+  const at = words.findIndex((word) =>
+    isJava(entry) ? apacheMain.test(word) : isNode(entry) && isOurMain(word),
+  );
+  return at < 1 ? null : words.slice(at + 1).filter((word) => !word.startsWith('-D'));
+}
+
+export function recognize(entry: ProcessEntry, table: ProcessTable): ServerProcess | null {
+  const { pid, words } = entry;
+  const given = serverArguments(entry);
+  if (given === null || pid === process.pid) return null;
+  const configFile = given.length === 1 ? table.fileOf(pid, given[0]!) : null;
+  const ours = words.some((word) => word.endsWith('/launch/follow-parent.js')) ? 'bundled' : 'zoodeck';
+  return { pid, kind: isJava(entry) ? 'apache' : ours, configFile };
 }
 
 export const runningServers = (table: ProcessTable = processTable()): ServerProcess[] =>
-  table
-    .list()
-    .filter(({ pid }) => pid !== process.pid)
-    .flatMap((entry) => recognize(entry, table));
+  (table.list() ?? []).flatMap((entry) => recognize(entry, table) ?? []);
 
 /** Returns those of `servers` that have a listening socket on the port, at one of the IP addresses. */
 export function listeningAt(
@@ -67,15 +69,6 @@ export function filesOf({ configFile }: ServerProcess, env: Environment): Server
   }
 }
 
-/** Apache's server does not lock its folders, so only its process shows that it uses one of these. */
-export function isUsedByApache(folders: readonly string[], env: Environment): boolean {
-  return runningServers()
-    .filter(({ kind }) => kind === 'apache')
-    .flatMap((server) => filesOf(server, env) ?? [])
-    .flatMap(({ dataDir, dataLogDir }) => [dataDir, dataLogDir])
-    .some((used) => folders.some((folder) => isSameFile(folder, used)));
-}
-
 export function describeServer({ pid, kind, configFile }: ServerProcess): string {
   const name = kind === 'apache' ? 'Apache ZooKeeper' : "Zoodeck's server";
   return `${name} (process ${pid})${configFile === null ? '' : `, started with ${configFile}`}`;
@@ -99,12 +92,19 @@ function zkServerCommand(env: Environment): string {
 export const zkServerLine = (env: Environment, ...words: string[]): string =>
   [zkServerCommand(env), ...words].map((word) => terminalWord(word)).join(' ');
 
-/** Suggests `zkServer stop` only if the pid file that it would read names this process. */
+export const howToKill = (pid: number): string =>
+  process.platform === 'win32'
+    ? `Stop it in the window or service that started it, or run: taskkill /F /PID ${pid}`
+    : `Stop it in the terminal or service that started it, or run: kill ${pid}`;
+
+/** Suggests `zkServer stop` only if the pid file names this process. Otherwise a service may start it again. */
 export function howToStop(server: ServerProcess, env: Environment): string {
   if (server.kind === 'bundled')
     return 'It belongs to the bundled ensemble. Stop that on its Overview page, or stop the console.';
   const files = filesOf(server, env);
-  if (files !== null && runningPid(files) === server.pid)
+  if (server.kind === 'zoodeck' && files !== null && livePid(files) === server.pid)
     return `To stop it, run: ${zkServerLine(env, 'stop', files.configFile)}`;
-  return `Stop it in the terminal or service that started it, or run: kill ${server.pid}`;
+  if (server.kind === 'zoodeck' && process.platform === 'win32')
+    return 'To stop it, run zkServer stop with its zoo.cfg, or press Ctrl-C in its window.';
+  return howToKill(server.pid);
 }

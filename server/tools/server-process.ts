@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { findDataFolder } from '@/server/config/data-folder';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
@@ -7,7 +6,7 @@ import { otherCaseHint } from '@/server/config/typos';
 import { windowsPathFaults } from '@/server/config/windows-paths';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
-import { isAsOldAs } from '@/server/runtime/process-age';
+import { isRunning, readOrEmpty } from '@/server/runtime/proc-files';
 import { readTextFile } from '@/lib/store/files/text-file';
 import type { HostPort, QuorumServer } from '@/server/quorum/contract';
 import { parseServer } from '@/server/quorum/server-line';
@@ -134,49 +133,14 @@ function ownServer(lines: ReadonlyMap<string, string>, dataDir: string): QuorumS
   }
 }
 
+/** Returns null if the pid file is missing or invalid. */
+export function pidIn({ pidFile }: ServerFiles): number | null {
+  const pid = Number(readOrEmpty(pidFile).trim());
+  return Number.isInteger(pid) && pid > 0 && pid < 2 ** 31 ? pid : null;
+}
+
 /** Returns the pid from the pid file, or null unless such a process runs. It may be any program: pids are reused. */
 export function livePid(files: ServerFiles): number | null {
-  let pid: number;
-  try {
-    pid = Number(fs.readFileSync(files.pidFile, 'utf8').trim());
-  } catch {
-    return null;
-  }
-  return Number.isInteger(pid) && pid > 0 && isRunning(pid) ? pid : null;
-}
-
-/** Returns the pid from the pid file, or null unless that process is a running Zoodeck server. */
-export function runningPid(files: ServerFiles): number | null {
-  const pid = livePid(files);
-  return pid !== null && isServer(pid, files.pidFile) ? pid : null;
-}
-
-export function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return !isZombie(pid);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
-}
-
-function isZombie(pid: number): boolean {
-  try {
-    const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return stat.slice(stat.lastIndexOf(')') + 2).startsWith('Z');
-  } catch {
-    return false;
-  }
-}
-
-function isServer(pid: number, pidFile: string): boolean {
-  try {
-    return fs
-      .readFileSync(`/proc/${pid}/cmdline`, 'utf8')
-      .split('\0')
-      .some((word) => word.endsWith('/server/main.js'));
-  } catch {
-    // No /proc on this system.
-    return isAsOldAs(pid, pidFile);
-  }
+  const pid = pidIn(files);
+  return pid !== null && isRunning(pid) ? pid : null;
 }

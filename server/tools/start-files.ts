@@ -1,13 +1,13 @@
-import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
 import { createLog } from '@/server/runtime/log';
+import { isAsOldAs } from '@/server/runtime/process-age';
 import { diskError } from '@/server/storage/errors';
 import { loggedPurgeAtStart } from '@/server/storage/purge-log';
-import { isUsedByApache } from './running-servers';
-import type { Environment, ServerFiles } from './server-process';
+import { runningServers, type ServerProcess } from './running-servers';
+import { livePid, type Environment, type ServerFiles } from './server-process';
 
 /** The files that `zkServer start` itself writes, on a disk that may be full. */
 
@@ -19,7 +19,6 @@ export async function purgeBeforeWriting(files: ServerFiles, env: Environment): 
     await loggedPurgeAtStart(
       config,
       createLog((line) => void (lines += line)),
-      (folders) => isUsedByApache(folders, env),
     );
   } catch (error) {
     // The server reports an invalid configuration.
@@ -55,23 +54,46 @@ export function openOutput({ outFile, pidFile }: ServerFiles, lines: string): nu
   return out;
 }
 
-/** Removes the pid file, and the log if it is empty. */
-export function removeStartFiles({ pidFile, outFile }: ServerFiles): void {
-  for (const file of [pidFile, outFile]) {
-    // Either may be a link, or a device such as /dev/null.
-    const found = fs.lstatSync(file, { throwIfNoEntry: false });
-    if (found?.isFile() && (file === pidFile || found.size === 0)) fs.rmSync(file, { force: true });
+/** The log and the pid file may each be a link, or a device such as /dev/null. */
+const plainFile = (file: string): fs.Stats | undefined =>
+  [fs.lstatSync(file, { throwIfNoEntry: false })].find((found) => found?.isFile());
+
+export function removePidFile({ pidFile }: ServerFiles): void {
+  if (plainFile(pidFile) !== undefined) fs.rmSync(pidFile, { force: true });
+}
+
+/** Returns the reason if a server that has logged nothing could not write its log. Leaves no empty log. */
+export function noteSilentExit({ outFile }: ServerFiles, ending: string): string {
+  const line = `The server ended with ${ending}, and logged nothing.`;
+  try {
+    fs.appendFileSync(outFile, `${line}\n`);
+    return line;
+  } catch (error) {
+    if (plainFile(outFile)?.size === 0) fs.rmSync(outFile, { force: true });
+    return fatalLine(outFile, error);
   }
 }
 
-/** If the file cannot be written, this ends the new server, which `stop` could not find, and returns the reason. */
-export function writePid(files: ServerFiles, server: ChildProcess): string | null {
+/**
+ * Returns the server for which ZOOPIDFILE was written, whatever folder it uses. The pid file in a dataDir needs no such
+ * care: if it names another folder's server, it was copied from there, or its pid was reused.
+ */
+export function serverInPidFile(files: ServerFiles): ServerProcess | null {
+  const pid = process.env.ZOOPIDFILE === undefined ? null : livePid(files);
+  if (pid === null || isAsOldAs(pid, files.pidFile) === false) return null;
+  return runningServers().find((server) => server.pid === pid) ?? null;
+}
+
+/** Returns the reason if the file cannot be written. A server that has taken a shared file in the meantime keeps it. */
+export function writePid(files: ServerFiles, pid: number): string | null {
+  const other = serverInPidFile(files)?.pid ?? pid;
+  if (other !== pid)
+    return `ZOOPIDFILE=${files.pidFile} belongs to process ${other}. Give each server its own.`;
   try {
-    fs.writeFileSync(files.pidFile, `${server.pid}\n`);
+    fs.writeFileSync(files.pidFile, `${pid}\n`);
     return null;
   } catch (error) {
-    server.kill('SIGKILL');
-    removeStartFiles(files);
+    if (plainFile(files.pidFile)?.size === 0) removePidFile(files);
     return fatalLine(files.pidFile, error);
   }
 }

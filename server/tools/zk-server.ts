@@ -1,18 +1,18 @@
-import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { print as say, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { versionText } from '@/server/admin/version';
 import { processLabel } from '@/server/config/jvm-flags';
-import { requestStop } from '@/server/runtime/stop-pipe';
 import { keyOptions } from '@/server/transport/tls-stores';
 import { askFourLetterWord } from './ask';
-import { apacheInPidFile, otherServerAnswered, sharedPidFile } from './other-server';
-import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
-import { openOutput, purgeBeforeWriting, removeStartFiles, writePid } from './start-files';
+import { folderUse, usersOf } from './folder-use';
+import { otherServerAnswered, sharedPidFile } from './other-server';
+import { locateServer, type ServerFiles } from './server-process';
+import { serverInPidFile } from './start-files';
+import { startInBackground } from './start-server';
+import { stopServer, type StopResult } from './stop-server';
 
 /**
  * The commands of server/bin/zkServer except start-foreground, with the wording and exit codes of Apache's zkServer.sh:
@@ -22,9 +22,6 @@ import { openOutput, purgeBeforeWriting, removeStartFiles, writePid } from './st
 const usage =
   'Usage: zkServer [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd} [zoo.cfg]';
 
-const startWaitMsMax = 15_000;
-const stopWaitMsMax = 60_000;
-const pollMs = 50;
 const askTimeoutMs = 5_000;
 
 function serverCommand(files: ServerFiles): string[] {
@@ -43,111 +40,20 @@ async function askSrvr({ host, keyStore }: ServerFiles, clientPort: number): Pro
   }
 }
 
-/** Returns whether the process was started with another file. */
-function noteSharedPidFile(files: ServerFiles, pid: number): boolean {
-  const note = sharedPidFile(files, pid, process.env);
-  if (note !== null) printError(note);
-  return note !== null;
-}
-
-/** Returns the server's output from the byte offset `from` on. */
-function outputSince(files: ServerFiles, from: number): string {
-  return fs.readFileSync(files.outFile).subarray(from).toString('utf8');
-}
-
-/** Returns the last lines of the output, to show why a server did not start. */
-function lastLines(text: string): string {
-  const linesMax = 20;
-  return text.trimEnd().split('\n').slice(-linesMax).join('\n');
-}
-
 async function start(files: ServerFiles): Promise<number> {
-  const running = runningPid(files);
-  if (running !== null) {
-    say(`Starting zookeeper ... already running as process ${running}.`);
-    noteSharedPidFile(files, running);
-    return 1;
-  }
-  const apache = apacheInPidFile(files, process.env);
-  if (apache !== null) {
-    say(`Starting zookeeper ... already running as process ${apache.pid}.`);
-    printError(apache.note);
-    return 1;
-  }
-  const purged = await purgeBeforeWriting(files, process.env);
-  const out = openOutput(files, purged);
-  if (typeof out === 'string') {
-    say('Starting zookeeper ... FAILED TO START');
-    printError(out);
-    return 1;
-  }
-  const outFrom = fs.fstatSync(out).size;
-  const [command = '', ...args] = serverCommand(files);
-  const env = { ...process.env, ZOODECK_IN_BACKGROUND: '1' };
-  const child = spawn(command, args, {
-    detached: true,
-    windowsHide: true,
-    stdio: ['ignore', out, out],
-    env,
-  });
-  child.unref();
-  fs.closeSync(out);
-  if (child.pid === undefined) {
-    say('Starting zookeeper ... SERVER DID NOT START');
-    return 1;
-  }
-  const pidFailure = writePid(files, child);
-  if (pidFailure !== null) {
-    say('Starting zookeeper ... FAILED TO WRITE PID');
-    printError(pidFailure);
-    return 1;
-  }
-  const stopMs = Date.now() + startWaitMsMax;
-  // As in Apache, a server that is still loading a large snapshot after this time counts as started.
-  while (Date.now() < stopMs && child.exitCode === null && child.signalCode === null) {
-    // Check the server's own output: if the port is in use, another server would answer a probe.
-    const output = outputSince(files, outFrom);
-    // A member that cannot bind its election port tries again for a few seconds, and then exits.
-    if (output.includes('Serving clients at ') && !output.includes(' is not bound yet ')) break;
-    await delay(pollMs);
-  }
-  if (child.exitCode === null && child.signalCode === null) {
-    // The other members may not be started yet.
-    const warnings = outputSince(files, outFrom).match(/(?<=^\S+ )WARN (?!Cannot open channel).*/gm);
-    if (warnings !== null) printError(lastLines(warnings.join('\n')));
-    say('Starting zookeeper ... STARTED');
-    return 0;
-  }
-  say('Starting zookeeper ... FAILED TO START');
-  printError(lastLines(outputSince(files, outFrom)));
-  removeStartFiles(files);
-  return 1;
+  const { isStarted, summary, notes } = await startInBackground(files, serverCommand(files));
+  // Warnings come before the last line, and reasons after it.
+  if (isStarted) notes.forEach(printError);
+  say(`Starting zookeeper ... ${summary}`);
+  if (!isStarted) notes.forEach(printError);
+  return isStarted ? 0 : 1;
 }
 
-async function stop(files: ServerFiles): Promise<number> {
-  const pid = runningPid(files);
-  if (pid === null) {
-    say(
-      `Stopping zookeeper ... no zookeeper to stop (could not find a running process in file ${files.pidFile})`,
-    );
-    const apache = apacheInPidFile(files, process.env);
-    if (apache === null) fs.rmSync(files.pidFile, { force: true });
-    else printError(apache.note);
-    return 0;
-  }
-  noteSharedPidFile(files, pid);
-  // On Windows a signal kills at once. That is left for a server that has no pipe yet, or is from an earlier release.
-  const isRequested = process.platform === 'win32' && (await requestStop(pid));
-  if (!isRequested) process.kill(pid, 'SIGTERM');
-  const stopMs = Date.now() + stopWaitMsMax;
-  while (isRunning(pid) && Date.now() < stopMs) await delay(pollMs);
-  if (isRunning(pid)) {
-    say(`Stopping zookeeper ... process ${pid} still runs after ${stopWaitMsMax / 1000} s`);
-    return 1;
-  }
-  fs.rmSync(files.pidFile, { force: true });
-  say('Stopping zookeeper ... STOPPED');
-  return 0;
+async function stop(files: ServerFiles): Promise<StopResult['state']> {
+  const { state, summary, notes } = await stopServer(files);
+  say(`Stopping zookeeper ... ${summary}`);
+  notes.forEach(printError);
+  return state;
 }
 
 async function status(files: ServerFiles): Promise<number> {
@@ -171,15 +77,18 @@ async function status(files: ServerFiles): Promise<number> {
 function whyNoMode(files: ServerFiles, answer: string): string {
   if (answer.includes('not currently serving requests') && files.isMember === true)
     return 'Error contacting service: the member runs, but does not serve clients. It needs a leader, so more than half of the voters must run.';
-  const pid = runningPid(files);
+  const user = usersOf(folderUse([files.dataDir])).find(({ server }) => server !== null);
+  const pid = user?.pid ?? serverInPidFile(files)?.pid;
   const notRunning = 'Error contacting service. It is probably not running.';
-  if (pid === null)
+  if (pid === undefined)
     return fs.existsSync(files.outFile)
       ? `${notRunning}\nSee the end of its log: ${files.outFile}`
       : notRunning;
-  return noteSharedPidFile(files, pid)
-    ? notRunning
-    : `Error contacting service: process ${pid} runs, but does not answer srvr.`;
+  const note = sharedPidFile(files, pid, process.env);
+  if (note !== null) printError(note);
+  return note === null
+    ? `Error contacting service: process ${pid} runs, but does not answer srvr.`
+    : notRunning;
 }
 
 function printCommand(files: ServerFiles): number {
@@ -209,11 +118,10 @@ async function main(argv: readonly string[]): Promise<number> {
     case 'start':
       return start(files);
     case 'stop':
-      return stop(files);
-    case 'restart': {
-      const stopped = await stop(files);
-      return stopped === 0 ? start(files) : stopped;
-    }
+      return (await stop(files)) === 'stopped' ? 0 : 1;
+    case 'restart':
+      // As for `start`, a doubt is no reason to stay down.
+      return (await stop(files)) === 'running' ? 1 : start(files);
     case 'status':
       return status(files);
     default:

@@ -31,8 +31,8 @@ async function zkServer(command: string, dataDir: string, clientPort: number) {
 
 test.each([
   ['start', 1, 'already running as process'],
-  ['restart', 1, 'already running as process'],
-  ['stop', 0, 'no zookeeper to stop'],
+  ['restart', 1, 'FAILED TO STOP'],
+  ['stop', 1, 'FAILED TO STOP'],
 ])('%s names the running Apache server, and leaves its folder as it is', async (command, exitCode, words) => {
   const before = fs.readdirSync(apache.dataDir, { recursive: true });
   const { code, output } = await zkServer(command, apache.dataDir, apache.port);

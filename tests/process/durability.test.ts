@@ -196,7 +196,7 @@ test('fails to start with exit code 3 if the data folder is in use or damaged', 
   };
   expect(await start('0', member.dataDir)).toEqual([
     3,
-    `ERROR Unexpected exception, exiting abnormally. ${member.dataDir}/version-2 is in use by another running server (process ${member.child.pid}); stop it, or choose another dataDir.\n`,
+    `ERROR Unexpected exception, exiting abnormally. ${member.dataDir}/version-2 is in use by another running server: Zoodeck's server (process ${member.child.pid}), started with ${path.dirname(member.dataDir)}/zoo.cfg. Stop it in the terminal or service that started it, or run: kill ${member.child.pid}\n`,
   ]);
   const client = connect(member.port);
   for (let index = 0; index < 5; index += 1) await client.create(`/n${index}`, null, openAcl, 'persistent');

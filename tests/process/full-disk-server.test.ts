@@ -138,7 +138,7 @@ test.each(['start', 'start-foreground'])('%s purges nothing of a running Apache 
   configure(purging);
   const before = snapshots();
   expect((await zkServer(command)).output).toContain(
-    'Nothing is purged, because a running Apache ZooKeeper uses',
+    `is in use by another running server: Apache ZooKeeper (process ${apache.child.pid})`,
   );
   expect(snapshots()).toEqual(expect.arrayContaining(before));
   await apache.halt();
@@ -160,7 +160,9 @@ test('a start purges nothing if a running Apache server has only the same dataLo
   const logs = (): string[] => files().filter((name) => name.includes('/log.'));
   const before = logs();
   expect(before.length).toBeGreaterThan(4);
-  expect((await zkServer('start')).output).toContain('Nothing is purged');
+  expect((await zkServer('start')).output).toContain(
+    `${dataLogDir}/version-2 is in use by another running server`,
+  );
   expect(logs()).toEqual(before);
   await apache.halt();
 });

@@ -44,8 +44,12 @@ test('without /proc, respects the lock of a running server but not that of a reu
   const folder = temporaryFolder();
   lockFolder(folder, () => {});
   expect(() => lockFolder(folder, () => {})).toThrow(`(process ${process.pid})`);
+  // As on macOS, only the age of the process identifies it.
+  const file = path.join(folder, 'zoodeck.lock');
+  fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), isAnnounced: false }));
+  expect(() => lockFolder(folder, () => {})).toThrow(`(process ${process.pid})`);
   // Written before this process began, as after a power loss.
-  fs.utimesSync(path.join(folder, 'zoodeck.lock'), 1, 1);
+  fs.utimesSync(file, 1, 1);
   lockFolder(folder, () => {}).release();
   expect(fs.readdirSync(folder)).toEqual([]);
 });

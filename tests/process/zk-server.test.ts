@@ -261,6 +261,7 @@ test('files that share ZOOPIDFILE are pointed out', async () => {
   expect(await run('start', other)).toEqual({ code: 1, output: note });
   expect(await run('status', other)).toEqual({ code: 1, output: note });
   expect(await run('stop', other)).toEqual({ code: 0, output: note });
+  expect(fs.existsSync(`${home}/shared.pid`) && (await run('status', configFile)).code).toBe(0);
 });
 
 test.each([

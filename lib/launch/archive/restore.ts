@@ -15,6 +15,7 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { lockDataFolder, restoreMarkOf } from '../data-folder';
+import { refuseServersIn } from '../servers-in-use';
 import { StartupError } from '../startup-error';
 import { adaptData, noteRestore } from './adapt';
 import { filesAt, namesIn } from './capture';
@@ -114,6 +115,9 @@ async function replaceData(
     isTrial,
   );
   syncAll(staging, files);
+  // Another server may have taken over a bundled member's folder.
+  const servers = present.filter(isServerFolder).map((name) => path.join(dataDir, name));
+  if (servers.length > 0) await refuseServersIn(servers.flatMap((one) => [one, path.join(one, 'data')]));
   return swap(dataDir, staging, present);
 }
 

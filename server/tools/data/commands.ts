@@ -20,6 +20,7 @@ import { runPurge } from './run-purge';
 import { printSnapshot } from './snapshot-print';
 import { verify, type VerifyFinding } from './verify';
 import { zxidMax, zxidOf } from './zxid-option';
+import { assumeStoppedOption, guardLogCopy } from '../folder-guard';
 import { addRecoverCommands } from '../recover/command';
 
 /** The subcommands of zkData. */
@@ -140,12 +141,19 @@ function checkDashes(command: Command): void {
 interface CopyGiven {
   readonly out?: string;
   readonly inPlace?: boolean;
+  readonly assumeStopped?: boolean;
 }
 
 const copyOptions = ({ out: file, inPlace }: CopyGiven): CopyOptions => {
   if (file !== undefined && inPlace) throw new StorageError('--out and --in-place cannot be used together.');
   return { out: file ?? null, isInPlace: inPlace === true };
 };
+
+async function guardedOptions(file: string, given: CopyGiven): Promise<CopyOptions> {
+  const options = copyOptions(given);
+  await guardLogCopy(file, options, given.assumeStopped === true);
+  return options;
+}
 
 function addLogCopies(zkData: Command): void {
   const outOption = ['--out <file>', 'the new file, which must not exist yet; - is standard output'] as const;
@@ -159,7 +167,10 @@ function addLogCopies(zkData: Command): void {
     .argument('<file>', 'a log file; the copy is <file>.repaired by default')
     .option(...outOption)
     .option(...inPlaceOption)
-    .action((file: string, given: CopyGiven) => repairLog(file, copyOptions(given), out, printError));
+    .option(...assumeStoppedOption)
+    .action(async (file: string, given: CopyGiven) =>
+      repairLog(file, await guardedOptions(file, given), out, printError),
+    );
   zkData
     .command('chop')
     .description("copy a log up to and including a transaction, as Apache's LogChopper does")
@@ -167,8 +178,10 @@ function addLogCopies(zkData: Command): void {
     .argument('<zxid>', 'the last transaction to keep', zxidOf)
     .option(...outOption)
     .option(...inPlaceOption)
+    .option(...assumeStoppedOption)
     .action(async (file: string, last: bigint, given: CopyGiven) => {
-      if (!(await chopLog(file, last, copyOptions(given), out, printError))) process.exitCode = exitFailed;
+      if (!(await chopLog(file, last, await guardedOptions(file, given), out, printError)))
+        process.exitCode = exitFailed;
     });
 }
 

@@ -121,7 +121,7 @@ async function copy(
     held.use(onInterrupt(() => held.dispose()));
     for (const folder of new Set([given, file].map((one) => fs.realpathSync(path.dirname(one)))))
       held.adopt(
-        lockFolder(folder, () => {}),
+        lockFolder(folder, () => {}, 'command'),
         (lock) => lock.release(),
       );
     if (fs.existsSync(kept))

@@ -5,13 +5,15 @@ import { listSnapshots } from '@/server/storage/blocking';
 import type { SnapshotFile } from '@/server/storage/files';
 import { purgeable } from '@/server/storage/purge';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
+import { folderUse } from '../folder-use';
 import { snapshotDatabase } from './empty-database';
 import type { LineOutput } from '@/lib/command/output';
 import type { DataLocation } from './data-location';
 
 /**
  * `zkData purge` works like Apache's zkCleanup, but counts a snapshot only after reading it completely. So the older
- * files that would replace a damaged one are kept. It may run while a server is running.
+ * files that would replace a damaged one are kept. It may run while a server is running, because
+ * the server needs no file that is older than a complete snapshot.
  */
 export async function runPurge(
   location: DataLocation,
@@ -21,14 +23,22 @@ export async function runPurge(
   printError: (sentence: string) => void,
 ): Promise<void> {
   const kept: SnapshotFile[] = [];
-  for (const snapshot of listSnapshots(location.snapDir).reverse()) {
+  const snapshots = listSnapshots(location.snapDir).reverse();
+  for (const snapshot of snapshots) {
     if (kept.length === retainCount) break;
     try {
       await snapshotDatabase(snapshot);
       kept.push(snapshot);
     } catch (error) {
+      // The server's own purge may have removed it.
+      if (!fs.existsSync(snapshot.path)) continue;
       if (!(error instanceof SnapshotDamage)) throw error;
-      printError(`${error.message}; it does not count as one that is kept.`);
+      // Apache's server writes a snapshot under its final name.
+      const isUnfinished = snapshot === snapshots[0] && folderUse([location.snapDir]).state === 'used';
+      const fault = isUnfinished
+        ? `${snapshot.path} is not readable, and the server may still be writing it`
+        : error.message;
+      printError(`${fault}; it does not count as one that is kept.`);
     }
   }
   if (kept.length < retainCount) {

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import type { Command } from 'commander';
 import { refuseDash } from '@/lib/command/file-names';
 import { withInput, type InputFile } from '@/lib/command/input-file';
@@ -5,9 +6,11 @@ import { onInterrupt } from '@/lib/command/interrupt';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build } from '@/server/recover/build';
 import { RecoverError } from '@/server/recover/error';
+import { namesIn } from '@/server/runtime/proc-files';
 import type { CrcHelper } from '@/server/storage/snapshot-reader';
 import type { CommandShell } from '../data/backup-commands';
 import { counted, Progress } from '../data/progress';
+import { refusalFor } from '../folder-guard';
 import { epochFrom, membersOf, pointOf } from './build-options';
 import { planLines, resultLines } from './build-text';
 
@@ -24,6 +27,13 @@ interface BuildGiven {
   readonly json?: boolean;
 }
 
+/** A server may still run on a member's folder that was removed, or on one that a killed build has left. */
+function refuseOutInUse(out: string, ids: readonly number[]): void {
+  const members = [...ids.map(String), ...namesIn(out)].map((name) => path.join(out, name));
+  const refusal = refusalFor([out, ...members]);
+  if (refusal !== null) throw new RecoverError('out', refusal);
+}
+
 async function runBuild(
   { path: source, name, named }: InputFile,
   given: BuildGiven,
@@ -37,11 +47,13 @@ async function runBuild(
     out.flush();
   };
   try {
+    const members = membersOf(source, given);
+    if (given.out && !given.dryRun) refuseOutInUse(given.out, members.ids);
     const result = await build({
       source,
       logDir: given.logDir,
       out: given.out,
-      ...membersOf(source, given),
+      ...members,
       at: given.at === undefined ? undefined : pointOf(given.at),
       epoch: given.epoch === undefined ? undefined : epochFrom(given.epoch),
       ignoresDigests: given.ignoreDigests,

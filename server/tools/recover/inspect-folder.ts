@@ -11,7 +11,6 @@ import { layoutOf, type Layout } from '@/server/source/layout';
 import { membersIn } from '@/server/source/members';
 import type { LoadedSource } from '@/server/source/source';
 import { lockName } from '@/server/storage/files';
-import { lockHolder } from '@/server/storage/lock';
 import { specialPaths, type DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 import { checkLeftovers } from '../data/verify-names';
@@ -30,7 +29,9 @@ import { incomingFiles, layoutFindings, memberFilesOf } from './inspect-repairs'
 import { faultFields, reportWith, servers, type Fault, type MemberReport } from './inspect-report';
 import { UnreadError, withUnpacked } from './inspect-unpack';
 import { unreadReport } from './inspect-unread';
-import { checkEpochs, checkMyid, checkSpace, folderState, writerOf } from './inspect-volume';
+import { doubtText } from '../folder-guard';
+import { folderUse, usersOf } from '../folder-use';
+import { checkEpochs, checkMyid, checkSpace, folderState } from './inspect-volume';
 
 /** Reports on one member's folder. It only reads. */
 
@@ -220,15 +221,16 @@ async function inspectLayout(folder: string, settings: MemberSettings): Promise<
     const read = await inspectFiles(folder, settings, layout, files);
     return { ...read, faults: read.faults.map(original), notes: read.notes.map(original) };
   });
-  const holder = lockHolder(layout.snapDir);
-  const writer = typeof holder === 'number' ? holder : writerOf(layout);
-  if (writer === null && folderState(layout) === before) {
-    const doubt =
-      'A server in another container or on another host has locked the folder. Check that it is stopped.';
-    return holder === 'unknown' ? { ...report, notes: [doubt, ...report.notes] } : report;
+  const use = folderUse([layout.snapDir, layout.logDir]);
+  const writer = usersOf(use)[0]?.pid ?? null;
+  if (use.state !== 'used' && folderState(layout) === before) {
+    if (use.state === 'free') return report;
+    return { ...report, notes: [`${doubtText(use.doubt)} Check that none does.`, ...report.notes] };
   }
   const sign =
-    writer === null ? 'Files changed while they were read' : `Process ${writer} is using the folder`;
+    use.state === 'used'
+      ? `${writer === null ? 'A process' : `Process ${writer}`} is using the folder`
+      : 'Files changed while they were read';
   const note = `${sign}, so the member is still running, and files may look cut off. Stop it before you change the folder.`;
   return { ...report, isRunning: true, notes: [note, ...report.notes] };
 }

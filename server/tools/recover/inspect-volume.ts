@@ -90,23 +90,3 @@ export function folderState({ snapDir, logDir }: Folders): string {
   const files = [snapDir, logDir].flatMap((folder) => namesIn(folder).map((name) => path.join(folder, name)));
   return files.map((file) => `${file} ${fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs}`).join();
 }
-
-/** Apache has no lock file. On Linux, a server shows by the log that it has open for writing. */
-export function writerOf({ logs }: Pick<MemberFiles, 'logs'>): string | null {
-  const log = logs.at(-1)?.path;
-  if (log === undefined || !fs.existsSync(log) || !fs.existsSync('/proc/self/fd')) return null;
-  const target = fs.realpathSync(log);
-  const attempt = (check: () => boolean): boolean => {
-    try {
-      return check();
-    } catch {
-      // The process is another user's, or has closed the file.
-      return false;
-    }
-  };
-  const writes = (link: string): boolean =>
-    attempt(() => fs.readlinkSync(link) === target && (fs.lstatSync(link).mode & 0o200) !== 0);
-  const isWriter = (pid: string): boolean =>
-    attempt(() => fs.readdirSync(`/proc/${pid}/fd`).some((fd) => writes(`/proc/${pid}/fd/${fd}`)));
-  return fs.readdirSync('/proc').find((name) => /^\d+$/.test(name) && isWriter(name)) ?? null;
-}

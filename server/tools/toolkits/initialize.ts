@@ -3,7 +3,9 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseProperties } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { lockName } from '@/server/storage/files';
 import { lockFolder } from '@/server/storage/lock';
+import { assumeStoppedOption, guardFolders } from '../folder-guard';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 
 /**
@@ -17,16 +19,18 @@ const usage = `usage: zkServer-initialize.sh <parameters>
      --help                 Display this message
      --configfile=FILE      ZooKeeper config file (${process.env.ZOOCFG ?? 'conf/zoo.cfg'})
      --myid=#               Set the myid to be used, if any (0-255)
-     --force                Remove the data in the folders, and start again`;
+     --force                Remove the data in the folders, and start again
+     ${assumeStoppedOption[0]}       Continue if it is unknown whether a server uses the folders`;
 
 const flags = {
   configfile: { type: 'string' },
   myid: { type: 'string' },
   force: { type: 'boolean' },
+  'assume-stopped': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-export const initialize: Toolkit = (words, out, printError) => {
+export const initialize: Toolkit = async (words, out, printError) => {
   const refuse = (sentence: string): number => {
     printError(sentence);
     return exitFailed;
@@ -54,15 +58,18 @@ export const initialize: Toolkit = (words, out, printError) => {
       `ZooKeeper ${which} directory already exists at ${taken} (or use --force to force re-initialization)`,
     );
   }
+  await guardFolders(folders, values['assume-stopped'] === true);
   if (force) out.line('Force enabled, data/txnlog directories will be re-initialized');
-  for (const folder of folders) {
-    // Fails if a server is running there, which protects its data.
-    if (fs.existsSync(versionOf(folder))) lockFolder(versionOf(folder), printError);
+  // The locks keep a server from starting in the meantime.
+  using locks = new DisposableStack();
+  for (const folder of folders) fs.mkdirSync(versionOf(folder), { recursive: true });
+  for (const folder of new Set(folders.map((one) => fs.realpathSync(versionOf(one))))) {
+    locks.adopt(lockFolder(folder, printError, 'command'), (lock) => lock.release());
   }
   for (const folder of folders) {
-    fs.rmSync(versionOf(folder), { recursive: true, force: true });
+    for (const name of fs.readdirSync(versionOf(folder)).filter((one) => one !== lockName))
+      fs.rmSync(path.join(versionOf(folder), name), { recursive: true, force: true });
     fs.rmSync(path.join(folder, 'myid'), { force: true });
-    fs.mkdirSync(versionOf(folder), { recursive: true });
   }
   // Servers look for this file in the dataLogDir.
   fs.writeFileSync(path.join(folders.at(-1)!, 'initialize'), '');

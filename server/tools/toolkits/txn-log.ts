@@ -7,6 +7,7 @@ import { readLog } from '@/server/storage/blocking';
 import { withPrinted } from '../data/data-location';
 import { chopLog, repairLog } from '../data/log-copy';
 import { printLog } from '../data/log-print';
+import { guardLogCopy } from '../folder-guard';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 
 /** `zkTxnLogToolkit.sh` prints a transaction log, copies it with corrected checksums, or copies it up to a zxid. */
@@ -18,9 +19,11 @@ const usage = `usage: zkTxnLogToolkit.sh [-dhrvc] <txn_log_file_name> (-z <zxid>
  -r,--recover      Copy the log into <txn_log_file_name>.fixed, with checksums that match.
  -v,--verbose      With -r: print all transactions, too.
  -y,--yes          With -r: do not ask.
- -z,--zxid <arg>   With -c: the last transaction to keep, decimal or with 0x.`;
+ -z,--zxid <arg>   With -c: the last transaction to keep, decimal or with 0x.
+ --assume-stopped  With -r or -c: continue if it is unknown whether a server uses the folder.`;
 
 const flags = {
+  'assume-stopped': { type: 'boolean' },
   chop: { type: 'boolean', short: 'c' },
   dump: { type: 'boolean', short: 'd' },
   help: { type: 'boolean', short: 'h' },
@@ -56,6 +59,8 @@ export const txnLog: Toolkit = async (words, out, printError) => {
     printError(`File doesn't exist or not readable: ${file}`);
     return exitFailed;
   }
+  if (values.recover || (values.chop && values.zxid !== undefined))
+    await guardLogCopy(file, { out: null, isInPlace: false }, values['assume-stopped'] === true);
   if (values.chop && values.zxid !== undefined) {
     if (!/^(\d{1,19}|0x[0-9a-f]{1,16})$/i.test(values.zxid)) {
       printError(`-z ${values.zxid}: must be a zxid such as 0x5000001a3.`);

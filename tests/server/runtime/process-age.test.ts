@@ -34,11 +34,8 @@ test.each([
   },
 );
 
-test.each(['darwin', 'win32'])(
-  'on %s, assumes that the process wrote the file if its age is unknown',
-  (platform) => {
-    writtenBefore(day);
-    expect(isAsOldAs(7, file, platform, () => null)).toBe(true);
-    expect(isAsOldAs(7, file, platform, () => 'Access is denied.')).toBe(true);
-  },
-);
+test.each(['darwin', 'win32'])('on %s, does not guess if the age of the process is unknown', (platform) => {
+  writtenBefore(day);
+  expect(isAsOldAs(7, file, platform, () => null)).toBeNull();
+  expect(isAsOldAs(7, file, platform, () => 'Access is denied.')).toBeNull();
+});
