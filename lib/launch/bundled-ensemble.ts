@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost, type BundledMember } from '@/lib/config/bundled';
 import { type BundledServers, unusableFolderError, withStartupTimeout, singleFolder } from './bundled-server';
+import { refuseServersIn } from './servers-in-use';
 import { StartupError } from './startup-error';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
@@ -32,6 +33,8 @@ interface Started {
 
 /** Starts all members and waits until the ensemble serves. Throws a `StartupError` if it does not. */
 export async function startBundledEnsemble(options: EnsembleOptions): Promise<BundledServers> {
+  const folders = options.members.map((member) => memberFolder(options.dataDir, member));
+  await refuseServersIn([path.join(singleFolder(options.dataDir), 'data'), ...folders]);
   await migrateStandaloneData(options.dataDir, options.members, options.printLine);
   for (const member of options.members) prepare(options, member);
   const names = options.members.map(({ name, role }) => (role === 'observer' ? `${name} (observer)` : name));

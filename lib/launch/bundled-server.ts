@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
+import { refuseServersIn } from './servers-in-use';
 import { StartupError } from './startup-error';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
@@ -38,6 +39,7 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
   const folder = singleFolder(options.dataDir);
   const configFile = path.join(folder, 'zoo.cfg');
   const address = { host: bundledHost, port: options.port, dataDir: path.join(folder, 'data') };
+  await refuseServersIn([address.dataDir]);
   try {
     mkdirSync(folder, { recursive: true });
     const before = existsSync(configFile) ? readFileSync(configFile, 'utf8') : null;
