@@ -143,7 +143,8 @@ export const suites = {
     share: 5,
     files: {
       e2e: 'recovery snapshots',
-      interop: 'accidents advice damaged-data data-directory empty-data former-leader zk-data-logs',
+      interop:
+        'accidents advice damaged-data data-directory empty-data former-leader live-folders zk-data-logs',
       process: 'interrupted-files large-snapshot piped-files toolkits zk-data zk-data-verdicts',
     },
   },

@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { getLong } from '@/lib/base/ints';
 import { fileHeaderBytes, logsAfter } from '@/lib/protocol/txn';
@@ -7,6 +6,7 @@ import { headOf } from '@/server/source/data-files';
 import { loadSource } from '@/server/source/load';
 import { searchLog } from '@/server/source/log-search';
 import { SourceError, timeText, type LoadedSource, type ServerFiles } from '@/server/source/source';
+import { statOf } from '@/server/storage/blocking';
 import type { DataFile } from '@/server/storage/files';
 import { entryHeadBytes } from '@/server/storage/log-format';
 import { RecoverError } from './error';
@@ -104,7 +104,7 @@ class Search {
   private affords(zxid: bigint, files: readonly DataFile[]): boolean {
     const bytes = files.reduce((sum, file) => {
       // Most of a log can be preallocated space without blocks. Some file systems report no blocks.
-      const { size, blocks } = fs.statSync(file.path);
+      const { size, blocks } = statOf(file.path);
       return sum + Math.min(size, blocks * 512 || size);
     }, 0);
     if (!this.isLikely(zxid))
@@ -134,7 +134,7 @@ class Search {
     const { last, timeMs, hasNext } = log ? this.around(log, zxid) : { last: 0n, timeMs: 0n, hasNext: false };
     // A snapshot that is older than the transaction in its name was left by another history.
     if (last === zxid)
-      return fs.statSync(snapshot.path).mtimeMs < timeMs ? [{ zxid, snapshot, isLogged: true }] : [];
+      return statOf(snapshot.path).mtimeMs < timeMs ? [{ zxid, snapshot, isLogged: true }] : [];
     const isContinued = hasNext || this.files.logs.some((one) => one.zxid === zxid + 1n);
     return [...(isContinued ? [] : [{ zxid, snapshot }]), { zxid: last }];
   }

@@ -1,8 +1,8 @@
-import { statSync } from 'node:fs';
 import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { shortened, timeText, type LoadedSource, type Point } from '@/server/source/source';
+import { statOf } from '@/server/storage/blocking';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot, type NodeStore } from '@/server/tree/node-store';
 import { damageText, doubtText, otherMemberText } from './state';
@@ -96,7 +96,7 @@ function pointWarnings({ database, facts }: LoadedSource, found: Survey, point?:
     );
   const snapshot = found.files.snapshots.find((file) => path.basename(file.path) === facts.file);
   const isDated = facts.replayed > 0 || found.files.logs.some((log) => log.zxid <= zxid);
-  if (!isDated && snapshot !== undefined && statSync(snapshot.path).mtimeMs > point.timeMs)
+  if (!isDated && snapshot !== undefined && statOf(snapshot.path).mtimeMs > point.timeMs)
     warnings.push(doubt('undated', `${facts.file} may include deletions and ACL changes after ${asked}.`));
   return warnings;
 }

@@ -4,11 +4,12 @@ import path from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import type { FromSnapshot, SnapshotTask, SourceRequest } from '@/lib/snapshot/messages';
 import { serveTreeCopy } from '@/server/net/copy-server';
-import { findSource } from '@/server/source/find';
+import { findSource, placeOfSource } from '@/server/source/find';
 import { loadSource } from '@/server/source/load';
 import { SourceError, type LoadedSource, type Source } from '@/server/source/source';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
+import { holdData } from '@/server/tools/data/hold-data';
 import { serveFrozen } from './frozen-server';
 import { buildHistory } from './history';
 import { seedSandbox } from './sandbox';
@@ -68,6 +69,7 @@ function load(source: Source, { at, uploadedAs }: SourceRequest): Promise<Loaded
 }
 
 async function run(task: SnapshotTask): Promise<void> {
+  using _held = await holdData(placeOfSource(task.source.path, task.source));
   const source = await findSource(task.source.path, task.source);
   if (task.type === 'history') {
     if (source.kind === 'backup') throw new SourceError('A backup has no transactions.');

@@ -1,9 +1,9 @@
-import { statSync } from 'node:fs';
 import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { JuteError } from '@/lib/jute/error';
 import { zxidNone } from '@/lib/protocol/zxid';
 import type { Database } from '@/server/processors/database';
+import { statOf } from '@/server/storage/blocking';
 import type { SnapshotSink } from '@/server/storage/contract';
 import type { DataFile } from '@/server/storage/files';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
@@ -95,7 +95,7 @@ export function damageOf(error: SnapshotDamage): string {
 export async function loadBase(file: DataFile, hasDigests: boolean, options: LoadOptions): Promise<BaseTree> {
   const snapshot = withCompression(file);
   const load = new SnapshotLoad(file, hasDigests, options.onProgress);
-  const crcs = hasDigests ? options.crcHelper?.(snapshot, statSync(file.path).size) : null;
+  const crcs = hasDigests ? options.crcHelper?.(snapshot, statOf(file.path).size) : null;
   const end = load.restore.inBulk(crcs?.rows ?? (() => null));
   try {
     await readSnapshot(snapshot, load.sink, { pause: load.pause, beforeFinish: async () => end() });

@@ -1,9 +1,8 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import { logMagic, snapshotMagic } from '@/lib/protocol/txn';
-import { readAt } from '@/server/storage/blocking';
+import { listNames, readAt, statOf } from '@/server/storage/blocking';
 import type { DataFile } from '@/server/storage/files';
 import { snappyMagic } from '@/server/storage/snappy';
 import { SourceError } from './source';
@@ -35,10 +34,10 @@ export function headOf(file: string): Buffer {
 }
 
 /** A folder that cannot be read must not look like a lost one. */
-export function namesIn(folder: string): string[] {
+export function namesIn(folder: string): readonly string[] {
   return reading(folder, () => {
     try {
-      return fs.readdirSync(folder);
+      return listNames(folder);
     } catch (error) {
       if (/^(ENOENT|ENOTDIR)$/.test((error as NodeJS.ErrnoException).code ?? '')) return [];
       throw error;
@@ -133,7 +132,7 @@ function foundFile(folder: string, name: string): FoundFile[] {
 /** Returns null for a folder, and for a file that a running server has just purged. */
 function formatOrNull(file: Pick<FoundFile, 'path' | 'kind'>): FoundFile['format'] | null {
   try {
-    return fs.statSync(file.path).isFile() ? formatOf(headOf(file.path), magicOf(file)) : null;
+    return statOf(file.path).isFile() ? formatOf(headOf(file.path), magicOf(file)) : null;
   } catch (error) {
     const { code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     return code === 'ENOENT' ? null : 'unknown';

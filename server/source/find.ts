@@ -6,10 +6,11 @@ import { logMagic, snapshotMagic } from '@/lib/protocol/txn';
 import { zxidNone } from '@/lib/protocol/zxid';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { findDataFolder } from '@/server/config/data-folder';
-import type { DataFile, SnapshotFile } from '@/server/storage/files';
+import type { DataFile, Folders, SnapshotFile } from '@/server/storage/files';
 import { beginsWith, headOf, inflated, isSnappy, isTar, reading } from './data-files';
 import { folderSource, logsFor, type WantedPoint } from './folder-source';
 import { firstEntryOf } from './logs';
+import { placesOf, type GivenFolders } from './places';
 import { SourceError, type Source } from './source';
 
 export { headOf };
@@ -41,10 +42,18 @@ export function zooCfgText(file: string): string | null {
   }
 }
 
-function configuredSource(text: string, { logDir, at }: FindOptions): Source {
+function configuredFolders(text: string, logDir: string | undefined): GivenFolders {
   const dataDir = findDataFolder(text, 'dataDir')!.path;
-  const dataLogDir = logDir ?? findDataFolder(text, 'dataLogDir')?.path;
-  return folderSource({ dataDir, dataLogDir, isConfigured: true }, at);
+  return { dataDir, dataLogDir: logDir ?? findDataFolder(text, 'dataLogDir')?.path, isConfigured: true };
+}
+
+/** The server's folders that `findSource` would read, or `given` itself if it is any other file. */
+export function placeOfSource(given: string, { logDir, uploadedAs }: FindOptions): Folders | string {
+  if (fs.existsSync(given) && fs.statSync(given).isDirectory())
+    return placesOf({ dataDir: given, dataLogDir: logDir });
+  const config = uploadedAs === undefined ? zooCfgText(given) : null;
+  if (config !== null) return placesOf(configuredFolders(config, logDir));
+  return logDir === undefined ? given : placesOf({ dataDir: logDir, dataLogDir: logDir });
 }
 
 /** A member that was just synced or built has no log yet, but users who open a folder expect the logs that they name. */
@@ -82,7 +91,7 @@ export async function findSource(given: string, options: FindOptions = {}): Prom
   }
   if (await isBackup([content])) return { kind: 'backup', path: given };
   const config = uploadedAs === undefined ? zooCfgText(given) : null;
-  if (config !== null) return withLogs(configuredSource(config, options), options);
+  if (config !== null) return withLogs(folderSource(configuredFolders(config, logDir), at), options);
   const isArchive = isTar(content) || beginsWith(content, logMagic) || head.toString('latin1', 0, 2) === 'PK';
   const hint = stat.size === 0 ? ' It is empty.' : isArchive ? ' It is an archive: unpack it first.' : '';
   throw new SourceError(

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { statOf } from '@/server/storage/blocking';
 import { logFileName, snapshotFileName, type DataFile, type Folders } from '@/server/storage/files';
 import { isLoadable, reading, type FoundFile } from './data-files';
 import { conflictText, isInPlace, layoutOf, neededPacked, type Layout } from './layout';
@@ -23,7 +24,7 @@ function packedText(file: FoundFile): string {
 
 function zxidAt({ snapshots }: Layout, at: WantedPoint | undefined): bigint | undefined {
   if (at === undefined || 'zxid' in at) return at && BigInt(at.zxid);
-  return snapshots.findLast((file) => fs.statSync(file.path).mtimeMs <= at.timeMs)?.zxid ?? 0n;
+  return snapshots.findLast((file) => statOf(file.path).mtimeMs <= at.timeMs)?.zxid ?? 0n;
 }
 
 function refusalOf(layout: Layout, at: WantedPoint | undefined): string | undefined {

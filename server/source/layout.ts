@@ -3,6 +3,7 @@ import path from 'node:path';
 import { groupBy } from '@/lib/base/group-by';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import { fileHeaderBytes, logsAfter, txnHeaderBytes } from '@/lib/protocol/txn';
+import { statOf } from '@/server/storage/blocking';
 import { entryHeadBytes } from '@/server/storage/log-format';
 import { byZxid, dataFilesIn, headOf, inflated, isLoadable, type FoundFile } from './data-files';
 import { searchLog } from './log-search';
@@ -38,7 +39,7 @@ const ofKind = (files: readonly FoundFile[], kind: FoundFile['kind']): FoundFile
 /** Every server writes snapshot.0 when it starts empty. */
 const hasData = ({ zxid, format }: FoundFile): boolean => zxid !== 0n && format !== 'blank';
 
-const sizeOf = (file: FoundFile): number => fs.statSync(file.path).size;
+const sizeOf = (file: FoundFile): number => statOf(file.path).size;
 
 /** The session, zxid and time of a log's first transaction. Null if it has none, or cannot be read as it is. */
 function firstHeader(log: FoundFile): Buffer | null {

@@ -1,7 +1,7 @@
-import { statSync } from 'node:fs';
 import path from 'node:path';
 import { isDamage, type SourceNote } from '@/lib/api/snapshots';
 import { formatZxid, zxidCounter } from '@/lib/protocol/zxid';
+import { statOf } from '@/server/storage/blocking';
 import type { DataFile } from '@/server/storage/files';
 import { loadFirstReadable, snapshotsForState } from '@/server/storage/loader';
 import type { SnapshotDamage } from '@/server/storage/snapshot-reader';
@@ -140,7 +140,7 @@ class Loader {
     if (isEndKnown || (replayed.next === 'end' && logs.length > 0)) return true;
     // A snapshot is complete before the next one begins, and when its file was last written.
     const isFollowed = snapshots.some((later) => later.zxid > file.zxid && later.zxid <= zxid);
-    return isFollowed || (replayed.count > 0 && statSync(file.path).mtimeMs < replayed.timeMs);
+    return isFollowed || (replayed.count > 0 && statOf(file.path).mtimeMs < replayed.timeMs);
   }
 
   async latest(): Promise<LoadedSource> {
@@ -149,7 +149,7 @@ class Loader {
     if (this.options.isStrict === true) throw await this.unreachable('its end');
     this.skipped.clear();
     // A crash leaves an empty snapshot, so the largest is likely to have the most.
-    const bytesOf = (file: DataFile): number => statSync(file.path).size;
+    const bytesOf = (file: DataFile): number => statOf(file.path).size;
     const file = this.files.snapshots.reduce((best, one) => (bytesOf(one) >= bytesOf(best) ? one : best));
     const [base, note] = await salvageBase(file, this.options);
     const again = async (): Promise<BaseTree> => (await salvageBase(file, this.options))[0];
@@ -199,7 +199,7 @@ class Loader {
     const zxid = lastZxidAt(logs, timeMs);
     if (zxid === null) return this.lasting(await this.snapshotAt(timeMs, snapshots), timeMs);
     // After a gap, a snapshot has the state from when it was written until the next transaction.
-    const later = snapshots.filter((file) => file.zxid > zxid && statSync(file.path).mtimeMs <= timeMs);
+    const later = snapshots.filter((file) => file.zxid > zxid && statOf(file.path).mtimeMs <= timeMs);
     const loaded = await this.lasting(await this.upTo(zxid), timeMs);
     return loaded ?? this.lasting(await this.snapshotAt(timeMs, later), timeMs);
   }

@@ -2,10 +2,14 @@ import fs from 'node:fs';
 import { diskError } from './errors';
 import { FileWindow, type FileWork } from './file-window';
 import { logsAmong, snapshotsAmong, type DataFile, type SnapshotFile } from './files';
+import { heldFile, heldNames, heldPart, type HeldFile } from './held-files';
 import { LogWalk } from './loader';
 import { logReading, type EntryVisitor, type LogEnd } from './log-reader';
 
-/** Reads data folders with calls that block. They are for the offline tools and the start, never for a server that serves. */
+/**
+ * Reads data folders with calls that block. They are for the offline tools and the start, never for a server that serves.
+ * They respect `held-files.ts`.
+ */
 
 function attempt<Result>(what: string, file: string, call: () => Result): Result {
   try {
@@ -15,7 +19,23 @@ function attempt<Result>(what: string, file: string, call: () => Result): Result
   }
 }
 
-const namesIn = (folder: string): string[] => attempt('Listing', folder, () => fs.readdirSync(folder));
+/** Throws the system's error, as do `statOf` and `readAt`. */
+export const listNames = (folder: string): readonly string[] => heldNames(folder) ?? fs.readdirSync(folder);
+
+export const statOf = (file: string): fs.Stats => heldFile(file)?.stats ?? fs.statSync(file);
+
+const namesIn = (folder: string): readonly string[] => attempt('Listing', folder, () => listNames(folder));
+
+function readInto(
+  fd: number,
+  held: HeldFile | undefined,
+  target: Buffer,
+  at: number,
+  position: number,
+): number {
+  const read = fs.readSync(fd, target, at, target.length - at, position);
+  return held === undefined ? read : heldPart(held, target, at, position, read);
+}
 
 /** Lists the logs, oldest first. */
 export const listLogs = (logDir: string): DataFile[] => logsAmong(logDir, namesIn(logDir));
@@ -23,36 +43,41 @@ export const listLogs = (logDir: string): DataFile[] => logsAmong(logDir, namesI
 /** Lists the snapshots, oldest first. */
 export const listSnapshots = (snapDir: string): SnapshotFile[] => snapshotsAmong(snapDir, namesIn(snapDir));
 
-/** Fills `target` from `position`, and returns the number of bytes. Throws the system's error. */
+/** Fills `target` from `position`, and returns the number of bytes. */
 export function readAt(file: string, target: Buffer, position: number): number {
-  const fd = fs.openSync(file, 'r');
+  const held = heldFile(file);
+  const fd = held?.fd ?? fs.openSync(file, 'r');
   try {
-    return fs.readSync(fd, target, 0, target.length, position);
+    return readInto(fd, held, target, 0, position);
   } finally {
-    fs.closeSync(fd);
+    if (held === undefined) fs.closeSync(fd);
   }
 }
 
 export class BlockingFile {
+  private readonly held: HeldFile | undefined;
   private readonly fd: number;
 
   constructor(private readonly file: string) {
-    this.fd = attempt('Opening', file, () => fs.openSync(file, 'r'));
+    this.held = heldFile(file);
+    this.fd = this.held?.fd ?? attempt('Opening', file, () => fs.openSync(file, 'r'));
+  }
+
+  private size(): number {
+    return (this.held?.stats ?? fs.fstatSync(this.fd)).size;
   }
 
   window(windowBytes: number): FileWindow {
-    return new FileWindow(this.file, windowBytes, fs.fstatSync(this.fd).size);
+    return new FileWindow(this.file, windowBytes, this.size());
   }
 
   run<Result>(work: FileWork<Result>): Result {
-    const { fd, file } = this;
+    const { fd, held, file } = this;
     for (let step = work.next(0); ;) {
       if (step.done) return step.value;
       const call = step.value;
       const count = attempt('Reading', file, () =>
-        call === 'size'
-          ? fs.fstatSync(fd).size
-          : fs.readSync(fd, call.target, call.at, call.target.length - call.at, call.position),
+        call === 'size' ? this.size() : readInto(fd, held, call.target, call.at, call.position),
       );
       step = work.next(count);
     }
@@ -64,7 +89,7 @@ export class BlockingFile {
   }
 
   close(): void {
-    fs.closeSync(this.fd);
+    if (this.held === undefined) fs.closeSync(this.fd);
   }
 }
 

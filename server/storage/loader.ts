@@ -1,10 +1,11 @@
 import { JuteError } from '@/lib/jute/error';
 import { logsAfter } from '@/lib/protocol/txn';
 import type { Replayable } from './contract';
-import { systemDisk, type Disk } from './disk';
+import type { Disk } from './disk';
 import { StorageError } from './errors';
 import { readFile, type FileWork } from './file-window';
 import type { DataFile } from './files';
+import { heldDisk } from './held-files';
 import { Jumps, type Jump } from './jumps';
 import { entryStart } from './log-format';
 import { logReading, type LogEnd } from './log-reader';
@@ -171,6 +172,6 @@ export async function replayLogs(state: Replayable, options: ReplayOptions): Pro
     return true;
   };
   const walk = new LogWalk(options.logs, options.from, { ...options, onTxn });
-  await walk.runOn(options.disk ?? systemDisk);
+  await walk.runOn(options.disk ?? heldDisk);
   return { zxid: walk.last, txnCount, jumps };
 }

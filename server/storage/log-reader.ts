@@ -1,8 +1,9 @@
 import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { adler32 } from './adler32';
 import type { Disk } from './disk';
-import { StorageError } from './errors';
+import { recoveryAdvice, StorageError } from './errors';
 import { FileWindow, readFile, type FileWork } from './file-window';
+import { heldFile } from './held-files';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './log-format';
 
 /**
@@ -53,7 +54,8 @@ export function readLogOn(disk: Disk, file: string, visit: EntryVisitor, isNewes
   return readFile(disk, file, logReading(file, visit, isNewest));
 }
 
-export function* logReading(file: string, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
+export function* logReading(file: string, visit: EntryVisitor, isLast: boolean): FileWork<LogEnd> {
+  const isNewest = isLast && heldFile(file)?.isAppended !== true;
   const window = new FileWindow(file, windowBytes, yield 'size');
   const header = yield* readHeader(window, isNewest);
   if (header === 'whole') return yield* readGrowingEntries(window, visit, isNewest);
@@ -99,17 +101,21 @@ class DamagedEntry extends StorageError {
 }
 
 /**
- * Tools also read the log of a running server. An entry that it appends between two reads looks like damage, so an entry
- * of the newest file counts as damaged only if a second reading agrees.
+ * A log that is not held, such as a recorder's, may grow between two reads, which looks like damage. Damage is reported
+ * only for bytes behind the entry, and a writer appends in order. So the second reading has the entry's whole head, the
+ * third has the whole entry, and only that one counts.
  */
 function* readGrowingEntries(window: FileWindow, visit: EntryVisitor, isNewest: boolean): FileWork<LogEnd> {
   const progress: Progress = { entries: 0, repeats: 0, newest: null };
   let rereadAt = -1;
+  let readings = 0;
   for (let at = fileHeaderBytes; ; at = 0)
     try {
       return yield* readEntries(window, at, progress, visit, isNewest);
     } catch (error) {
-      if (!isNewest || !(error instanceof DamagedEntry) || error.offset === rereadAt) throw error;
+      if (!isNewest || !(error instanceof DamagedEntry)) throw error;
+      readings = error.offset === rereadAt ? readings + 1 : 1;
+      if (readings === 3) throw error;
       rereadAt = error.offset;
       yield* window.seek(rereadAt, entryHeadBytes);
     }
@@ -245,9 +251,10 @@ function* hasCorruptLength(window: FileWindow, offset: number): FileWork<boolean
 
 const wrongChecksum = 'its checksum does not match its bytes';
 
+/** It advises no command that cuts the file: a server may append acknowledged writes before someone runs it. */
 function damage(file: string, offset: number, what: string): StorageError {
   const error = new DamagedEntry(
-    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A member can get the data from the others (docs/operate/recovery.md). To discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
+    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. A server that still runs has the data in memory, so back it up before you stop it. A member can get the data from the others. ${recoveryAdvice}`,
     { exception: what === wrongChecksum ? 'IOException: CRC check failed' : undefined },
   );
   return Object.assign(error, { offset });

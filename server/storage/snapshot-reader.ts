@@ -7,9 +7,10 @@ import { JuteReader } from '@/lib/jute/reader';
 import { aclList, statPersistedBytes } from '@/lib/protocol/data';
 import { adler32 } from './adler32';
 import type { PreparedRows, SnapshotSink } from './contract';
-import { systemDisk, type Disk } from './disk';
+import type { Disk } from './disk';
 import { diskError, StorageError } from './errors';
 import type { SnapshotFile } from './files';
+import { heldDisk } from './held-files';
 import { snappyChunks } from './snappy';
 import { gunzipUntilDamage } from './snapshot-compression';
 import { digestVersion, endMark, sealBytes, snapshotHeader } from './snapshot-format';
@@ -96,7 +97,7 @@ export interface SnapshotReadOptions {
 /** Each chunk is valid until the next one is requested. The following one is read meanwhile. */
 async function* fileChunks(
   path: string,
-  { disk = systemDisk, pause }: SnapshotReadOptions,
+  { disk = heldDisk, pause }: SnapshotReadOptions,
 ): AsyncGenerator<Buffer> {
   const file = await disk.open(path, 'read');
   let reading = Promise.resolve(0);

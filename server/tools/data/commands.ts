@@ -66,9 +66,12 @@ export function zkDataCommands(bundle: URL): Command {
     .action(async (files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
       onlyPrints();
       const shape = { isJson: options.json === true, from: options.from ?? 0n, to: options.to ?? zxidMax };
-      for (const file of files.flatMap(logFiles))
-        await withPrinted(file, ({ path: log, named }) => {
-          if (!printLog(log, shape, out, (text) => printError(named(text)))) process.exitCode = exitFailed;
+      // A wrong name is reported before anything is printed.
+      files.forEach(logFiles);
+      for (const file of files)
+        await withPrinted(file, ({ path: place, named }) => {
+          for (const log of logFiles(place))
+            if (!printLog(log, shape, out, (text) => printError(named(text)))) process.exitCode = exitFailed;
         });
     });
   zkData

@@ -7,6 +7,7 @@ import { findDataFolder } from '@/server/config/data-folder';
 import { isStream } from '@/lib/command/file-names';
 import { inputNameOf, readInputText, withInput, type InputFile } from '@/lib/command/input-file';
 import { withCompression } from '@/server/source/find';
+import { holdData } from './hold-data';
 
 export interface DataLocation extends Folders {
   /** The folder that contains myid. */
@@ -52,11 +53,15 @@ export function dataLocationOf(given: string, logGiven?: string): DataLocation {
   return { snapDir, logDir, dataDir: path.dirname(path.resolve(snapDir)) };
 }
 
-/** Passes a log, a snapshot or a folder to a reader that only prints. */
-export const withPrinted = <Result>(
+/** Passes a log, a snapshot or a folder to a reader that only prints, and holds it meanwhile. */
+export async function withPrinted<Result>(
   given: string,
   use: (input: InputFile) => Result | Promise<Result>,
-): Promise<Result> => withInput(given, use, { isBlocking: true });
+): Promise<Result> {
+  const folder = versionFolder(given);
+  using _held = await holdData(fs.existsSync(folder) ? { snapDir: folder, logDir: folder } : given);
+  return await withInput(given, use, { isBlocking: true });
+}
 
 /** Returns the given file, or all logs of the given folder, oldest first. */
 export function logFiles(given: string): string[] {

@@ -7,6 +7,7 @@ import type { Database } from '@/server/processors/database';
 import { column, rootSlot } from '@/server/tree/node-store';
 import type { ComparedTree, NodeRecord } from './compare';
 import { initialDatabase, snapshotDatabase } from './empty-database';
+import { holdData } from './hold-data';
 
 /** Loads a data directory's tree as a server would at startup, without changing any file. */
 
@@ -16,6 +17,7 @@ export async function directoryDatabase(
   upTo: bigint,
   warn: (sentence: string) => void,
 ): Promise<Database> {
+  using _held = await holdData(folders);
   const snapshots = listSnapshots(folders.snapDir);
   let database = await loadFirstReadable(
     snapshotsForState(snapshots, upTo),

@@ -12,6 +12,7 @@ import { loadFirstReadable, snapshotsForHistory } from '@/server/storage/loader'
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { initialDatabase, snapshotDatabase } from './empty-database';
+import { holdData } from './hold-data';
 import type { LineOutput } from '@/lib/command/output';
 import type { DataLocation } from './data-location';
 import type { Touch } from '@/server/tree/touched';
@@ -109,6 +110,7 @@ export async function printHistory(
   out: LineOutput,
   printError: PrintError,
 ): Promise<boolean> {
+  using _held = await holdData(location);
   const skipped = skippedLogsIn(location);
   if (skipped !== null) printError(skipped);
   const database = await oldestTree(location, printError);

@@ -13,6 +13,7 @@ import { StorageError } from '@/server/storage/errors';
 import { lockFolder } from '@/server/storage/lock';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/server/storage/log-format';
 import type { LineOutput } from '@/lib/command/output';
+import { holdData } from './hold-data';
 
 /**
  * `zkData repair` copies a log with corrected checksums (Apache's TxnLogToolkit -r). `zkData chop` copies it up to a
@@ -126,7 +127,7 @@ async function copy(
       );
     if (fs.existsSync(kept))
       throw new StorageError(`${kept} already exists, and ${file} would be renamed to it; move it away.`);
-  }
+  } else held.use(await holdData(file));
   const mode = isInPlace ? fs.statSync(file).mode & 0o666 : 0o666;
   const into = new OutputFile(options.out ?? `${file}.${suffix}`, { mode, ifExists: 'move it away' });
   const out = into.messages(usual);

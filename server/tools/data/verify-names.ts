@@ -64,14 +64,10 @@ export function checkLeftovers(folder: string, report: Report): void {
   for (const name of fs.readdirSync(folder)) {
     const file = path.join(folder, name);
     if (/^\.snapshot\.[0-9a-f]+\.unfinished$/.test(name) || /\.tmp$/.test(name))
-      report('note', `${file} was being written when a server ended; it is not read.`);
+      report('note', `${file} is being written, or was when a server ended; it is not read.`);
     else if (name.startsWith('torn.log.'))
       report('note', `${file} was cut off the end of a log at startup, and is kept for inspection.`);
-    else if (name === 'zoodeck.lock')
-      report(
-        'note',
-        `${file}: a server is running here, or was killed; files that it is writing may look truncated.`,
-      );
+    else if (name === 'zoodeck.lock') report('note', `${file}: a server is running here, or was killed.`);
     else if (
       /^(log|snapshot)\./.test(name) &&
       !/^(log\.[0-9a-f]{1,16}|snapshot\.[0-9a-f]{1,16}(\.gz|\.snappy)?)$/i.test(name)

@@ -12,6 +12,7 @@ import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
 import { emptyDatabase, initialDatabase, snapshotDatabase } from './empty-database';
 import type { DataLocation } from './data-location';
+import { holdData } from './hold-data';
 import { checkNames } from './verify-names';
 import type { Level } from './verify-names';
 
@@ -48,6 +49,12 @@ export async function verify(
   found: (finding: VerifyFinding) => void,
 ): Promise<Verified> {
   const report: Report = (level, message) => found({ level, message });
+  using held = await holdData(location);
+  if (held.unfinishedSnapshot !== null)
+    report(
+      'note',
+      `${held.unfinishedSnapshot} is not checked: the server is still writing it, or its last transactions.`,
+    );
   const snapshots = listSnapshots(location.snapDir);
   const logs = listLogs(location.logDir);
   const digests = new Map<bigint, SnapshotDigest>();
@@ -68,6 +75,11 @@ export async function verify(
       `${location.snapDir} holds no snapshot, but ${location.logDir} holds transactions: the server can start only with snapshot.trust.empty=true.`,
     );
   }
+  if (snapshots.length === 0 && transactions === 0)
+    report(
+      'error',
+      `${location.snapDir} holds no snapshot, and no log has a transaction: nothing was checked.`,
+    );
   checkNames(location, epochOf(zxid), report);
   return { snapshots: snapshots.length, logs: logs.length, transactions, zxid, digest: check.digest() };
 }

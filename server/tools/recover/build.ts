@@ -3,12 +3,15 @@ import type { Command } from 'commander';
 import { refuseDash } from '@/lib/command/file-names';
 import { withInput, type InputFile } from '@/lib/command/input-file';
 import { onInterrupt } from '@/lib/command/interrupt';
+import { spanFileName } from '@/lib/data/history/spans';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build } from '@/server/recover/build';
 import { RecoverError } from '@/server/recover/error';
 import { namesIn } from '@/server/runtime/proc-files';
+import { placeOfSource } from '@/server/source/find';
 import type { CrcHelper } from '@/server/storage/snapshot-reader';
 import type { CommandShell } from '../data/backup-commands';
+import { holdData } from '../data/hold-data';
 import { counted, Progress } from '../data/progress';
 import { refusalFor } from '../folder-guard';
 import { epochFrom, membersOf, pointOf } from './build-options';
@@ -34,6 +37,13 @@ function refuseOutInUse(out: string, ids: readonly number[]): void {
   if (refusal !== null) throw new RecoverError('out', refusal);
 }
 
+/** A recorder lists its own files, and `build` starts again if it has removed one. */
+async function holdSource(source: string, { logDir }: BuildGiven): Promise<Disposable | null> {
+  const place = placeOfSource(source, { logDir });
+  const isRecorder = typeof place !== 'string' && namesIn(place.logDir).includes(spanFileName);
+  return isRecorder ? null : await holdData(place);
+}
+
 async function runBuild(
   { path: source, name, named }: InputFile,
   given: BuildGiven,
@@ -49,6 +59,7 @@ async function runBuild(
   try {
     const members = membersOf(source, given);
     if (given.out && !given.dryRun) refuseOutInUse(given.out, members.ids);
+    using _held = await holdSource(source, given);
     const result = await build({
       source,
       logDir: given.logDir,

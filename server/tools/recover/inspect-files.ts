@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { JuteError } from '@/lib/jute/error';
 import { statPersistedBytes } from '@/lib/protocol/data';
@@ -11,7 +10,7 @@ import type { SnapshotSink } from '@/server/storage/contract';
 import { StorageError } from '@/server/storage/errors';
 import type { DataFile } from '@/server/storage/files';
 import { entryHeadBytes, entryMarker } from '@/server/storage/log-format';
-import { readAt, readLog } from '@/server/storage/blocking';
+import { readAt, readLog, statOf } from '@/server/storage/blocking';
 import { endMark } from '@/server/storage/snapshot-format';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
@@ -102,7 +101,7 @@ export class FileCheck {
   }
 
   private hasBudgetFor(file: DataFile): boolean {
-    this.oldBytes += fs.statSync(file.path).size;
+    this.oldBytes += statOf(file.path).size;
     if (this.oldBytes > oldBytesMax) this.unreadCount += 1;
     return this.oldBytes <= oldBytesMax;
   }
@@ -120,7 +119,7 @@ export class FileCheck {
       reader.offset += bytes + 8 + statPersistedBytes;
       if (bytes > largest.bytes) largest = { ...largest, bytes, what: `the value of ${shortened(znode)}` };
     };
-    if (fs.statSync(file.path).size === 0) return 'is empty';
+    if (statOf(file.path).size === 0) return 'is empty';
     try {
       await readSnapshot(withCompression(file), { node, session() {}, acl() {}, digest() {}, finish() {} });
       return largest;
@@ -221,7 +220,7 @@ export class FileCheck {
     const stopsZoodeck = isZoodeckReading && state === 'damaged';
     const age = isApacheReading ? '' : ' A later snapshot has its transactions.';
     if (!hasHeader(log.path)) {
-      const { size } = fs.statSync(log.path);
+      const { size } = statOf(log.path);
       const content = state === 'whole' ? 'holds no transactions' : 'is not empty';
       const message = `The log ${log.path} (${counted(size, 'byte')}) has no header and ${content}.${age}`;
       // Apache deletes an empty newest log from 3.9.3.
@@ -269,7 +268,7 @@ export class FileCheck {
 /** Apache checks the last bytes of an uncompressed snapshot before it reads anything else. */
 function hasEndMark(file: DataFile): boolean {
   if (withCompression(file).compression !== 'none') return true;
-  return bytesAt(file.path, fs.statSync(file.path).size - endMark.length, endMark.length).equals(endMark);
+  return bytesAt(file.path, statOf(file.path).size - endMark.length, endMark.length).equals(endMark);
 }
 
 function hasHeader(file: string): boolean {

@@ -9,10 +9,13 @@ import { earlierTreeText, findEarlierTrees } from '@/server/recover/earlier-tree
 import { namesIn } from '@/server/source/data-files';
 import { layoutOf, type Layout } from '@/server/source/layout';
 import { membersIn } from '@/server/source/members';
+import { placesOf } from '@/server/source/places';
 import type { LoadedSource } from '@/server/source/source';
+import { statOf } from '@/server/storage/blocking';
 import { lockName } from '@/server/storage/files';
 import { specialPaths, type DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
+import { holdData } from '../data/hold-data';
 import { checkLeftovers } from '../data/verify-names';
 import { accessFindings, deniedIn } from './inspect-access';
 import { loadFolder } from './inspect-data';
@@ -140,7 +143,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
   const myid = checkMyid(files, check);
   const home = path.dirname(files.snapDir);
   const isRecorder = path.basename(home) === 'tree' && fs.existsSync(path.join(home, '..', 'changes'));
-  checkSpace(files, check.base === null ? 0 : fs.statSync(check.base.path).size, check);
+  checkSpace(files, check.base === null ? 0 : statOf(check.base.path).size, check);
   const others = folderNotes(files, settings, check);
   if (isRecorder && namesIn(earlierSpansFolder(home)).length > 0)
     notes.push(
@@ -214,6 +217,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
 }
 
 async function inspectLayout(folder: string, settings: MemberSettings): Promise<MemberReport> {
+  using held = await holdData(placesOf(settings));
   const layout = layoutOf(settings);
   const before = folderState(layout);
   const report = await withUnpacked(layout, async ({ snapshots, logs, original }) => {
@@ -223,7 +227,7 @@ async function inspectLayout(folder: string, settings: MemberSettings): Promise<
   });
   const use = folderUse([layout.snapDir, layout.logDir]);
   const writer = usersOf(use)[0]?.pid ?? null;
-  if (use.state !== 'used' && folderState(layout) === before) {
+  if (use.state !== 'used' && held.isUsed !== true && folderState(layout) === before) {
     if (use.state === 'free') return report;
     return { ...report, notes: [`${doubtText(use.doubt)} Check that none does.`, ...report.notes] };
   }
@@ -231,7 +235,7 @@ async function inspectLayout(folder: string, settings: MemberSettings): Promise<
     use.state === 'used'
       ? `${writer === null ? 'A process' : `Process ${writer}`} is using the folder`
       : 'Files changed while they were read';
-  const note = `${sign}, so the member is still running, and files may look cut off. Stop it before you change the folder.`;
+  const note = `${sign}, so the member is still running. Stop it before you change the folder.`;
   return { ...report, isRunning: true, notes: [note, ...report.notes] };
 }
 

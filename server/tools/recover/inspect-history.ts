@@ -1,10 +1,10 @@
-import fs from 'node:fs';
 import { JuteError } from '@/lib/jute/error';
 import { ops } from '@/lib/protocol/ops';
 import { epochOf, formatZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { latest, type Survey } from '@/server/recover/survey';
 import { searchLog } from '@/server/source/log-search';
 import { findUncertainEnds } from '@/server/source/uncertain-ends';
+import { statOf } from '@/server/storage/blocking';
 import type { DataFile } from '@/server/storage/files';
 import type { DataTree } from '@/server/tree/data-tree';
 import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
@@ -78,7 +78,7 @@ function scanLogs(logs: readonly DataFile[], lastZxid: bigint): { scans: LogScan
     if (endsEpoch && (epochs += 1) > epochsMax) break;
     const needsChange = bytes < searchBytesMax && scans.every(({ lastChange }) => lastChange === 0n);
     if (endsEpoch || needsChange) {
-      bytes += fs.statSync(log.path).size;
+      bytes += statOf(log.path).size;
       scans.unshift(new LogScan(log, lastZxid));
       runs.push(...scans[0]!.runs);
     } else runs.push({ from: log.zxid, to: log.zxid });

@@ -151,7 +151,7 @@ function byteCountOf(text: string): number {
   return count;
 }
 
-export function addInspect(recover: Command, { out }: CommandShell): void {
+export function addInspect(recover: Command, { out, markFailed }: CommandShell): void {
   recover
     .command('inspect')
     .description("check stopped members' data folders, and name the newest data and the next step")
@@ -170,5 +170,7 @@ export function addInspect(recover: Command, { out }: CommandShell): void {
       const inspection = await inspect(given, options);
       for (const line of options.json ? [JSON.stringify(inspection)] : inspectionLines(inspection))
         out.line(line);
+      // Damage is a finding, but a wrong path must not pass.
+      if (inspection.members.every((member) => hasFault(member, 'noData'))) markFailed();
     });
 }

@@ -236,6 +236,8 @@ export async function verifyMembers(given: string, options: VerifyOptions): Prom
     problems.push(error.message);
   }
   problems.push(...against.flatMap(inclusionProblem));
+  if (stopped.length > 0 && stopped.every((member) => hasFault(member, 'noData')))
+    problems.push('No folder of --against has data, so nothing was compared with it. Check the paths.');
   const hasHidden = trees.unreadCount > 0 && serving.length > 1;
   const digest = hasHidden ? await compareDigests(serving, keys) : null;
   if (digest?.isSame === false) problems.push(`The digests of the whole trees differ at ${digest.zxid}.`);

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adler32 } from '@/server/storage/adler32';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/server/storage/log-format';
@@ -35,7 +36,18 @@ test.each([[[3]], [[3, 4, 5]]])('the entries %j, appended during a reading, are 
   expect(new Set(results)).toEqual(new Set(['1,2', [1, 2, ...added].join()]));
 });
 
-test('damage that a second reading also finds is reported', () => {
+test('entries that arrive in any pieces between the reads are not damage', async () => {
+  const whole = logOf(1, 2, 3, 4);
+  const pieces = fc.array(fc.constantFrom(0, 0, 0, 0, 0, 3, 20, 60), { minLength: 30, maxLength: 30 });
+  const property = fc.property(pieces, (sizes) => {
+    let written = logHeader().length;
+    const zxids = zxidsIn((read) => Buffer.concat([whole.subarray(0, (written += sizes[read] ?? 0))], 9_000));
+    expect(zxids).toEqual([1, 2, 3, 4].slice(0, zxids.length));
+  });
+  await fc.assert(property, { numRuns: 500 });
+});
+
+test('damage that every reading finds is reported', () => {
   const log = logOf(1, 2, 3);
   log[logHeader().length + entryOf(1).length + 20]! ^= 1;
   expect(() => zxidsIn(() => log)).toThrow('its checksum does not match');
