@@ -12,7 +12,7 @@ import type { Log } from './runtime/log';
 import { openProcessLog, type ProcessLog } from './runtime/process-log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { FailureInjector } from './node/failure-injector';
-import { refuseStartInUse } from './tools/folder-guard';
+import { refuseStartInUse } from './tools/folder-refusal';
 import { portFailureLines } from './tools/port-failure';
 
 /**

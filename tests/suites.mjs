@@ -245,7 +245,7 @@ export const suites = {
     about: '`npm start`, signals and systemd',
     share: 4,
     needs: ['systemd', 'cCompiler', 'root'],
-    files: { process: 'ipv6 linux signals staged-faults start supervisor systemd' },
+    files: { process: 'folder-in-use ipv6 linux server-stop signals staged-faults start supervisor systemd' },
   },
   packaging: {
     about: '`npm run dev`, installation from git, releases, Node versions and the workflows',

@@ -35,7 +35,7 @@ const bundles = {
   'recorder/archive': 'server/recorder/archive-main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'snapshot/main': 'server/snapshot/main.ts',
-  'server/folder-guard': 'server/tools/folder-guard.ts',
+  'server/folder-refusal': 'server/tools/folder-refusal.ts',
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
   'server/zk-data': 'server/tools/zk-data.ts',
   'server/zk-rolling': 'server/tools/zk-rolling.ts',

@@ -118,6 +118,12 @@ function holderOf(owner: Owner | null, file: string): LockHolder | null {
 /** Returns null if the folder has no lock, or a stale one. */
 export function lockHolder(folder: string): LockHolder | null {
   const file = path.join(folder, lockName);
+  try {
+    fs.accessSync(file, fs.constants.R_OK);
+  } catch (error) {
+    const isDenied = (error as NodeJS.ErrnoException).code === 'EACCES';
+    return isDenied ? { state: 'unknown', doubt: `this user may not read ${file}` } : null;
+  }
   return holderOf(readOwner(file), file);
 }
 

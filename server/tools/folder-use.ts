@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { namesIn } from '@/server/runtime/proc-files';
+import { attempt, namesIn } from '@/server/runtime/proc-files';
 import { isJava, type OpenLog, type ProcessEntry, type ProcessTable } from '@/server/runtime/process-table';
 import { isSameFile, processTable } from '@/server/runtime/processes';
 import { logsAmong, snapshotsAmong } from '@/server/storage/files';
@@ -63,10 +63,10 @@ function observe(entry: ProcessEntry, openLogs: readonly OpenLog[], table: Proce
   const server = recognize(entry, table);
   if (server === null && !isJava(entry)) return null;
   const { uid, startedMs, isPrivate } = table.detailsOf(pid);
+  const isSinceStart = (file: fs.Stats | null): boolean =>
+    file !== null && file.mtimeMs + clockErrorMs >= (startedMs ?? 0);
   const hasWritten = (folder: string): boolean =>
-    serverFilesIn(folder).some(
-      (file) => file.uid === (uid ?? file.uid) && file.mtimeMs + clockErrorMs >= (startedMs ?? 0),
-    );
+    serverFilesIn(folder).some((file) => file.uid === (uid ?? file.uid) && isSinceStart(file));
   // An embedded server shows only by its open log.
   if (server === null) return { pid, server, named: [], mayUse: (folder) => isPrivate && hasWritten(folder) };
   const settings = namedFolders(server, serverArguments(entry)!, table);
@@ -80,10 +80,15 @@ function observe(entry: ProcessEntry, openLogs: readonly OpenLog[], table: Proce
   const isRefuted = logDirs.some((open) => !dataLogDir.some((one) => isSameFolder(versionOf(one), open)));
   const hasSnapshots = (folder: string): boolean => snapshotsAmong(folder, namesIn(folder)).length > 0;
   const isLocated = logDirs.some(hasSnapshots) || (!isRefuted && dataDir.map(versionOf).some(hasWritten));
-  const mayUse = (folder: string): boolean =>
-    !isLocated &&
-    hasWritten(folder) &&
-    (logDirs.length === 0 || logsAmong(folder, namesIn(folder)).length === 0);
+  const mayUse = (folder: string): boolean => {
+    const logs = logsAmong(folder, namesIn(folder));
+    // A server writes to one log folder, and keeps its last log open.
+    const hasOthersLogs =
+      logDirs.length > 0
+        ? logs.length > 0
+        : !isPrivate && logs.some((log) => isSinceStart(attempt(() => fs.statSync(log.path))));
+    return !isLocated && !hasOthersLogs && hasWritten(folder);
+  };
   // A separate dataDir stays plausible if only the dataLogDir was changed.
   const plausible = logDirs.some(hasSnapshots) ? [] : dataDir.filter((one) => hasWritten(versionOf(one)));
   return { pid, server, named: isRefuted ? plausible : named, mayUse };

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { onInterrupt } from '@/lib/command/interrupt';
 import { attempt } from '@/server/runtime/proc-files';
 import { lockHolder } from '@/server/storage/lock';
-import { inUseText } from './folder-guard';
+import { inUseText } from './folder-refusal';
 import { folderUse, usersOf } from './folder-use';
 import { sharedPidFile } from './other-server';
 import { pidIn, type ServerFiles } from './server-process';

@@ -3,7 +3,7 @@ import { hasProc, isRunning } from '@/server/runtime/proc-files';
 import { isSameFile, processTable } from '@/server/runtime/processes';
 import { requestStop } from '@/server/runtime/stop-pipe';
 import { lockHolder } from '@/server/storage/lock';
-import { doubtText, inUseText } from './folder-guard';
+import { doubtText, inUseText } from './folder-refusal';
 import { folderUse, usersOf, type FolderUse, type FolderUser } from './folder-use';
 import { sharedPidFile } from './other-server';
 import { describeServer, howToKill, runningServers, type ServerProcess } from './running-servers';

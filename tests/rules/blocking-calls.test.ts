@@ -22,8 +22,10 @@ const allowed: Readonly<Record<string, string>> = {
   'open files at the start, or release them at the end': `
     server/node/node server/runtime/log-output server/runtime/rotating-file server/storage/lock
     server/storage/open-folders`,
-  'explain a failed start': `
-    server/runtime/process-age server/runtime/processes server/tools/running-servers server/tools/server-process`,
+  'check at the start that the folders are free, or explain a failed start': `
+    lib/launch/network-folder server/runtime/proc-files server/runtime/process-age server/runtime/processes
+    server/runtime/windows-processes server/tools/blind-spots server/tools/folder-use server/tools/named-folders
+    server/tools/running-servers server/tools/server-process`,
   'use /proc or a socket, not a disk': 'server/runtime/file-descriptors server/runtime/socket-io',
 };
 

@@ -13,7 +13,7 @@ import type { CrcHelper } from '@/server/storage/snapshot-reader';
 import type { CommandShell } from '../data/backup-commands';
 import { holdData } from '../data/hold-data';
 import { counted, Progress } from '../data/progress';
-import { refusalFor } from '../folder-guard';
+import { refusalFor } from '../folder-refusal';
 import { epochFrom, membersOf, pointOf } from './build-options';
 import { planLines, resultLines } from './build-text';
 

@@ -32,7 +32,7 @@ import { incomingFiles, layoutFindings, memberFilesOf } from './inspect-repairs'
 import { faultFields, reportWith, servers, type Fault, type MemberReport } from './inspect-report';
 import { UnreadError, withUnpacked } from './inspect-unpack';
 import { unreadReport } from './inspect-unread';
-import { doubtText } from '../folder-guard';
+import { doubtText } from '../folder-refusal';
 import { folderUse, usersOf } from '../folder-use';
 import { checkEpochs, checkMyid, checkSpace, folderState } from './inspect-volume';
 

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { commandTable, overlap, processTable } from '@/server/runtime/processes';
+import { windowsTable } from '@/server/runtime/windows-processes';
 import { howToStop, listeningAt, runningServers } from '@/server/tools/running-servers';
 import { root } from '../../support/member';
 
@@ -69,4 +70,29 @@ test('finds their sockets in the output of lsof, and none without it', () => {
       commandTable(() => null),
     ),
   ).toEqual([]);
+});
+
+test('a program that only mentions a server is none', () => {
+  const lines = `\
+   30 sudo java org.apache.zookeeper.server.quorum.QuorumPeerMain /etc/zoo.cfg
+   31 grep org.apache.zookeeper.server.quorum.QuorumPeerMain
+   32 vim ${main} /etc/zoo.cfg
+`;
+  expect(runningServers(commandTable(() => lines))).toEqual([]);
+});
+
+test('on Windows, recognizes Apache’s server in the output of PowerShell, which is asked only if a JVM runs', () => {
+  const line = String.raw`"C:\Program Files\jdk\bin\java" "-Dzookeeper.log.dir=D:\zk\logs" org.apache.zookeeper.server.quorum.QuorumPeerMain "D:\软件 1\bin\..\conf\zoo.cfg"`;
+  const jvms = `40 60 ${Buffer.from(line).toString('base64')}\r\n41 9 \r\n`;
+  const tableWith = (tasks: string | null, answer: string | null) =>
+    windowsTable((command) => (command === 'tasklist.exe' ? tasks : answer));
+  const windows = tableWith('"java.exe","40","Console"\r\n', jvms);
+  expect(runningServers(windows)).toEqual([
+    { pid: 40, kind: 'apache', configFile: String.raw`D:\软件 1\conf\zoo.cfg` },
+  ]);
+  expect([40, 41].map((pid) => windows.detailsOf(pid).isPrivate)).toEqual([false, true]);
+  expect(windows.fileOf(40, '../data')).toBeNull();
+  expect(tableWith('"node.exe","7","Console"\r\n', jvms).list()).toEqual([]);
+  expect(tableWith('"java.exe","40","Console"\r\n', null).detailsOf(40).isPrivate).toBe(true);
+  expect(tableWith(null, null).list()).toBeNull();
 });
