@@ -43,6 +43,11 @@ export function readInputText(given: string): string {
   return text;
 }
 
+/** Call this before signals are caught, because they would wait for a read that blocks. */
+export function readStreamTexts(names: readonly (string | undefined)[]): void {
+  for (const name of names) if (name !== undefined && isStream(name)) readInputText(name);
+}
+
 async function* chunksOf(given: string): AsyncGenerator<Buffer> {
   const name = inputNameOf(given);
   if (isStandardInput(given) && isatty(0))

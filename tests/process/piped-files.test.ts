@@ -178,6 +178,7 @@ test.each([
   ['zkData verify $DATA --log-dir -', '--log-dir - cannot be used: it needs a folder'],
   ['zkData recover build $DATA --out -', '--out - cannot be used: it needs a folder'],
   ['zoodeck user add ana --data -', '--data - cannot be used: it needs a folder'],
+  ['zoodeck mcp --token-file -', '--token-file - cannot be used'],
   ['zoodeck open -', 'open - cannot be used'],
   ['zkData repair --in-place -', 'cannot be made --in-place'],
   ['zkData chop - 0x2', 'the copy needs --out'],

@@ -6,7 +6,13 @@ import { formatBytes } from '@/lib/base/format';
 import { archiveKeysError, archiveKeysOf, parseArchiveKeys } from '@/lib/config/resolve-archive';
 import type { Secret } from '@/lib/config/secret';
 import { requireOneStandardInput } from '@/lib/command/file-names';
-import { inputNameOf, readInputText, withInput, type InputFile } from '@/lib/command/input-file';
+import {
+  inputNameOf,
+  readInputText,
+  readStreamTexts,
+  withInput,
+  type InputFile,
+} from '@/lib/command/input-file';
 import { out, print, printError } from '@/lib/command/output';
 import { isTrialFolder, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
@@ -50,7 +56,9 @@ export function restoreCommand(context: CliContext): Command {
       ).conflicts('trial'),
     )
     .action((file: string, options: Options) => {
-      requireOneStandardInput([file, options.key, options.config]);
+      const texts = [options.key, options.config].map((name) => name && resolved(context, name));
+      requireOneStandardInput([file, ...texts]);
+      readStreamTexts(texts);
       return withInput(resolved(context, file), (input) =>
         cancellable((signal) => restore(context, input, options, signal)).catch(failureOf('restore')),
       );
@@ -157,7 +165,12 @@ const failureOf =
 /** A signal cancels a restore gracefully, so that it removes its temporary files and releases the folder. */
 async function cancellable(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
   const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
+  const abort = (): void => stop.abort();
+  using listeners = new DisposableStack();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, abort);
+    listeners.defer(() => process.off(signal, abort));
+  }
   try {
     await work(stop.signal);
   } catch (cause) {

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { Command } from 'commander';
+import { refuseDash } from '@/lib/command/file-names';
 import { formatConnectionString, parseConnectionString, type Member } from '@/lib/base/connection-string';
 import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/config/kerberos-schema';
 import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/check';
@@ -64,6 +65,14 @@ function subjectOfFlags(context: CliContext, options: Options): Subject {
   if (connect === undefined) throw new StartupError('Name the members: --connect zk1:2181, or --cluster ID.');
   const entry = kerberosEntry.safeParse({ keytab, ticketCache, jaas, principal, krb5Conf, service });
   if (!entry.success) throw new StartupError('Name one of --keytab, --ticket-cache and --jaas.');
+  const files = {
+    '--keytab': keytab,
+    '--ticket-cache': ticketCache,
+    '--jaas': jaas,
+    '--krb5-conf': krb5Conf,
+  };
+  for (const [option, file] of Object.entries(files))
+    refuseDash(option, String(file), 'a file that can be read again');
   const absolutePath = (name: string): string => path.resolve(context.workingDir, name);
   const paths = { absolutePath, readText: (name: string) => readTextFile(absolutePath(name)) };
   const kerberos = kerberosSettingsOf(entry.data, paths);

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
+import { readStreamTexts } from '@/lib/command/input-file';
 import { refuseDash, requireOneStandardInput } from '@/lib/command/file-names';
 import { onlyPrints, out, printError } from '@/lib/command/output';
 import { pathError } from '@/lib/protocol/path';
@@ -127,11 +128,11 @@ export function zkDataCommands(bundle: URL): Command {
   addLogCopies(zkData);
   addBackupCommands(zkData, authOf, shell);
   addRecoverCommands(zkData, authOf, shell, crcThread(bundle));
-  return zkData.hook('preAction', (_, command) => checkDashes(command));
+  return zkData.hook('preAction', (_, command) => prepareFiles(command));
 }
 
-/** Refuses a `-` that can have no meaning, before any work begins. */
-function checkDashes(command: Command): void {
+/** Refuses a `-` that can have no meaning, and reads piped credentials, before any work begins. */
+function prepareFiles(command: Command): void {
   const given = command.opts<Record<string, string | string[] | undefined>>();
   const valuesOf = (...keys: string[]): string[] => keys.flatMap((key) => given[key] ?? []);
   for (const folder of valuesOf('logDir')) refuseDash('--log-dir', folder, 'a folder');
@@ -139,6 +140,7 @@ function checkDashes(command: Command): void {
   // A side of a comparison can name a subtree, as in `-:/app`.
   const files = command.args.map((word) => word.replace(/:\/.*/, ''));
   requireOneStandardInput([...files, ...valuesOf('authFile', 'clientConfiguration', 'against')]);
+  readStreamTexts(valuesOf('authFile', 'clientConfiguration'));
 }
 
 interface CopyGiven {
