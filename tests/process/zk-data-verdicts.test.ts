@@ -67,6 +67,7 @@ test.each([
   ["zkData compare $ZK/app $ZK/app --ignore '/**'", 2, 'Nothing was compared'],
   ['touch file; zkData compare file file', 2, 'file cannot be compared'],
   ['touch file; zkData check-backup file', 1, 'damaged file'],
+  ['zkData restore empty -s $ZK', 2, 'empty is a folder'],
   ['zkData apply none', 2, 'none cannot be used: no such file'],
   [
     '(head -c 16 $LOG; echo -n x; tail -c +18 $LOG | head -c 9999) > log; zkTxnLogToolkit.sh -r log',

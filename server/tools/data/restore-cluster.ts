@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 import { withInput, type InputFile } from '@/lib/command/input-file';
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
@@ -262,6 +262,7 @@ async function restoreFile(
   options: RestoreOptions,
   out: LineOutput,
 ): Promise<number> {
+  if (statSync(file).isDirectory()) throw new StorageError(`${name} is a folder. Name one backup in it.`);
   const cluster = openClusterClient(options, options.dryRun === true);
   try {
     const quotas = new RestoredQuotas(cluster, options, out);
