@@ -113,6 +113,8 @@ corrected_servers() { # LIST
         return
       }
       id = ++count
+      # Beside addresses, a bare word may be a remark or a port.
+      if (word !~ /[:=]/ && ($0 ~ /:/ || word ~ /^[0-9]+$/)) unsure = 1
       if (match(tolower(word), /^([a-z._-]*[0-9]+=|server\.[0-9]+:)/)) {
         id = substr(word, 1, RLENGTH); gsub(/[^0-9]/, "", id); word = substr(word, RLENGTH + 1)
       }

@@ -124,7 +124,7 @@ test.each([
   [meant.replaceAll('server.', 'SERVER_'), meant],
   [meant.replaceAll('server.', ''), meant],
   [meant.replace('server.3', 'sever.3'), meant],
-  ['server.1=a:2888:3888 b:2888:3888 c', meant],
+  ['server.1=a:2888:3888 b:2888:3888 c:2888:3888', meant],
   [`${meant.replaceAll(' ', ',')} clientPort=2182`, `${meant} clientPort=2182`],
 ])('refuses ZOO_SERVERS=%j with its correction, and writes nothing', async (servers, corrected) => {
   await expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow(correction(corrected));
@@ -132,9 +132,15 @@ test.each([
   await enter({ ZOO_SERVERS: corrected });
 });
 
-test.each(['localhost:2181,localhost:2182', '${SERVERS}', 'a:2888:3888::1,b:2888:3888::1', 'hosts=a,b,c'])(
-  'refuses ZOO_SERVERS=%s with an example, because its meaning is not certain',
-  (servers) => expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow('with spaces, as in: server.1='),
+test.each([
+  'localhost:2181,localhost:2182',
+  '${SERVERS}',
+  'a:2888:3888::1,b:2888:3888::1',
+  'hosts=a,b,c',
+  `${meant} c`,
+  'server.1=a:2888:3888,2181',
+])('refuses ZOO_SERVERS=%s with an example, because its meaning is not certain', (servers) =>
+  expect(enter({ ZOO_SERVERS: servers })).rejects.toThrow('with spaces, as in: server.1='),
 );
 
 test.each([
