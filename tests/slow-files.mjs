@@ -54,7 +54,7 @@ export const slowFiles = {
   server: `
     net/client-tls net/fuzz net/limits processors/replica recorder/protects-leader recorder/spans
     recover/build recover/out-folder recover/uncertain runtime/rotating-file source/load storage/loader
-    storage/power-loss storage/recovery storage/snapshot tools/compare-contents tools/live-folder recover-accidents
+    storage/power-loss storage/recovery storage/snapshot tools/compare-contents tools/live-folder tools/recover-accidents
     tools/recover-advice tools/recover-inspect tools/recover-verify tools/zk-data transport/socket-transport
     transport/trust-anchors tree/restore tree/stores`,
 };

@@ -58,6 +58,10 @@ test('apply still fails for a real queue whose counter stays too low', async () 
 
 test.each([
   ['zkData check-backup empty', 1, 'empty has no backup'],
+  ['zkData recover inspect empty', 1, 'No folder has data'],
+  ['zkData recover inspect empty --json > report && zkData recover inspect report', 1, 'No folder has data'],
+  [': > auth; zkData backup / -s $ZK --file new --auth-file auth', 2, '--auth-file auth is empty'],
+  ['echo "digest:ann:word " | zkData backup / -s $ZK --file new --auth-file -', 2, 'line 1 has a space'],
   ['zkData verify empty', 2, 'holds no snapshot, and no transaction log'],
   ['zkData history empty /app', 2, 'holds no transaction log'],
   ['zkData log empty', 2, 'empty holds no transaction log'],
@@ -80,7 +84,8 @@ test.each([
 
 test('a check of little passes', async () => {
   await done('mkdir -p fresh/version-2; cp $DATA/version-2/snapshot.0 fresh/version-2');
-  await done('zkData verify fresh && zkData compare fresh fresh');
+  await done('zkData verify fresh && zkData compare fresh fresh && zkData recover inspect fresh');
+  await done('zkData recover inspect lost-volume --json');
   await done('zkData log $DATA --from 0xfffff && zkData compare $ZK/app/n1 $ZK/app/n1 --plan plan');
   expect(await done('zkData apply plan')).toContain('0 changes made');
 });

@@ -171,3 +171,6 @@ export function labelOf({ folder, host, myid, report }: MemberReport): string {
   const origin = [myid && `myid ${myid}`, host && `on ${host}`, `from ${report}`].filter(Boolean);
   return report === null ? folder : `${folder} (${origin.join(', ')})`;
 }
+
+/** The folder of a new server has no data either, but it has a snapshot, and loads. */
+export const hasNoFiles = (member: MemberReport): boolean => hasFault(member, 'noData') && !member.loads;

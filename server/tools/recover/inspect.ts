@@ -9,7 +9,7 @@ import { adviceFor, type Advice } from './inspect-advice';
 import { inspectFolder } from './inspect-folder';
 import { settingsIn, type MemberSettings } from './inspect-location';
 import { newestOf } from './inspect-newest';
-import { hasData, hasFault, labelOf, parseReports, type MemberReport } from './inspect-report';
+import { hasData, hasFault, hasNoFiles, labelOf, parseReports, type MemberReport } from './inspect-report';
 import { printable } from './printable';
 
 /** `zkData recover inspect`: which folders load, which has the newest data, and how to bring the members back with it. */
@@ -170,7 +170,8 @@ export function addInspect(recover: Command, { out, markFailed }: CommandShell):
       const inspection = await inspect(given, options);
       for (const line of options.json ? [JSON.stringify(inspection)] : inspectionLines(inspection))
         out.line(line);
-      // Damage is a finding, but a wrong path must not pass.
-      if (inspection.members.every((member) => hasFault(member, 'noData'))) markFailed();
+      // A recovery collects each member's report, also that of a lost volume. The call that compares them is the check.
+      const isOneReport = options.json === true && inspection.members.length === 1;
+      if (!isOneReport && inspection.members.every(hasNoFiles)) markFailed();
     });
 }

@@ -15,7 +15,7 @@ import {
 } from '../data/cluster-client';
 import { counted, Progress } from '../data/progress';
 import { reportsOn } from './inspect';
-import { hasFault, labelOf, type MemberReport } from './inspect-report';
+import { hasFault, hasNoFiles, labelOf, type MemberReport } from './inspect-report';
 import { printable } from './printable';
 import { inclusionOf, type Inclusion } from './verify-against';
 import {
@@ -172,6 +172,14 @@ async function stoppedMembers({ against = [], logDir = [] }: VerifyOptions): Pro
   return members;
 }
 
+/** Only a myid shows that an empty folder is that of a member, which then has nothing to lose. */
+function wrongFolderProblem(member: MemberReport): string[] {
+  if (!hasNoFiles(member) || member.myid !== null) return [];
+  return [
+    `${labelOf(member)} has no data and no myid. Check the path. If the member has lost its volume, it has nothing to compare: leave out --against.`,
+  ];
+}
+
 function folderWarnings(member: MemberReport): string[] {
   if (hasFault(member, 'noData')) return [`${labelOf(member)} has no data to compare.`];
   if (BigInt(member.seenZxid) > BigInt(member.lastZxid) || member.isPartial)
@@ -236,8 +244,7 @@ export async function verifyMembers(given: string, options: VerifyOptions): Prom
     problems.push(error.message);
   }
   problems.push(...against.flatMap(inclusionProblem));
-  if (stopped.length > 0 && stopped.every((member) => hasFault(member, 'noData')))
-    problems.push('No folder of --against has data, so nothing was compared with it. Check the paths.');
+  problems.push(...stopped.flatMap(wrongFolderProblem));
   const hasHidden = trees.unreadCount > 0 && serving.length > 1;
   const digest = hasHidden ? await compareDigests(serving, keys) : null;
   if (digest?.isSame === false) problems.push(`The digests of the whole trees differ at ${digest.zxid}.`);

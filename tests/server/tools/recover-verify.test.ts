@@ -6,6 +6,7 @@ import { adler32 } from '@/server/storage/adler32';
 import { inspect } from '@/server/tools/recover/inspect';
 import { verifyMembers } from '@/server/tools/recover/verify';
 import { compareMembers, type TreeReader } from '@/server/tools/recover/verify-trees';
+import { temporaryFolder } from '@/tests/server/storage/folders';
 import { Random } from '@/tests/sim/random';
 import { connectTo } from '@/tests/support/connect';
 import { startInProcess } from '@/tests/support/in-process';
@@ -206,6 +207,10 @@ describe('running members', () => {
     await client.delete('/app', -1);
     expect(await against(port, copy)).toMatchObject({ same: false, against: [{ verdict: 'unknown' }] });
     await expect(against(port, `${copy}-2`)).rejects.toThrow('does not exist');
+    const empty = temporaryFolder();
+    expect((await against(port, empty)).problems).toEqual([expect.stringContaining('no data and no myid')]);
+    fs.writeFileSync(`${empty}/myid`, '2');
+    expect(await against(port, empty)).toMatchObject({ same: true, problems: [] });
   });
 
   test("looks for the writes after a folder's damage, and does not pass a folder without its logs", async () => {
