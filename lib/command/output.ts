@@ -33,6 +33,15 @@ export class OutputError extends Error {
   }
 }
 
+/** A socket counts as a pipe, and a device as a file. */
+type Kind = 'terminal' | 'pipe' | 'file';
+
+function kindOf(fd: number): Kind {
+  if (isatty(fd)) return 'terminal';
+  const stat = fs.fstatSync(fd);
+  return stat.isFIFO() || stat.isSocket() ? 'pipe' : 'file';
+}
+
 /** Both streams share the queue and the buffer, so that `2>&1` keeps their order. */
 let queue: Promise<void> = Promise.resolve();
 let queued = 0;
@@ -61,12 +70,16 @@ export async function drainOutput(): Promise<void> {
 export class LineOutput {
   failure: OutputError | null = null;
   private buffer = '';
-  private knownKind: 'terminal' | 'pipe' | 'file' | undefined;
+  private knownKind: Kind | undefined;
 
-  constructor(private readonly fd: number) {}
+  constructor(readonly fd: number) {}
 
   get isTerminal(): boolean {
     return this.kind === 'terminal';
+  }
+
+  get isPipe(): boolean {
+    return this.kind === 'pipe';
   }
 
   line(text: string): void {
@@ -76,7 +89,7 @@ export class LineOutput {
   write(text: string): void {
     if (buffering !== this) this.beginBuffer();
     this.buffer += text;
-    if (this.buffer.length > bufferCharsMax) this.flush();
+    if (this.buffer.length > bufferCharsMax || this.isTerminal) this.flush();
     if (isOnlyPrinting && this === out && this.failure !== null) throw this.failure;
   }
 
@@ -104,9 +117,8 @@ export class LineOutput {
     queueMicrotask(() => this.flush());
   }
 
-  private get kind(): 'terminal' | 'pipe' | 'file' {
-    if (this.knownKind !== undefined) return this.knownKind;
-    return (this.knownKind = isatty(this.fd) ? 'terminal' : fs.fstatSync(this.fd).isFile() ? 'file' : 'pipe');
+  private get kind(): Kind {
+    return (this.knownKind ??= kindOf(this.fd));
   }
 
   private send(bytes: Uint8Array): void {

@@ -1,7 +1,7 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { print, printError } from '@/lib/command/output';
+import { out, print, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, CommandNotFound } from '@/lib/shell/words';
@@ -123,9 +123,12 @@ async function main(argv: readonly string[]): Promise<number> {
     }
   }
   const { server, output } = options;
-  const shell = new Shell({ server, output, open, print, printError, historyFile: historyFile(process.env) });
+  const shell = new Shell({ server, output, open, historyFile: historyFile(process.env) });
   try {
-    return await shell.run(process.stdin, process.stdout, process.stdin.isTTY === true);
+    if (!process.stdin.isTTY) return await shell.runScript(process.stdin);
+    // If the answers go to a file or a pipe, the prompt must not.
+    await shell.runTerminal(process.stdin, out.isTerminal ? process.stdout : process.stderr);
+    return 0;
   } finally {
     await closeSession(shell.session);
   }

@@ -1,7 +1,9 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openAcl } from '@/lib/protocol/data';
 import { startChild } from '../support/child';
+import { connectTo } from '../support/connect';
 import { apacheCliCommand, root, startMember, type Member, useNewestApache } from '../support/member';
 
 useNewestApache();
@@ -127,16 +129,17 @@ afterAll(async () => {
 });
 
 /** Both streams through one pipe, so that their lines keep their order. */
-function piped(command: readonly string[]): Promise<string> {
+function piped(command: readonly string[], script = lines): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', ...command], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     let printed = '';
-    child.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()));
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (printed += chunk));
     child.once('error', reject);
     child.once('close', () => resolve(printed));
-    child.stdin.end(`${lines.join('\n')}\n`);
+    // A single command does not read its input.
+    child.stdin.on('error', () => {}).end(`${script.join('\n')}\n`);
   });
 }
 
@@ -158,6 +161,30 @@ test('zkCli prints the same output as zkCli.sh, line by line', async () => {
   const apache = await piped(apacheCliCommand(members[0]!.address, []));
   const ours = await piped([path.join(root, 'server/bin/zkCli'), '-server', members[1]!.address]);
   expect(comparable(ours)).toEqual(comparable(apache));
+});
+
+test('a pipe gets the same large answers as from zkCli.sh, in the same order', async () => {
+  const { port, address } = members[0]!;
+  const client = connectTo(port);
+  const below = (parent: string, depth: number): string[] =>
+    depth === 0
+      ? [parent]
+      : [parent, ...['b', 'a-1', 'a', '10', '9'].flatMap((name) => below(`${parent}/${name}`, depth - 1))];
+  const wide = Array.from({ length: 5_000 }, (_, index) => `/large/wide/com.example.service-${index}`);
+  const paths = [...below('/large', 5), '/large/wide', ...wide];
+  for (let from = 0; from < paths.length; from += 1_000)
+    await Promise.all(
+      paths.slice(from, from + 1_000).map((one) => client.create(one, null, openAcl, 'persistent')),
+    );
+  await client.setData('/large', Buffer.from('key=value\n'.repeat(90_000)), -1);
+  await client.close();
+  const commands = ['ls -R /large', 'ls /large/wide', 'get /large'];
+  const zkCli = [path.join(root, 'server/bin/zkCli'), '-server', address];
+  const apache = comparable(await piped(apacheCliCommand(address, []), commands));
+  expect(apache).toHaveLength(paths.length + 1 + 90_000);
+  expect(comparable(await piped(zkCli, commands))).toEqual(apache);
+  const alone = await Promise.all(commands.map((line) => piped([...zkCli, ...line.split(' ')], [])));
+  expect(comparable(alone.join(''))).toEqual(apache);
 });
 
 /** The cases that scripts check most: success, a missing znode, a server error, invalid arguments and an unknown command. */

@@ -23,7 +23,7 @@ async function cli(...command: string[]): Promise<[number | string, string]> {
 }
 
 /** Pipes lines into the shell, and resolves with its exit code and output. */
-function piped(lines: readonly string[]): Promise<[number | null, string]> {
+function piped(lines: readonly string[] | Buffer): Promise<[number | null, string]> {
   return new Promise((resolve, reject) => {
     const child = spawn(script, ['-server', member.address]);
     let printed = '';
@@ -31,7 +31,7 @@ function piped(lines: readonly string[]): Promise<[number | null, string]> {
     child.stderr.on('data', (chunk: Buffer) => (printed += chunk.toString()));
     child.once('error', reject);
     child.once('close', (code) => resolve([code, printed]));
-    child.stdin.end(`${lines.join('\n')}\n`);
+    child.stdin.end(Buffer.isBuffer(lines) ? lines : `${lines.join('\n')}\n`);
   });
 }
 
@@ -75,6 +75,8 @@ test('lists and deletes a deep and wide subtree completely', async () => {
   expect((await piped(lines))[0]).toBe(0);
   const [, listed] = await cli('ls', '-R', '/tree');
   expect(listed.trim().split('\n')).toHaveLength(233);
+  const [, watched] = await piped(['ls -R -w /tree/n7', 'create /tree/n7/a/b/c', 'sync /']);
+  expect(watched).toContain('type:NodeChildrenChanged path:/tree/n7/a/b\n');
   expect(await cli('deleteall', '/tree')).toEqual([0, '']);
   expect(await cli('ls', '/')).toEqual([0, '[zookeeper]\n']);
 });
@@ -104,6 +106,16 @@ test('piped lines share one session (auth, ephemerals, watches, history); a fail
     1,
     'Node does not exist: /nowhere\n[mine, zookeeper]\n',
   ]);
+});
+
+test('only CR and LF end a line of a script, and a line that is not UTF-8 is not run', async () => {
+  const value = 'a\u2028deleteall /text\u2029\u0085…';
+  const text = Buffer.from(`\ufeffcreate /text "${value}"\r\nget /text\rcreate /text/gbk `);
+  expect(
+    await piped(Buffer.concat([text, Buffer.from('b6a9b5a5', 'hex'), Buffer.from('\nls /text')])),
+  ).toEqual([1, expect.stringContaining('Line 3 is not UTF-8, and was not run.')]);
+  expect(await cli('get', '/text')).toEqual([0, `${value}\n`]);
+  expect(await cli('delete', '/text')).toEqual([0, '']);
 });
 
 test('supports ZooKeeper 3.4 syntax with a deprecation notice, and positional versions', async () => {

@@ -12,23 +12,41 @@ export async function statOf(client: ZooKeeperClient, path: string, watch: boole
   return value;
 }
 
-/** Lists a subtree breadth-first, with siblings sorted. Does not descend into a znode that is deleted meanwhile. */
-export async function subtree(client: ZooKeeperClient, root: string): Promise<string[]> {
-  const paths = [root];
-  for (let from = 0; from < paths.length;) {
-    const asked = paths.slice(from, from + outstandingMax);
+/** Returns no children for a znode below the root that was deleted meanwhile. */
+async function childPaths(
+  client: ZooKeeperClient,
+  path: string,
+  root: string,
+  watch: boolean,
+): Promise<string[]> {
+  try {
+    return (await client.getChildren(path, watch)).value.children.sort().map((name) => joinPath(path, name));
+  } catch (error) {
+    if (path !== root && isKeeperError(error, 'NONODE')) return [];
+    throw error;
+  }
+}
+
+/** Lists a subtree in the order of Apache's shell: all children of a znode, sorted, and then what is below each. */
+export async function subtree(client: ZooKeeperClient, root: string, watch = false): Promise<string[]> {
+  const childrenOf = new Map<string, readonly string[]>();
+  const found = [root];
+  for (let from = 0; from < found.length;) {
+    const asked = found.slice(from, from + outstandingMax);
     from += asked.length;
-    const found = await Promise.all(
-      asked.map(async (path) => {
-        try {
-          return (await client.getChildren(path)).value.children.sort().map((name) => joinPath(path, name));
-        } catch (error) {
-          if (path !== root && isKeeperError(error, 'NONODE')) return [];
-          throw error;
-        }
-      }),
-    );
-    for (const children of found) for (const child of children) paths.push(child);
+    const lists = await Promise.all(asked.map((path) => childPaths(client, path, root, watch)));
+    for (const [index, children] of lists.entries()) {
+      if (children.length > 0) childrenOf.set(asked[index]!, children);
+      for (const child of children) found.push(child);
+    }
+  }
+  const paths = [root];
+  // A tree can be deeper than the call stack.
+  const waiting = [root];
+  while (waiting.length > 0) {
+    const children = childrenOf.get(waiting.pop()!) ?? [];
+    for (const child of children) paths.push(child);
+    for (const child of children.toReversed()) waiting.push(child);
   }
   return paths;
 }

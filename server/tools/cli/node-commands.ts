@@ -25,7 +25,8 @@ async function ls(client: ZooKeeperClient, given: Arguments): Promise<CliResult>
   const { watch, notice } = oldWatch(given, 'ls path [watch]', 'ls [-w] path');
   const extra = notice === undefined ? {} : { notice };
   if (given.flags.has('R')) {
-    const paths = await subtree(client, path);
+    if (watch) await client.getData(path, true);
+    const paths = await subtree(client, path, watch);
     return { text: paths.join('\n'), value: paths, ...extra };
   }
   const { children, stat } = (await client.getChildren(path, watch)).value;

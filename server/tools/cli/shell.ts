@@ -1,6 +1,8 @@
 import { createInterface, type Interface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { drainOutput, print, printError } from '@/lib/command/output';
 import { joinPath } from '@/lib/protocol/path';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, splitWords, trimLine } from '@/lib/shell/words';
@@ -8,6 +10,7 @@ import { commands } from '@/lib/shell/grammar';
 import { formatCliResult, type Output } from './answer';
 import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
+import { scriptLines, typedLines } from './input-lines';
 
 /**
  * The interactive shell, with a status prompt, history, and completion of commands and paths. With piped input it shows
@@ -57,8 +60,6 @@ export interface ShellOptions {
   readonly output: Output;
   /** Opens a session to a server. Throws a CommandError for an invalid address. */
   readonly open: (server: string) => ZooKeeperClient;
-  readonly print: (text: string) => void;
-  readonly printError: (text: string) => void;
   /** Null disables the saved history. */
   readonly historyFile: string | null;
 }
@@ -83,18 +84,26 @@ export class Shell {
     return this.client;
   }
 
-  /** Runs lines until quit or the end of input; resolves with the exit code. */
-  async run(
-    input: NodeJS.ReadableStream,
-    output: NodeJS.WritableStream,
-    isTerminal: boolean,
-  ): Promise<number> {
+  /** Runs a script until quit or its end. Resolves with the exit code. */
+  async runScript(input: Readable): Promise<number> {
+    for await (const line of scriptLines(input)) {
+      if (typeof line === 'string') await this.runLine(line);
+      else this.fail(line);
+      if (this.isOver) break;
+      await drainOutput();
+    }
+    this.isOver = true;
+    return this.failures > 0 ? 1 : 0;
+  }
+
+  /** Runs what the user types, until quit, Ctrl-C or Ctrl-D. */
+  async runTerminal(input: Readable, output: Writable): Promise<void> {
     const { historyFile } = this.options;
-    const before = isTerminal && historyFile !== null ? loadHistory(historyFile) : [];
-    const lines = createInterface({
+    const before = historyFile === null ? [] : loadHistory(historyFile);
+    const editor = createInterface({
       input,
-      ...(isTerminal ? { output } : {}),
-      terminal: isTerminal,
+      output,
+      terminal: true,
       historySize: historyMax,
       // The newest first.
       history: [...before].reverse(),
@@ -102,28 +111,30 @@ export class Shell {
         void complete(this.client, line).then((result) => done(null, result));
       },
     });
+    // The end of the input closes the editor while its last lines still run.
+    editor.once('close', () => (this.redrawPrompt = () => {}));
     this.redrawPrompt = () => {
-      if (!isTerminal || this.isOver) return;
-      lines.setPrompt(this.prompt());
-      lines.prompt();
+      if (this.isOver) return;
+      editor.setPrompt(this.prompt());
+      editor.prompt();
     };
-    this.endOnInterrupt(lines);
+    this.endOnInterrupt(editor);
     this.redrawPrompt();
-    for await (const line of lines) {
+    for await (const line of typedLines(input, editor)) {
       await this.runLine(line);
-      if (isTerminal && historyFile !== null && isKept(line)) {
+      if (historyFile !== null && isKept(line)) {
         before.push(trimLine(line));
         saveHistory(historyFile, before);
       }
       if (this.isOver) break;
+      await drainOutput();
       this.redrawPrompt();
     }
     this.isOver = true;
     // If Node still reads when it leaves raw mode, it starts to read a line on Windows, which belongs to the next program.
     input.pause();
     await nextTurn();
-    lines.close();
-    return this.failures > 0 && !isTerminal ? 1 : 0;
+    editor.close();
   }
 
   private prompt(): string {
@@ -139,7 +150,7 @@ export class Shell {
 
   /** Prints watch events as they arrive, and redraws the prompt below them. */
   private listenTo(client: ZooKeeperClient): void {
-    const { print, printError, output } = this.options;
+    const { output } = this.options;
     client.onWatch(({ type, path }) => {
       if (!this.printsWatches || client !== this.client) return;
       const event = { text: `\nWATCHER::\n\nWatchedEvent state:SyncConnected type:${type} path:${path}` };
@@ -160,9 +171,13 @@ export class Shell {
       if (words[0] !== 'redo') this.remember(line);
       await this.runWords(words);
     } catch (error) {
-      this.failures += 1;
-      this.options.printError(failureText(error));
+      this.fail(error);
     }
+  }
+
+  private fail(error: unknown): void {
+    this.failures += 1;
+    printError(failureText(error));
   }
 
   private remember(line: string): void {
@@ -183,7 +198,7 @@ export class Shell {
   private printWatches(word: string | undefined): void {
     if (word !== undefined && !['on', 'off'].includes(word)) throw new CommandError('printwatches on|off');
     if (word !== undefined) this.printsWatches = word === 'on';
-    else this.options.print(`printwatches is ${this.printsWatches ? 'on' : 'off'}`);
+    else print(`printwatches is ${this.printsWatches ? 'on' : 'off'}`);
   }
 
   private async redo(word: string | undefined): Promise<void> {
@@ -193,7 +208,7 @@ export class Shell {
   }
 
   private async runWords(words: readonly string[]): Promise<void> {
-    const { print, printError, output } = this.options;
+    const { output } = this.options;
     switch (words[0]) {
       case 'quit':
       case 'exit':

@@ -14,7 +14,6 @@ export class Progress {
     this.shownAt = now;
     this.isShown = true;
     errors.write(`\r\u001b[K${text}`);
-    errors.flush();
   }
 
   clear(): void {

@@ -1,5 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { PassThrough, Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { KeeperError } from '@/lib/protocol/errors';
@@ -7,6 +9,7 @@ import { dataValue, formatCliResult, type CliResult } from '@/server/tools/cli/a
 import { clientTls } from '@/server/tools/cli/client-tls';
 import { commands } from '@/lib/shell/grammar';
 import { historyFile, historyMax, loadHistory, saveHistory } from '@/server/tools/cli/history';
+import { typedLines } from '@/server/tools/cli/input-lines';
 import { complete, helpText } from '@/server/tools/cli/shell';
 import { aclText, failureText, parseAcl } from '@/lib/shell/text';
 import { readArguments, splitWords } from '@/lib/shell/words';
@@ -164,4 +167,11 @@ test('reads Apache’s client TLS properties from a file or from CLIENT_JVMFLAGS
   fs.writeFileSync(trust, 'binary');
   expect(() => clientTls(file, {})).toThrow(`ssl.trustStore.location=${trust} holds no certificate`);
   expect(() => clientTls(path.join(folder, 'none'), {})).toThrow('cannot be read');
+});
+
+test('a pasted line separator stays in its line', async () => {
+  const input = new PassThrough();
+  const lines = Readable.from(typedLines(input, createInterface({ input, terminal: true }))).toArray();
+  input.end('set /a "x\u2028rmr /b\u2029"\rls /\r');
+  expect(await lines).toEqual(['set /a "x\u2028rmr /b\u2029"', 'ls /']);
 });
