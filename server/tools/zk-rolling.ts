@@ -16,7 +16,8 @@ Replaces the members of an ensemble one at a time: observers, then followers, th
              running is then accepted if it is healthy, and reported as not restarted.
   --json     prints the result as JSON. Progress and the command's output then go to standard error.
 
-Members must allow srvr. If a health check fails, the exit code is 1. See docs/server/migration.md.`;
+Members must allow srvr. The exit code is 1 if a health check fails, or if no member was restarted.
+See docs/server/migration.md.`;
 
 function secondsOf(flag: string, text: string): number {
   const seconds = Number(text);
@@ -47,7 +48,6 @@ async function main(): Promise<void> {
   if (typeof connection === 'string') throw new Error(`--connect: ${connection}.`);
   if (connection.members.length < 3)
     throw new Error('Name all members: an ensemble of fewer than three loses its quorum when one stops.');
-  const output = values.json ? errors : out;
   const members: DoneMember[] = [];
   const printResult = (error: string | null): void => {
     if (values.json) print(JSON.stringify({ ok: error === null, members, error }));
@@ -57,8 +57,7 @@ async function main(): Promise<void> {
       command: values.exec,
       waitSeconds,
       graceSeconds,
-      output: values.json ? process.stderr : process.stdout,
-      print: (line) => output.line(line),
+      output: values.json ? errors : out,
       onDone: (member) => void members.push(member),
     });
   } catch (error) {

@@ -102,6 +102,7 @@ test('the script of docs/server/migration.md can be run again after an interrupt
   for (const index of [1, 2]) await replace(index);
   expect(await rolling.exited, rolling.output()).toBe(0);
   expect(rolling.output()).toContain(`  ${first} was not restarted within 1 s. It serves as follower`);
+  expect(rolling.output()).toContain(`All members serve. These were not restarted: ${first}.`);
   expect(result().members).toMatchObject([
     { member: first, restarted: false },
     { restarted: true },
@@ -109,11 +110,11 @@ test('the script of docs/server/migration.md can be run again after an interrupt
   ]);
 });
 
-test('members that keep running are accepted, including the leader', async () => {
-  start('--exec', 'true', '--grace', '1');
-  expect(await rolling.exited, rolling.output()).toBe(0);
-  const names = requests().map(([, address]) => address);
-  expect(rolling.output()).toContain(`All members serve. These were not restarted: ${names.join(', ')}.`);
+test('a command that restarts no member is a failure', async () => {
+  start('--exec', 'true', '--grace', '1', '--json');
+  expect(await rolling.exited, rolling.output()).toBe(1);
+  const error = expect.stringContaining('No member was seen to restart within 1 s');
+  expect(result()).toMatchObject({ ok: false, members: Array(3).fill({ restarted: false }), error });
 });
 
 test('the run stops when another member goes down', async () => {

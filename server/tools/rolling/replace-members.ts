@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
+import type { LineOutput } from '@/lib/command/output';
 import { openStep, type OpenStep, type Plan } from '@/lib/services/ensemble/restarts/plan';
 import { serves, whyImpossible } from '@/lib/services/ensemble/restarts/readiness';
 import { reason, type Reason } from '@/lib/services/ensemble/restarts/reasons';
@@ -13,6 +13,7 @@ import {
 } from '@/lib/services/ensemble/restarts/rolling';
 import { anyVersion } from '@/lib/services/ensemble/restarts/verify-member';
 import { readEnsemble, readSettings } from './ensemble-reader';
+import { runMemberCommand } from './member-command';
 
 /** Runs the console's restart engine from the command line. Members may come back with another version and other settings. */
 
@@ -22,9 +23,8 @@ export interface ReplaceOptions {
   readonly waitSeconds: number;
   /** How long a member may still go down after its command has ended. */
   readonly graceSeconds: number;
-  /** Where the command's standard output goes. */
-  readonly output: NodeJS.WriteStream;
-  readonly print: (line: string) => void;
+  /** Where the progress and the command's standard output go. */
+  readonly output: LineOutput;
   readonly onDone: (member: DoneMember) => void;
 }
 
@@ -47,23 +47,13 @@ function lateRestartHint(why: Reason | null, unrestarted: readonly string[]): st
   return isOutOfTurn && unrestarted.length > 0 ? '. If the command restarts members late, raise --grace' : '';
 }
 
-function runCommand(
+async function runCommand(
   command: string,
   { member, role }: OpenStep,
-  output: NodeJS.WriteStream,
+  output: LineOutput,
 ): Promise<RestartOutcome> {
-  const env = { ...process.env, ZK_MEMBER: member, ZK_ROLE: role };
-  const child = spawn(command, { shell: true, stdio: ['inherit', output, 'inherit'], env });
-  const failed = (why: string): RestartOutcome => ({
-    output: '',
-    fault: reason('commandFailed', { member, why }),
-  });
-  return new Promise((resolve) => {
-    child.once('error', (error) => resolve(failed(error.message)));
-    child.once('exit', (code, signal) =>
-      resolve(code === 0 ? { output: '', fault: null } : failed(`the command ended with ${code ?? signal}`)),
-    );
-  });
+  const why = await runMemberCommand(command, { ZK_MEMBER: member, ZK_ROLE: role }, output);
+  return { output: '', fault: why === null ? null : reason('commandFailed', { member, why }) };
 }
 
 /** Opening and closing a session are transactions that change no znode. */
@@ -74,11 +64,12 @@ async function openSession(members: readonly Member[]): Promise<void> {
   await client.close();
 }
 
-/** Throws if a health check fails, or if one member takes longer than `waitSeconds`. */
+/** Throws if a health check fails, if one member takes longer than `waitSeconds`, or if none was restarted. */
 export async function replaceMembers(
   members: readonly Member[],
-  { command, waitSeconds, graceSeconds, output, print, onDone }: ReplaceOptions,
+  { command, waitSeconds, graceSeconds, output, onDone }: ReplaceOptions,
 ): Promise<void> {
+  const print = (line: string): void => output.line(line);
   let last = await readEnsemble(members);
   const isStandalone = last.members.some(({ role }) => role === 'standalone');
   const refusal = isStandalone ? reason('standalone') : whyImpossible(last);
@@ -140,6 +131,10 @@ export async function replaceMembers(
   };
   await new RollingRestart(plan, last, 0, ports).run();
   if (plan.state !== 'done') throw stopped(plan.reason, lateRestartHint(plan.reason, unrestarted));
+  if (unrestarted.length === plan.steps.length)
+    throw new Error(
+      `No member was seen to restart within ${graceSeconds} s of its command. Check --exec and --grace.`,
+    );
   if (unrestarted.length === 0) print('All members were replaced, and serve.');
   else print(`All members serve. These were not restarted: ${unrestarted.join(', ')}.`);
 }
