@@ -191,7 +191,7 @@ test('commands do not keep an empty folder from being restored, and a first user
   await save('saved');
 
   zoodeck(['user', 'list', '--data', at('new')]);
-  zoodeck(['audit', 'verify', '--data', at('new')]);
+  expect(() => zoodeck(['audit', 'verify', '--data', at('new')])).toThrow('has no audit log');
   await restore('new');
   expect(noteIn('new')).toBe('saved');
 

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Audit } from '@/lib/access/accounts/audit';
@@ -6,7 +7,7 @@ import { openAccounts } from '@/lib/access/accounts/database';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-test('zoodeck audit verify exits with 1 if a line is missing or the --has id is not found', async () => {
+test('zoodeck audit verify exits with 1 if the log or a line is missing, or the --has id is not found', async () => {
   const dataDir = await tempDir('audit-verify');
   onTestFinished(() => removeDir(dataDir));
   const verify = (...more: string[]) => {
@@ -14,7 +15,10 @@ test('zoodeck audit verify exits with 1 if a line is missing or the --has id is 
     const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     return [status, stdout];
   };
+  expect(verify()).toEqual([1, '']);
+  expect(readdirSync(dataDir)).toEqual([]);
   const db = openAccounts(dataDir);
+  expect(verify()).toEqual([1, '']);
   const line = { who: null, from: null, cluster: null, path: null, reason: null, details: null } as const;
   const [, second] = [1, 2, 3].map(
     (at) => new Audit(db).note({ ...line, at, act: 'login', result: 'done' }).id,

@@ -116,7 +116,7 @@ export function systemUser(): string | null {
 }
 
 /** Only a command that adds something creates the database, because a folder that has one is not restored at start. */
-export function openCliAccounts(dataDir: string, { mayCreate = false } = {}): Db {
+function openCliAccounts(dataDir: string, { mayCreate = false } = {}): Db {
   if (statSync(accountsFile(dataDir), { throwIfNoEntry: false }) === undefined) {
     if (!mayCreate) return openDatabase(':memory:', accountMigrations);
     recordDatabases(dataDir, Date.now());

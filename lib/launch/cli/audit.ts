@@ -1,7 +1,10 @@
+import { statSync } from 'node:fs';
 import { Command } from 'commander';
 import { Audit } from '@/lib/access/accounts/audit';
+import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { print, printError } from '@/lib/command/output';
-import { collect, command, openCliAccounts, readCliConfig, type CliContext } from './accounts';
+import { StartupError } from '../startup-error';
+import { collect, command, readCliConfig, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -21,9 +24,13 @@ export function auditCommand(context: CliContext): Command {
 
 function verifyAudit(context: CliContext, options: Options): void {
   const { dataDir } = readCliConfig(context, options);
-  const db = openCliAccounts(dataDir);
+  if (statSync(accountsFile(dataDir), { throwIfNoEntry: false }) === undefined)
+    throw new StartupError(`${dataDir} has no audit log. Name the console's data folder with --data.`);
+  const db = openAccounts(dataDir);
   try {
     const { lines, first, last, fault } = new Audit(db).check(options.has);
+    if (fault === null && lines === 0)
+      throw new StartupError(`The audit log in ${dataDir} has no entries, so nothing was verified.`);
     print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);
     if (fault === null && first !== null) printError(`The oldest is ${first}, the newest ${last}.`);
     process.exitCode = fault === null ? 0 : 1;

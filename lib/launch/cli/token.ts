@@ -8,7 +8,8 @@ import {
 } from '@/lib/access/permissions';
 import { isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
-import { print, printError } from '@/lib/command/output';
+import { onInterrupt } from '@/lib/command/interrupt';
+import { out, OutputError, print, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
 import {
   checkedName,
@@ -100,14 +101,27 @@ async function addToken(context: CliContext, given: string, options: Options): P
   const limits = limitsOf(options.can, options.on, clusters);
   await withAccounts(
     dataDir,
-    ({ tokens, note }) => {
+    async ({ tokens, note }) => {
       const text = tokens.add({ name, owner: null, groups: [], limits, ends });
       if (text === null)
         throw new StartupError(
           `The token "${name}" already exists. Remove it first: ${context.start} token remove ${name}`,
         );
-      note('token add', name);
-      print(text);
+      // A token that nobody has seen must not stay valid, or block its name.
+      const revoke = (): void => {
+        tokens.remove(name);
+        note('token remove', name);
+      };
+      using _ = onInterrupt(revoke);
+      try {
+        note('token add', name);
+        await out.deliver(`${text}\n`);
+      } catch (cause) {
+        revoke();
+        throw cause instanceof OutputError
+          ? new StartupError(`No token was added, because ${cause.clause}.`, { cause })
+          : cause;
+      }
       printError(
         `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
       );
