@@ -13,7 +13,8 @@ import { systemReason } from './sentence';
  */
 
 const bufferCharsMax = 64 << 10;
-const retryMs = 5;
+/** Node makes a pipe non-blocking as soon as a library looks at its streams. A full one is then polled. */
+const retryMs = (attempts: number): number => Math.min(0.05 * 2 ** attempts, 50);
 const writeSome = promisify(fs.write);
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? '';
 
@@ -56,8 +57,8 @@ export function onlyPrints(): void {
   isOnlyPrinting = true;
 }
 
-export const endsQuietly = (error: unknown): boolean =>
-  isOnlyPrinting && error instanceof OutputError && error.isClosed;
+/** Returns the failure that has ended a command that only prints. A file's reader may have taken it for damage. */
+export const printingFailure = (): OutputError | null => (isOnlyPrinting ? out.failure : null);
 
 /** Resolves when all lines are written, or have failed. */
 export async function drainOutput(): Promise<void> {
@@ -147,23 +148,26 @@ export class LineOutput {
   }
 
   private writeNow(bytes: Uint8Array): void {
+    let attempts = 0;
     for (let from = 0; from < bytes.length;) {
       try {
         from += fs.writeSync(this.fd, bytes, from);
+        attempts = 0;
       } catch (error) {
-        // The pipe is full, and another program or Node's stream has made it non-blocking.
         if (codeOf(error) !== 'EAGAIN') throw error;
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs);
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs(attempts++));
       }
     }
   }
 
   private async writeToPipe(bytes: Uint8Array): Promise<void> {
+    let attempts = 0;
     for (let from = 0; from < bytes.length && this.failure === null;) {
       try {
         from += (await writeSome(this.fd, bytes.subarray(from))).bytesWritten;
+        attempts = 0;
       } catch (error) {
-        if (codeOf(error) === 'EAGAIN') await delay(retryMs);
+        if (codeOf(error) === 'EAGAIN') await delay(retryMs(attempts++));
         else this.fail(error);
       }
     }

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { debuglog, inspect } from 'node:util';
-import { drainOutput, endsQuietly, errors, out, printError } from './output';
+import { drainOutput, errors, out, printError, printingFailure } from './output';
 import { sentenceOf } from './sentence';
 
 /**
@@ -41,8 +41,9 @@ async function exitCodeOf(main: Main, { failureCode = 1, isService = false }: Ru
   let code: number;
   try {
     code = (await Promise.race([...(isService ? [] : [crash()]), Promise.try(main)])) ?? codeSoFar();
-  } catch (error) {
-    if (!(error instanceof Exit) && !endsQuietly(error)) {
+  } catch (thrown) {
+    const error = printingFailure() ?? thrown;
+    if (!(error instanceof Exit) && printingFailure()?.isClosed !== true) {
       printError(sentenceOf(error));
       debuglog('zoodeck')('%s', inspect(error));
       return failureCode;
