@@ -30,15 +30,19 @@ export function endBySignal(signal: (typeof signals)[number]): void {
   process.exit(128 + constants.signals[signal]);
 }
 
+/** From now on, a signal ends the command only when it waits for something, and so never between blocking steps. */
+export function catchSignals(): void {
+  if (isListening) return;
+  isListening = true;
+  process.on('exit', cleanUpAll);
+  // Another listener means that the program stops in its own way, as the console does.
+  for (const signal of signals)
+    process.on(signal, () => process.listenerCount(signal) === 1 && endBySignal(signal));
+}
+
 /** Calls `cleanUp` if a signal or a crash ends the process before the result is disposed of. */
 export function onInterrupt(cleanUp: () => void): Disposable {
-  if (!isListening) {
-    isListening = true;
-    process.on('exit', cleanUpAll);
-    // Another listener means that the program stops in its own way, as the console does.
-    for (const signal of signals)
-      process.on(signal, () => process.listenerCount(signal) === 1 && endBySignal(signal));
-  }
+  catchSignals();
   const own = (): void => cleanUp();
   cleanUps.add(own);
   return { [Symbol.dispose]: () => void cleanUps.delete(own) };

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseProperties } from '@/lib/base/properties';
+import { catchSignals } from '@/lib/command/interrupt';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { lockName } from '@/server/storage/files';
 import { lockFolder } from '@/server/storage/lock';
@@ -60,6 +61,7 @@ export const initialize: Toolkit = async (words, out, printError) => {
   }
   await guardFolders(folders, values['assume-stopped'] === true);
   if (force) out.line('Force enabled, data/txnlog directories will be re-initialized');
+  catchSignals();
   // The locks keep a server from starting in the meantime.
   using locks = new DisposableStack();
   for (const folder of folders) fs.mkdirSync(versionOf(folder), { recursive: true });
