@@ -1,6 +1,7 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { requireOneStandardInput } from '@/lib/command/file-names';
 import { out, print, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
@@ -96,6 +97,7 @@ async function main(argv: readonly string[]): Promise<number> {
     return 0;
   }
   if (name !== undefined && shellOnly.includes(name)) return 0;
+  requireOneStandardInput([options.clientConfiguration ?? undefined, name === undefined ? '-' : undefined]);
   const tls = clientTls(options.clientConfiguration, process.env);
   const sasl = clientSasl(options.clientConfiguration, process.env);
   const open = (server: string): ZooKeeperClient => {

@@ -118,6 +118,14 @@ test('only CR and LF end a line of a script, and a line that is not UTF-8 is not
   expect(await cli('delete', '/text')).toEqual([0, '']);
 });
 
+test('a script is not taken for the file `-`', async () => {
+  expect(await piped(['reconfig -file -', 'sync /'])).toEqual([1, expect.stringContaining('Sync is OK')]);
+  expect(await cli('-client-configuration', '-')).toEqual([
+    1,
+    expect.stringContaining('can be read only once'),
+  ]);
+});
+
 test('supports ZooKeeper 3.4 syntax with a deprecation notice, and positional versions', async () => {
   expect(await cli('create', '/old', 'x')).toEqual([0, 'Created /old\n']);
   expect(await cli('set', '/old', 'y', '0')).toEqual([0, '']);

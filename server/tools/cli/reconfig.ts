@@ -1,7 +1,8 @@
-import fs from 'node:fs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Stat } from '@/lib/protocol/data';
 import { propertyPairs } from '@/lib/base/properties';
+import { isStandardInput } from '@/lib/command/file-names';
+import { readInputText } from '@/lib/command/input-file';
 import { parseQuorumConfig, parseQuorumText } from '@/server/quorum/quorum-config';
 import { statText } from '@/lib/shell/text';
 import { CommandError, type Arguments } from '@/lib/shell/words';
@@ -67,8 +68,12 @@ function versionOf(text: string | undefined): bigint {
 
 /** The server lines of a dynamic configuration file. */
 function membersOf(file: string): string {
+  if (isStandardInput(file) && process.stdin.readableFlowing !== null)
+    throw new CommandError(
+      `-file ${file} works only in a single command, because the shell reads standard input.`,
+    );
   try {
-    return parseQuorumConfig(propertyPairs(fs.readFileSync(file, 'utf8'))).toText();
+    return parseQuorumConfig(propertyPairs(readInputText(file))).toText();
   } catch (error) {
     throw new CommandError(`Error processing ${file}: ${(error as Error).message}`, { cause: error });
   }
