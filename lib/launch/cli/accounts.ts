@@ -171,7 +171,7 @@ export async function withAccounts<T>(
   try {
     return await work({ users: new Users(db), tokens: new Tokens(db), note });
   } catch (cause) {
-    if (!isDiskFailure(cause)) throw cause;
+    if (cause instanceof StartupError || !isDiskFailure(cause)) throw cause;
     throw new StartupError(
       `The console's disk is full or read-only (${dataDir}), so the command did not finish. Free some space there, and run it again.`,
       { cause },

@@ -114,7 +114,11 @@ export async function runBackup(
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
     const { name: written, gaps } = await write(into, owner, source, totals);
     progress.clear();
-    out.line(`${written}: ${counted(totals.nodes, 'znode')}, ${gaps === null ? 'not read back' : 'checked'}`);
+    // cron mails whatever a job prints.
+    if (file !== '-')
+      out.line(
+        `${written}: ${counted(totals.nodes, 'znode')}, ${gaps === null ? 'not read back' : 'checked'}`,
+      );
     if (gaps !== null && gaps.length > 0)
       out.line(`It is incomplete${gapsText(gaps, incompleteCountOf(totals))}.`);
     for (const line of missingLines(missingIn(source))) out.line(line);
