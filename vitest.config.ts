@@ -47,6 +47,7 @@ const needOwnNetwork = globs(
   'portable/*',
   'process/default-config',
   'process/faults',
+  'process/commands/commands',
   'process/ipv6',
   'process/local-ensemble',
 );
@@ -131,6 +132,7 @@ const longest = globs(
   'interop/everyday/everyday',
   'interop/ensemble-mixed',
   'process/faults',
+  'process/commands/commands',
   'components/pages/watches',
 );
 

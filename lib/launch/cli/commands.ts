@@ -12,8 +12,8 @@ import { userCommand } from './user';
 
 /** The subcommands of `zoodeck`. Without one, it starts the console. */
 
-export async function runCommand(argv: readonly string[], context: CliContext): Promise<void> {
-  const program = new Command(context.start)
+export function zoodeckCommands(context: CliContext): Command {
+  return new Command(context.start)
     .description("Manages the console's users and data.")
     .addCommand(userCommand(context))
     .addCommand(tokenCommand(context))
@@ -25,5 +25,8 @@ export async function runCommand(argv: readonly string[], context: CliContext): 
     .addCommand(restoreCommand(context))
     .addCommand(archiveKeyCommand())
     .addCommand(takeoverCommand(context));
-  await withSharedOutput(program, 1).parseAsync(argv, { from: 'user' });
+}
+
+export async function runCommand(argv: readonly string[], context: CliContext): Promise<void> {
+  await withSharedOutput(zoodeckCommands(context), 1).parseAsync(argv, { from: 'user' });
 }
