@@ -47,9 +47,9 @@ function alreadyRunning(files: ServerFiles): StartResult | null {
   return failure(`already running as process ${server.pid}.`, ...notes.flatMap((note) => note ?? []));
 }
 
-function holdsLock({ dataDir }: ServerFiles, pid: number): boolean {
+function lockOwner({ dataDir }: ServerFiles): number | null {
   const holder = lockHolder(path.join(dataDir, 'version-2'));
-  return holder?.state === 'running' && holder.pid === pid;
+  return holder?.state === 'running' ? holder.pid : null;
 }
 
 /** A member that cannot bind its election port tries again for a few seconds, and then exits. */
@@ -70,7 +70,12 @@ async function followStart(
   {
     // Without its pid file, the server must not outlive this command.
     using _ = onInterrupt(() => child.kill('SIGKILL'));
-    await waitFor(() => holdsLock(files, pid));
+    await waitFor(() => lockOwner(files) === pid);
+    const owner = lockOwner(files) ?? pid;
+    if (owner !== pid) {
+      child.kill('SIGKILL');
+      return failure(`already running as process ${owner}.`);
+    }
     const reason = isAlive(child) ? writePid(files, pid) : null;
     if (reason !== null) {
       child.ref();
