@@ -39,8 +39,13 @@ type Kind = 'terminal' | 'pipe' | 'file';
 
 function kindOf(fd: number): Kind {
   if (isatty(fd)) return 'terminal';
-  const stat = fs.fstatSync(fd);
-  return stat.isFIFO() || stat.isSocket() ? 'pipe' : 'file';
+  try {
+    const stat = fs.fstatSync(fd);
+    return stat.isFIFO() || stat.isSocket() ? 'pipe' : 'file';
+  } catch {
+    // Wine cannot describe a file that it has inherited, but writes to it.
+    return 'file';
+  }
 }
 
 /** Both streams share the queue and the buffer, so that `2>&1` keeps their order. */
