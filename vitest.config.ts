@@ -47,7 +47,6 @@ const needOwnNetwork = globs(
   'portable/*',
   'process/default-config',
   'process/faults',
-  'process/commands/commands',
   'process/ipv6',
   'process/local-ensemble',
 );

@@ -15,8 +15,23 @@ import { systemReason } from './sentence';
 const bufferCharsMax = 64 << 10;
 /** Node makes a pipe non-blocking as soon as a library looks at its streams. A full one is then polled. */
 const retryMs = (attempts: number): number => Math.min(0.05 * 2 ** attempts, 50);
-const writeSome = promisify(fs.write);
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? '';
+
+function zeroIfFull(error: unknown): number {
+  if (codeOf(error) !== 'EAGAIN') throw error;
+  return 0;
+}
+
+function writeSomeNow(fd: number, bytes: Uint8Array): number {
+  try {
+    return fs.writeSync(fd, bytes);
+  } catch (error) {
+    return zeroIfFull(error);
+  }
+}
+
+const writeSome = (fd: number, bytes: Uint8Array): Promise<number> =>
+  promisify(fs.write)(fd, bytes).then(({ bytesWritten }) => bytesWritten, zeroIfFull);
 
 export class OutputError extends Error {
   /** The reader has left, as `head` does. */
@@ -134,7 +149,10 @@ export class LineOutput {
       else if (this.kind === 'file' || (isOnlyPrinting && queued === 0)) this.writeNow(bytes);
       else {
         queued += 1;
-        queue = queue.then(() => this.writeToPipe(bytes));
+        queue = queue
+          .then(() => this.writeToPipe(bytes))
+          .catch(this.fail)
+          .finally(() => (queued -= 1));
       }
     } catch (error) {
       this.fail(error);
@@ -155,28 +173,21 @@ export class LineOutput {
   private writeNow(bytes: Uint8Array): void {
     let attempts = 0;
     for (let from = 0; from < bytes.length;) {
-      try {
-        from += fs.writeSync(this.fd, bytes, from);
-        attempts = 0;
-      } catch (error) {
-        if (codeOf(error) !== 'EAGAIN') throw error;
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs(attempts++));
-      }
+      const written = writeSomeNow(this.fd, bytes.subarray(from));
+      from += written;
+      attempts = written > 0 ? 0 : attempts + 1;
+      if (written === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs(attempts));
     }
   }
 
   private async writeToPipe(bytes: Uint8Array): Promise<void> {
     let attempts = 0;
     for (let from = 0; from < bytes.length && this.failure === null;) {
-      try {
-        from += (await writeSome(this.fd, bytes.subarray(from))).bytesWritten;
-        attempts = 0;
-      } catch (error) {
-        if (codeOf(error) === 'EAGAIN') await delay(retryMs(attempts++));
-        else this.fail(error);
-      }
+      const written = await writeSome(this.fd, bytes.subarray(from));
+      from += written;
+      attempts = written > 0 ? 0 : attempts + 1;
+      if (written === 0) await delay(retryMs(attempts));
     }
-    queued -= 1;
   }
 }
 
