@@ -2,6 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
+import { printError } from '@/lib/command/output';
+import { runMain } from '@/lib/command/run';
 import { beginSearch, type Caller } from './config-search';
 import { handOver } from './hand-over';
 import { nodeCommand } from './node-command';
@@ -13,7 +15,6 @@ import { nodeCommand } from './node-command';
 
 const bundles = path.dirname(fileURLToPath(import.meta.url));
 const script = path.resolve(bundles, '../../server/bin/zkServer');
-const printError = (text: string): void => void process.stderr.write(`${text}\n`);
 
 /** npm installs the command as a symbolic link, and `conf` is searched beside the link's folder. */
 function binDir(): string {
@@ -21,12 +22,12 @@ function binDir(): string {
   return process.env.ZOOBINDIR || path.dirname(fs.lstatSync(called).isSymbolicLink() ? called : script);
 }
 
-function runScript(shell: string, args: readonly string[]): void {
+function runScript(shell: string, args: readonly string[]): Promise<number> {
   const env = { ...process.env, ZOOBINDIR: binDir(), ZOODECK_COMMAND_PID: String(process.pid) };
-  handOver(shell, [script, ...args], env);
+  return handOver(shell, [script, ...args], env);
 }
 
-function runOnWindows(args: readonly string[]): void {
+function runOnWindows(args: readonly string[]): Promise<number> | number {
   const isGitBash = Boolean(process.env.MSYSTEM);
   const caller: Caller = {
     binDir: binDir(),
@@ -38,21 +39,18 @@ function runOnWindows(args: readonly string[]): void {
   // Apache's zkServer.cmd takes no command, and runs the server in its window.
   const words = args.length === 0 && !isGitBash ? ['start-foreground'] : args;
   const step = beginSearch(words, process.env, caller);
-  if (step.kind === 'fail') {
-    process.exitCode = step.exitCode;
-  } else if (step.kind === 'run') {
+  if (step.kind === 'fail') return step.exitCode;
+  if (step.kind === 'run') {
     const command = nodeCommand(step.words, process.env, bundles);
-    handOver(process.execPath, command.args, { ...process.env, ...command.variables });
-  } else if (isGitBash) {
-    runScript('sh', words);
-  } else {
-    printError(
-      `${path.resolve(step.envFile)} is a bash script, which cmd.exe and PowerShell cannot load. Nothing is started, because a setting in it may be missing.`,
-    );
-    printError('Set its variables, such as JVMFLAGS, in your terminal and rename the file, or use Git Bash.');
-    process.exitCode = 1;
+    return handOver(process.execPath, command.args, { ...process.env, ...command.variables });
   }
+  if (isGitBash) return runScript('sh', words);
+  printError(
+    `${path.resolve(step.envFile)} is a bash script, which cmd.exe and PowerShell cannot load. Nothing is started, because a setting in it may be missing.`,
+  );
+  printError('Set its variables, such as JVMFLAGS, in your terminal and rename the file, or use Git Bash.');
+  return 1;
 }
 
-if (process.platform === 'win32') runOnWindows(process.argv.slice(2));
-else runScript('/bin/sh', process.argv.slice(2));
+const given = process.argv.slice(2);
+void runMain(() => (process.platform === 'win32' ? runOnWindows(given) : runScript('/bin/sh', given)));

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import type { Environment } from '../server-process';
 
 /** Runs another program in the place of this process, like `exec` in a shell. */
@@ -7,13 +8,10 @@ import type { Environment } from '../server-process';
 const terminalSignals = ['SIGHUP', 'SIGINT', 'SIGBREAK'] as const;
 
 /** On Windows, Node cannot replace its process. It stays as the parent, and Windows ends the child with it. */
-export function handOver(file: string, args: readonly string[], env: Environment): void {
+export async function handOver(file: string, args: readonly string[], env: Environment): Promise<number> {
   if (process.platform !== 'win32') process.execve?.(file, [file, ...args], env as NodeJS.ProcessEnv);
   for (const signal of terminalSignals) process.on(signal, () => undefined);
   const child = spawn(file, args, { stdio: 'inherit', env: env as NodeJS.ProcessEnv });
-  child.once('exit', (code) => process.exit(code ?? 1));
-  child.once('error', (error) => {
-    process.stderr.write(`${file} cannot be started: ${error.message}\n`);
-    process.exit(1);
-  });
+  const [code] = (await once(child, 'exit')) as [number | null];
+  return code ?? 1;
 }

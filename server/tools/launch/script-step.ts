@@ -2,6 +2,8 @@ import path from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { shellLine, shellWord } from '@/lib/base/shell-line';
+import { print, printError } from '@/lib/command/output';
+import { runMain } from '@/lib/command/run';
 import {
   beginSearch,
   resumeSearch,
@@ -39,10 +41,12 @@ const caller: Caller = {
   hasApacheName: Boolean(process.env.ZOODECK_APACHE_NAME),
   pid,
   hasTerminal: isatty(0) || isatty(2),
-  printError: (text) => void process.stderr.write(`${text}\n`),
+  printError,
 };
-const step =
-  progress === ''
-    ? beginSearch(args, process.env, caller)
-    : resumeSearch(JSON.parse(progress) as ConfigSearchState, process.env, caller);
-process.stdout.write(`${codeFor(step).join('\n')}\n`);
+void runMain(() => {
+  const step =
+    progress === ''
+      ? beginSearch(args, process.env, caller)
+      : resumeSearch(JSON.parse(progress) as ConfigSearchState, process.env, caller);
+  print(codeFor(step).join('\n'));
+});
