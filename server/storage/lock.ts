@@ -44,7 +44,13 @@ export interface FolderLock {
 
 export type LockHolder =
   /** `pid` is valid in this namespace. It is null if the holder runs where this process cannot see it. */
-  | { readonly state: 'running'; readonly pid: number | null; readonly isCommand: boolean }
+  | {
+      readonly state: 'running';
+      readonly pid: number | null;
+      readonly isCommand: boolean;
+      /** The lock names no folder, so it may have been copied from another. */
+      readonly mayBeCopied: boolean;
+    }
   /** `doubt` is a sentence without its period. */
   | { readonly state: 'unknown'; readonly doubt: string };
 
@@ -76,6 +82,7 @@ const running = (owner: Owner, pid: number | null): LockHolder => ({
   state: 'running',
   pid,
   isCommand: owner.isCommand === true,
+  mayBeCopied: owner.folder === undefined,
 });
 
 /** The host sees the processes of its containers, under other pids. */

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { isatty } from 'node:tty';
+import { followLinks } from '@/lib/command/file-names';
 import { errors } from '@/lib/command/output';
 import { attempt } from '@/server/runtime/proc-files';
 import { FolderInUseError } from '@/server/storage/errors';
@@ -59,11 +60,11 @@ export async function guardLogCopy(
   isAssumedStopped: boolean,
 ): Promise<void> {
   const target = out ?? file;
-  if (!isInPlace && !/^(log|snapshot)\./.test(path.basename(target))) return;
-  const linked = isInPlace ? (attempt(() => fs.realpathSync(file)) ?? file) : target;
-  const folders = [target, linked]
+  const end = followLinks(target);
+  const folders = (typeof end === 'string' ? [target, end] : [target])
+    .filter((one) => isInPlace || /^(log|snapshot)\./.test(path.basename(one)))
     .map((one) => path.resolve(attempt(() => fs.realpathSync.native(path.dirname(one))) ?? path.dirname(one)))
     // No server reads the files beside its version-2.
     .filter((folder) => !fs.existsSync(path.join(folder, 'version-2')));
-  await guardFolders(folders, isAssumedStopped);
+  if (folders.length > 0) await guardFolders(folders, isAssumedStopped);
 }

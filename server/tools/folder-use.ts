@@ -106,6 +106,8 @@ function findingsAt(given: string, { processes, openLogs, hasProcessList }: Scen
     : given;
   const serverAt = (pid: number): ServerProcess | null =>
     processes.find((one) => one.pid === pid)?.server ?? null;
+  const isThisFolder = (one: string): boolean =>
+    isSameFolder(one, given) || isSameFolder(versionOf(one), folder);
   const findings: (FolderUser | Doubt)[] = [];
   const holder = lockHolder(folder);
   if (holder?.state === 'unknown') findings.push({ folder, reason: holder.doubt, about: 'lock' });
@@ -113,14 +115,20 @@ function findingsAt(given: string, { processes, openLogs, hasProcessList }: Scen
     const { pid, isCommand } = holder;
     const server: ServerProcess | null =
       pid === null || isCommand ? null : (serverAt(pid) ?? { pid, kind: 'zoodeck', configFile: null });
-    findings.push({ folder, pid, server, sign: 'lock' });
+    const named = processes.find((one) => one.pid === pid)?.named ?? [];
+    if (holder.mayBeCopied && named.length > 0 && !named.some(isThisFolder))
+      findings.push({
+        folder,
+        reason: `its lock names process ${pid}, whose dataDir is ${named[0]}`,
+        about: 'lock',
+      });
+    else findings.push({ folder, pid, server, sign: 'lock' });
   }
   for (const { pid, folder: open } of openLogs)
     if (isSameFolder(open, folder) || isSameFolder(open, versionOf(given)))
       findings.push({ folder, pid, server: serverAt(pid), sign: 'open log' });
   for (const { pid, server, named, mayUse } of processes) {
-    if (named.some((one) => isSameFolder(one, given) || isSameFolder(versionOf(one), folder)))
-      findings.push({ folder, pid, server, sign: 'settings' });
+    if (named.some(isThisFolder)) findings.push({ folder, pid, server, sign: 'settings' });
     else if (mayUse(folder)) {
       const reason =
         server === null

@@ -40,6 +40,7 @@ test.each(memberKinds)(
     await write();
     const log = at('data/version-2/log.1');
     fs.symlinkSync(log, at('link'));
+    fs.symlinkSync(at('data/version-2/log.9'), at('dangling'));
     fs.cpSync(at('data'), at('copy'), { recursive: true });
     const second = configure('second.cfg', { clientPort: await freePort() });
     const before = inodesIn(at('data'));
@@ -48,6 +49,7 @@ test.each(memberKinds)(
       [2, tool('zkData', 'repair', '--in-place', at('link'))],
       [2, tool('zkData', 'repair', log)],
       [2, tool('zkData', 'chop', at('copy/version-2/log.1'), '1', '--out', at('data/version-2/log.9'))],
+      [2, tool('zkData', 'repair', at('copy/version-2/log.1'), '--out', at('dangling'))],
       [2, tool('zkData', 'recover', 'build', at('copy'), '--out', at('data'))],
       [1, tool('zkTxnLogToolkit.sh', '-ry', log)],
       [1, tool('zkTxnLogToolkit.sh', '-c', '-z', '1', log)],

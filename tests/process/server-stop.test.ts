@@ -76,6 +76,19 @@ test('a copy of a live folder, with its lock and pid file, has its own server', 
   expect([pids(), await isServing()]).toEqual([original, true]);
 });
 
+test('the lock of release 1.0.0 stops its own server, but not from a copy of the folder', async () => {
+  const { at, config, configure, isServing } = await scene();
+  await run(zkServer('start', config));
+  const lock = at('data/version-2/zoodeck.lock');
+  const { pid, startTime, system, token } = JSON.parse(fs.readFileSync(lock, 'utf8'));
+  fs.writeFileSync(lock, JSON.stringify({ pid, startTime, system, token }));
+  fs.cpSync(at('data'), at('copy'), { recursive: true });
+  const copy = configure('copy.cfg', { dataDir: at('copy') });
+  expect(await run(zkServer('stop', copy))).toEqual(says(1, `its lock names process ${pid}`));
+  expect(await isServing()).toBe(true);
+  expect(await run(zkServer('stop', config))).toEqual(says(0, 'STOPPED'));
+});
+
 test('fails if the file’s dataDir has changed, and names the server that still runs', async () => {
   const { at, config, configure, serve, isServing } = await scene();
   const { pid } = await serve(zkServer('start-foreground', config));
