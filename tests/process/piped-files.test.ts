@@ -158,15 +158,16 @@ test('root removes its copy of an archive that it restores for another user', as
   expect(fs.statSync(at('owned/console/note')).uid).toBe(65_534);
 });
 
-test('a repair in place keeps a link and the permissions', async () => {
+test('a repair in place keeps a link, the permissions and the owner', async () => {
   await done(
-    'mkdir far; install -m 600 $LOG far/log.1; ln -s far/log.1 log.1; zkData repair --in-place log.1',
+    'mkdir far; install -m 600 -o 4001 -g 4001 $LOG far/log.1; ln -s far/log.1 log.1; zkData repair --in-place log.1',
   );
   expect([namesIn(), namesIn('far')]).toEqual([
     ['far', 'log.1'],
     ['before-repaired.log.1', 'log.1'],
   ]);
   expect([fs.readlinkSync(at('log.1')), fs.statSync(at('log.1')).mode & 0o777]).toEqual(['far/log.1', 0o600]);
+  expect(fs.statSync(at('log.1'))).toMatchObject({ uid: 4001, gid: 4001 });
 });
 
 test.each([

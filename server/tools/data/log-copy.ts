@@ -88,6 +88,9 @@ function* logOf(entries: Iterable<Entry>): Generator<Buffer> {
 /** It does not wait, so no signal is handled while the log has no name. */
 function replace(file: string, copied: string, kept: string): void {
   try {
+    // The copy has the log's permissions, so the server may be unable to read it unless it has the same owner.
+    const { uid, gid } = fs.statSync(file);
+    if (process.getuid?.() === 0) fs.chownSync(copied, uid, gid);
     moveFileNow(file, kept);
     moveFileNow(copied, file);
   } catch (error) {
