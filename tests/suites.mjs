@@ -144,7 +144,7 @@ export const suites = {
     files: {
       e2e: 'recovery snapshots',
       interop:
-        'accidents advice damaged-data data-directory empty-data former-leader live-folders zk-data-logs',
+        'accidents advice advice-memory damaged-data data-directory empty-data former-leader live-folders zk-data-logs',
       process: 'interrupted-files large-snapshot piped-files toolkits zk-data zk-data-verdicts',
     },
   },

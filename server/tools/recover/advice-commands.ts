@@ -89,13 +89,21 @@ export function buildCommand(ensemble: Ensemble, source: MemberReport, out: stri
   return shellLine(['zkData', 'recover', 'build', folder!, '--out', out, ...options]);
 }
 
+/** The client addresses of some members, or a placeholder. */
+export function addressesOf(ensemble: Ensemble, some: readonly MemberReport[]): string {
+  const listed = ensemble.addressesWithout(ensemble.members.filter((one) => !some.includes(one)));
+  const [{ report, host, clientPort }] = some as [MemberReport];
+  const name = report === null ? 'localhost' : host;
+  return listed ?? (name === null || clientPort === null ? 'HOST:PORT' : `${name}:${clientPort}`);
+}
+
 export function verifyCommand(
   ensemble: Ensemble,
   without: readonly MemberReport[],
   against: MemberReport | null = null,
 ): string {
   const addresses =
-    ensemble.addressesWithout(without) ?? (ensemble.isStandalone ? 'HOST:PORT' : 'HOST:PORT,HOST:PORT');
+    ensemble.addressesWithout(without) ?? (ensemble.size === 1 ? 'HOST:PORT' : 'HOST:PORT,HOST:PORT');
   const options = against === null ? [] : ['--against', ...sourceOf(against)];
   // Without this, verify would suspect that the logs are elsewhere.
   if (against?.logs === 0 && against.logDir !== against.snapDir && against.folders.length > 1)

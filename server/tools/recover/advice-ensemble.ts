@@ -68,12 +68,13 @@ export class Ensemble {
         : !observers.includes(myid ?? ''),
     );
     const [only, ...others] = this.members;
-    this.isStandalone =
-      others.length === 0 &&
+    const looksStandalone =
       only === newest &&
       only.currentEpoch === null &&
       this.configured.length <= 1 &&
       (only.myid === null || epochOf(BigInt(only.lastZxid)) === 0);
+    const runsAlone = only !== undefined && only.isRunning && only.hasNoPeers;
+    this.isStandalone = others.length === 0 && (looksStandalone || runsAlone);
     const guess = Math.max(this.voters.length, smallestEnsemble);
     this.size = this.isStandalone ? 1 : Math.max(this.configured.length || guess, this.voters.length);
     const isStranger = (one: MemberReport): boolean =>
@@ -99,6 +100,22 @@ export class Ensemble {
 
   get isQuorumRunning(): boolean {
     return this.voters.filter(({ isRunning }) => isRunning).length >= this.quorum;
+  }
+
+  /** Whether a leader may serve. A member that runs in a container, or has not written since its start, looks stopped. */
+  get mayServe(): boolean {
+    const { isQuorumRunning, unseenCount, quorum } = this;
+    const able = this.voters.filter((one) => one.isRunning || !this.broken.includes(one));
+    return isQuorumRunning || (unseenCount > 0 && able.length + unseenCount >= quorum);
+  }
+
+  /** The running members that may have writes only in memory: their folders are damaged, and no intact voter runs with them. */
+  get unsaved(): MemberReport[] {
+    const isWhole = (one: MemberReport): boolean => isUsable(one) && !hasFault(one, 'logCutOff');
+    const keepers = this.intactVoters.filter((one) => one.isRunning && isWhole(one));
+    const isKept = (one: MemberReport): boolean =>
+      keepers.some(({ currentEpoch }) => (currentEpoch ?? 0) >= (one.currentEpoch ?? 0));
+    return this.members.filter((one) => one.isRunning && !isWhole(one) && !isKept(one));
   }
 
   /** Whether the folder has the last change of the newest one. */

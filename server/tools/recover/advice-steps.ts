@@ -20,6 +20,7 @@ import { hasData, hasFault, labelOf, type MemberReport } from './inspect-report'
 
 type StepKind =
   | 'copy'
+  | 'backup'
   | 'fix'
   | 'inspect'
   | 'compare'
@@ -29,6 +30,7 @@ type StepKind =
   | 'resync'
   | 'build'
   | 'install'
+  | 'restore'
   | 'verify';
 
 /** `compared` and `notCompared` depend on the last step `compare`. Only the operator can decide about `chosen`. */
@@ -170,15 +172,24 @@ export class Steps {
   }
 
   /** `without` are the members that are known not to serve. */
-  compare(newest: MemberReport, without: readonly MemberReport[]): AdviceStep {
+  compare(newest: MemberReport | null, without: readonly MemberReport[]): AdviceStep {
     const { all, members } = this.ensemble;
     const stopped = all.filter((one) => hasData(one) && !one.isPartial && !one.isRunning);
-    const member = stopped.includes(newest) || newest.isRecorder ? newest : null;
+    const member = newest !== null && (stopped.includes(newest) || newest.isRecorder) ? newest : null;
     const command = verifyCommand(this.ensemble, without, member);
     const waiting = members.filter(({ isRunning }) => !isRunning);
     const keep = waiting.length === 0 ? '' : `Keep ${names(waiting)} stopped. `;
-    const text = `${keep}Check whether the other members serve${member ? `, and have the data of ${labelOf(member)}` : ''}.`;
+    const [who, have] = this.ensemble.size === 1 ? ['server serves', 'has'] : ['other members serve', 'have'];
+    const text = `${keep}Check whether the ${who}${member ? `, and ${have} the data of ${labelOf(member)}` : ''}.${this.othersOnly()}`;
     return this.step('compare', member ? [member] : [], text, command);
+  }
+
+  /** A server that is compared with itself passes, although no leader could give it the data. */
+  private othersOnly(): string {
+    const { broken, configured, unseenCount } = this.ensemble;
+    const running = broken.filter(({ isRunning }) => isRunning);
+    if (running.length === 0 || configured.length > 0 || unseenCount === 0) return '';
+    return ` Name all members. Unless there are at least two besides ${names(running.slice(0, 1))}, treat the check as failed.`;
   }
 
   stop(members: readonly MemberReport[], text: string): AdviceStep {
@@ -190,13 +201,20 @@ export class Steps {
   }
 
   resync(): AdviceStep[] {
-    return this.ensemble.broken.map((one) => {
+    const { broken, unsaved } = this.ensemble;
+    // Stopped members come first, so that the quorum survives each later stop.
+    const ordered = broken.toSorted((a, b) => Number(a.isRunning) - Number(b.isRunning));
+    return ordered.map((one) => {
       const moves = moveCommands(one);
       const task =
         moves.length === 0
           ? `Check the myid file of ${labelOf(one)} and that its version-2 is empty`
           : `${one.isRunning ? `Stop ${labelOf(one)}, move its data` : `Move the data of ${labelOf(one)}`} away as the server's user`;
-      const text = `${task}, and start this member. Wait until it has copied the data from the leader, and serves.`;
+      const order =
+        unsaved.length > 1 && unsaved.includes(one)
+          ? ' If the check showed it as the leader, repair the other members first: an election can make them read their damaged files.'
+          : '';
+      const text = `${task}, and start this member. Wait until it has copied the data from the leader, and serves.${order}`;
       return this.step('resync', [one], text, ...moves);
     });
   }

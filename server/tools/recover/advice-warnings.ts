@@ -87,9 +87,9 @@ function newestWarnings({ all, members, broken }: Ensemble, newest: MemberReport
 }
 
 export function dataWarnings(ensemble: Ensemble): string[] {
-  const { all, newest, broken, unseenCount, isStandalone } = ensemble;
+  const { all, newest, broken, unseenCount, size } = ensemble;
   const warnings: string[] = [];
-  if ((broken.length > 0 || unseenCount > 0) && !isStandalone)
+  if ((broken.length > 0 || unseenCount > 0) && size > 1)
     warnings.push(
       'Never start an empty member unless the others serve. Two empty members can elect a leader without the data, and the third can then lose it too.',
     );

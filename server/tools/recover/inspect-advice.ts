@@ -3,6 +3,7 @@ import type { StartOrder } from '@/lib/data/recovery/election';
 import { counted } from '../data/progress';
 import { stampOf, verifyCommand } from './advice-commands';
 import { Ensemble } from './advice-ensemble';
+import { MemorySteps } from './advice-memory';
 import { Steps, under, type AdviceStep } from './advice-steps';
 import {
   conflictWarning,
@@ -42,24 +43,28 @@ function summaryOf({ znodes, lastWriteAt, lastZxid }: MemberReport): string {
 
 class Planner {
   private readonly steps: Steps;
+  private readonly memory: MemorySteps;
 
   constructor(
     private readonly ensemble: Ensemble,
     out: string,
   ) {
     this.steps = new Steps(ensemble, out);
+    this.memory = new MemorySteps(ensemble, this.steps);
   }
 
   advise(): Advice {
     const { action, steps, warnings = [] } = this.plan();
     return {
       action,
-      warnings: [...inputWarnings(this.ensemble.all), ...warnings],
+      warnings: [...inputWarnings(this.ensemble.all), ...this.memory.warnings(), ...warnings],
       steps: [
+        ...this.memory.backup(),
         ...this.steps.copy(),
         ...this.steps.fixes(),
         ...this.steps.inspectMore(action !== 'start' && action !== 'resync'),
         ...steps,
+        ...(steps.some(({ kind }) => kind === 'restore') ? [] : this.memory.lateCheck()),
       ],
     };
   }
@@ -72,6 +77,7 @@ class Planner {
     const histories = historiesOf(all);
     if (histories.length > 1) return { ...this.choose(histories), warnings: [conflictWarning(histories)] };
     const warnings = dataWarnings(ensemble);
+    if (this.memory.isOnlySource) return { ...this.keepMemory(), warnings };
     if (newest === null) return { action: 'restore', warnings, steps: this.withoutData() };
     const dropped = droppedWrites(newest, all);
     warnings.push(...dropped.map((one) => droppedWarning(one, newest)));
@@ -168,20 +174,43 @@ class Planner {
     ].map((one) => ({ ...one, when: 'chosen' }));
   }
 
+  /** No folder has what the running members serve. They pass it on if a quorum can stay up, or else the backup does. */
+  private keepMemory(): Plan {
+    const { ensemble, steps, memory } = this;
+    const { members, broken, newest, size, quorum, unseenCount } = ensemble;
+    const stopped = members.filter(({ isRunning }) => !isRunning);
+    const rebuilt = memory.rebuild(`${size === 1 ? 'Stop the server' : stopAll}.`);
+    if (size === quorum) return { action: 'build', steps: [...rebuilt, steps.verify(null)] };
+    const waiting = stopped.filter((one) => !broken.includes(one));
+    const joining = [...steps.start(waiting, `Start ${names(waiting)}.`), ...steps.resync()];
+    return {
+      action: 'resyncOrBuild',
+      steps: [
+        ...(unseenCount > 0 ? [steps.inspectOthers()] : []),
+        steps.compare(newest, stopped),
+        ...under('compared', 'Only if that check passes: ', joining),
+        ...under(
+          'notCompared',
+          'Only if the check fails, and you give up whatever only other members have: ',
+          rebuilt,
+        ),
+        steps.verify(null),
+      ],
+    };
+  }
+
   /** The steps after which every member has the data of `newest`. */
   private keep(newest: MemberReport): Plan {
     const { ensemble, steps } = this;
-    const { members, broken, unseenCount, isQuorumRunning } = ensemble;
+    const { members, broken, mayServe, isQuorumRunning } = ensemble;
     const isServing = isQuorumRunning && ensemble.startOrder(true).kind === 'join';
     const order = isQuorumRunning && !isServing ? ({ kind: 'build' } as const) : ensemble.startOrder(false);
     const action = order.kind === 'build' ? 'build' : broken.length > 0 ? 'resync' : 'start';
     const running = members.filter(({ isRunning }) => isRunning);
-    // A member that runs in a container, or has not written since its start, looks stopped.
-    const able = ensemble.voters.filter((one) => one.isRunning || !broken.includes(one));
-    const mayServe = isQuorumRunning || (unseenCount > 0 && able.length + unseenCount >= ensemble.quorum);
     // A recorder that was read later is ahead of the members that it follows.
     const isLacking = isQuorumRunning && !isServing && !newest.isRecorder;
-    if (!mayServe || isLacking) return { action, steps: this.coldStart(newest, order) };
+    if (!mayServe || isLacking || (ensemble.size === 1 && broken.length > 0))
+      return { action, steps: this.coldStart(newest, order) };
     const waiting = members.filter((one) => !running.includes(one) && !broken.includes(one));
     const joining = [...steps.start(waiting, `Start ${names(waiting)}.`), ...steps.resync()];
     const compare = steps.compare(
@@ -287,9 +316,13 @@ class Planner {
     const compare = 'Check whether the other members serve the data that you expect.';
     return [
       steps.step('inspect', [], text),
-      steps.step('compare', [], compare, verifyCommand(ensemble, ensemble.members)),
-      ...under('compared', 'Only if they do: ', steps.resync()),
-      ...under('notCompared', 'Only if no member has data: ', [
+      ...(ensemble.size === 1
+        ? []
+        : [
+            steps.step('compare', [], compare, verifyCommand(ensemble, ensemble.members)),
+            ...under('compared', 'Only if they do: ', steps.resync()),
+          ]),
+      ...under(ensemble.size === 1 ? 'chosen' : 'notCompared', 'Only if no member has data: ', [
         steps.buildFromElsewhere(
           "Build new folders from the console's recorder/CLUSTER folder or from a saved snapshot.",
         ),

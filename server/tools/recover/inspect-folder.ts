@@ -181,6 +181,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
     host: os.hostname(),
     inspectedAt: new Date().toISOString(),
     isRecorder,
+    hasNoPeers: settings.hasNoPeers,
     myid,
     ...epochs,
     dataEpoch: Math.max(epochOf(lastZxid), isEpochBacked ? current : 0),
@@ -235,7 +236,7 @@ async function inspectLayout(folder: string, settings: MemberSettings): Promise<
     use.state === 'used'
       ? `${writer === null ? 'A process' : `Process ${writer}`} is using the folder`
       : 'Files changed while they were read';
-  const note = `${sign}, so the member is still running. Stop it before you change the folder.`;
+  const note = `${sign}, so the member is still running. Do not change the folder while it runs.`;
   return { ...report, isRunning: true, notes: [note, ...report.notes] };
 }
 

@@ -16,6 +16,7 @@ export interface MemberSettings extends GivenFolders {
   /** Apache ignores jute.maxbuffer in zoo.cfg. */
   readonly isMaxBufferInZooCfg?: boolean;
   readonly clientPort?: number | undefined;
+  readonly hasNoPeers?: boolean;
   readonly voters: MemberReport['voters'];
   readonly observerIds?: MemberReport['observerIds'];
 }
@@ -67,6 +68,7 @@ export function settingsIn(text: string, file: string): MemberSettings | null {
   const javaEnv = textOrEmpty(path.join(path.dirname(file), 'java.env'));
   const flag = positiveInteger([...javaEnv.matchAll(/^[^#\n]*-Djute\.maxbuffer=(\w+)/gm)].at(-1)?.[1]);
   const key = positiveInteger(properties.get('jute.maxbuffer'));
+  const members = configuredMembers(text, file);
   return {
     dataDir,
     dataLogDir: findDataFolder(text, 'dataLogDir')?.path,
@@ -74,6 +76,7 @@ export function settingsIn(text: string, file: string): MemberSettings | null {
     isMaxBufferInZooCfg: flag === undefined && key !== undefined,
     isConfigured: true,
     clientPort: positiveInteger(properties.get('clientPort')),
-    ...membership(configuredMembers(text, file)),
+    hasNoPeers: members.length === 0 && !properties.has('dynamicConfigFile'),
+    ...membership(members),
   };
 }

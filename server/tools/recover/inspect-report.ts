@@ -70,6 +70,8 @@ const memberReport = z.object({
   report: optional(z.string()),
   isRecorder: z.boolean().default(false),
   isRunning: z.boolean().default(false),
+  /** Its zoo.cfg has no server.N line. */
+  hasNoPeers: z.boolean().default(false),
   myid: optional(serverId),
   currentEpoch: optional(z.int()),
   acceptedEpoch: optional(z.int()),

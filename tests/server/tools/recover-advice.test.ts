@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { build } from '@/server/recover/build';
 import { stampOf } from '@/server/tools/recover/advice-commands';
 import { inspect, inspectionOf } from '@/server/tools/recover/inspect';
+import { parseReports, type MemberReport } from '@/server/tools/recover/inspect-report';
 import { MemberFolder } from '../source/histories';
 import { temporaryFolder } from '../storage/folders';
 import { addLog, ensemble, inspectAll, setEpoch } from './recover-members';
@@ -193,5 +194,63 @@ describe('the next step', () => {
     const result = await inspectAll([intact!, intact!, damaged!]);
     expect(result.action).toBe('resyncOrBuild');
     expect(result.warnings.join()).toContain('the same myid 1');
+  });
+});
+
+describe('running members with damaged folders', () => {
+  type State = 'damaged' | 'intact' | 'stopped';
+
+  /** `damaged` and `intact` members run. */
+  async function reportsOf(states: readonly State[], size = states.length): Promise<MemberReport[]> {
+    const members = await ensemble(states.map(() => 8));
+    for (const { steps } of members.filter((_, at) => states[at] === 'damaged')) {
+      const { log, offset } = steps.at(-4)!;
+      const bytes = fs.readFileSync(log);
+      bytes[offset + 20]! ^= 1;
+      fs.writeFileSync(log, bytes);
+    }
+    const voters = Array.from({ length: size }, (_, at) => ({
+      id: `${at + 1}`,
+      peer: `zk${at + 1}:2888:3888`,
+      client: `zk${at + 1}:2181`,
+    }));
+    const reports = (await inspectAll(members)).members;
+    return reports.map((one, at) => ({ ...one, voters, isRunning: states[at] !== 'stopped' }));
+  }
+
+  const kindsOf = (reports: readonly MemberReport[], when: RegExp): string =>
+    inspectionOf(reports)
+      .steps.flatMap((step) => (when.test(step.when) ? step.kind : []))
+      .join(' ');
+  const rebuilt = 'stop build install restore';
+
+  test.for<[State[], number, string, string]>([
+    [['damaged'], 1, `backup copy ${rebuilt} verify`, ''],
+    [['damaged', 'damaged'], 2, `backup copy ${rebuilt} verify`, ''],
+    [['damaged'], 3, 'backup copy inspect compare resync verify', rebuilt],
+    [['damaged', 'damaged', 'damaged'], 3, 'backup copy compare resync resync resync verify', rebuilt],
+    [
+      ['damaged', 'damaged', 'stopped'],
+      3,
+      'backup copy compare start resync resync verify',
+      'stop build install',
+    ],
+    [['damaged', 'intact', 'intact'], 3, 'copy compare resync verify', 'inspect'],
+    [['intact'], 1, 'copy compare verify', 'inspect'],
+  ])('%j of %d voters', async ([states, size, usual, afterFailedCheck]) => {
+    const reports = await reportsOf(states, size);
+    expect(kindsOf(reports, /^(always|compared)$/)).toBe(usual);
+    expect(kindsOf(reports, /^notCompared$/)).toBe(afterFailedCheck);
+  });
+
+  test('a member of an unknown ensemble is not compared with itself', async () => {
+    const { steps } = inspectionOf(await reportsOf(['damaged'], 0));
+    expect(steps.find(({ kind }) => kind === 'compare')!.text).toContain('treat the check as failed');
+  });
+
+  test('a report of an earlier release gets the same steps', async () => {
+    const [{ hasNoPeers: _, ...old }] = (await reportsOf(['damaged'])) as [MemberReport];
+    const reports = parseReports(JSON.stringify({ members: [old] }), 'old.json');
+    expect(kindsOf(reports, /./)).toBe(`backup copy ${rebuilt} verify`);
   });
 });
