@@ -55,8 +55,14 @@ export const moveCommands = (member: MemberReport): string[] =>
   moveParts(member, member.folders).map((command) => onHost(member, command));
 
 /** Nothing is moved unless the new data can be read. An existing myid stays, because it may be a link to a file of root's. */
-export function installCommands(member: MemberReport, out: string): string[] {
-  const { myid, snapDir } = member;
+export function installCommands(
+  { isStandalone, ids }: Ensemble,
+  member: MemberReport,
+  out: string,
+): string[] {
+  const { snapDir } = member;
+  // A standalone server needs no myid.
+  const myid = member.myid ?? (isStandalone ? (ids?.[0] ?? '1') : null);
   if (snapDir === null || !isServersFolder(snapDir)) return [];
   const built = `${out}/${myid ?? 'ID'}`;
   const dataDir = path.dirname(snapDir);

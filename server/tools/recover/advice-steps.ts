@@ -232,12 +232,14 @@ export class Steps {
   }
 
   install(): AdviceStep {
-    const { members } = this.ensemble;
+    const { members, isStandalone } = this.ensemble;
     return this.step(
       'install',
       members,
-      `Install the build on every member, as the server's user: move its version-2 folders away, and copy ${this.out}/ID/version-2 into its dataDir. ID is the number of its server.N line, which must also be in its myid file. Start the members only when all have the new data.`,
-      ...members.flatMap((member) => installCommands(member, this.out)),
+      isStandalone
+        ? "Install the build as the server's user, and then start the server."
+        : `Install the build on every member, as the server's user: move its version-2 folders away, and copy ${this.out}/ID/version-2 into its dataDir. ID is the number of its server.N line, which must also be in its myid file. Start the members only when all have the new data.`,
+      ...members.flatMap((member) => installCommands(this.ensemble, member, this.out)),
     );
   }
 
