@@ -31,6 +31,8 @@ export interface BuildRequest extends Omit<LoadOptions, 'isStrict'> {
   /** An epoch that the ensemble is known to have reached, although the source does not show it. */
   readonly seenEpoch?: number | undefined;
   readonly isDryRun?: boolean | undefined;
+  /** A server was seen to use the source. */
+  readonly isSourceUsed?: boolean | undefined;
   readonly nowMs: number;
   /** Called before anything is written. */
   readonly onPlan?: (plan: BuildPlan) => void;
@@ -105,6 +107,13 @@ async function prepare({ files, at, recorded }: Origin, request: BuildRequest): 
   const newZxid = makeZxid(BigInt(epoch), 0n);
   const warnings = sourceWarnings(loaded, found, at);
   if (at === undefined && recorded === null) warnings.push(...(await earlierTreeWarnings(found, loaded)));
+  if (request.isSourceUsed === true)
+    warnings.push(
+      warning(
+        'sourceInUse',
+        'A server is running on the source. The build lacks its later writes, and any that it has only in memory. Before you replace its data, follow zkData recover inspect.',
+      ),
+    );
   const ids = request.areIdsGuessed === true ? idsFor(tree, request.ids) : request.ids;
   startEpoch(database, newZxid);
   warnings.push(...treeWarnings(tree));

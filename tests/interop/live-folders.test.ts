@@ -54,6 +54,7 @@ test.for(memberKinds)('no reader finds damage in the folder of a busy server (%s
       (await run('zkData', 'recover', 'build', dataDir, '--dry-run', '--json')).stdout,
     );
     expect(BigInt(built.zxid)).toBeGreaterThanOrEqual(before);
+    expect(built.warnings).toContainEqual(expect.objectContaining({ kind: 'sourceInUse' }));
     const newestLog = () => listLogs(folder).findLast(({ zxid }) => zxid <= acknowledged)!.path;
     const copy = path.join(temporaryFolder(), 'copy');
     for (const words of [

@@ -14,6 +14,7 @@ import type { CommandShell } from '../data/backup-commands';
 import { holdData } from '../data/hold-data';
 import { counted, Progress } from '../data/progress';
 import { refusalFor } from '../folder-refusal';
+import { folderUse } from '../folder-use';
 import { epochFrom, membersOf, pointOf } from './build-options';
 import { planLines, resultLines } from './build-text';
 
@@ -44,6 +45,11 @@ async function holdSource(source: string, { logDir }: BuildGiven): Promise<Dispo
   return isRecorder ? null : await holdData(place);
 }
 
+function isInUse(source: string, { logDir }: BuildGiven): boolean {
+  const place = placeOfSource(source, { logDir });
+  return typeof place !== 'string' && folderUse([place.snapDir, place.logDir]).state === 'used';
+}
+
 async function runBuild(
   { path: source, name, named }: InputFile,
   given: BuildGiven,
@@ -59,7 +65,7 @@ async function runBuild(
   try {
     const members = membersOf(source, given);
     if (given.out && !given.dryRun) refuseOutInUse(given.out, members.ids);
-    using _held = await holdSource(source, given);
+    using held = await holdSource(source, given);
     const result = await build({
       source,
       logDir: given.logDir,
@@ -70,6 +76,7 @@ async function runBuild(
       ignoresDigests: given.ignoreDigests,
       includesDropped: given.includeDropped,
       isDryRun: given.dryRun,
+      isSourceUsed: held !== null && isInUse(source, given),
       nowMs: Date.now(),
       crcHelper,
       onInterrupt,
