@@ -29,7 +29,7 @@ const listingsMax = 10;
 const scanBytes = 1 << 20;
 /** A server that this system does not show is noticed only if it writes again within this time. */
 const quietMs = 200;
-/** An incomplete snapshot that has not changed for this long is damaged, even if a server runs. */
+/** An incomplete snapshot or entry that has not changed for this long is damaged, even if a server runs. */
 const stallMsMax = 60_000;
 
 /** Returns the offset after the last byte that is not zero. It scans backwards, so a writer cannot outrun it. */
@@ -135,6 +135,13 @@ class HeldData implements Disposable {
     return (this.isUsed ??= folderUse(this.folders).state === 'used');
   }
 
+  /** Windows may not update the time of an open file, so the content must be unchanged too. */
+  private async hasStalled(held: HeldFile): Promise<boolean> {
+    if (Date.now() - held.stats.mtimeMs <= stallMsMax) return false;
+    await delay(quietMs);
+    return !(await this.grows(held));
+  }
+
   /** Leaves out half an entry. Returns the last zxid, 'empty' for a log that is just being begun, or null if unknown. */
   private async settleLog(file: string): Promise<bigint | 'empty' | null> {
     const held = heldFile(file);
@@ -148,6 +155,7 @@ class HeldData implements Disposable {
       throw error;
     }
     if ((end.entries > 0 && !end.isTorn) || !(await this.isServerAtWork(held))) return last;
+    if (end.isTorn && (await this.hasStalled(held))) return last;
     held.isAppended = true;
     if (end.isGuess) return null;
     held.writtenBytes = Math.min(held.writtenBytes, end.offset);

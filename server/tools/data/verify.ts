@@ -67,7 +67,13 @@ export async function verify(
       'error',
       `None of the ${snapshots.length} snapshots in ${location.snapDir} can be read: the server cannot start.`,
     );
-  const check = new LogCheck({ logs, snapshots, readable, digests, checksumsOnly, report });
+  if (snapshots.length > 0 && logs.length === 0)
+    report(
+      'note',
+      `No transaction log was checked, because ${location.logDir} has none. If the server keeps its logs in another folder (dataLogDir), name that with --log-dir. A new or just synced member has none yet.`,
+    );
+  const isUsed = held.isUsed === true;
+  const check = new LogCheck({ logs, snapshots, readable, digests, checksumsOnly, isUsed, report });
   const { transactions, zxid } = await check.run();
   if (snapshots.length === 0 && transactions > 0) {
     report(
@@ -132,6 +138,8 @@ interface LogCheckOptions {
   readonly readable: readonly SnapshotFile[];
   readonly digests: ReadonlyMap<bigint, SnapshotDigest>;
   readonly checksumsOnly: boolean;
+  /** A server was seen at work. */
+  readonly isUsed: boolean;
   readonly report: Report;
 }
 
@@ -277,7 +285,12 @@ class LogCheck implements LogVisitor<DataFile> {
         'note',
         `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them.`,
       );
-    if (end.isTorn) {
+    if (end.isTorn && this.options.isUsed && log === this.options.logs.at(-1)) {
+      this.options.report(
+        'warning',
+        `${log.path} ends in a transaction that was cut off at offset ${end.offset}, and is no longer being written. The running server may have acknowledged it, and drops it at its next start. Keep the server running, and follow zkData recover inspect.`,
+      );
+    } else if (end.isTorn) {
       this.options.report(
         'warning',
         `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; the server drops it at startup.`,

@@ -168,6 +168,34 @@ test('without a server, half an entry and half a snapshot are reported', async (
   ]);
 });
 
+test('half an entry is reported beside a server once it has stalled, and the advice saves the memory', async () => {
+  const history = new MemberFolder(temporaryFolder());
+  await history.write(5).snapshot();
+  const { log, offset } = history.write(3).steps.at(-1)!;
+  change(log, offset + 30, Buffer.alloc(fs.statSync(log).size - offset - 30));
+  markAsRunning(history.folder);
+  expect((await findingsIn(history.dataDir))[0]).toEqual([]);
+  fs.utimesSync(log, 0, 0);
+  const [findings] = await findingsIn(history.dataDir);
+  expect(findings).toEqual([{ level: 'warning', message: expect.stringContaining(`at offset ${offset}`) }]);
+  expect(findings[0]!.message).toContain('Keep the server running');
+  expect((await inspect([history.dataDir])).steps[0]!.kind).toBe('backup');
+});
+
+test('verify notes that it found no logs, which is not a warning', async () => {
+  const history = new MemberFolder(temporaryFolder());
+  await history.write(5).snapshot();
+  const findings: VerifyFinding[] = [];
+  const check = () => verify(dataLocationOf(history.dataDir), false, (one) => findings.push(one));
+  await check();
+  expect(findings).toEqual([]);
+  for (const log of new Set(history.steps.map((step) => step.log))) fs.rmSync(log);
+  await check();
+  expect(findings).toEqual([
+    { level: 'note', message: expect.stringMatching(/^No transaction log was checked.* --log-dir/) },
+  ]);
+});
+
 test('a folder with only an empty log does not pass', async () => {
   const { dataDir, folder } = new MemberFolder(temporaryFolder());
   fs.writeFileSync(`${folder}/log.1`, '');
