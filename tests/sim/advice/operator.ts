@@ -112,7 +112,9 @@ export class Operator {
     const reports = await this.stage.inspect(ids, this.viaConfig);
     const advice = inspectionOf(reports.map((one) => ({ ...one, inspectedAt })));
     this.transcript.push(...inspectionLines(advice), '');
-    if (reports.some(({ lastZxid }) => lastZxid !== '0x0')) assert.equal(advice.steps[0]!.kind, 'copy');
+    // A backup changes nothing, and comes even earlier because a copy can fill the disk of a running member.
+    const first = advice.steps[Number(advice.steps[0]!.kind === 'backup')]!;
+    if (reports.some(({ lastZxid }) => lastZxid !== '0x0')) assert.equal(first.kind, 'copy');
     // This operator reads the fields, and a person reads the text.
     for (const { kind, text, members } of advice.steps.filter((one) =>
       /^(stop|start|resync)$/.test(one.kind),
