@@ -76,7 +76,7 @@ server_lines() {
   lines_of "$servers"
   # Lists from before ZooKeeper 3.5 name no client port.
   case "$servers ${ZOO_CFG_EXTRA:-}" in
-    *\;* | *lientPort=*) ;;
+    *\;[0-9A-Za-z[]* | *lientPort=*) ;;
     *) echo clientPort=2181 ;;
   esac
 }
@@ -95,7 +95,10 @@ unknown_lines() { # LIST
   printf '%s\n' "$1" | sed -E 's/(^|[[:space:]])#[^:]*$//' | { lines_of "$(cat)"; } | tr '\r' '\n' \
     | LC_ALL=C awk "$server_grammar"'
     { line = $0; gsub(/\\/, "", line); sub(/(\302\240|\343\200\200)+$/, "", line) }
-    line !~ /[0-9A-Za-z]/ || line ~ /^[#!]/ || line ~ /^(secureC|c)lientPort(Address)?=/ { next }
+    line !~ /[0-9A-Za-z]/ || line ~ /^[#!]/ { next }
+    # This would join the next line.
+    /\\$/ { print; next }
+    line ~ /^(secureC|c)lientPort(Address)?=/ { next }
     sub(/^server\.[0-9]+[=:]/, "", line) { if (is_member(line)) members++; else print; next }
     line ~ /^(group|weight)\.[0-9]+[=:]/ { next }
     line ~ /^[0-9A-Za-z._-]*[A-Za-z]=/ && line !~ /:[0-9]+:[0-9]/ { settings = settings $0 "\n"; next }
@@ -150,7 +153,7 @@ corrected_servers() { # LIST
 }
 
 refuse_servers() { # LIST UNKNOWN_LINES [LAST_ADVICE]
-  say "ZOO_SERVERS cannot be used: $(printf '%s\n' "$2" | head -n 1 | tr -d '\\') is not a line of the form server.N=host:2888:3888[;2181]."
+  say "ZOO_SERVERS cannot be used: $(printf '%s\n' "$2" | head -n 1 | sed -E 's/\\(.)/\1/g') is not a line of the form server.N=host:2888:3888[;2181]."
   corrected=$(corrected_servers "$1")
   if [ -n "$corrected" ]; then
     say "Set it to this value, in which spaces separate the members: $corrected"
