@@ -79,16 +79,23 @@ function observe(entry: ProcessEntry, openLogs: readonly OpenLog[], table: Proce
   const logDirs = openLogs.filter((log) => log.pid === pid).map(({ folder }) => folder);
   const isRefuted = logDirs.some((open) => !dataLogDir.some((one) => isSameFolder(versionOf(one), open)));
   const hasSnapshots = (folder: string): boolean => snapshotsAmong(folder, namesIn(folder)).length > 0;
-  const isLocated = logDirs.some(hasSnapshots) || (!isRefuted && dataDir.map(versionOf).some(hasWritten));
-  const mayUse = (folder: string): boolean => {
+  // A server writes to one log folder, and keeps its last log open.
+  const hasOthersLogs = (folder: string): boolean => {
     const logs = logsAmong(folder, namesIn(folder));
-    // A server writes to one log folder, and keeps its last log open.
-    const hasOthersLogs =
-      logDirs.length > 0
-        ? logs.length > 0
-        : !isPrivate && logs.some((log) => isSinceStart(attempt(() => fs.statSync(log.path))));
-    return !isLocated && !hasOthersLogs && hasWritten(folder);
+    return logDirs.length > 0
+      ? logs.length > 0
+      : !isPrivate && logs.some((log) => isSinceStart(attempt(() => fs.statSync(log.path))));
   };
+  // The edit may name a copy, whose files are as recent as the server's own.
+  const isCopy = (folder: string): boolean =>
+    serverFilesIn(folder).some(
+      (file) => isSinceStart(file) && file.mtimeMs + clockErrorMs < file.birthtimeMs,
+    ) ||
+    (logDirs.length === 0 && hasOthersLogs(folder));
+  const isLocated =
+    logDirs.some(hasSnapshots) ||
+    (!isRefuted && dataDir.map(versionOf).some((folder) => hasWritten(folder) && !isCopy(folder)));
+  const mayUse = (folder: string): boolean => !isLocated && !hasOthersLogs(folder) && hasWritten(folder);
   // A separate dataDir stays plausible if only the dataLogDir was changed.
   const plausible = logDirs.some(hasSnapshots) ? [] : dataDir.filter((one) => hasWritten(versionOf(one)));
   return { pid, server, named: isRefuted ? plausible : named, mayUse };

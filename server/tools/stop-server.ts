@@ -56,10 +56,10 @@ function nothingToStop(files: ServerFiles, use: FolderUse): StopResult {
   const pid = livePid(files);
   if (use.state === 'unknown') {
     const { about } = use.doubt;
-    if (about === 'lock' || about === pid || (pid !== null && processTable().list() === null))
+    if (about !== 'system' || (pid !== null && processTable().list() === null))
       return { state: 'unknown', summary: failed, notes: [doubtText(use.doubt)] };
   }
-  const moved = runningServers().find((server) => isOurs(server) && hasThisFile(server, files));
+  const moved = runningServers().find((server) => hasThisFile(server, files));
   if (moved !== undefined) {
     const note = `${describeServer(moved)}, does not use ${files.dataDir}. The file has changed since then, or its dataDir is relative. ${howToKill(moved.pid)}`;
     return { state: 'running', summary: failed, notes: [note] };

@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import { shellLine } from '@/lib/base/shell-line';
 import { commandTable } from '@/server/runtime/processes';
+import { serverFilesIn } from '@/server/tools/blind-spots';
 import { folderUse, usersOf } from '@/server/tools/folder-use';
 import {
   asUser,
@@ -16,6 +17,7 @@ import {
 } from '../support/folder-scene';
 import { apacheCommand, apacheToolCommand, memberKinds, root, type MemberKind } from '../support/member';
 import { freePort } from '../support/ports';
+import { until } from '../support/wait';
 
 /** Real servers, started in many ways, beside the commands that change their folders. */
 
@@ -112,6 +114,41 @@ describe('Apache’s server is found', () => {
     expect([pidsIn(at('data')), folderUse([at('next')])]).toEqual([[pid], free]);
     fs.rmSync(config);
     expect([pidsIn(at('data')), folderUse([at('next')])]).toEqual([[pid], free]);
+  });
+
+  test.each(['-a', '-r'])(
+    'before a write, after its zoo.cfg was changed to a copy by cp %s',
+    async (flag) => {
+      const { at, config, configure, serve, write } = await folderScene();
+      const first = await serve(apacheCommand(config));
+      await write();
+      await first.kill();
+      const { pid } = await serve(apacheCommand(config));
+      await until('the snapshot is older than a copy will be', () => {
+        const times = serverFilesIn(at('data/version-2')).map(({ mtimeMs }) => mtimeMs);
+        return Math.max(...times) < Date.now() - 100 || undefined;
+      });
+      await run(['cp', flag, at('data'), at('next')]);
+      configure('zoo.cfg', { dataDir: at('next') });
+      expect(folderUse([at('data')])).toMatchObject({ state: 'unknown', doubt: { about: pid } });
+      const old = configure('old.cfg', { dataDir: at('data') });
+      expect(await run(tool('zkServer', 'stop', old))).toEqual(
+        refused(1, `(process ${pid}) may have written`),
+      );
+    },
+  );
+
+  test('by `zkServer stop` in another working folder, if its dataDir is relative', async () => {
+    const { at, config, configure, serve } = await folderScene();
+    configure('zoo.cfg', { dataDir: 'relative' });
+    const { pid } = await serve(apacheCommand(config));
+    const elsewhere = [
+      'env',
+      '-C',
+      fs.mkdtempSync(at('other')),
+      ...tool('zkServer', 'stop', config),
+    ] as const;
+    expect(await run([...elsewhere])).toEqual(refused(1, `Apache ZooKeeper (process ${pid})`));
   });
 
   test('inside another program, whereas a reader of the log is no server', async () => {
