@@ -169,7 +169,7 @@ export class Handshake {
   }
 
   private onAuthReply(err: number): void {
-    if (err !== 0) return this.onEnd({ kind: 'refused', fault: "refused the console's credentials" });
+    if (err !== 0) return this.onEnd({ kind: 'refused', fault: 'refused the credentials' });
     this.authRepliesDue -= 1;
     this.restoreIfReady();
   }

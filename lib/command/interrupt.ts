@@ -5,7 +5,7 @@ import { constants } from 'node:os';
  * caught signal has to wait for the end of a long computation.
  */
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'] as const;
 const cleanUps = new Set<() => void>();
 let isListening = false;
 
@@ -19,6 +19,13 @@ function cleanUpAll(): void {
     }
   }
 }
+
+/** Node resets the SIGHUP handling of nohup, but shells record the command that they start in the variable `_`. */
+export const isNohup = (command: string | null | undefined): boolean => /(^|\/)nohup$/.test(command ?? '');
+
+/** The signals that end this command. */
+export const stopSignals = (): (typeof signals)[number][] =>
+  signals.filter((signal) => signal !== 'SIGHUP' || !isNohup(process.env._));
 
 /** Ends the process by the signal itself. Only then does a shell also stop its script after Ctrl-C. */
 export function endBySignal(signal: (typeof signals)[number]): void {
@@ -36,7 +43,7 @@ export function catchSignals(): void {
   isListening = true;
   process.on('exit', cleanUpAll);
   // Another listener means that the program stops in its own way, as the console does.
-  for (const signal of signals)
+  for (const signal of stopSignals())
     process.on(signal, () => process.listenerCount(signal) === 1 && endBySignal(signal));
 }
 

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { debuglog, inspect } from 'node:util';
+import { isNohup } from './interrupt';
 import { drainOutput, errors, out, printError, printingFailure } from './output';
 import { sentenceOf } from './sentence';
 
@@ -59,6 +60,7 @@ async function exitCodeOf(main: Main, { failureCode = 1, isService = false }: Ru
 
 /** Never resolves. It exits, because a timer or a session that is still connecting must not keep the process alive. */
 export async function runMain(main: Main, options: RunOptions = {}): Promise<never> {
+  if (options.isService !== true && isNohup(process.env._)) process.on('SIGHUP', () => undefined);
   const code = await exitCodeOf(main, options);
   await drainOutput();
   process.exit(code);

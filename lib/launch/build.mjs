@@ -105,11 +105,10 @@ const consoleOutputs = [
   'standalone',
 ].map((name) => path.join(root, '.next', name));
 
-/** An expected failure, which is shown without a stack trace. */
+/** An expected failure, whose message is complete advice. */
 class BuildError extends Error {
   /** @override */
   name = 'BuildError';
-  expected = true;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { isNohup } from '@/lib/command/interrupt';
 
 /**
  * Detects when the npm that started this process exits. npm forwards SIGTERM and SIGINT only to its shell, which does
@@ -41,16 +42,12 @@ export function npmWatch(
   return parent === 1 ? null : () => table.parent() !== parent;
 }
 
-/**
- * Whether `nohup` started this process or its npm, so that closing the terminal must not stop it. Node resets the
- * SIGHUP handling of nohup, but shells record the command that they start in the variable `_`.
- */
+/** Whether `nohup` started this process or its npm, so that closing the terminal must not stop it. */
 export function isUnderNohup(
   env: Environment,
   table: ProcessTable = systemProcesses,
   platform: string = process.platform,
 ): boolean {
-  const isNohup = (command: string | null | undefined) => /(^|\/)nohup$/.test(command ?? '');
   if (isNohup(env._)) return true;
   if (env.npm_lifecycle_event === undefined || platform !== 'linux') return false;
   // The script's shell may have overwritten `_`, so check npm's too.

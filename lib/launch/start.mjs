@@ -47,6 +47,6 @@ if (fault) {
     })
     .catch(function (error) {
       if (isWindows && error.code === 'ERR_DLOPEN_FAILED') fail(error.message + '\n' + missingRuntime);
-      fail(error.expected === true ? error.message : error.stack);
+      fail(error.message);
     });
 }

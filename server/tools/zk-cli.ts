@@ -6,7 +6,7 @@ import { out, print, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, CommandNotFound } from '@/lib/shell/words';
-import { outputs, formatCliResult, type Output } from './cli/answer';
+import { outputs, printAnswer, type Output } from './cli/answer';
 import { clientSasl, clientTls } from './cli/client-tls';
 import { runCommand } from './cli/commands';
 import { historyFile } from './cli/history';
@@ -71,10 +71,7 @@ const defaults: Options = {
 
 async function runOne(client: ZooKeeperClient, { command, output }: Options): Promise<number> {
   try {
-    const answer = await runCommand(client, command);
-    if (answer.notice !== undefined) printError(answer.notice);
-    const text = formatCliResult(answer, output);
-    if (text !== null) print(text);
+    printAnswer(await runCommand(client, command), output);
     return 0;
   } catch (error) {
     printError(failureText(error));

@@ -81,7 +81,7 @@ export function readStore(
     const { message } = error as Error;
     throw new CredentialsError(
       passwordErrorPattern.test(message)
-        ? `${key}=${location} does not open with its password (${key.replace('location', 'password')}): ${message}`
+        ? `${key}=${location} does not open with its password (${key.replace('location', 'password')}, or its passwordPath): ${message}`
         : `${key}=${location} cannot be used: ${message}.`,
     );
   }

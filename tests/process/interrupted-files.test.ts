@@ -50,13 +50,21 @@ const interruptions = [
   },
 ];
 
+test('under nohup, a hangup does not end the work', async () => {
+  const waitForDraft = 'until compgen -G "*.part" > /dev/null; do :; done';
+  await done(
+    `nohup zkData backup /app -s $ZK --pace 200 --file new & ${waitForDraft}; kill -HUP $!; wait $!`,
+  );
+  expect(await done('zkData check-backup new')).toContain('301 znodes');
+});
+
 test.each(interruptions)(
   'a signal ends $line, and leaves nothing',
   async ({ prepare, line, draft, code }) => {
     await done(`echo old > old; ${prepare ?? ''}`);
     const before = everything();
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-      const child = startLine(`exec ${line}`);
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const) {
+      const child = startLine(`ulimit -c 0; exec ${line}`);
       const hasDraft = () => everything().some((name) => draft.test(name)) || !child.running() || undefined;
       await until('the draft appears', hasDraft, undefined, 2);
       expect(child.running(), child.output()).toBe(true);

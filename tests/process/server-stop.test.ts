@@ -89,6 +89,17 @@ test('the lock of release 1.0.0 stops its own server, but not from a copy of the
   expect(await run(zkServer('stop', config))).toEqual(says(0, 'STOPPED'));
 });
 
+test('a restart refuses a zoo.cfg that can be read only once, before it stops the server', async () => {
+  const { config, isServing } = await scene();
+  await run(zkServer('start', config));
+  for (const file of ['<(cat "$0")', '- < "$0"'])
+    expect(
+      await run(['bash', '-c', `"$@" ${file}`, config, ...zkServer('restart', config).slice(0, -1)]),
+    ).toEqual(says(2, 'needs its zoo.cfg as a plain file'));
+  expect(await isServing()).toBe(true);
+  await run(zkServer('stop', config));
+});
+
 test('fails if the file’s dataDir has changed, and names the server that still runs', async () => {
   const { at, config, configure, serve, isServing } = await scene();
   const { pid } = await serve(zkServer('start-foreground', config));

@@ -1,9 +1,12 @@
 import { spawn } from 'node:child_process';
+import { createServer } from 'node:net';
 import path from 'node:path';
+import { PassThrough } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startChild } from '../support/child';
 import { root, startMember, type Member } from '../support/member';
 import { freePort } from '../support/ports';
+import { until } from '../support/wait';
 
 /** server/bin/zkCli against our server: one command at a time, and lines from a pipe. */
 
@@ -124,6 +127,23 @@ test('a script is not taken for the file `-`', async () => {
     1,
     expect.stringContaining('can be read only once'),
   ]);
+});
+
+test('Ctrl-C ends a command that is still running in the terminal', async () => {
+  const input = new PassThrough();
+  // It never answers, so the command waits for a session.
+  const port = await freePort();
+  await using _ = createServer((socket) => socket.resume().on('error', () => {})).listen(port, '127.0.0.1');
+  const line = `${script} -server 127.0.0.1:${port}`;
+  const env = { ZKCLI_HISTORY: '/dev/null' };
+  const shell = startChild('script', ['-qec', line, '/dev/null'], { input, env });
+  const shown = (text: string) => until(text, () => shell.output().includes(text) || undefined);
+  await shown('[zk: ');
+  input.write('deleteall /a\r');
+  await shown('deleteall /a\r');
+  input.write('\u0003');
+  expect(await shell.exited).toBe(130);
+  expect(shell.output()).toContain('The command was interrupted, and may be partly done.');
 });
 
 test('supports ZooKeeper 3.4 syntax with a deprecation notice, and positional versions', async () => {

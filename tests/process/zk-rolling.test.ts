@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { startChild, type Child } from '../support/child';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { root } from '../support/member';
+import { freePorts } from '../support/ports';
 import { until } from '../support/wait';
 
 // The members allow only `srvr`, which is ZooKeeper's default. tests/interop/migration.test.ts covers members that allow more.
@@ -46,6 +47,13 @@ test('followers are replaced before the leader', async () => {
   }
   expect(await rolling.exited, rolling.output()).toBe(0);
   expect(requests().map(([, , role]) => role)).toEqual(['follower', 'follower', 'leader']);
+});
+
+test('a long wait is explained', async () => {
+  const connect = (await freePorts(3)).map((port) => `127.0.0.1:${port}`).join(',');
+  rolling = startChild(path.join(root, 'server/bin/zkRolling'), ['--connect', connect, '--wait', '12']);
+  expect(await rolling.exited).toBe(1);
+  expect(rolling.output()).toMatch(/^ {2}Waiting: (.+)\.\n\1 \(waited 12 s\)/);
 });
 
 test('an empty command is refused', async () => {

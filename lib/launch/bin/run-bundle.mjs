@@ -21,5 +21,5 @@ export function runBundle(command, bundle) {
   if (nodeFault(process.versions.node))
     fail(`${command}: Node.js ${oldestNode} or later is needed; this is ${process.version}.`);
   if (!existsSync(url)) fail(command + ': it is not built; run npm run build first.');
-  import(url.href).catch((error) => fail(error.stack));
+  import(url.href).catch((error) => fail(error.message));
 }

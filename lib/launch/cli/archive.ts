@@ -13,6 +13,7 @@ import {
   withInput,
   type InputFile,
 } from '@/lib/command/input-file';
+import { stopSignals } from '@/lib/command/interrupt';
 import { out, print, printError } from '@/lib/command/output';
 import { isTrialFolder, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
@@ -167,7 +168,7 @@ async function cancellable(work: (signal: AbortSignal) => Promise<void>): Promis
   const stop = new AbortController();
   const abort = (): void => stop.abort();
   using listeners = new DisposableStack();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+  for (const signal of stopSignals()) {
     process.on(signal, abort);
     listeners.defer(() => process.off(signal, abort));
   }

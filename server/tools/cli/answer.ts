@@ -1,3 +1,4 @@
+import { print, printError } from '@/lib/command/output';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -11,6 +12,8 @@ export interface CliResult {
   readonly value: Value;
   /** An extra message for standard error. */
   readonly notice?: string;
+  /** Why `text` is incomplete. */
+  readonly failure?: Error | undefined;
 }
 
 export const outputs = ['text', 'table', 'json'] as const;
@@ -84,4 +87,12 @@ export function formatCliResult({ text, value }: CliResult, output: Output): str
   if (output === 'text') return text;
   if (value === null) return null;
   return output === 'json' ? JSON.stringify(value) : table(value);
+}
+
+/** Throws after printing an incomplete answer. */
+export function printAnswer(answer: CliResult, output: Output): void {
+  if (answer.notice !== undefined) printError(answer.notice);
+  const text = formatCliResult(answer, output);
+  if (text !== null) print(text);
+  if (answer.failure !== undefined) throw answer.failure;
 }

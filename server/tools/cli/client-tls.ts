@@ -7,6 +7,7 @@ import type { StoreConfig } from '@/server/config/ensemble-config';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
 import { readInputText } from '@/lib/command/input-file';
+import { systemReason } from '@/lib/command/sentence';
 import { CredentialsError } from '@/server/transport/credentials-error';
 import { fipsPasswordMessage, loginOf } from '@/server/transport/jaas';
 import { keyOptions, trusted } from '@/server/transport/tls-stores';
@@ -28,9 +29,7 @@ function clientProperties(file: string | null, environment: Environment): Map<st
     for (const [key, value] of propertyPairs(readInputText(file))) properties.set(key, value.trim());
   } catch (error) {
     const line = error instanceof PropertiesError ? `line ${error.line ?? ''}: ` : '';
-    throw new CommandError(
-      `-client-configuration ${file} cannot be read: ${line}${(error as Error).message}`,
-    );
+    throw new CommandError(`-client-configuration ${file} cannot be read: ${line}${systemReason(error)}`);
   }
   return properties;
 }

@@ -6,7 +6,7 @@ import { aclText, parseAcl, statText } from '@/lib/shell/text';
 import { encodedValue, valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
 import { aclValue, dataValue, nothing, statValue, type CliResult } from './answer';
-import { outstandingMax, statOf, subtree } from './command';
+import { listSubtree, outstandingMax, statOf, subtree } from './command';
 
 /** The znode commands. ZooKeeper 3.4's positional arguments still work. */
 
@@ -26,8 +26,8 @@ async function ls(client: ZooKeeperClient, given: Arguments): Promise<CliResult>
   const extra = notice === undefined ? {} : { notice };
   if (given.flags.has('R')) {
     if (watch) await client.getData(path, true);
-    const paths = await subtree(client, path, watch);
-    return { text: paths.join('\n'), value: paths, ...extra };
+    const { paths, failure } = await listSubtree(client, path, watch);
+    return { text: paths.join('\n'), value: failure === undefined ? paths : null, failure, ...extra };
   }
   const { children, stat } = (await client.getChildren(path, watch)).value;
   const names = [...children].sort();

@@ -3,6 +3,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { propertyPairs } from '@/lib/base/properties';
 import { isStandardInput } from '@/lib/command/file-names';
 import { readInputText } from '@/lib/command/input-file';
+import { systemReason } from '@/lib/command/sentence';
 import { parseQuorumConfig, parseQuorumText } from '@/server/quorum/quorum-config';
 import { statText } from '@/lib/shell/text';
 import { CommandError, type Arguments } from '@/lib/shell/words';
@@ -75,6 +76,6 @@ function membersOf(file: string): string {
   try {
     return parseQuorumConfig(propertyPairs(readInputText(file))).toText();
   } catch (error) {
-    throw new CommandError(`Error processing ${file}: ${(error as Error).message}`, { cause: error });
+    throw new CommandError(`Error processing ${file}: ${systemReason(error)}`, { cause: error });
   }
 }

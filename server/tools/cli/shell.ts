@@ -2,12 +2,13 @@ import { createInterface, type Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { endBySignal } from '@/lib/command/interrupt';
 import { drainOutput, print, printError } from '@/lib/command/output';
 import { joinPath } from '@/lib/protocol/path';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, splitWords, trimLine } from '@/lib/shell/words';
 import { commands } from '@/lib/shell/grammar';
-import { formatCliResult, type Output } from './answer';
+import { formatCliResult, printAnswer, type Output } from './answer';
 import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
 import { scriptLines, typedLines } from './input-lines';
@@ -70,6 +71,7 @@ export class Shell {
   private readonly history: string[] = [];
   private failures = 0;
   private isOver = false;
+  private isRunning = false;
   private isClosed = false;
   private printsWatches = true;
   private redrawPrompt = (): void => {};
@@ -121,7 +123,9 @@ export class Shell {
     this.endOnInterrupt(editor);
     this.redrawPrompt();
     for await (const line of typedLines(input, editor)) {
+      this.isRunning = true;
       await this.runLine(line);
+      this.isRunning = false;
       if (historyFile !== null && isKept(line)) {
         before.push(trimLine(line));
         saveHistory(historyFile, before);
@@ -145,6 +149,9 @@ export class Shell {
     lines.on('SIGINT', () => {
       this.isOver = true;
       lines.close();
+      if (!this.isRunning) return;
+      printError('The command was interrupted, and may be partly done.');
+      endBySignal('SIGINT');
     });
   }
 
@@ -230,10 +237,7 @@ export class Shell {
         return this.redo(words[1]);
       default: {
         if (this.isClosed && commands.has(words[0]!)) throw new CommandError('Not connected');
-        const answer = await runCommand(this.client, words);
-        if (answer.notice !== undefined) printError(answer.notice);
-        const text = formatCliResult(answer, output);
-        if (text !== null) print(text);
+        printAnswer(await runCommand(this.client, words), output);
       }
     }
   }

@@ -57,7 +57,7 @@ async function write(
   totals: SubtreeBackupProgress,
 ): Promise<{ readonly name: string; readonly gaps: readonly string[] | null }> {
   if (typeof into === 'string') {
-    const { name, gaps } = await makeBackup(into, owner, source, totals, onInterrupt);
+    const { name, gaps } = await makeBackup(path.resolve(into), owner, source, totals, onInterrupt);
     return { name: path.join(into, name), gaps };
   }
   const read = await into.write(packedBackup(source, totals), (draft) => checkWritten(draft, totals));

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { isStream } from '@/lib/command/file-names';
 import { defaultConfig, findNamedConfig, type Invocation } from '../default-config';
 import type { Environment } from '../server-process';
 
@@ -92,6 +93,12 @@ function enter(folder: string, progress: ConfigSearchState, env: Environment, ca
 export function beginSearch(args: readonly string[], env: Environment, caller: Caller): SearchStep {
   const hasOption = args[0] === '--config' && args.length > 1;
   const words = hasOption ? args.slice(2) : args;
+  // A server reads its file again, and a reconfig writes it.
+  const isStreamed = words[1] === '-' || (/^(re)?start$/.test(words[0] ?? '') && isStream(words[1] ?? ''));
+  if (words.length === 2 && isStreamed) {
+    caller.printError(`${words[1]} cannot be used: zkServer needs its zoo.cfg as a plain file.`);
+    return { kind: 'fail', exitCode: 2 };
+  }
   const namedFolder = (hasOption ? args[1] : env.ZOOCFGDIR) ?? '';
   // Two or more arguments are PORT DATADIR, or begin with -D.
   const located = words.length === 2 ? locate(words[1]!, namedFolder, caller) : null;

@@ -37,6 +37,7 @@ export interface DoneMember {
 }
 
 const pollMs = 500;
+const explainEveryMs = 10_000;
 
 /** The advice that comes with most reasons refers to the console's pages, so only the cause is printed. */
 const stopped = (why: Reason | null, suffix = ''): Error =>
@@ -88,6 +89,7 @@ export async function replaceMembers(
   };
   let waitingSince = last.now;
   let graceEndsAt = 0;
+  let explainedAt = 0;
   const unrestarted: string[] = [];
   const ports: RollingPorts = {
     async snapshot() {
@@ -96,6 +98,11 @@ export async function replaceMembers(
       if (isUntouched && last.now < graceEndsAt) waitingSince = last.now;
       if (last.now - waitingSince > waitSeconds * 1_000)
         throw stopped(plan.reason, ` (waited ${waitSeconds} s)`);
+      const cause = plan.reason?.cause === 'person' ? undefined : plan.reason?.is.en;
+      if (cause !== undefined && last.now - Math.max(waitingSince, explainedAt) > explainEveryMs) {
+        explainedAt = last.now;
+        print(`  Waiting: ${cause}.`);
+      }
       await delay(pollMs);
       return (last = await readEnsemble(members));
     },

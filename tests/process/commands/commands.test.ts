@@ -57,11 +57,12 @@ test('every subcommand has a row', async () => {
   expect(new Set(rows.map(({ name }) => name.split(':')[0]))).toEqual(new Set(known));
 });
 
-/** Leaves out what differs between two runs: numbers, ids, dates and keys. */
+/** Leaves out what differs between two runs: numbers, ids, dates, keys, and the lines of a long wait. */
 const shapeOf = (text: string | Buffer, { home }: Scene): string =>
   text
     .toString()
     .replaceAll(home, '')
+    .replaceAll(/^ {2}Waiting: .*\n/gm, '')
     .replaceAll(/\w{3} \w{3} \d\d /g, '')
     .replaceAll(/[\w-]{20,}|[\w-]*\d[\w-]*|\b[a-f]{8,}\b/g, '#')
     .replaceAll(/ +/g, ' ');

@@ -307,7 +307,7 @@ test.each([
 test.each(['encrypted', 'pkcs12', 'java8', 'jks'])('reports a wrong password for the store %s', (name) => {
   const keyStore = { ...stores[name]!, password: 'wrong' };
   expect(() => transportWith({ ...tlsOf('member'), keyStore })).toThrow(
-    /does not open with its password \(ssl\.quorum\.keyStore\.password\)/,
+    /does not open with its password \(ssl\.quorum\.keyStore\.password, or its passwordPath\)/,
   );
 });
 

@@ -31,7 +31,9 @@ test.each([
   expect(keysOf(store, password)).toBe(1);
   expect(keysOf(store, `${password} `)).toBe(1);
   for (const other of ['schlussel', 'schl', asJavaReads])
-    expect(() => keysOf(store, other)).toThrow('does not open with its password (ssl.keyStore.password)');
+    expect(() => keysOf(store, other)).toThrow(
+      'does not open with its password (ssl.keyStore.password, or its passwordPath)',
+    );
 });
 
 test.each([
