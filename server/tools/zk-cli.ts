@@ -1,7 +1,8 @@
+import { fstatSync } from 'node:fs';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { requireOneStandardInput } from '@/lib/command/file-names';
+import { FileError, requireOneStandardInput } from '@/lib/command/file-names';
 import { out, print, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
@@ -95,6 +96,9 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   if (name !== undefined && shellOnly.includes(name)) return 0;
   requireOneStandardInput([options.clientConfiguration ?? undefined, name === undefined ? '-' : undefined]);
+  // Node reads a folder as an empty script.
+  if (name === undefined && process.platform !== 'win32' && fstatSync(0).isDirectory())
+    throw new FileError('standard input', 'read', 'it is a folder');
   const tls = clientTls(options.clientConfiguration, process.env);
   const sasl = clientSasl(options.clientConfiguration, process.env);
   const open = (server: string): ZooKeeperClient => {

@@ -26,6 +26,20 @@ test('a restore is not done if it cannot read a znode that exists', async () => 
   expect(await run(`${restore} --dry-run`)).toEqual(failure(1, 'their values are not compared'));
 });
 
+test('a folder that this user may not enter is not called missing', async () => {
+  await done('chmod 755 . ..; cp -r $DATA private; chmod 700 private');
+  for (const words of ['verify private', 'verify private/version-2', 'log private', 'snapshot private'])
+    expect(await run(`setpriv --reuid=4001 --regid=4001 --clear-groups zkData ${words}`)).toEqual(
+      failure(2, 'permission denied'),
+    );
+});
+
+test('a folder is not an empty script of zkCli', async () => {
+  expect(await run('zkCli -server $ZK < .')).toEqual(
+    failure(1, 'Standard input cannot be read: it is a folder.'),
+  );
+});
+
 const hashOf = (index: number): string => createHash('md5').update(String(index)).digest('hex');
 const uuidOf = (index: number): string => hashOf(index).replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 

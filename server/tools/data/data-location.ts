@@ -21,16 +21,20 @@ function versionFolder(folder: string): string {
   return inner;
 }
 
+/** Throws if this user may not look, which must not be taken for a missing file. */
+const statOrNone = (file: string): fs.Stats | undefined => fs.statSync(file, { throwIfNoEntry: false });
+
 function existing(folder: string): string {
-  if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory())
+  if (statOrNone(folder)?.isDirectory() !== true)
     throw new StorageError(`${folder} is not a folder: name a dataDir (it holds version-2), or a zoo.cfg.`);
   return folder;
 }
 
 function isFile(given: string): boolean {
   if (isStream(given)) return true;
-  if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
-  return fs.statSync(given).isFile();
+  const stat = statOrNone(given);
+  if (stat === undefined) throw new StorageError(`${given} does not exist.`);
+  return stat.isFile();
 }
 
 function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefined {
