@@ -46,7 +46,7 @@ export const faults = {
   noLocalSessions: '{member} has no quorum, and needs localSessionsEnabled=true to open a read-only session.',
   notReached: 'No member was reached yet.',
   notReachedInTime: 'No member was reached in time.',
-  credentials: "{member} refused the console's credentials.",
+  credentials: '{member} refused the credentials.',
   saslRefused: '{member} refused the SASL user or password.',
   noSasl: '{member} does not authenticate by SASL.',
   loginRequired:

@@ -45,7 +45,7 @@ export const faults: Translation<typeof source> = {
   noLocalSessions: '{member} 不足多数派，需要设置 localSessionsEnabled=true 才能建立只读会话。',
   notReached: '尚未连上任何服务器。',
   notReachedInTime: '未能及时连上任何服务器。',
-  credentials: '{member} 拒绝了控制台的认证信息。',
+  credentials: '{member} 拒绝了认证信息。',
   saslRefused: '{member} 拒绝了 SASL 用户名或密码。',
   noSasl: '{member} 未启用 SASL 认证。',
   loginRequired: '{member} 要求客户端认证（sessionRequireClientSASLAuth、enforce.auth.schemes）。',

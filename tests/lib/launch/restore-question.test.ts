@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { out } from '@/lib/command/output';
 import { askIsTrial } from '@/lib/launch/cli/restore-question';
 
 /** The question's time limit. process/restore-question has the real terminal. */
@@ -9,7 +10,7 @@ let output: string;
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   output = '';
-  vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((output += String(text))));
+  vi.spyOn(out, 'write').mockImplementation((text) => void (output += text));
 });
 afterEach(() => {
   vi.useRealTimers();
