@@ -27,7 +27,7 @@ test('a restore is not done if it cannot read a znode that exists', async () => 
 });
 
 test('a folder that this user may not enter is not called missing', async () => {
-  await done('chmod 755 . ..; cp -r $DATA private; chmod 700 private');
+  await done('chmod 755 .; cp -r $DATA private; chmod 700 private');
   for (const words of ['verify private', 'verify private/version-2', 'log private', 'snapshot private'])
     expect(await run(`setpriv --reuid=4001 --regid=4001 --clear-groups zkData ${words}`)).toEqual(
       failure(2, 'permission denied'),
