@@ -62,6 +62,17 @@ test('an empty command is refused', async () => {
   expect(rolling.output()).toContain('--exec is empty.');
 });
 
+test('the command runs without a temporary folder too', async () => {
+  const args = [
+    '--connect',
+    ensemble.members.map(({ address }) => address).join(','),
+    '--exec',
+    'echo ran; exit 3',
+  ];
+  rolling = startChild(path.join(root, 'server/bin/zkRolling'), args, { env: { TMPDIR: '/nowhere' } });
+  expect([await rolling.exited, rolling.output()]).toEqual([1, expect.stringContaining('ran\n')]);
+});
+
 test('a command that fails stops the run at the first member', async () => {
   start('--exec', 'exit 3', '--json');
   expect(await rolling.exited).toBe(1);

@@ -5,9 +5,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { errors, type LineOutput } from '@/lib/command/output';
+import { attempt } from '@/server/runtime/proc-files';
 
 /**
- * Runs the user's command for one member. It never writes to a pipe, because a reader that leaves would kill it between
+ * Runs the user's command for one member. It should not write to a pipe, because a reader that leaves would kill it between
  * the stop and the start. It gets a file without a name instead, which is copied to the pipe.
  */
 
@@ -17,11 +18,17 @@ interface Channel extends Disposable {
   readonly fd: number;
 }
 
-function channelTo(output: LineOutput): Channel {
-  if (!output.isPipe && output.failure === null) return { fd: output.fd, [Symbol.dispose]: () => undefined };
+/** Returns null without a temporary folder, as in a read-only container. */
+function openNameless(): number | null {
   const file = path.join(os.tmpdir(), `zoodeck-${randomUUID()}`);
-  const fd = fs.openSync(file, 'ax+', 0o600);
-  fs.rmSync(file);
+  const fd = attempt(() => fs.openSync(file, 'ax+', 0o600));
+  if (fd !== null) fs.rmSync(file);
+  return fd;
+}
+
+function channelTo(output: LineOutput): Channel {
+  const fd = output.isPipe || output.failure !== null ? openNameless() : null;
+  if (fd === null) return { fd: output.fd, [Symbol.dispose]: () => undefined };
   let copied = 0;
   const copy = (): void => {
     const { size } = fs.fstatSync(fd);
