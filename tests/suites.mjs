@@ -39,7 +39,7 @@ export const suites = {
         children-table company-* find imports backups compare history approval terminal forms
         first-minute chinese clicks no-provider failed-loads`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery replay',
-      process: 'durability releases commands/commands',
+      process: 'durability releases commands/table',
       install: 'installed',
     },
   },
@@ -215,6 +215,11 @@ export const suites = {
       process: 'zk-cli',
       field: 'client',
     },
+  },
+  commands: {
+    about: 'Every subcommand with pipes, a full disk, a signal and running servers',
+    share: 1,
+    files: { process: 'commands/commands' },
   },
   server: {
     about: 'One server: AdminServer, limits, scripts and hostile peers',

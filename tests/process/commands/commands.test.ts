@@ -1,24 +1,14 @@
 import fs from 'node:fs';
-import path from 'node:path';
-import type { Command } from 'commander';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { zoodeckCommands } from '@/lib/launch/cli/commands';
-import { helpText } from '@/server/tools/cli/shell';
-import { zkDataCommands } from '@/server/tools/data/commands';
-import { startChild } from '../../support/child';
 import { connectTo } from '../../support/connect';
-import { memberKinds, root, startMember } from '../../support/member';
+import { memberKinds, startMember } from '../../support/member';
 import { longTest } from '../../support/wait';
 import { runWith, type Condition, type Ran } from './readers';
 import { fill, Scene, startWorld, type Row, type World } from './scene';
-import { zkCliRows } from './zk-cli-rows';
-import { zkDataRows } from './zk-data-rows';
-import { zkRollingRows, zkServerRows } from './zk-server-rows';
-import { zoodeckRows } from './zoodeck-rows';
+import { rows } from './table';
 
 /** Every subcommand, as cron and pipelines run it. Each run is compared with one whose output goes to a file. */
 
-const rows = [...zkCliRows, ...zkDataRows, ...zkServerRows, ...zkRollingRows, ...zoodeckRows];
 let world: World;
 
 beforeAll(async () => {
@@ -28,33 +18,6 @@ afterAll(async () => {
   await world.client.close();
   await world.member.stop();
   await world.stopped.stop();
-});
-
-const leavesOf = (command: Command, name: string): string[] =>
-  command.commands.length === 0
-    ? [name]
-    : command.commands.flatMap((one) => leavesOf(one, `${name} ${one.name()}`));
-
-test('every subcommand has a row', async () => {
-  const usage = startChild(path.join(root, 'server/bin/zkServer'), ['nonsense', '/none/zoo.cfg']);
-  await usage.exited;
-  const scripts = fs.readdirSync(path.join(root, 'server/bin')).filter((name) => !name.endsWith('.cmd'));
-  const otherNames = ['zkCli.sh', 'zkServer.sh', 'zkServer', 'zkEnv.sh'];
-  const known = [
-    ...scripts.filter((name) => !otherNames.includes(name)),
-    ...[...helpText().matchAll(/^\t(\w+)/gm)].map(([, name]) => `zkCli ${name}`),
-    ...leavesOf(zkDataCommands(new URL(import.meta.url)), 'zkData'),
-    .../\{(.*)\}/
-      .exec(usage.output())![1]!
-      .split('|')
-      .map((name) => `zkServer ${name}`),
-    ...leavesOf(
-      zoodeckCommands({ start: 'zoodeck', workingDir: root, defaultDataDir: undefined }),
-      'zoodeck',
-    ),
-    'zoodeck open',
-  ];
-  expect(new Set(rows.map(({ name }) => name.split(':')[0]))).toEqual(new Set(known));
 });
 
 /** Leaves out what differs between two runs: numbers, ids, dates, keys, and the lines of a long wait. */

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { nextSecond } from '../../support/wait';
 import { fill, type Row, type Scene, type Staged } from './scene';
 
 const server = ({ world }: Scene) => ['--server', world.member.address];
@@ -149,6 +150,7 @@ export const zkDataRows: Row[] = [
       fs.mkdirSync(scene.at('backups'));
       const words = ['backup', scene.znode, ...server(scene), '--folder', 'backups', '--keep', '1'];
       await scene.run('zkData', ...words);
+      await nextSecond();
       const [old] = fs.readdirSync(scene.at('backups'));
       const isDone = async () =>
         !fs.existsSync(scene.at(`backups/${old}`)) &&
