@@ -80,6 +80,12 @@ export function onlyPrints(): void {
 /** Returns the failure that has ended a command that only prints. A file's reader may have taken it for damage. */
 export const printingFailure = (): OutputError | null => (isOnlyPrinting ? out.failure : null);
 
+function beginBuffer(output: LineOutput): void {
+  buffering?.flush();
+  buffering = output;
+  queueMicrotask(() => output.flush());
+}
+
 /** Resolves when all lines are written, or have failed. */
 export async function drainOutput(): Promise<void> {
   do {
@@ -108,7 +114,7 @@ export class LineOutput {
   }
 
   write(text: string): void {
-    if (buffering !== this) this.beginBuffer();
+    if (buffering !== this) beginBuffer(this);
     this.buffer += text;
     if (this.buffer.length > bufferCharsMax || this.isTerminal) this.flush();
     if (isOnlyPrinting && this === out && this.failure !== null) throw this.failure;
@@ -129,13 +135,6 @@ export class LineOutput {
     this.send(typeof content === 'string' ? Buffer.from(content) : content);
     await queue;
     if (this.failure !== null) throw this.failure;
-  }
-
-  private beginBuffer(): void {
-    buffering?.flush();
-    // oxlint-disable-next-line typescript/no-this-alias
-    buffering = this;
-    queueMicrotask(() => this.flush());
   }
 
   private get kind(): Kind {

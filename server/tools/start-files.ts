@@ -55,8 +55,10 @@ export function openOutput({ outFile, pidFile }: ServerFiles, lines: string): nu
 }
 
 /** The log and the pid file may each be a link, or a device such as /dev/null. */
-const plainFile = (file: string): fs.Stats | undefined =>
-  [fs.lstatSync(file, { throwIfNoEntry: false })].find((found) => found?.isFile());
+function plainFile(file: string): fs.Stats | undefined {
+  const found = fs.lstatSync(file, { throwIfNoEntry: false });
+  return found?.isFile() ? found : undefined;
+}
 
 export function removePidFile({ pidFile }: ServerFiles): void {
   if (plainFile(pidFile) !== undefined) fs.rmSync(pidFile, { force: true });
