@@ -35,6 +35,8 @@ const userView = z.object({
   added: epochMs,
   /** Accurate to a minute. Null if the user has not logged in recently. */
   lastSeen: epochMs.nullable(),
+  /** A disabled user cannot log in, and their tokens and watches are suspended. */
+  isDisabled: z.boolean(),
   /** The caller is logged in with this account. */
   isCaller: z.boolean(),
 });
@@ -61,10 +63,17 @@ export type NewUserRequest = z.output<typeof newUserRequest>;
 
 /** PUT /api/settings/users/NAME. An omitted field keeps its value. */
 export const userUpdateRequest = z
-  .strictObject({ password: password.optional(), groups: groups.optional() })
-  .refine((update) => update.password !== undefined || update.groups !== undefined, {
-    error: 'must have password, groups or both',
+  .strictObject({
+    password: password.optional(),
+    groups: groups.optional(),
+    isDisabled: z.boolean().optional(),
   })
+  .refine(
+    (update) => ((update.password ?? update.groups) === undefined) !== (update.isDisabled === undefined),
+    {
+      error: 'must have password, groups or both, or else only isDisabled',
+    },
+  )
   .meta({ minProperties: 1 });
 export type UserUpdateRequest = z.output<typeof userUpdateRequest>;
 

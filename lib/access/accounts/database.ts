@@ -33,6 +33,9 @@ export const accountMigrations: readonly string[] = [
      BEGIN SELECT RAISE(ABORT, 'The audit is only added to.'); END;
    CREATE INDEX auditByTime ON audit (at);`,
   'ALTER TABLE tokens ADD COLUMN subject TEXT',
+  `ALTER TABLE users ADD COLUMN disabled INTEGER;
+   ALTER TABLE users ADD COLUMN stamp TEXT;
+   UPDATE users SET stamp = lower(hex(randomblob(16)));`,
 ];
 
 export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');

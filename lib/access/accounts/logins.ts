@@ -57,9 +57,12 @@ const loginOf = ({ name, groups, way, facts, began, seen, address }: Row): Login
 interface Unstored {
   readonly row: Row;
   readonly idToken: Buffer | null;
-  /** A local user's password hash and groups at the login. A change of either ends it. */
+  /** A local user's password hash, groups and stamp at the login. A change of any ends it. */
   readonly account: string | null;
 }
+
+const activeLogin = `SELECT * FROM logins WHERE hash = ? AND ended IS NULL AND NOT (
+  way = 'password' AND EXISTS (SELECT 1 FROM users WHERE name = logins.name AND disabled IS NOT NULL))`;
 
 /** Beyond this number, the oldest login in memory ends. */
 const unstoredMax = 10_000;
@@ -106,8 +109,12 @@ export class Logins {
 
   private accountOf({ name, way }: Row): string | null {
     if (way !== 'password') return null;
-    const user = this.db.prepare('SELECT password || groups AS account FROM users WHERE name = ?').get(name);
-    return (user as { readonly account: string } | undefined)?.account ?? null;
+    const user = this.db
+      .prepare<Pick<Unstored, 'account'>>(
+        'SELECT password || groups || stamp AS account FROM users WHERE name = ?',
+      )
+      .get(name);
+    return user?.account ?? null;
   }
 
   private inMemory(hash: string): Unstored | undefined {
@@ -139,9 +146,7 @@ export class Logins {
   }
 
   private active(hash: string, now: number): Row | null {
-    const found =
-      this.inMemory(hash)?.row ??
-      this.db.prepare<Row>('SELECT * FROM logins WHERE hash = ? AND ended IS NULL').get(hash);
+    const found = this.inMemory(hash)?.row ?? this.db.prepare<Row>(activeLogin).get(hash);
     if (found === undefined || this.unstoredEnds.has(hash)) return null;
     const seen = this.unstoredSeen.get(hash) ?? found.seen;
     // It began while the clock was ahead, so it would not expire in time.

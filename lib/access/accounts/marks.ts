@@ -1,10 +1,10 @@
 import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf } from './hashes';
 
-/** Shows that users or tokens were added, changed or removed, also by the command line. Using one changes nothing. */
+/** Shows that users or tokens were added, changed, disabled or removed, also by the command line. Using one changes nothing. */
 export interface AccountMarks {
   readonly checksum: string;
-  /** One for each user and token, which changes with its password or groups. */
+  /** One for each enabled user and each token, which changes with its password or groups. */
   readonly entries: Set<string>;
 }
 
@@ -14,7 +14,7 @@ export interface AccountName {
   readonly token: string | null;
 }
 
-const userRows = 'SELECT name, password, groups FROM users';
+const userRows = 'SELECT name, password, groups FROM users WHERE disabled IS NULL';
 const tokenRows = 'SELECT hash, groups FROM tokens';
 const markOf = (row: unknown): string => hashOf(JSON.stringify(row ?? null)).slice(0, 24);
 
@@ -27,7 +27,7 @@ export function accountMarks(db: Db): AccountMarks {
 
 /** Returns the entries that an account depends on. One that no longer exists gets a mark that matches nothing. */
 export function marksOfAccount(db: Db, { user, token }: AccountName): string[] {
-  const ofUser = (): string => markOf(db.prepare(`${userRows} WHERE name = ?`).raw().get(user));
+  const ofUser = (): string => markOf(db.prepare(`${userRows} AND name = ?`).raw().get(user));
   if (token === null) return [ofUser()];
   const own = 'WHERE name = ? AND owner IS ?';
   const ofToken = markOf(db.prepare(`${tokenRows} ${own}`).raw().get(token, user));

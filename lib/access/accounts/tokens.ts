@@ -38,18 +38,27 @@ export interface TokenRecord {
   readonly ends: number | null;
   readonly used: number | null;
   readonly usedFrom: string | null;
+  /** The owner is a disabled user. */
+  readonly isSuspended: boolean;
 }
 
-export type NewToken = Omit<TokenRecord, 'id' | 'way' | 'subject' | 'made' | 'used' | 'usedFrom'> & {
+export type NewToken = Omit<
+  TokenRecord,
+  'id' | 'way' | 'subject' | 'made' | 'used' | 'usedFrom' | 'isSuspended'
+> & {
   readonly way?: OwnerLoginMethod | null;
   readonly subject?: string | null;
 };
 
-interface Row extends Omit<TokenRecord, 'id' | 'groups' | 'limits'> {
+interface Row extends Omit<TokenRecord, 'id' | 'groups' | 'limits' | 'isSuspended'> {
   readonly hash: string;
   readonly groups: string;
   readonly limits: string | null;
+  readonly ownerDisabled: number | null;
 }
+
+const tokenRows =
+  'SELECT *, (SELECT disabled FROM users WHERE name = tokens.owner) AS ownerDisabled FROM tokens';
 
 function tokenOf({ hash, groups, limits, ...row }: Row): TokenRecord {
   const { name, owner, way, subject, made, ends, used, usedFrom } = row;
@@ -65,6 +74,7 @@ function tokenOf({ hash, groups, limits, ...row }: Row): TokenRecord {
     ends,
     used,
     usedFrom,
+    isSuspended: row.ownerDisabled !== null,
   };
 }
 
@@ -87,7 +97,7 @@ export class Tokens {
 
   list(): TokenRecord[] {
     return this.db
-      .prepare<Row>('SELECT * FROM tokens ORDER BY owner, name')
+      .prepare<Row>(`${tokenRows} ORDER BY owner, name`)
       .all()
       .map((row) => this.recordOf(row));
   }
@@ -125,9 +135,9 @@ export class Tokens {
     return this.db.prepare('DELETE FROM tokens WHERE owner = ?').run(owner).changes;
   }
 
-  /** Also returns an expired token, so that the error can say that it has expired. */
+  /** Also returns an expired or suspended token, so that the error can say so. */
   find(text: string, address: string | null, now = Date.now()): TokenRecord | null {
-    const row = this.db.prepare<Row>('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text));
+    const row = this.db.prepare<Row>(`${tokenRows} WHERE hash = ?`).get(hashOf(text));
     if (row === undefined) return null;
     if (Math.abs(now - (row.used ?? 0)) > usedEveryMs || row.usedFrom !== address)
       tryWrite(() =>

@@ -8,6 +8,10 @@ export interface LocalUser {
   readonly groups: readonly string[];
   /** Epoch milliseconds. */
   readonly added: number;
+  /** When the user was disabled, or null. */
+  readonly disabled: number | null;
+  /** A random text, which disabling the user replaces. Browsers keep the user's data only while it is current. */
+  readonly stamp: string;
 }
 
 interface UserUpdate {
@@ -15,27 +19,36 @@ interface UserUpdate {
   readonly groups?: readonly string[] | undefined;
 }
 
-interface Row {
-  readonly name: string;
+interface Row extends Omit<LocalUser, 'groups'> {
   readonly password: string;
   readonly groups: string;
-  readonly added: number;
 }
 
-const userOf = ({ name, groups, added }: Row): LocalUser => ({
+const newStamp = 'lower(hex(randomblob(16)))';
+
+const userOf = ({ name, groups, added, disabled, stamp }: Row): LocalUser => ({
   name,
   groups: parseStored(storedGroups, groups, `user ${name}`),
   added,
+  disabled,
+  stamp,
 });
 
 export class Users {
   constructor(private readonly db: Db) {}
 
+  /** Includes disabled users. */
   list(): LocalUser[] {
     return this.db.prepare<Row>('SELECT * FROM users ORDER BY name').all().map(userOf);
   }
 
+  /** Returns null for a disabled user too, so that nothing acts on their behalf. */
   find(name: string): LocalUser | null {
+    const user = this.findEvenDisabled(name);
+    return user?.disabled === null ? user : null;
+  }
+
+  findEvenDisabled(name: string): LocalUser | null {
     const row = this.row(name);
     return row === undefined ? null : userOf(row);
   }
@@ -48,7 +61,8 @@ export class Users {
   async add(name: string, password: string, groups: readonly string[]): Promise<boolean> {
     const hash = await hashPassword(password);
     const insert = this.db.prepare(
-      'INSERT INTO users (name, password, groups, added) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING',
+      `INSERT INTO users (name, password, groups, added, stamp) VALUES (?, ?, ?, ?, ${newStamp})
+       ON CONFLICT DO NOTHING`,
     );
     return insert.run(name, hash, JSON.stringify(groups), Date.now()).changes > 0;
   }
@@ -85,6 +99,26 @@ export class Users {
     await this.update(name, { password, groups });
   }
 
+  /** Returns false if there is no such user. Ends their logins, and suspends their tokens. */
+  setDisabled(name: string, isDisabled: boolean): boolean {
+    return this.db
+      .transaction(() => {
+        const row = this.row(name);
+        if (row === undefined) return false;
+        if (isDisabled === (row.disabled !== null)) return true;
+        const now = Date.now();
+        this.db
+          .prepare(`UPDATE users SET disabled = ?, stamp = ${newStamp} WHERE name = ?`)
+          .run(isDisabled ? now : null, name);
+        // Enabling does this too, because a login may have begun while another process disabled the user.
+        this.db
+          .prepare("UPDATE logins SET ended = ? WHERE name = ? AND way = 'password' AND ended IS NULL")
+          .run(now, name);
+        return true;
+      })
+      .immediate();
+  }
+
   /** Also ends the user's logins. */
   remove(name: string): boolean {
     return this.db
@@ -95,10 +129,11 @@ export class Users {
       .immediate();
   }
 
-  /** The user with this name and password, or null. */
+  /** The enabled user with this name and password, or null. A disabled one takes as long as any other. */
   async verified(name: string, password: string): Promise<LocalUser | null> {
     const row = this.row(name);
     const isCorrect = await isPassword(password, row?.password ?? null);
-    return isCorrect && row !== undefined ? userOf(row) : null;
+    // The account may have changed while the password was hashed.
+    return isCorrect && this.row(name)?.password === row?.password ? this.find(name) : null;
   }
 }

@@ -89,6 +89,8 @@ export const audit = {
     connectionTest: 'Tested connection',
     userAdd: 'Added user',
     userEdit: 'Changed user',
+    userDisable: 'Disabled user',
+    userEnable: 'Enabled user',
     userRemove: 'Removed user',
     passwordReset: 'Reset password',
     passwordChange: 'Changed password',
@@ -122,6 +124,8 @@ export const audit = {
   attempts: {
     userAdd: 'Tried to add user',
     userEdit: 'Tried to change user',
+    userDisable: 'Tried to disable user',
+    userEnable: 'Tried to enable user',
     userRemove: 'Tried to remove user',
     watchEnd: 'Tried to end watch',
     passwordReset: 'Tried to reset password',

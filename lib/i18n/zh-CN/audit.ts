@@ -87,6 +87,8 @@ export const audit = {
     connectionTest: '测试连接',
     userAdd: '添加用户',
     userEdit: '修改用户',
+    userDisable: '停用用户',
+    userEnable: '启用用户',
     userRemove: '删除用户',
     passwordReset: '重置密码',
     passwordChange: '修改密码',
@@ -121,6 +123,8 @@ export const audit = {
   attempts: {
     userAdd: '尝试添加用户',
     userEdit: '尝试修改用户',
+    userDisable: '尝试停用用户',
+    userEnable: '尝试启用用户',
     userRemove: '尝试删除用户',
     watchEnd: '尝试终止监听',
     passwordReset: '尝试重置密码',

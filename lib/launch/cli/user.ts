@@ -47,7 +47,7 @@ async function addUser(context: CliContext, given: string, options: Options): Pr
   await withAccounts(
     dataDir,
     async ({ users, note }) => {
-      const before = users.find(name);
+      const before = users.findEvenDisabled(name);
       const next = groups ?? before?.groups ?? [];
       await users.set(name, password, next);
       note('user add', name);

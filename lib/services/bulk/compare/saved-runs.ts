@@ -36,7 +36,9 @@ async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => bool
   const actor = actorOf(saved);
   try {
     if (!isAccountValid(actor))
-      throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
+      throw new Error(
+        `The account of ${actor.name ?? 'the author'} was removed or disabled, or has expired.`,
+      );
     const run = await asActor(actor, async () => {
       const comparison = await openComparison(cluster, request);
       const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();

@@ -74,6 +74,8 @@ function byToken(request: RequestWithHeaders): Person | null {
       `The token ${token.name} expired at ${new Date(token.ends).toISOString()}.`,
     );
   const { name, owner, subject, limits } = token;
+  if (token.isSuspended)
+    throw new ApiError('LOGIN_REQUIRED', `The token ${name} is suspended, because ${owner} is disabled.`);
   const claims =
     owner === null
       ? { user: null, groups: [], token: name }

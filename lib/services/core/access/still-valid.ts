@@ -22,7 +22,7 @@ export function presentActor(actor: Actor, now = clock.now()): Actor | null {
   const token = accounts()
     .tokens.list()
     .find(({ name, owner }) => name === facts['token'] && owner === claims.user);
-  if (token === undefined || (token.ends !== null && token.ends <= now)) return null;
+  if (token === undefined || token.isSuspended || (token.ends !== null && token.ends <= now)) return null;
   if (token.owner === null) return actor;
   return token.way === 'password' && user === null ? null : withGroups(ownerGroups(token));
 }

@@ -70,7 +70,8 @@ export async function verifyPassword(
 ): Promise<AuthenticatedUser | null> {
   const typed = loginSourceOf(request, name);
   // `CORP\ann` and `ann@corp.example` share the counters of `ann`, whether or not she exists.
-  const isInDirectory = checks.some(({ way }) => way === 'ldap') && accounts().users.find(name) === null;
+  const isInDirectory =
+    checks.some(({ way }) => way === 'ldap') && accounts().users.findEvenDisabled(name) === null;
   const account = isInDirectory && typed.browser === null ? qualifiedName(name)?.account : undefined;
   const loginSource = account === undefined ? typed : loginSourceOf(request, account);
   /** The same attempt under the name of the directory's entry, which may be unlike the typed one. */

@@ -8,6 +8,7 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { mayChangeSettings } from '@/lib/services/core/access/person';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { reviewWatches } from '@/lib/services/history/watches/cluster-watches';
 
@@ -39,13 +40,14 @@ export function listUsers(): UsersResponse {
   return {
     isEnabled: true,
     groups: groupsInRoles(),
-    users: users.list().map(({ name, groups, added }) => ({
+    users: users.list().map(({ name, groups, added, disabled }) => ({
       name,
       added,
       groups: [...groups],
       roles: rolesOf(name, groups).map((role) => role.name),
       tokens: owners.filter((owner) => owner === name).length,
       lastSeen: lastSeen.get(name) ?? null,
+      isDisabled: disabled !== null,
       isCaller: name === currentLocalUser(),
     })),
   };
@@ -58,6 +60,9 @@ function requireUserManagement(): void {
   // Otherwise a leaked token could create an account that outlives it.
   if (person !== 'console' && person?.way === 'token')
     throw new ApiError('FORBIDDEN', 'A token cannot change users. Log in to do that, or use "zoodeck user".');
+  // Two administrators could otherwise disable each other at the same time.
+  if (!isAccountValid(currentActor()))
+    throw new ApiError('LOGIN_REQUIRED', 'Your account was removed or disabled.');
 }
 
 const unknownUser = (name: string): ApiError =>
@@ -83,12 +88,24 @@ function requireSafeOwnUpdate(name: string, { password, groups }: UserUpdateRequ
     throw new ApiError('OWN_ACCOUNT', 'With these groups you would lose the "settings" permission.');
 }
 
+function setUserDisabled(name: string, isDisabled: boolean): UsersResponse {
+  const auditContext = currentAuditContext();
+  auditContext.act = isDisabled ? 'userDisable' : 'userEnable';
+  auditContext.details = { name: name.slice(0, accountNameMax) };
+  if (isDisabled && name === currentLocalUser())
+    throw new ApiError('OWN_ACCOUNT', 'You cannot disable your own account.');
+  if (!accounts().users.setDisabled(name, isDisabled)) throw unknownUser(name);
+  reviewWatches();
+  return listUsers();
+}
+
 export async function updateUser(
   request: Request,
   name: string,
   update: UserUpdateRequest,
 ): Promise<UsersResponse> {
   requireUserManagement();
+  if (update.isDisabled !== undefined) return setUserDisabled(name, update.isDisabled);
   const auditContext = currentAuditContext();
   if (update.password !== undefined) auditContext.act = 'passwordReset';
   auditContext.details = { name: name.slice(0, accountNameMax), groups: update.groups };

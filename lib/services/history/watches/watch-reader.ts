@@ -57,6 +57,7 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
     // Keep the watch, because it may belong to a user of a login provider that is disabled for now.
     if (user === undefined) return noAccess;
     if (user.added > watch.since) return null;
+    if (user.disabled !== null) return noAccess;
     const claims = { user: user.name, groups: user.groups, token: null };
     return permissionsFor({ claims, limits: null, way: 'password', facts: {} }, cluster);
   }
@@ -67,13 +68,15 @@ function accessByName(cluster: string, watch: StoredWatch): ClusterPermissions |
   );
 }
 
-/** Returns null if the account was removed. */
-function ownerOf(reader: string): Person | null {
+/** Returns null if the account was removed. The watches of a disabled one are kept, and read nothing. */
+function ownerOf(reader: string): Person | 'disabled' | null {
   const { claims, limits, userAdded, tokenId } = parseStored(readerSchema, reader, 'owner of a watch');
   const { users, tokens } = accounts();
-  const user = userAdded === null ? null : users.find(claims.user!);
+  const user = userAdded === null ? null : users.findEvenDisabled(claims.user!);
   if (userAdded !== null && user?.added !== userAdded) return null;
-  if (tokenId !== null && !tokens.list().some(({ id }) => id === tokenId)) return null;
+  const token = tokenId === null ? null : tokens.list().find(({ id }) => id === tokenId);
+  if (token === undefined) return null;
+  if (token?.isSuspended || (user !== null && user.disabled !== null)) return 'disabled';
   return { claims: { ...claims, groups: user?.groups ?? claims.groups }, limits, way: 'token', facts: {} };
 }
 
@@ -81,7 +84,7 @@ function ownerOf(reader: string): Person | null {
 export function ownerActor(watch: StoredWatch): Actor | null {
   if (!needsLogin()) return userOf(watch) === '' ? backgroundActor : null;
   const person = watch.reader === null ? null : ownerOf(watch.reader);
-  return person && { ...backgroundActor, person };
+  return person === null || person === 'disabled' ? null : { ...backgroundActor, person };
 }
 
 /** Returns null if the owner's account was removed. */
@@ -89,5 +92,5 @@ export function ownerAccess(cluster: string, watch: StoredWatch): ClusterPermiss
   if (!needsLogin()) return userOf(watch) === '' ? permissionsFor('console', cluster) : noAccess;
   if (watch.reader === null) return accessByName(cluster, watch);
   const owner = ownerOf(watch.reader);
-  return owner && permissionsFor(owner, cluster);
+  return owner === 'disabled' ? noAccess : owner && permissionsFor(owner, cluster);
 }

@@ -16,7 +16,9 @@ test('checkpoints the accounts only when no other writer is active, and keeps th
   const bytes = (suffix = '') => statSync(file + suffix).size;
   let rows = 0;
   const write = (db: typeof ofConsole) =>
-    db.exec(`INSERT INTO users VALUES ('${++rows}', hex(zeroblob(250000)), '[]', 0)`);
+    db.exec(
+      `INSERT INTO users (name, password, groups, added) VALUES ('${++rows}', hex(zeroblob(250000)), '[]', 0)`,
+    );
 
   const before = bytes();
   while (bytes('-wal') < 2 * walBytesMax) [ofConsole, ofCommand].forEach(write);

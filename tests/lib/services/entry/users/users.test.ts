@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { accounts } from '@/lib/services/core/access/accounts';
+import { actorOf } from '@/lib/services/core/access/actor';
 import { loginCookie } from '@/lib/services/core/access/identify';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -124,9 +126,76 @@ test('a removed user loses logins and tokens, and a new user of that name does n
   expect([await isLoggedIn(browser), await isLoggedIn(token)]).toEqual([false, false]);
 });
 
+test('a disabled user loses logins, and gets tokens and work back when enabled', async () => {
+  await add('dan', ['orders']);
+  const browser = browserOf('dan');
+  const token = tokenOf('dan');
+  const actors = [browser, token].map((headers) => actorOf(new Request('http://console/', { headers })));
+  const { body } = await update('dan', { isDisabled: true });
+  expect(body.users[0]).toMatchObject({ name: 'dan', isDisabled: true, tokens: 1, groups: ['orders'] });
+  expect([await isLoggedIn(browser), await logsIn('dan', first)]).toEqual([false, false]);
+  expect((await call('GET tokens', token)).text).toContain(
+    'The token ci is suspended, because dan is disabled.',
+  );
+  expect(actors.map((actor) => isAccountValid(actor))).toEqual([false, false]);
+
+  await update('dan', { password: second });
+  expect(await logsIn('dan', second)).toBe(false);
+  expect((await add('dan')).code).toBe('USER_EXISTS');
+
+  await update('dan', { isDisabled: false });
+  expect([await isLoggedIn(browser), await isLoggedIn(token), await logsIn('dan', second)]).toEqual([
+    false,
+    true,
+    true,
+  ]);
+  expect(actors.map((actor) => isAccountValid(actor))).toEqual([true, true]);
+});
+
+test('the login of a disabled user gets the reply for an unknown name', async () => {
+  await add('dan');
+  await update('dan', { isDisabled: true });
+  const replyTo = async (name: string) => (await call('POST login', {}, { name, password: first })).text;
+  expect(await replyTo('dan')).toBe(await replyTo('nobody'));
+});
+
+test('a login that overlaps with disabling its user never becomes valid', async () => {
+  await add('dan');
+  const { users, logins } = accounts();
+  const verifying = users.verified('dan', first);
+  users.setDisabled('dan', true);
+  expect(await verifying).toBeNull();
+  const late = logins.begin({ name: 'dan', groups: [], way: 'password', facts: {}, address: null });
+  expect(logins.find(late)).toBeNull();
+  users.setDisabled('dan', false);
+  expect(logins.find(late)).toBeNull();
+});
+
+test('one of two administrators who disable each other at once stays enabled', async () => {
+  await add('ada', ['admins']);
+  const ada = browserOf('ada');
+  await Promise.all([
+    update('ada', { isDisabled: true }),
+    call('PUT settings/users/[name]', ada, { isDisabled: true }, 'root'),
+  ]);
+  expect(
+    accounts()
+      .users.list()
+      .filter(({ disabled }) => disabled === null),
+  ).toHaveLength(1);
+});
+
+test.each([{}, { isDisabled: true, groups: [] }, { isDisabled: 'yes' }])(
+  'rejects the update %j',
+  async (body) => {
+    expect((await update('root', body)).code).toBe('BAD_REQUEST');
+  },
+);
+
 test('administrators cannot lock themselves out, or reset their own password without the old one', async () => {
   for (const reply of [
     await remove('root'),
+    await update('root', { isDisabled: true }),
     await update('root', { groups: ['orders'] }),
     await update('root', { password: second }),
   ])
@@ -167,6 +236,7 @@ test('the audit log has every change of an account, and no password', async () =
   for (const name of ['ann', 'bob', 'carl', 'eve', 'finn']) await add(name);
   await update('bob', { password: second });
   await update('carl', { groups: ['orders'] });
+  for (const isDisabled of [true, false]) await update('carl', { isDisabled });
   await remove('eve');
   await remove('root');
   const finn = browserOf('finn');
@@ -193,6 +263,8 @@ test('the audit log has every change of an account, and no password', async () =
       'user:root userAdd ann done',
       'user:root passwordReset bob done',
       'user:root userEdit carl done',
+      'user:root userDisable carl done',
+      'user:root userEnable carl done',
       'user:root userRemove eve done',
       'user:root userRemove root failed',
       'user:finn passwordChange finn refused',
