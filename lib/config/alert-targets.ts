@@ -187,8 +187,8 @@ export type AlertTarget = CommonSettings &
         readonly smtp: string;
         readonly username: string | null;
         readonly password: Secret | null;
-        /** Sends nothing to a server without TLS and a valid certificate. */
-        readonly requireTls: boolean;
+        /** True needs TLS and a valid certificate, and false neither. Null also accepts a server that offers no TLS. */
+        readonly requireTls: boolean | null;
       }
   );
 
@@ -243,7 +243,7 @@ export function alertTargetOf(
   }
   if (entry.type !== 'email') return { ...common, type: entry.type, url: urls[0]! };
   const { to, from, smtp, username = null } = entry;
-  const requireTls = entry.requireTls ?? (username !== null || new URL(smtp).protocol === 'smtps:');
+  const needsTls = username !== null || new URL(smtp).protocol === 'smtps:';
   return {
     ...common,
     type: 'email',
@@ -252,6 +252,6 @@ export function alertTargetOf(
     smtp,
     username,
     password: text === null ? null : new Secret(text),
-    requireTls,
+    requireTls: entry.requireTls ?? (needsTls ? true : null),
   };
 }

@@ -163,7 +163,7 @@ export function makeAuth(draft: AuthDraft, hasTls: boolean, faults: ConfigErrors
   };
 }
 
-/** Returns null without a JAAS file. `isFips` means an explicit fips-mode=true. The default only skips name checks. */
+/** Returns null without a JAAS file. `isFips` means an explicit fips-mode=true. */
 export function makeClientSasl(
   draft: AuthDraft,
   loginConfig: LoginConfig | null,

@@ -65,20 +65,6 @@ export const securityPlainKeys: Record<string, KeyReader<SecurityDraft>> = {
   'java.security.auth.login.config': text('loginConfigFile'),
 };
 
-/**
- * Whether members verify the host names in each other's certificates. ZooKeeper 3.9.0 to 3.9.5 do so only with
- * `fips-mode=false`, and existing certificates rely on that. An explicit hostnameVerification key enables the check too.
- */
-function checksNames({ fipsMode }: SecurityDraft, tlsDraft: TlsDraft, faults: ConfigErrors): boolean {
-  const { hostnameVerification, clientHostnameVerification } = tlsDraft;
-  if (hostnameVerification !== null) return hostnameVerification;
-  if (fipsMode === false || clientHostnameVerification === true) return true;
-  faults.warn(
-    'The host names in the certificates of members are not checked, so any trusted certificate can act as a member (as in CVE-2026-59969); set ssl.quorum.hostnameVerification=true to check them.',
-  );
-  return false;
-}
-
 export function makeQuorumTls(
   draft: SecurityDraft,
   tlsDraft: TlsDraft,
@@ -86,20 +72,14 @@ export function makeQuorumTls(
 ): QuorumTlsConfig {
   const { sslQuorum, portUnification, reloadCertFiles } = draft;
   const tls = makeTlsConfig('ssl.quorum.', tlsDraft, reloadCertFiles, faults);
-  if (!sslQuorum && !portUnification) return { ...tls, sslQuorum, portUnification };
+  const config = { ...tls, sslQuorum, portUnification };
+  if (!sslQuorum && !portUnification) return config;
   const which = sslQuorum ? 'sslQuorum' : 'portUnification';
   if (tls.keyStore === null)
     faults.add(`${which}=true needs ssl.quorum.keyStore.location, which is not set.`);
   if (tls.trustStore === null)
     faults.add(`${which}=true needs ssl.quorum.trustStore.location, which is not set.`);
-  const verifiesHost = checksNames(draft, tlsDraft, faults);
-  return {
-    ...tls,
-    hostnameVerification: verifiesHost,
-    clientHostnameVerification: verifiesHost && tls.clientHostnameVerification,
-    sslQuorum,
-    portUnification,
-  };
+  return config;
 }
 
 export function makeLoginConfig({ loginConfigFile, systemProperties }: SecurityDraft): LoginConfig | null {

@@ -331,7 +331,7 @@ export const descriptions: Descriptions = {
     smtp: 'Mail server as `smtp://host:port` or `smtps://host:port`; required for `email`.',
     username: 'User name at the mail server or at Alertmanager.',
     requireTls:
-      'Sends only over TLS with a valid certificate; if omitted, this is on with `username` or `smtps://`.',
+      'True refuses a relay without TLS, as `username` does; false also accepts an invalid certificate.',
   }),
 
   heartbeat: 'A URL that the console requests while it works, so that another system notices when it stops.',

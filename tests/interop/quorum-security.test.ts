@@ -22,6 +22,7 @@ beforeAll(async () => {
   await writeFile(at('member.pem'), certificates.memberStore);
   await writeFile(at('member.p12'), Buffer.from(certificates.memberPkcs12, 'base64'));
   await writeFile(at('stranger.pem'), certificates.strangerStore);
+  await writeFile(at('elsewhere.pem'), certificates.elsewhereStore);
   await writeFile(at('jaas.conf'), jaasText('zookeeper', 'secret') + serverJaasText({ bob: 'pw' }));
 });
 afterAll(() => removeDir(home));
@@ -107,6 +108,13 @@ test.each([
     new RegExp(String.raw`A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: ${reason}`),
   ),
 );
+
+test('rejects by default a member whose trusted certificate names another host', () =>
+  expectShutOut(
+    ['zoodeck', 'zoodeck', 'zoodeck'],
+    { sslQuorum: true, ...stores('elsewhere.pem') },
+    /is closed: its certificate \(.+\) names .+, not 127\.0\.0\.1/,
+  ));
 
 test('does not connect to an Apache server with an untrusted certificate', async () => {
   const ensemble = untilTestEnds(

@@ -21,7 +21,7 @@ test('accepts only a valid smtp:// or smtps:// URL for the mail server', () => {
 
 test('requires TLS with a login or smtps, unless requireTls is false', () => {
   const target = (more = {}) => alertTargetOf(alertEntry.parse(entry('smtp://mail', more)), () => null);
-  expect(target()).toMatchObject({ requireTls: false });
+  expect(target()).toMatchObject({ requireTls: null });
   expect(target({ username: 'zoodeck' })).toMatchObject({ requireTls: true });
   expect(target({ username: 'zoodeck', requireTls: false })).toMatchObject({ requireTls: false });
   expect(target({ smtp: 'SMTPS://mail' })).toMatchObject({ requireTls: true });

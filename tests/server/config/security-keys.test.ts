@@ -8,17 +8,17 @@ import { tlsDefaults } from '@/server/config/tls-keys';
 const store = { location: '/k.pem', password: '', passwordPath: null, type: 'PEM' };
 
 test.each([
-  [null, null, false, 'set ssl.quorum.hostnameVerification=true'],
-  [null, true, true, null],
-  [null, false, false, null],
-  [false, null, true, null],
-  [false, false, false, null],
-  [true, null, false, 'set ssl.quorum.hostnameVerification=true'],
-  [true, true, true, null],
-  [true, false, false, null],
+  [null, null, true],
+  [null, true, true],
+  [null, false, false],
+  [false, null, true],
+  [false, false, false],
+  [true, null, true],
+  [true, true, true],
+  [true, false, false],
 ])(
   'with fips-mode=%s and ssl.quorum.hostnameVerification=%s, host name verification is %s',
-  (fipsMode, hostnameVerification, isChecked, warning) => {
+  (fipsMode, hostnameVerification, isChecked) => {
     const faults = new ConfigErrors();
     const stores = { ...tlsDefaults(), keyStore: store, trustStore: store };
     const tls = makeQuorumTls(
@@ -31,6 +31,6 @@ test.each([
       clientHostnameVerification: isChecked,
     });
     expect(faults.list).toEqual([]);
-    expect(faults.warnings).toEqual(warning === null ? [] : [expect.stringContaining(warning)]);
+    expect(faults.warnings).toEqual([]);
   },
 );

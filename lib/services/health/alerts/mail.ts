@@ -39,14 +39,13 @@ export async function sendMail(
       : { name: name.trim(), address };
   };
   const secure = protocol === 'smtps:';
-  // An unverified connection is no worse than the plain text that the target allows. smtps allows none.
-  const rejectUnauthorized = requireTls || secure;
+  const rejectUnauthorized = requireTls !== false || secure;
   const transport = nodemailer.createTransport({
     // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' ? undefined : Number(port),
     secure,
-    requireTLS: requireTls,
+    requireTLS: requireTls === true,
     tls: { ...trustOptions(), rejectUnauthorized },
     connectionTimeout: withinMs,
     socketTimeout: withinMs,

@@ -102,7 +102,6 @@ db.initializeWhenAllEmpty: true
 safeResizeEnabled: true
 {{- if .Values.ensemble.tls.quorum.existingSecret }}
 sslQuorum: true
-ssl.quorum.hostnameVerification: true
 {{- /* The reverse DNS name of a pod behind two Services is not predictable. */}}
 ssl.quorum.clientHostnameVerification: false
 {{- end }}

@@ -66,7 +66,7 @@ async function mail(scheme: 'smtp' | 'smtps', settings: Partial<MailTarget>) {
 test.each([
   ['smtp', {}],
   ['smtp', login],
-] as const)('without requireTls, %s sends encrypted to an unverified relay (%#)', async (scheme, more) => {
+] as const)('with requireTls: false, %s sends encrypted to an unverified relay (%#)', async (scheme, more) => {
   expect(await mail(scheme, more)).toEqual({
     failure: null,
     received: expect.stringContaining('Subject: No leader'),
@@ -74,6 +74,7 @@ test.each([
 });
 
 test.each([
+  ['smtp', { requireTls: null }],
   ['smtp', { requireTls: true }],
   ['smtp', { requireTls: true, ...login }],
   ['smtps', { requireTls: true }],
