@@ -82,7 +82,7 @@ export const suites = {
       interop: `
         acl-change acl-summary backup-command backups cleanup-killed compare-command console-recreated
         exports restored-kinds restored-queues`,
-      process: 'job-finish-steps',
+      process: 'abandoned-restore job-finish-steps',
       field: 'console-backend',
     },
   },

@@ -82,7 +82,7 @@ export function useJobButtons(
         view.mayUndo &&
         !view.isUndone &&
         button(t(early === undefined ? 'undoJob' : 'undoNow'), onUndo)}
-      {state === 'interrupted' && button(t('giveUp'), form.stop)}
+      {(state === 'interrupted' || view.abandonAt !== undefined) && button(t('giveUp'), form.stop)}
       {state === 'waiting' && view.isOwn && button(t('approval.withdraw'), form.stop)}
       {state === 'planned' && button(t(view.kind === 'deleteChildren' ? 'cleanup.back' : 'back'), onBack)}
       {isStorable && button(t('planAgain'), planAgain)}

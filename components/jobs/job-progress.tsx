@@ -6,7 +6,7 @@ import { PathList } from '@/components/review/path-list';
 import { useDisplay } from '@/components/ui/display';
 import { Skeleton } from '@/components/ui/panel';
 import { SpeedNote } from '@/components/ui/speed-note';
-import { formatNumber } from '@/lib/base/format';
+import { formatAbsolute, formatNumber } from '@/lib/base/format';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
@@ -26,7 +26,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const codeText = useCodeText();
   const faultText = useFaultText();
-  const { locale } = useDisplay();
+  const { locale, zone } = useDisplay();
   const counts = { done: formatNumber(view.done, locale), items: formatNumber(view.total, locale) };
   const least = view.archivedAt === undefined ? counts : { ...counts, done: t('archived.atLeast', counts) };
   const status = {
@@ -59,6 +59,10 @@ export function JobProgress({ view }: { readonly view: JobView }) {
       {isPartialCopy(view) && !view.isUndone && (
         <Note text={t(view.resumable && view.move === undefined ? 'resumableCopy' : 'partialCopy')} />
       )}
+      {view.abandonAt !== undefined && !view.isUndone && (
+        <Note text={t('finish.aclsStay', { at: formatAbsolute(view.abandonAt, locale, zone) })} />
+      )}
+      {view.isAbandoned === true && !view.isUndone && <Note text={t('finish.abandoned')} />}
       {view.items > 0 && (
         <ProgressBar label={t('progress')} value={view.done + (view.skipped?.znodes ?? 0)} max={view.total} />
       )}

@@ -245,6 +245,10 @@ export const jobView = z.object({
     .optional(),
   /** The first parents with a `finalAcl` step. `opensToAnyone`: the console has no identity that an ACL can name. */
   temporaryAcls: z.object({ listed: z.array(z.string()), opensToAnyone: z.boolean() }).optional(),
+  /** When the console removes the temporary ACL entries of this stopped job, unless it is resumed or discarded before. */
+  abandonAt: z.number().optional(),
+  /** The entries are removed, so the job cannot be resumed. */
+  isAbandoned: z.boolean().optional(),
   /** Znodes that an application writes all the time, and will soon write again. */
   busyCount: z.int().default(0),
   busy: z.array(z.string()).default([]),

@@ -47,6 +47,21 @@ export function catchSignals(): void {
     process.on(signal, () => process.listenerCount(signal) === 1 && endBySignal(signal));
 }
 
+/** A signal waits for `cleanUp`, until the result is disposed of. A second signal does not wait. */
+export function beforeSignal(cleanUp: () => Promise<void>): Disposable {
+  catchSignals();
+  const stop = (): void => {
+    for (const signal of stopSignals()) process.off(signal, listener);
+  };
+  function listener(signal: (typeof signals)[number]): void {
+    stop();
+    const end = (): void => endBySignal(signal);
+    cleanUp().then(end, end);
+  }
+  for (const signal of stopSignals()) process.on(signal, listener);
+  return { [Symbol.dispose]: stop };
+}
+
 /** Calls `cleanUp` if a signal or a crash ends the process before the result is disposed of. */
 export function onInterrupt(cleanUp: () => void): Disposable {
   catchSignals();

@@ -13,6 +13,7 @@ import { startRememberingClients } from '@/lib/services/health/clients/remember'
 import { startCollectingLoad } from '@/lib/services/health/load/collector';
 import { startLenses } from '@/lib/services/health/lenses/rounds';
 import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
+import { startAbandoningJobs } from '@/lib/services/bulk/jobs/lifecycle/abandon';
 import { settleJobsOnEachSession } from '@/lib/services/bulk/jobs/lifecycle/settle-job';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
@@ -60,6 +61,7 @@ const starts: readonly (() => unknown)[] = [
   backupScheduler,
   settleOnEachSession,
   settleJobsOnEachSession,
+  startAbandoningJobs,
   startLearningLimits,
   startRestoringSceneValue,
   startAlerts,

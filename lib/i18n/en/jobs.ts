@@ -260,8 +260,11 @@ export const jobs = {
     aclsHow: 'Until then, one more entry lets the console create the children and set the ACL.',
     aclsOpen:
       'Until then, anyone may create children there and change the ACL. Give the console credentials for this cluster to prevent that.',
-    aclsNext:
-      'If the job stops, resume it to set the ACLs. Undo cannot delete children where the ACL forbids it.',
+    aclsNext: 'Undo cannot delete children where the ACL forbids it.',
+    aclsStay:
+      'New parents may still have a temporary ACL entry, which the job needs to go on. Resume the job, or discard it to remove the entry. Otherwise the console discards it after {at}.',
+    abandoned:
+      'The job was discarded, and the console has set the final ACLs of the new parents where it could. The job cannot be resumed.',
   },
   busy: 'An application writes {count, plural, one {# of these znodes} other {# of these znodes}} constantly:',
   busyNext: 'It will probably overwrite what you restore. Stop the application first.',

@@ -244,7 +244,10 @@ export const jobs: Translation<typeof source> = {
     acls: '{count, number} 个节点会在子节点建好后再设置 ACL：',
     aclsHow: '在此之前会临时多加一个条目，供控制台新建子节点和设置 ACL。',
     aclsOpen: '在此之前，任何人都能在这些节点下新建子节点、修改 ACL。为集群添加认证信息即可避免。',
-    aclsNext: '如果任务中途停止，需继续执行才会设置 ACL。ACL 禁止删除的子节点，撤销时也无法删除。',
+    aclsNext: 'ACL 禁止删除的子节点，撤销时也无法删除。',
+    aclsStay:
+      '新建的父节点可能还带着临时 ACL 条目，继续执行时需要它。可以继续执行，或放弃任务以移除该条目；否则控制台会在 {at} 之后自动放弃。',
+    abandoned: '任务已放弃，控制台已尽可能为新建的父节点设置最终的 ACL。该任务无法继续执行。',
   },
   busy: '有应用在持续写入其中 {count, number} 个节点：',
   busyNext: '恢复的内容很可能被覆盖，请先停止该应用。',

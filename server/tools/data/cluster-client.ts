@@ -46,6 +46,8 @@ export interface ClusterClientHandle {
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   /** Tries `multiRead` once, so that walks can use it. A member without it closes the connection, and the session resumes. */
   readonly tryMultiRead: () => Promise<void>;
+  /** Waits for the work in progress. Later work never starts, unless it uses the function that this returns. */
+  readonly halt: () => Promise<ClusterClientHandle['run']>;
   readonly close: () => void;
 }
 
@@ -54,6 +56,8 @@ export const paceDefault = 8_000;
 
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 30_000;
+/** Whoever interrupts a command does not want to wait long for a lost connection. */
+const haltedSilenceMsMax = 5_000;
 
 /** Parses `scheme:auth`. Returns null if the text is invalid. */
 export function parseCredential(text: string): Credential | null {
@@ -109,12 +113,20 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
   client.connect();
   let isClosed = false;
   const reads = new Pacer(pace);
-  const run: ClusterClientHandle['run'] = (work) => {
+  const inProgress = new Set<Promise<unknown>>();
+  let haltDeadline: number | null = null;
+  const attempt: ClusterClientHandle['run'] = (work) => {
     const deadline = Date.now() + silenceMsMax;
     return retryOnConnectionLoss(
       () => work(client),
-      () => isClosed || Date.now() >= deadline,
+      () => isClosed || Date.now() >= Math.min(deadline, haltDeadline ?? Infinity),
     );
+  };
+  const run: ClusterClientHandle['run'] = (work) => {
+    if (haltDeadline !== null) return new Promise(() => {});
+    const result = attempt(work).finally(() => inProgress.delete(result));
+    inProgress.add(result);
+    return result;
   };
   return {
     name: formatConnectionString(connection),
@@ -129,6 +141,11 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
         () => undefined,
         () => undefined,
       ),
+    async halt() {
+      haltDeadline = Date.now() + haltedSilenceMsMax;
+      await Promise.allSettled(inProgress);
+      return attempt;
+    },
     close() {
       isClosed = true;
       client.close();

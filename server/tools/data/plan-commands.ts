@@ -17,6 +17,7 @@ import { requirePermitted } from './plan-permissions';
 import { requirePlannedTarget, serverOf } from './plan-target';
 import { counted } from './progress';
 import { readLiveZnode } from './restore-node';
+import { abandoningParents } from './restore-abandon';
 import { RestoredParents } from './restore-parents';
 import { printParentsPlan, printParentsResult } from './restore-parents-text';
 
@@ -155,27 +156,29 @@ async function applyFile(file: string, options: ApplyOptions, out: LineOutput): 
       await cluster.run((client) => apply(client, path, { op: 'create', path, data: null, acl }, dry));
       out.line(`${isDry ? 'create' : 'created'} the missing parent ${path}`);
     }
-    for await (const lines of planLines(fs.createReadStream(file)))
-      for (const one of lines) {
-        const planned = plannedOf(one);
-        if (planned.op === 'counter') continue;
-        const path = absolutePath(root, planned.path);
-        const acl = planned.acl && aclView(aclOf(parents.aclFor(path, planned.acl)));
-        const line = acl === undefined ? planned : { ...planned, acl };
-        await cluster.pace.wait(2);
-        const why = await cluster
-          .run((client) => apply(client, path, line, dry))
-          .catch((error: unknown) => {
-            if (isKeeperError(error, 'NOAUTH')) return 'the member answered NOAUTH (--auth)';
-            if (isKeeperError(error)) return `the member answered ${error.code}`;
-            throw error;
-          });
-        if (why === null) done += 1;
-        else skipped += 1;
-        if (why !== null || isDry)
-          out.line(`${words[line.op]} ${path}${why === null ? '' : `: not done, ${why}`}`);
-      }
-    if (!isDry) broken += printParentsResult(await parents.finish(), out);
+    await abandoningParents(parents, async () => {
+      for await (const lines of planLines(fs.createReadStream(file)))
+        for (const one of lines) {
+          const planned = plannedOf(one);
+          if (planned.op === 'counter') continue;
+          const path = absolutePath(root, planned.path);
+          const acl = planned.acl && aclView(aclOf(parents.aclFor(path, planned.acl)));
+          const line = acl === undefined ? planned : { ...planned, acl };
+          await cluster.pace.wait(2);
+          const why = await cluster
+            .run((client) => apply(client, path, line, dry))
+            .catch((error: unknown) => {
+              if (isKeeperError(error, 'NOAUTH')) return 'the member answered NOAUTH (--auth)';
+              if (isKeeperError(error)) return `the member answered ${error.code}`;
+              throw error;
+            });
+          if (why === null) done += 1;
+          else skipped += 1;
+          if (why !== null || isDry)
+            out.line(`${words[line.op]} ${path}${why === null ? '' : `: not done, ${why}`}`);
+        }
+      if (!isDry) broken += printParentsResult(await parents.finish(), out);
+    });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
     throw new StorageError(

@@ -15,6 +15,7 @@ import { AccessReview, liveAcls } from './access-review';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from '@/lib/command/output';
 import { counted, Progress } from './progress';
+import { abandoningParents } from './restore-abandon';
 import { RestoredAcls, type RestoreAclOptions } from './restore-acls';
 import { UnsavedAncestors } from './restore-ancestors';
 import { ExpiringParents, RestoredKinds } from './restore-kinds';
@@ -297,10 +298,12 @@ async function restoreFile(
     }
     if (options.dryRun === true) return broken + found.of('hidden');
     const notRaised = await quotas.apply('early');
-    const done = await restore.run(target, found);
-    printResult(done, restore.failures, out);
-    out.flush();
-    const unfinished = printParentsResult(await restore.parents.finish(), out);
+    const { done, unfinished } = await abandoningParents(restore.parents, async () => {
+      const counts = await restore.run(target, found);
+      printResult(counts, restore.failures, out);
+      out.flush();
+      return { done: counts, unfinished: printParentsResult(await restore.parents.finish(), out) };
+    });
     const notSet = notRaised + (await quotas.apply('late'));
     // A value that could not be compared may differ from the backup.
     return done.of('failed') + done.of('differs') + done.of('hidden') + broken + unfinished + notSet;

@@ -1,6 +1,6 @@
 import type { LineOutput } from '@/lib/command/output';
 import { counted } from './progress';
-import type { MissedCounter, ParentsPlan, ParentsResult } from './restore-parents';
+import type { AbandonedParents, MissedCounter, ParentsPlan, ParentsResult } from './restore-parents';
 import { namedMax } from './restore-plan';
 
 const number = (value: number): string => value.toLocaleString('en');
@@ -55,7 +55,23 @@ export function printParentsPlan(plan: ParentsPlan, out: LineOutput): number {
 /** Returns the number of problems that make the command fail. */
 export function printParentsResult({ advanced, missed, failedAcls }: ParentsResult, out: LineOutput): number {
   if (advanced > 0) out.line(`${counted(advanced, 'sequence counter')} advanced`);
+  printFailedAcls(failedAcls, out);
+  return printMissed(missed, '', out) + failedAcls.length;
+}
+
+function printFailedAcls(failedAcls: ParentsResult['failedAcls'], out: LineOutput): void {
   for (const { path, why } of failedAcls)
     out.line(`The final ACL of ${path} was not set: the member answered ${why}.`);
-  return printMissed(missed, '', out) + failedAcls.length;
+}
+
+export function printAbandoned({ closed, kept, failedAcls }: AbandonedParents, out: LineOutput): void {
+  if (closed.length > 0)
+    out.line(
+      `The temporary ACL entry was removed from ${listed(closed)}. Adding the missing children needs credentials that the final ACL allows (--auth).`,
+    );
+  if (kept.length > 0)
+    out.line(
+      `The temporary ACL entry for this client stays on ${listed(kept)}, because nobody could add the missing children without it. Run the command again to finish.`,
+    );
+  printFailedAcls(failedAcls, out);
 }

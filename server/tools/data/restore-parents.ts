@@ -9,7 +9,9 @@ import {
   type ParentCounter,
 } from '@/lib/data/subtree/counter-plan';
 import { aclOf, aclView, hiddenDigest, type NamedAcl } from '@/lib/protocol/acl';
+import { permissions } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
+import { aclGrants } from '@/lib/services/core/acls/lockout';
 import {
   anyone,
   isOpenToRestores,
@@ -46,6 +48,14 @@ export interface ParentsResult {
   readonly advanced: number;
   readonly missed: readonly MissedCounter[];
   readonly failedAcls: readonly { readonly path: string; readonly why: ErrorName }[];
+}
+
+/** The parents that had a temporary ACL when the run was abandoned. */
+export interface AbandonedParents {
+  readonly closed: readonly string[];
+  /** Nobody could add the missing children after their final ACLs. */
+  readonly kept: readonly string[];
+  readonly failedAcls: ParentsResult['failedAcls'];
 }
 
 export class RestoredParents {
@@ -141,8 +151,32 @@ export class RestoredParents {
       await cluster.pace.wait(2);
       const why = await errorOf(cluster.run(finalAclWriter(path, acl)));
       if (why !== null && why !== 'NONODE') failedAcls.push({ path, why });
+      else this.unfinished.delete(path);
     }
     return { advanced: steps.length - missed.length, missed, failedAcls };
+  }
+
+  /** Stops all other work on the cluster. An entry for everyone never stays. */
+  async abandon(): Promise<AbandonedParents> {
+    const closed: string[] = [];
+    const kept: string[] = [];
+    const failedAcls: { path: string; why: ErrorName }[] = [];
+    if (this.unfinished.size === 0) return { closed, kept, failedAcls };
+    const run = await this.cluster.halt();
+    const { CREATE, ADMIN } = permissions;
+    const close = async (path: string, acl: readonly NamedAcl[]): Promise<void> => {
+      const current = (await run((client) => client.getACL(path))).value.acl;
+      if (!isTemporaryAcl(current, aclOf(acl))) return;
+      const isFrozen = aclOf(acl).every(({ perms }) => (perms & (CREATE | ADMIN)) === 0);
+      if (isFrozen && !aclGrants(current, ADMIN, [])) return void kept.push(path);
+      await run(finalAclWriter(path, acl));
+      closed.push(path);
+    };
+    for (const [path, acl] of this.unfinished) {
+      const why = await errorOf(close(path, acl));
+      if (why !== null && why !== 'NONODE') failedAcls.push({ path, why });
+    }
+    return { closed, kept, failedAcls };
   }
 
   private async identify(): Promise<Restorer> {

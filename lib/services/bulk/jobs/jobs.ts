@@ -15,6 +15,7 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './review/approval';
 import { AccessCheck } from './checks/access-check';
+import { abandonJob, withoutDeadline } from './lifecycle/abandon';
 import { discard, saveJob } from './lifecycle/job-end';
 import { openHead } from './store/job-head';
 import type { JobRecord } from './store/job-store';
@@ -265,7 +266,7 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   requireNoOppositeMove(job);
   // After an approval, the request is the approver's and the work is the requester's.
   const head = job.head ?? asActor(actor, () => openHead(store, job, actor));
-  const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
+  const running: JobRecord = { ...withoutDeadline(job), state: 'running', actor, head, error: null };
   store.put(running);
   jobs().busy.set(id, active);
   unsavedJobs().delete(id);
@@ -295,5 +296,6 @@ export async function stopJob(cluster: ClusterSettings, id: string): Promise<Job
     const cancelled = discard(store, job);
     if (job.state === 'waiting') noteApproval('withdrawApproval', cancelled);
   }
+  if (active === undefined) await abandonJob(id);
   return readJob(cluster, id);
 }

@@ -9,6 +9,7 @@ import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/j
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { CleanupRun } from '../cleanup/cleanup-run';
+import { abandonJob, withDeadline } from './abandon';
 import { endJob, logUnsaved } from './job-end';
 import { hasEntries } from '../store/job-entries';
 import { JobRun } from '../running/job-run';
@@ -102,7 +103,7 @@ export async function work(
       store.cleanupOf(job.id).progress.partial !== null && ended.error?.code !== 'CLUSTER_REPLACED';
     if ((active.isInterrupted || isUnfinished) && ended.state === 'cancelled')
       ended = { ...ended, state: 'interrupted' };
-    endJob(store, ended, sent);
+    endJob(store, withDeadline(ended), sent);
   } catch (error) {
     logUnsaved(job.id, error);
   } finally {
@@ -110,4 +111,7 @@ export async function work(
     for (const release of releases) release();
     for (const touched of clusters) clusterChanged(touched);
   }
+  // Nobody who stops a job expects it to leave a znode open to everyone.
+  if (ended.state === 'cancelled' && job.facts.temporaryAcls?.opensToAnyone === true)
+    await abandonJob(job.id);
 }

@@ -71,6 +71,7 @@ export const isUndone = ({ cluster, head }: JobRecord): boolean =>
 
 /** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {
+  if (job.facts.isAbandoned === true) return false;
   if (job.state === 'failed' && job.kind === 'copyTree' && job.head !== null) {
     // It gave up after too many failures. Without any copy, a new plan is possible instead.
     const { items, done, faults } = jobs().store.counts(job.id);

@@ -6,6 +6,7 @@ import { advanceCounter, readCounter } from '@/lib/data/subtree/advance-counter'
 import { counterLimits } from '@/lib/data/subtree/counter-plan';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { backgroundActor } from '@/lib/services/core/access/actor';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
@@ -15,7 +16,7 @@ import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { aclHash } from '@/lib/services/core/journal/image';
-import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
+import { journal as openJournal, journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import { changedFailure, failureForCode, sessionErrors, type ItemFailure } from '../items/apply';
 import { stepsAtOnce, type FinishStep } from '../items/item';
@@ -44,6 +45,31 @@ export class FinishRun {
   async runRest(): Promise<void> {
     const { job, store, cancelled } = this.context;
     for (const step of store.items.pendingSteps(job.id)) if (!cancelled()) await this.run(step, true);
+  }
+
+  /** Sets the final ACLs of the parents that exist. That only takes back the job's own entry, so it needs no user's permission. */
+  async abandon(): Promise<void> {
+    const { job, store, clusterOf } = this.context;
+    for (const step of store.items.pendingSteps(job.id)) {
+      if (step.op !== 'finalAcl') continue;
+      const cluster = clusterOf(step.cluster);
+      requireAllowed(cluster, 'prepare', backgroundActor);
+      await pacesOf(cluster).writes.wait(1);
+      await this.requireLatest(cluster, step);
+      if (await this.isRecreated(cluster, step)) continue;
+      const fault = await this.setFinalAcl(cluster, step).catch(failureOf);
+      // Other failures mean that the parent was never created, or that another client has set its ACL.
+      if (fault === null || fault.code === 'NOAUTH') store.items.settle(job.id, [{ seq: step.seq, fault }]);
+    }
+  }
+
+  /** A later job may have created the same parent, and need its entry. */
+  private async isRecreated(cluster: ClusterSettings, step: FinishStep): Promise<boolean> {
+    const czxid = openJournal().findItem(this.context.job.id, { ...step, op: 'create' })?.after?.czxid;
+    const stat = await this.send(cluster, (client) => shownStat(client, step.path));
+    return (
+      typeof czxid === 'string' && stat !== null && stat !== 'hidden' && formatZxid(stat.czxid) !== czxid
+    );
   }
 
   /** Finds out whether the final ACLs that were sent without a reply are set. It sets none. */

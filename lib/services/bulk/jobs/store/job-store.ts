@@ -36,6 +36,9 @@ const isInProgress = `state IN (${inProgressStates.map((state) => `'${state}'`).
 /** Only the job knows that a restore made its undo partial, so it stays as long as its entry in the history. */
 const warnsOfUndo = `(instr(facts, '"archivedAt":') > 0 AND EXISTS (SELECT 1 FROM changes WHERE changes.id = jobs.head))`;
 
+/** Only the job knows the final ACLs of the parents that have its temporary entry. */
+const awaitsAbandoning = `instr(facts, '"abandonAt":') > 0`;
+
 /** The subtrees of one cluster that a job involves. */
 export interface Touched {
   readonly cluster: string;
@@ -202,6 +205,15 @@ export class JobStore {
     return select.all(cluster, entry).map(({ id }) => id);
   }
 
+  /** Returns the ids of the stopped jobs that have planned a temporary ACL, and are not abandoned yet. */
+  stoppedBeforeFinalAcls(): string[] {
+    const select = this.db.prepare<{ id: string }>(
+      `SELECT id FROM jobs WHERE head IS NOT NULL AND state IN ('interrupted', 'cancelled')
+         AND instr(facts, '"finalAcl":') > 0 AND instr(facts, '"isAbandoned":') = 0`,
+    );
+    return select.all().map(({ id }) => id);
+  }
+
   listActive(cluster: string): JobRecord[] {
     const select = this.db.prepare<StoredJob>(
       `SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND ${isInProgress}`,
@@ -281,7 +293,7 @@ export class JobStore {
            UNION ALL SELECT id FROM (
              SELECT id, items, sum(items) OVER (${newestFirst}, id) AS total FROM jobs INDEXED BY largeJobs
              WHERE ${isLarge} AND NOT ${isInProgress}) WHERE total > ${itemsKeptMax} AND total > items)
-           AND NOT ${warnsOfUndo}
+           AND NOT ${warnsOfUndo} AND NOT ${awaitsAbandoning}
          RETURNING id`,
       )
       .all([cluster, this.futureFrom()]);
