@@ -36,6 +36,12 @@ export const accountMigrations: readonly string[] = [
   `ALTER TABLE users ADD COLUMN disabled INTEGER;
    ALTER TABLE users ADD COLUMN stamp TEXT;
    UPDATE users SET stamp = lower(hex(randomblob(16)));`,
+  `CREATE TABLE externalUsers (
+     way TEXT NOT NULL, name TEXT NOT NULL, subject TEXT, groups TEXT NOT NULL, PRIMARY KEY (way, name)
+   ) WITHOUT ROWID;
+   INSERT OR REPLACE INTO externalUsers
+     SELECT way, name, json_extract(facts, iif(way = 'ldap', '$.dn', '$.subject')), groups FROM logins
+     WHERE way <> 'password' AND ended IS NULL AND json_valid(facts) ORDER BY began;`,
 ];
 
 export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');

@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isActive } from '@/lib/config/standby';
 import { asActor } from '@/lib/services/core/access/actor';
-import { isAccountValid } from '@/lib/services/core/access/still-valid';
+import { presentActor } from '@/lib/services/core/access/still-valid';
 import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
 import { every } from '@/lib/services/core/periodic/every';
 import {
@@ -33,11 +33,12 @@ interface QueuedComparison {
 async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<StoredRun> {
   const at = clock.now();
   const { name: _name, when: _when, timeZone: _timeZone, ...request } = saved.settings;
-  const actor = actorOf(saved);
+  const author = actorOf(saved);
   try {
-    if (!isAccountValid(actor))
+    const actor = presentActor(author, saved.changedAt);
+    if (actor === null)
       throw new Error(
-        `The account of ${actor.name ?? 'the author'} was removed or disabled, or has expired.`,
+        `The account of ${author.name ?? 'the author'} was removed or disabled, or has expired.`,
       );
     const run = await asActor(actor, async () => {
       const comparison = await openComparison(cluster, request);

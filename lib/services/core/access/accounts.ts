@@ -1,6 +1,7 @@
 import 'server-only';
 import { Audit } from '@/lib/access/accounts/audit';
 import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
+import { ExternalUsers } from '@/lib/access/accounts/external-users';
 import { Logins } from '@/lib/access/accounts/logins';
 import {
   accountMarks,
@@ -31,12 +32,16 @@ const opened = singleton('accounts', () => {
     retentionNow,
   );
   const tokens: Tokens = new Tokens(db, () => catchUpLater('tokenGroups', () => tokens.storePending()));
+  const externalUsers: ExternalUsers = new ExternalUsers(db, () =>
+    catchUpLater('externalUsers', () => externalUsers.storePending()),
+  );
   watchDatabase(db);
   return {
     wal,
     users: new Users(db),
     logins,
     tokens,
+    externalUsers,
     audit: new Audit(db, settings.audit, retentionNow, futureFrom),
     marks: (): AccountMarks => accountMarks(db),
     marksOf: (account: AccountName): string[] => marksOfAccount(db, account),

@@ -7,7 +7,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { currentActor, type Actor } from './actor';
 import { personOf } from './identify';
-import { nameOf, needsLogin, type Person } from './person';
+import { accountMarkOf, nameOf, needsLogin, type Person } from './person';
 
 type Caller = Pick<Actor, 'person'>;
 
@@ -35,7 +35,7 @@ function rulesDigest(person: Person, cluster: string | null): string {
 
 function keyOf({ person }: Caller, cluster: string | null): string {
   if (!needsLogin() || person === null || person === 'console') return '';
-  return JSON.stringify([person.claims, person.limits, rulesDigest(person, cluster)]);
+  return JSON.stringify([person.claims, accountMarkOf(person), person.limits, rulesDigest(person, cluster)]);
 }
 
 /**

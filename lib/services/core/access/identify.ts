@@ -80,11 +80,15 @@ function byToken(request: RequestWithHeaders): Person | null {
     owner === null
       ? { user: null, groups: [], token: name }
       : { user: owner, groups: ownerGroups(token), token: null };
-  return { claims, limits, way: 'token', facts: { token: name, ...(subject !== null && { subject }) } };
+  const facts = { token: name, ...(subject !== null && { subject }) };
+  return { claims, limits, way: 'token', facts, tokenId: token.id, userAdded: addedOf(owner, token.way) };
 }
 
+const addedOf = (name: string | null, way: TokenRecord['way']): number | undefined =>
+  name !== null && way === 'password' ? accounts().users.find(name)?.added : undefined;
+
 /** Returns the token owner's groups: the current ones for a local user, otherwise those of the last login. */
-export function ownerGroups({ name, owner, way, groups }: TokenRecord): readonly string[] {
+function ownerGroups({ name, owner, way, groups }: TokenRecord): readonly string[] {
   if (owner === null || way !== 'password') return groups;
   const user = accounts().users.find(owner);
   if (user !== null) return user.groups;
@@ -103,7 +107,9 @@ function byProxy(request: RequestWithHeaders): Person | null {
   );
   const { user, groups } = person.claims;
   if (user === null) return null;
-  accounts().tokens.syncGroups(user, 'proxy', groups);
+  const { tokens, externalUsers } = accounts();
+  tokens.syncGroups(user, 'proxy', groups);
+  externalUsers.note({ way: 'proxy', name: user, subject: null, groups });
   return person;
 }
 
@@ -128,7 +134,8 @@ function byLogin(request: RequestWithHeaders): Person | null {
   const login = id === null ? null : accounts().logins.find(id);
   if (login === null) return null;
   const { name, groups, way, facts } = login;
-  return { claims: { user: name, groups, token: null }, limits: null, way, facts };
+  const claims = { user: name, groups, token: null };
+  return { claims, limits: null, way, facts, userAdded: addedOf(name, way) };
 }
 
 /** Returns null if the caller is not logged in, or if no login is required. */

@@ -26,6 +26,10 @@ export interface Person {
   readonly limits: TokenLimits | null;
   /** Details from the login method, for the permissions page. */
   readonly facts: Readonly<Record<string, string>>;
+  /** When the local user was added. A later user of the same name is somebody else. */
+  readonly userAdded?: number | undefined;
+  /** A later token of the same name has another id. */
+  readonly tokenId?: string | undefined;
   /** Only while `/api/metrics` is built, which has no value of a znode. `metrics` then counts as `read`. */
   readonly isScraping?: true;
 }
@@ -36,9 +40,14 @@ export function nameOf({ claims }: Person): string {
 }
 
 /** Returns an id that survives a rename: the OIDC subject or the LDAP DN. Null for other login methods. */
-export function subjectOf({ way, facts }: Person): string | null {
+export function subjectOf({ way, facts }: Pick<Person, 'way' | 'facts'>): string | null {
   if (way === 'ldap') return facts['dn'] ?? null;
   return way === 'oidc' || way === 'token' ? (facts['subject'] ?? null) : null;
+}
+
+/** Distinguishes an account from an earlier one of the same name. A personal token counts as its user. */
+export function accountMarkOf(person: Person): string | number | null {
+  return (person.claims.token === null ? (person.userAdded ?? subjectOf(person)) : person.tokenId) ?? null;
 }
 
 export const needsLogin = (): boolean => consoleHost().settings.access.login !== null;

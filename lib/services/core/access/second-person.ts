@@ -4,7 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Actor } from './actor';
-import { nameOf, subjectOf, type Person } from './person';
+import { accountMarkOf, nameOf, subjectOf, type Person } from './person';
 
 /** Whether a change of this znode needs a second person's approval (`approval` in the configuration). */
 
@@ -27,4 +27,12 @@ export function isSamePerson(one: Person | 'console' | null, other: Person | 'co
   if (one === null || other === null || one === 'console' || other === 'console') return one === other;
   const isOneSubject = subjectOf(one) !== null && subjectOf(one) === subjectOf(other);
   return isOneSubject || nameOf(one).toLowerCase() === nameOf(other).toLowerCase();
+}
+
+/** Like `isSamePerson`, but a new user or token is not the removed one whose name it has. */
+export function isSameAccount(one: Person | 'console' | null, other: Person | 'console' | null): boolean {
+  const [mark, otherMark] = [one, other].map((person) =>
+    person === null || person === 'console' ? null : accountMarkOf(person),
+  );
+  return isSamePerson(one, other) && (mark === null || otherMark === null || mark === otherMark);
 }

@@ -9,6 +9,8 @@ const person = z.looseObject({
   way: z.enum(['proxy', 'password', 'oidc', 'ldap', 'token']),
   limits: storedTokenLimits.nullable(),
   facts: storedLoginFacts.default({}),
+  userAdded: z.number().optional(),
+  tokenId: z.string().optional(),
 });
 
 /** The author of a job or a saved comparison. An actor stored before logins existed has no permissions. */

@@ -6,7 +6,7 @@ import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
-import { isAccountValid } from '@/lib/services/core/access/still-valid';
+import { presentActor } from '@/lib/services/core/access/still-valid';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
 import { asPurpose } from '@/lib/services/core/meter/meter';
@@ -94,10 +94,14 @@ class ClusterRestarts {
 }
 
 /** A reload can take the permission away, or make the cluster read-only, while a plan runs. */
-const mayRestart = (cluster: ClusterSettings, actor: Actor): boolean =>
-  isAccountValid(actor) &&
-  changeRefusal(cluster) === null &&
-  currentPermissions(cluster.id, actor).hasAll('members');
+function mayRestart(cluster: ClusterSettings, starter: Actor): boolean {
+  const actor = presentActor(starter);
+  return (
+    actor !== null &&
+    changeRefusal(cluster) === null &&
+    currentPermissions(cluster.id, actor).hasAll('members')
+  );
+}
 
 function interrupt(plan: Plan): void {
   Object.assign(plan, {

@@ -4,6 +4,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, subPathHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
+import { subjectOf } from '@/lib/services/core/access/person';
 import { writeAuditLine } from '@/lib/services/core/audit/note';
 
 export interface AuthenticatedUser {
@@ -27,7 +28,7 @@ export function cookieLine(request: Request, id: string): string {
 
 /** Logs in an authenticated user. All login methods call this. Returns the `Set-Cookie` value for the response. */
 export function beginLogin(request: Request, user: AuthenticatedUser): string {
-  const { logins, tokens } = accounts();
+  const { logins, tokens, externalUsers } = accounts();
   const address = request.headers.get(remoteAddressHeader);
   const before = cookieOf(request, loginCookie());
   if (before !== null) logins.forget(before);
@@ -40,6 +41,8 @@ export function beginLogin(request: Request, user: AuthenticatedUser): string {
     idToken: user.idToken,
   });
   tokens.syncGroups(user.name, user.way, user.groups);
+  if (user.way !== 'password')
+    externalUsers.note({ way: user.way, name: user.name, subject: subjectOf(user), groups: user.groups });
   writeAuditLine({
     at: clock.now(),
     who: `user:${user.name}`,
