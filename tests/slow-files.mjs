@@ -29,6 +29,7 @@ export const slowFiles = {
     jobs/conditional-items jobs/copies jobs/interruptions jobs/jobs jobs/large-plans jobs/low-limit
     jobs/moves jobs/no-loss jobs/own-users jobs/permissions jobs/plan-checks jobs/released-results
     jobs/replace jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered
+    jobs/oidc-users jobs/present-masks jobs/present-roles
     jobs/wide-parent transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
     access/hidden-names access/name-prefixes

@@ -175,7 +175,7 @@ export const suites = {
     needs: ['ldap', 'proxies'],
     files: {
       e2e: 'assistants audit login* masks partly shared-browser',
-      interop: 'ldap',
+      interop: 'ldap ldap-jobs',
       process: 'accounts api-fuzz audit-verify',
     },
   },

@@ -94,7 +94,11 @@ export function useJobButtons(
       ? { label: t('approval.refuse'), run: form.reject }
       : next && { label: t(isStorable ? 'storeAsItIs' : 'planAgain'), run: next, tone: 'primary' },
     cancel: { label: common(state === 'planned' && view.items > 0 ? 'cancel' : 'close'), run: onClose },
-    confirm: view.mayDecide ? { label: t('approval.approve'), run: form.approve } : form.canRun ? run : null,
+    confirm: view.mayDecide
+      ? { label: t('approval.approve'), disabled: !form.isUnmaskingSettled, run: form.approve }
+      : form.canRun
+        ? run
+        : null,
   };
 }
 

@@ -24,6 +24,7 @@ export function RunFields({ view, form }: RunFieldsProps) {
           {t('lockoutConfirm')}
         </Switch>
       )}
+      <UnmaskingField view={view} form={form} />
       <TypedField
         expected={expected}
         value={form.typed}
@@ -31,6 +32,20 @@ export function RunFields({ view, form }: RunFieldsProps) {
         help={jobKindOf(view.kind).isDeletion ? undefined : t('confirmHelp', { count: view.ops.delete })}
       />
     </>
+  );
+}
+
+/** Both the requester and the approver confirm that values leave their mask. */
+export function UnmaskingField({ view: { unmaskedCount }, form }: RunFieldsProps) {
+  const t = useTranslations('jobs');
+  if (unmaskedCount === undefined) return null;
+  return (
+    <Switch
+      checked={form.allowUnmasking}
+      onChange={(isOn) => form.enter({ unmasking: isOn ? unmaskedCount : 0 })}
+    >
+      {t('unmaskingConfirm')}
+    </Switch>
   );
 }
 

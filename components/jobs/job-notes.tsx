@@ -84,7 +84,12 @@ function useOutcomeNotes(view: JobView): Entry[] {
         next: skipped.children > skipped.listed.length && t('cleanup.moreSkipped'),
       }),
     view.move && counted('unreadableCopies', view.lockout.length, [], { tone: 'danger' }),
-    counted('unmasked', view.unmaskedCount, [], { tone: 'danger' }),
+    counted(
+      'unmasked',
+      view.unmaskedCount,
+      (view.unmasked ?? []).map((path) => ({ path })),
+      { tone: 'danger' },
+    ),
     counted(`ephemerals.${ephemerals}`, view.ephemeralCount, owned, {
       next: ephemerals === 'delete' && mayRun(view) && t('ephemerals.deleteNext'),
       // The review begins with a sentence that says it.

@@ -40,15 +40,15 @@ export function JobProgress({ view }: { readonly view: JobView }) {
     waiting: '',
     refused: '',
   }[view.state];
+  const errorText = ({ code, storable, lost }: NonNullable<JobView['error']>): string => {
+    if (lost !== undefined) return t(`lostAccess.${lost}`);
+    return storable === true ? t('storable') : (codeText(code) ?? t('unfinished'));
+  };
   const notAttempted = view.state === 'failed' && view.done > 0 ? notAttemptedOf(view) : 0;
   return (
     <div className="flex flex-col gap-2">
       {view.error !== null && (
-        <Note
-          role="alert"
-          tone="danger"
-          text={view.error.storable === true ? t('storable') : (codeText(view.error.code) ?? t('unfinished'))}
-        >
+        <Note role="alert" tone="danger" text={errorText(view.error)}>
           <ServerMessage
             text={view.error.message}
             isNeeded={codeText(view.error.code) === null || needsMessage(view.error)}

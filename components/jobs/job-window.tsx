@@ -25,7 +25,7 @@ import { FileLink, useJobButtons, type JobActions } from './job-buttons';
 import { JobCommands } from './job-commands';
 import { JobEffects } from './job-effects';
 import { PlanMethod, PlanSize, UndoableDeletion } from './job-facts';
-import { CommentField, RunFields } from './job-fields';
+import { CommentField, RunFields, UnmaskingField } from './job-fields';
 import { JobItems } from './job-items';
 import { JobNotes } from './job-notes';
 import { JobProgress, Planning } from './job-progress';
@@ -232,6 +232,7 @@ function JobOptions({ cluster, view, form, early }: PartProps) {
         </Detail>
       )}
       {form.canRun && <RunFields view={view} form={form} />}
+      {view.mayDecide && <UnmaskingField view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}
     </>
   );

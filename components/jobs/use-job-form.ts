@@ -25,6 +25,8 @@ export function useJobForm(
     typed: '',
     reason: initialReason,
     allowLockout: false,
+    /** The number of values for which the user has confirmed that they leave their mask. */
+    unmasking: 0,
     comment: '',
     isEmergency: false,
   });
@@ -32,6 +34,8 @@ export function useJobForm(
   const commentRef = useRef<HTMLInputElement>(null);
   const decision = useDecision(cluster.id);
   const { typed, reason, allowLockout, comment } = entered;
+  const allowUnmasking = entered.unmasking === view?.unmaskedCount;
+  const isUnmaskingSettled = view?.unmaskedCount === undefined || allowUnmasking;
   const source = useNamedCluster(
     view && sourceClusterOf(view) !== cluster.id ? sourceClusterOf(view) : undefined,
   );
@@ -55,12 +59,15 @@ export function useJobForm(
     isReady:
       (expected === null || confirms(typed, expected)) &&
       !reasonMissing(isReasonRequired, reason) &&
-      (view?.lockout.length === 0 || allowLockout),
+      (view?.lockout.length === 0 || allowLockout) &&
+      isUnmaskingSettled,
   };
   const without = ({ direct: undefined, request: 'ask', emergency: 'emergency' } as const)[mode];
   return {
     ...entered,
     enter,
+    allowUnmasking,
+    isUnmaskingSettled,
     submission,
     /** The text that the user must type, or null. */
     expected,
@@ -70,9 +77,17 @@ export function useJobForm(
     isBusy: step.isPending || decision.isPending,
     error: step.error ?? decision.error,
     run: () =>
-      step.mutate({ id, step: 'run', confirm: view && confirmOf(view), allowLockout, without, reason }),
+      step.mutate({
+        id,
+        step: 'run',
+        confirm: view && confirmOf(view),
+        allowLockout,
+        allowUnmasking,
+        without,
+        reason,
+      }),
     stop: () => step.mutate({ id, step: 'stop' }),
-    approve: () => decision.mutate({ id, decision: 'approve', note: comment }),
+    approve: () => decision.mutate({ id, decision: 'approve', note: comment, allowUnmasking }),
     reject: () => {
       if (comment.trim() !== '') return decision.mutate({ id, decision: 'refuse', note: comment });
       setLacksComment(true);

@@ -43,6 +43,10 @@ export const errorStatus = {
   APPROVAL_REQUIRED: 409,
   NO_AUTH: 403,
   LOCKOUT: 409,
+  /** The job puts details.count masked values where no mask covers them, and needs `allowUnmasking`. */
+  LEAVES_MASK: 409,
+  /** The plan cannot be approved, because its requester may no longer run it. */
+  REQUESTER_FORBIDDEN: 403,
   UNKNOWN_CLUSTER: 404,
   UNKNOWN_MEMBER: 404,
   UNKNOWN_JOB: 404,

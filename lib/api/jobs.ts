@@ -160,8 +160,10 @@ export const jobView = z.object({
   liveSources: z.object({ changed: z.int(), gone: z.int() }).optional(),
   /** For a job that fails at a changed source: the sources that were written in the `minutes` before the plan. */
   recentlyWritten: z.object({ count: z.int(), minutes: z.int(), listed: z.array(z.string()) }).optional(),
-  /** The masked values that a copy or move puts where no mask is known to cover them. */
+  /** The masked values that the job puts where no mask covers them. Running or approving it needs `allowUnmasking`. */
   unmaskedCount: z.int().optional(),
+  /** The first of their new paths. */
+  unmasked: z.array(z.string()).optional(),
   undoes: undoScope.optional(),
   /** For an import, the time of the backup that it restores. For `undoChanges`, the point in time. */
   restoredTo: epochMs.optional(),
@@ -342,6 +344,8 @@ export const jobView = z.object({
       message: z.string(),
       /** The file was rejected because znodes cannot represent all of it. It can be imported as a single znode. */
       storable: z.literal(true).optional(),
+      /** What the user of a running job has lost. Somebody who has the permission can resume or undo it. */
+      lost: z.enum(['account', 'permission', 'reveal']).optional(),
     })
     .nullable(),
 });
@@ -420,6 +424,7 @@ export const jobEffectsQuery = z.object({ ifCheap: z.enum(['true', 'false']).opt
 export const jobRunRequest = z.strictObject({
   confirm: z.string().max(100_000).optional(),
   allowLockout: z.boolean().default(false),
+  allowUnmasking: z.boolean().default(false),
   /** For a plan that needs approval: `ask` requests it, and `emergency` runs the plan now and sends an alert. */
   without: z.enum(['ask', 'emergency']).optional(),
 });
@@ -435,5 +440,6 @@ export type JobsResponse = z.infer<typeof jobsResponse>;
 export const approvalRequest = z.strictObject({
   decision: z.enum(['approve', 'refuse']),
   note: z.string().max(1_000).default(''),
+  allowUnmasking: z.boolean().default(false),
 });
 export type ApprovalRequest = z.input<typeof approvalRequest>;

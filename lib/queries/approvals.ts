@@ -3,7 +3,7 @@ import { ApiError, errorStatus, type ApiErrorCode } from '@/lib/api/errors';
 import { confirmOf } from '@/lib/api/job-risk';
 import type { ApprovalRequest, JobRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery } from './api';
-import { followJob, isInProgress, showJob, useInvalidateTree, waitingPollMs } from './jobs';
+import { followJob, isInProgress, showJob, showNewMasks, useInvalidateTree, waitingPollMs } from './jobs';
 
 /** Requests approval for a change, follows the requests of a znode, and decides on them. */
 
@@ -92,5 +92,6 @@ export function useDecision(cluster: string) {
     mutationFn: ({ id, ...body }: ApprovalRequest & { readonly id: string }) =>
       api('POST clusters/[cluster]/jobs/[id]/approval', { cluster, id, body }),
     onSuccess: (view) => showJob(client, view),
+    onError: (error) => showNewMasks(client, cluster, error),
   });
 }

@@ -6,6 +6,7 @@ import {
   useQueryClient,
   type QueryClient,
 } from '@tanstack/react-query';
+import { isApiError } from '@/lib/api/errors';
 import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pause } from './pause';
@@ -124,6 +125,12 @@ export async function showJob(client: QueryClient, view: JobView): Promise<void>
   void invalidate(client, jobLists, { cluster });
 }
 
+/** A mask that was added during the review needs a confirmation, which the plan's new view offers. */
+export function showNewMasks(client: QueryClient, cluster: string, error: Error): void {
+  if (isApiError(error, 'LEAVES_MASK'))
+    void invalidate(client, ['GET clusters/[cluster]/jobs/[id]'], { cluster });
+}
+
 export function useJobStep(cluster: string) {
   const client = useQueryClient();
   return useMutation({
@@ -131,14 +138,15 @@ export function useJobStep(cluster: string) {
     mutationFn: (step: JobStep) => {
       const job = { cluster, id: step.id };
       if (step.step === 'stop') return api('DELETE clusters/[cluster]/jobs/[id]', job);
-      const { confirm, allowLockout, without, reason } = step;
+      const { confirm, allowLockout, allowUnmasking, without, reason } = step;
       return api('POST clusters/[cluster]/jobs/[id]', {
         ...job,
-        body: { confirm, allowLockout, without },
+        body: { confirm, allowLockout, allowUnmasking, without },
         reason,
       });
     },
     onSuccess: (view) => showJob(client, view),
+    onError: (error) => showNewMasks(client, cluster, error),
   });
 }
 

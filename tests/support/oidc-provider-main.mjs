@@ -87,6 +87,8 @@ function start(settings) {
     if (pathname === '/test') {
       aheadMs = Number(searchParams.get('ahead') ?? aheadMs);
       if (searchParams.has('rotate')) provider = made(settings);
+      if (searchParams.has('claims'))
+        settings.accounts[searchParams.get('account')] = JSON.parse(searchParams.get('claims'));
       response.end();
     } else if (pathname.startsWith('/interaction/')) {
       interact(provider, settings.accounts, searchParams.get('as'), request, response);

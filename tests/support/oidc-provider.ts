@@ -28,6 +28,7 @@ export interface OidcProvider {
   /** Sets its clock ahead of this machine's. */
   setAhead(ms: number): Promise<void>;
   rotateKeys(): Promise<void>;
+  setClaims(account: string, claims: Readonly<Record<string, unknown>>): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -73,6 +74,10 @@ export async function startOidcProviders(all: readonly OidcProviderOptions[]): P
     port: settings[index]!.port,
     issuer,
     setAhead: async (ms) => void (await fetch(`${issuer}/test?ahead=${ms}`)),
+    setClaims: async (account, claims) =>
+      void (await fetch(
+        `${issuer}/test?${new URLSearchParams({ account, claims: JSON.stringify(claims) })}`,
+      )),
     rotateKeys: async () => void (await fetch(`${issuer}/test?rotate`)),
     stop: async () => void (await child.stop()),
   }));

@@ -68,6 +68,7 @@ export const audit = {
     logout: 'Logged out',
     request: 'Sent a request',
     reveal: 'Revealed value',
+    unmask: 'Copied values out of their mask',
     download: 'Downloaded',
     recoveryBuild: 'Built data folders',
     settings: 'Changed settings',

@@ -64,6 +64,14 @@ export const errors = {
     title: 'This ACL would lock the console out',
     next: 'Keep READ and ADMIN for one of the console’s identities, or confirm the change.',
   },
+  LEAVES_MASK: {
+    title: 'Masked values would become readable',
+    next: 'No mask covers their new path. Mask that path too, or confirm that they may leave their mask.',
+  },
+  REQUESTER_FORBIDDEN: {
+    title: 'The requester may no longer make this change',
+    next: 'Their account was removed or disabled, or lacks a permission. Nothing was changed. Reject the request.',
+  },
   UNKNOWN_CLUSTER: {
     title: 'No such cluster is configured',
     next: 'Choose one of the configured clusters.',

@@ -96,7 +96,7 @@ export const jobs = {
   },
   takes: 'takes at least {time}',
   unmasked:
-    '{count, plural, one {# masked value} other {# masked values}} may not be masked at the new path, so that everyone who can read it sees the secret.',
+    '{count, plural, one {# masked value} other {# masked values}} will not be masked at the new path. Everyone who may read that path will see the secret.',
   madePersistent:
     '{count, plural, one {# container or TTL znode becomes} other {# containers and TTL znodes become}} persistent, because the members cannot create such znodes.',
   nothing:
@@ -283,6 +283,15 @@ export const jobs = {
     'The file has no ACLs: everyone may read and change the new znodes. Existing znodes keep their ACLs.',
   refused: 'ACLs will probably deny {count, plural, one {# change} other {# changes}}:',
   lockoutConfirm: 'Apply the ACL anyway',
+  unmaskingConfirm: 'Write the masked values to a path without a mask',
+  lostAccess: {
+    account:
+      'The job stopped, because its user or token was removed or disabled, or has expired. A user with the permission can resume or undo it.',
+    permission:
+      'The job stopped, because its user lost a permission that it needs. A user with that permission can resume or undo it.',
+    reveal:
+      'The job stopped, because it copies masked values and its user lacks the reveal permission. A user with that permission can resume it. It can also be undone.',
+  },
   items: {
     rest: 'Not done',
     notAttempted: 'not attempted',

@@ -46,6 +46,14 @@ export const errors: Translation<typeof source> = {
     title: '此 ACL 会使控制台无法访问节点',
     next: '请为控制台的任一身份保留 READ 和 ADMIN，或确认仍要修改。',
   },
+  LEAVES_MASK: {
+    title: '脱敏数据将以明文显示',
+    next: '新路径没有配置脱敏。请为该路径添加脱敏规则，或确认允许这些数据不再脱敏。',
+  },
+  REQUESTER_FORBIDDEN: {
+    title: '申请人已无权执行此变更',
+    next: `申请人的账号已被删除、停用或缺少权限。${unchanged}请驳回该申请。`,
+  },
   UNKNOWN_CLUSTER: { title: '集群不存在', next: '请选择已配置的集群。' },
   UNKNOWN_MEMBER: { title: '集群的连接地址中没有这台服务器', next: '请选择已配置的服务器。' },
   UNKNOWN_JOB: { title: '任务已不存在', next: '控制台会清理旧任务。请重新生成计划。' },

@@ -96,7 +96,7 @@ export const jobs: Translation<typeof source> = {
     tooLarge: '任务过大，历史中无法保存，执行后不能撤销。如果以后可能用到这些节点，请先导出。',
   },
   takes: '至少需要 {time}',
-  unmasked: '{count, number} 个节点的脱敏数据在新路径下可能不再脱敏，有读取权限的人都能看到明文。',
+  unmasked: '{count, number} 个节点的脱敏数据在新路径下将不再脱敏，有读取权限的人都能看到明文。',
   madePersistent: '服务器不支持创建容器节点或 TTL 节点，{count, number} 个此类节点将变为持久节点。',
   nothing: '{count, plural, =0 {无需变更。} other {无需变更：# 个节点已是目标状态。}}',
   ephemerals: {
@@ -263,6 +263,13 @@ export const jobs: Translation<typeof source> = {
   lacksAcls: '文件不含 ACL，新建的节点任何人都能读写。已有节点的 ACL 不变。',
   refused: '{count, number} 条变更很可能被 ACL 拒绝：',
   lockoutConfirm: '仍然应用该 ACL',
+  unmaskingConfirm: '仍然将脱敏数据写入未脱敏的路径',
+  lostAccess: {
+    account: '任务已停止：执行它的用户或令牌已被删除、停用或已过期。有权限的用户可以继续执行或撤销。',
+    permission: '任务已停止：执行它的用户失去了所需的权限。有此权限的用户可以继续执行或撤销。',
+    reveal:
+      '任务已停止：它要复制脱敏数据，而执行它的用户没有 reveal 权限。有此权限的用户可以继续执行，也可以撤销该任务。',
+  },
   items: {
     rest: '未完成',
     notAttempted: '未执行',

@@ -16,7 +16,7 @@ export interface Side {
   readonly state: SideState;
   /** The cluster whose session it uses, or null for a file. */
   readonly cluster: ClusterSettings | null;
-  /** Null for an upload, whose values the requester already has. */
+  /** Null for a file that the requester has uploaded, and so already has. */
   readonly masks: SideMasks | null;
   /** Whether the requester may see a znode on this side, and its whole subtree. */
   readonly sees: (path: string) => boolean;

@@ -17,7 +17,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
-import { uploadedFile } from '../transfer/uploads';
+import { backupTimeOf, uploadedFile } from '../transfer/uploads';
 import { SideMasks } from './masks';
 import {
   newSideState,
@@ -114,7 +114,10 @@ async function openBackup({
 function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'upload' }): Side {
   requirePath(side.path);
   const file = uploadedFile(cluster, side.upload);
-  return fileSide(side, side.name ?? 'The file', null, (_, read) => read(file));
+  const open = () => Promise.resolve(createReadStream(/*turbopackIgnore: true*/ file));
+  const isBackup = backupTimeOf(cluster, side.upload) !== null;
+  const masks = isBackup ? new SideMasks(cluster, (reveals) => backupGate(cluster, open, reveals)) : null;
+  return fileSide(side, side.name ?? 'The file', masks, (_, read) => read(file));
 }
 
 async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {

@@ -16,6 +16,7 @@ import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './review/approval';
 import { AccessCheck } from './checks/access-check';
 import { abandonJob, withoutDeadline } from './lifecycle/abandon';
+import { checkPlanAccess, requireUnmaskingAllowed, type PlanAccess } from './checks/plan-access';
 import { discard, saveJob } from './lifecycle/job-end';
 import { openHead } from './store/job-head';
 import type { JobRecord } from './store/job-store';
@@ -31,7 +32,9 @@ import {
   isOwnJob,
   isResumable,
   jobs,
+  mayDecide,
   mayHaveChanged,
+  mayStillRun,
   planning,
   unsavedJobs,
   viewOf,
@@ -104,6 +107,7 @@ export async function planJob(
     isRecorded: jobKindOf(request.kind).recordedValues === 'all',
   });
   plan.facts.roots = roots.length;
+  plan.facts.namesSources = true;
   Object.assign(plan.facts, requestFacts);
   if (proposal !== undefined) plan.facts.proposal = proposal;
   if (needsLogin()) plan.facts.touched = touched;
@@ -130,6 +134,12 @@ export async function planJob(
     .finally(() => plan.close())
     .then(async () => {
       await plan.finish();
+      if (!active.isStopRequested) {
+        const { unmasked } = await checkPlanAccess(store, { ...job, facts: plan.facts }, actor, {
+          areRolesChecked: true,
+        });
+        Object.assign(plan.facts, unmasked);
+      }
       saveJob(store, { ...job, facts: plan.facts, state: active.isStopRequested ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>
@@ -171,7 +181,7 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
 
 /** The part of starting a job that must wait. A move of an earlier release gets its pairs here. */
 async function prepareToRun(job: JobRecord): Promise<void> {
-  if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
+  if (!mayStillRun(job)) return;
   await requireSameClusters(job);
   const { store } = jobs();
   const pairs = job.facts.pairs === undefined ? await pairsOf(store, job.id) : null;
@@ -223,15 +233,18 @@ async function startJob(cluster: ClusterSettings, id: string, run: JobRunRequest
     (one.state === 'planned' || isResumable(one)) && !jobs().busy.has(id);
   const before = findJob(cluster, id);
   await prepareToRun(before);
-  if (mayBegin(before)) await applyNewApprovalRules(before);
+  if (!mayBegin(before)) return readJob(cluster, id);
+  await applyNewApprovalRules(before);
+  const actor = currentActor();
+  requireControl(before);
+  requireChanges(before, actor);
+  const access = await checkPlanAccess(jobs().store, before, actor);
   const job = findJob(cluster, id);
   if (!mayBegin(job)) return viewOf(job);
-  const actor = currentActor();
-  requireControl(job);
-  requireChanges(job, actor);
   requireConfirmed(job, run);
+  requireUnmaskingAllowed(access, run);
   const decision = applyApprovalRule(job, run, actor);
-  return 'held' in decision ? viewOf(decision.held) : begin(cluster, decision.job, decision.actor);
+  return 'held' in decision ? viewOf(decision.held) : begin(cluster, decision.job, decision.actor, access);
 }
 
 /** A second person approves or rejects a waiting plan. An approved plan runs with the requester's permissions. */
@@ -240,7 +253,8 @@ export async function decideJob(
   id: string,
   request: ApprovalRequest,
 ): Promise<JobView> {
-  if (request.decision === 'approve') await prepareToRun(findJob(cluster, id));
+  const access = request.decision === 'approve' ? await prepareToApprove(findJob(cluster, id)) : null;
+  if (access !== null && findJob(cluster, id).state === 'waiting') requireUnmaskingAllowed(access, request);
   // There is no await from here on: if two people approve at once, the second finds the job running.
   const decided = decide(cluster, id, request);
   if (!('job' in decided)) return decided;
@@ -249,7 +263,19 @@ export async function decideJob(
   admitJob();
   requireNoOppositeMove(job);
   noteApproval('approve', job);
-  return begin(cluster, job, actor);
+  return begin(cluster, job, actor, access);
+}
+
+/** Checks the requester's present permissions. Returns null if the caller has nothing to decide. */
+async function prepareToApprove(job: JobRecord): Promise<PlanAccess | null> {
+  await prepareToRun(job);
+  if (job.state !== 'waiting' || !mayDecide(job)) return null;
+  const since = job.facts.approval?.asked.at;
+  return checkPlanAccess(jobs().store, job, job.actor, { since }).catch((cause: unknown) => {
+    if (!isApiError(cause, 'FORBIDDEN')) throw cause;
+    const message = `The requester may no longer run this plan, so it can only be rejected. ${cause.message}`;
+    throw new ApiError('REQUESTER_FORBIDDEN', message, {}, { cause });
+  });
 }
 
 /** The actor must be allowed to change every cluster that the plan touches. */
@@ -258,7 +284,7 @@ function requireChanges({ id }: JobRecord, actor: Actor): void {
     requireAllowed(findCluster(touched), 'change', actor);
 }
 
-function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView {
+function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor, access: PlanAccess | null): JobView {
   const { id } = job;
   const { store } = jobs();
   const clusters = store.items.clustersOf(id).map(findCluster);
@@ -266,13 +292,16 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   requireNoOppositeMove(job);
   // After an approval, the request is the approver's and the work is the requester's.
   const head = job.head ?? asActor(actor, () => openHead(store, job, actor));
-  const running: JobRecord = { ...withoutDeadline(job), state: 'running', actor, head, error: null };
+  // A resumed job keeps the count of an earlier run that has no such values left.
+  const facts = { ...job.facts, ...((job.head === null || access?.seqs.size) && access?.unmasked) };
+  const running: JobRecord = { ...withoutDeadline(job), facts, state: 'running', actor, head, error: null };
+  access?.begin(actor);
   store.put(running);
   jobs().busy.set(id, active);
   unsavedJobs().delete(id);
   trackJobWork(
     clusters,
-    asActor(actor, () => work(cluster, running, clusters, active)),
+    asActor(actor, () => work(cluster, running, clusters, active, access?.seqs ?? new Set())),
   );
   return viewOf(running);
 }
@@ -290,7 +319,7 @@ export async function stopJob(cluster: ClusterSettings, id: string): Promise<Job
   if (active !== undefined) active.isStopRequested = true;
   else if (job.state === 'interrupted' && store.cleanupOf(id).progress.partial !== null) {
     requireChanges(job, currentActor());
-    begin(cluster, job, currentActor());
+    begin(cluster, job, currentActor(), null);
     busy.get(id)!.isStopRequested = true;
   } else if (['planned', 'interrupted', 'waiting'].includes(job.state) || asksForAcl(job)) {
     const cancelled = discard(store, job);

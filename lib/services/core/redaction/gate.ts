@@ -52,7 +52,7 @@ export function maskedPathHints({ id, chroot }: ClusterSettings): string[] {
   return [credentialHint.source, ...hints];
 }
 
-/** For code that cannot wait. Call `ValueGate.recognise` for the path first. */
+/** For code that cannot wait. Call `ValueGate.isMasked` for the path first. */
 export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>
   isMaskedByUser(cluster.id, path) || isKnownSecret(cluster, path);
 
@@ -125,11 +125,6 @@ export class ValueGate {
     const { id } = this.cluster;
     if (this.options.reveals !== 'all') return;
     if (await this.isMasked(path)) recordAuditEvent({ act: 'reveal', cluster: id, paths: [path] });
-  }
-
-  /** Call this to make `isKnownMasked` accurate for the path. */
-  async recognise(path: string): Promise<void> {
-    await this.secrets.has(path);
   }
 
   private async withinAcls(path: string, image: NodeImage, { acls }: ImageOrigin): Promise<NodeImage> {

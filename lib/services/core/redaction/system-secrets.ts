@@ -115,6 +115,7 @@ async function everExisted(cluster: ClusterSettings, path: string): Promise<bool
 /** For one request or walk: each possible root is checked once. */
 export class SystemSecrets {
   private readonly checked = new Map<string, Promise<boolean>>();
+  private readonly rootsInSource: SystemRoot[] = [];
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -134,6 +135,11 @@ export class SystemSecrets {
     return false;
   }
 
+  /** Call this when a plan begins to run. Its credentials may be written before the znodes that identify their system. */
+  rememberRootsInSource(): void {
+    remember(this.cluster, this.rootsInSource);
+  }
+
   private async check(root: SystemRoot): Promise<boolean> {
     const { cluster, sourceHas } = this;
     const inSource = belowChroot(cluster, root.path);
@@ -142,8 +148,10 @@ export class SystemSecrets {
       sourceHas !== undefined &&
       inSource !== null &&
       (await isSystemAt({ ...root, path: inSource }, sourceHas))
-    )
+    ) {
+      this.rootsInSource.push(root);
       return true;
+    }
     if (entriesOf(cluster).some(({ key }) => awaitsItsRows(key))) return true;
     const isSystem =
       isKnownToAnyEntry(cluster, root) || (await isSystemAt(root, (path) => everExisted(cluster, path)));

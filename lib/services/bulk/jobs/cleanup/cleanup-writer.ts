@@ -18,13 +18,13 @@ import { journalSafely } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import type { AppliedItem } from '../items/apply';
 import { imageWithKind } from '../items/images';
-import type { JobItem } from '../items/item';
+import { outlineOf, type JobItem } from '../items/item';
 import { JobJournal } from '../running/job-journal';
 import { deleteCost } from '../running/job-run';
 import type { RunContext } from '../running/job-writer';
 import { ParentKeeper } from '../running/parent-keeper';
 import { StateReader } from '../running/state-reader';
-import { requireItems } from '../store/touched';
+import { requireStillPermitted } from '../running/still-permitted';
 import type { CleanupStore } from '../store/cleanup-store';
 import { mayBePlanned, type ReadItem } from './planned-children';
 
@@ -147,9 +147,7 @@ export class CleanupWriter {
       now === null ? [] : { item, before: imageWithKind(item, now) },
     );
     const items = sending.map(({ item }) => item);
-    // The cluster may have become read-only since the run began, and its actor may have lost permissions.
-    requireAllowed(cluster, 'prepare');
-    requireItems(items, context.job.actor, context.job.kind);
+    requireStillPermitted(context, items.map(outlineOf));
     if (items.length > 0) {
       const client = clusterSession(cluster).use();
       store.update({ sending: items.map(({ seq }) => seq) });

@@ -120,7 +120,7 @@ export function prepareItem(
       : (isLive || source.aversion === undefined) &&
         aclHash(aclView(from.acl)) === (source.aclHash ?? aclHash(acl)));
   const hasSameValue = isSameZnode && formatZxid(stat.mzxid) === source.mzxid;
-  if (isLive && source.isUnmasked !== true ? isEphemeral(stat.ephemeralOwner) : !hasSameValue || !hasSameAcl)
+  if (isLive ? isEphemeral(stat.ephemeralOwner) : !hasSameValue || !hasSameAcl)
     return { code: 'SOURCE', message: `${source.path} was changed since the plan was made.` };
   if (!hasSameAcl)
     return { code: 'SOURCE', message: `The ACL of ${source.path} was changed since the plan was made.` };

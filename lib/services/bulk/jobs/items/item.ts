@@ -70,11 +70,11 @@ export interface ItemArgs {
   readonly substitutions?: readonly Substitution[];
   /** For a sync or a replacement: the first field that an application will not read as it was typed. */
   readonly misread?: MisreadField;
-  /** For a sync: the znode that the value comes from. */
+  /** For a sync, or a restore of a backup: the znode that the value comes from. */
   readonly syncedFrom?: {
     readonly cluster: string;
     readonly path: string;
-    /** It was masked when it was compared. The mask of a backup can depend on the file alone. */
+    /** It was masked when it was read. Only the file of a backup may show that it is a system's credential. */
     readonly isMasked?: boolean;
   };
   /** The znode from which a create reads its value when it runs. */
@@ -88,8 +88,8 @@ export interface ItemArgs {
     readonly counter?: number;
     /** The hash of its ACL, if the copy gets another one. */
     readonly aclHash?: string;
-    /** Its value is masked, and that of the copy is not. So only the planned value is copied, never a newer secret. */
-    readonly isUnmasked?: boolean;
+    /** It had no value when it was planned. */
+    readonly isEmpty?: boolean;
   };
 }
 
@@ -112,6 +112,21 @@ export interface NewItem {
 export interface JobItem extends NewItem {
   readonly seq: number;
 }
+
+/** An item without its value. */
+export interface ItemOutline extends Pick<JobItem, 'seq' | 'cluster' | 'path' | 'args'> {
+  readonly op: ItemOp;
+  readonly hasData: boolean;
+}
+
+export const outlineOf = ({ seq, cluster, op, path, args, data }: JobItem): ItemOutline => ({
+  seq,
+  cluster,
+  op,
+  path,
+  args,
+  hasData: Boolean(data?.length),
+});
 
 /** An item that completes the creates before it. */
 export interface FinishStep extends Pick<JobItem, 'seq' | 'cluster' | 'path' | 'args'> {

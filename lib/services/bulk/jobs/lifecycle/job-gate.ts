@@ -2,22 +2,30 @@ import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
 import { jobKindOf } from '@/lib/api/job-kinds';
-import { consoleHost } from '@/lib/config/host';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
+import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { ValueGate, type GateOptions, type ImageOrigin } from '@/lib/services/core/redaction/gate';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
-import type { JobItem } from '../items/item';
+import {
+  configured,
+  isSourceMasked,
+  mayRevealSource,
+  requireSourceRevealed,
+  sourceOf,
+} from '../checks/value-sources';
+import { outlineOf, type JobItem } from '../items/item';
 import type { JobRecord } from '../store/job-store';
+import { hasJobPermission, permissionCheckOf } from '../store/touched';
 import { jobs } from './registry';
 
 const digestsOf = (acl: readonly AclEntry[] | null | undefined): string =>
   JSON.stringify((acl ?? []).filter(({ scheme }) => scheme === 'digest').map(({ id }) => id));
 
-const isConfigured = (id: string): boolean => consoleHost().settings.clusters.some((one) => one.id === id);
+const isConfigured = (id: string): boolean => configured(id) !== undefined;
 
 export class JobGate {
   private readonly gates = new Map<string, ValueGate>();
@@ -34,7 +42,7 @@ export class JobGate {
     if (![item.cluster, source?.cluster ?? item.cluster].every(isConfigured))
       return whole && { ...whole, data: null, dataHash: null, dataOmitted: 'noAuth' };
     const image = await this.gateOf(item.cluster).image(item.path, whole, await this.originOf(item, side));
-    if (source === undefined) return this.withinSourceMask(item, image);
+    if (source === undefined) return this.withinSource(item, image, side);
     return this.gateOf(source.cluster).image(source.path, image, { isRecorded: false });
   }
 
@@ -52,14 +60,48 @@ export class JobGate {
     return shown.acl !== null && digestsOf(shown.acl) === digestsOf(acl) ? null : 'noAuth';
   }
 
-  /** Only a mask of a sync's source applies, because an approver need not be able to read that source. */
-  private async withinSourceMask({ args }: JobItem, image: NodeImage | null): Promise<NodeImage | null> {
-    if (args.syncedFrom === undefined || image === null || image.dataLength === 0) return image;
+  /** Throws if a missing permission is why the caller may not see what the item stores. */
+  requirePermissions(item: JobItem, refusal: 'noAuth' | 'masked'): void {
+    const check = permissionCheckOf(currentActor());
+    const source = sourceOf(this.job, outlineOf(item));
+    if (refusal === 'noAuth') {
+      if (source && !this.mayReadSource(source)) check.requireAt(source.cluster, 'read', source.path);
+      return;
+    }
+    if (source !== undefined && isSourceMasked(source)) requireSourceRevealed(source, check);
+    check.requireAt(item.cluster, 'reveal', item.path);
+  }
+
+  /** An approver must see the values, but need not be able to read their source. */
+  private mayReadSource({ cluster, path }: Pick<JobItem, 'cluster' | 'path'>): boolean {
+    const { job } = this;
+    if (currentPermissions(cluster).at('read', path)) return true;
+    return job.facts.approval !== null && hasJobPermission(job, 'approve');
+  }
+
+  /** For a value that the plan stores. Once it is written, the item has none, and its readers are those of the target. */
+  private async withinSource(
+    item: JobItem,
+    image: NodeImage | null,
+    side: 'before' | 'after',
+  ): Promise<NodeImage | null> {
+    if (image === null || image.dataLength === 0) return image;
     if (image.dataOmitted === 'masked' || image.dataOmitted === 'noAuth') return image;
-    const { cluster, path, isMasked = false } = args.syncedFrom;
-    if (!isMasked && !(isConfigured(cluster) && (await this.gateOf(cluster).isMasked(path)))) return image;
-    if (this.options.reveals !== 'all' || !currentPermissions(cluster).at('reveal', path))
-      return { ...image, data: null, dataHash: null, dataOmitted: 'masked' };
+    const source = sourceOf(this.job, outlineOf(item));
+    if (source === undefined) return image;
+    const hidden = { ...image, data: null, dataHash: null };
+    const isSourceValue = side === 'after' && Boolean(item.data?.length);
+    if (source !== null && isSourceValue && !this.mayReadSource(source))
+      return { ...hidden, dataOmitted: 'noAuth' };
+    const isMasked =
+      isSourceMasked(source) ||
+      (source !== null &&
+        isConfigured(source.cluster) &&
+        (await this.gateOf(source.cluster).isMasked(source.path)));
+    if (!isMasked) return image;
+    if (this.options.reveals !== 'all' || !mayRevealSource(source, currentPermissions))
+      return { ...hidden, dataOmitted: 'masked' };
+    const { cluster, path } = source ?? item;
     this.options.onRevealed?.(cluster, path);
     return image;
   }

@@ -65,6 +65,12 @@ async function settleAfterStop(context: RunContext, active: ActiveJob): Promise<
   }
 }
 
+function lossOf(error: unknown): Pick<NonNullable<JobView['error']>, 'lost'> {
+  if (!isApiError(error, 'FORBIDDEN')) return {};
+  const { right } = error.details;
+  return { lost: right === undefined ? 'account' : right === 'reveal' ? 'reveal' : 'permission' };
+}
+
 async function runToEnd(
   cluster: ClusterSettings,
   context: RunContext,
@@ -76,7 +82,8 @@ async function runToEnd(
   } catch (error) {
     const isSettled = active.isStopRequested && (await settleAfterStop(context, active));
     const state = active.isStopRequested ? 'cancelled' : 'interrupted';
-    return { ...context.job, state, error: isSettled ? null : jobErrorOf(cluster, context.job, error) };
+    if (isSettled) return { ...context.job, state, error: null };
+    return { ...context.job, state, error: { ...jobErrorOf(cluster, context.job, error), ...lossOf(error) } };
   }
 }
 
@@ -85,6 +92,7 @@ export async function work(
   job: JobRecord,
   clusters: readonly ClusterSettings[],
   active: ActiveJob,
+  unmasking: ReadonlySet<number>,
 ): Promise<void> {
   const { store, busy } = jobs();
   const releases = clusters.map((touched) => clusterSession(touched).hold());
@@ -95,7 +103,7 @@ export async function work(
     const current = findCluster(id);
     return known.get(id) ?? current;
   };
-  const context = { job, store, clusterOf, cancelled: () => active.isStopRequested };
+  const context = { job, store, clusterOf, cancelled: () => active.isStopRequested, unmasking };
   let ended = await asJournaled(sent, () => runToEnd(cluster, context, active));
   try {
     // A partly deleted child needs attention, unless its cluster is gone.

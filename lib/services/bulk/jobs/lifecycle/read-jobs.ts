@@ -13,10 +13,11 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { refreshMasks } from '../checks/plan-access';
 import { isStep } from '../items/item';
 import type { ItemsQuery } from '../store/job-items';
 import { inProgressStates, type JobRecord } from '../store/job-store';
-import { findJob, jobs, unsavedJobs, viewOf } from './registry';
+import { findJob, jobs, mayStillRun, unsavedJobs, viewOf } from './registry';
 import { isSingle, seesJob } from '../store/touched';
 import { trySettlingJob } from './settle-job';
 
@@ -30,9 +31,11 @@ export function readJob(cluster: ClusterSettings, id: string): JobView {
   return viewOf(findJob(cluster, id));
 }
 
-/** Like `readJob`, but first finds out what became of changes that were sent without a reply. */
+/** Like `readJob`, but first finds out what became of changes that were sent without a reply, and applies new masks. */
 export async function readSettledJob(cluster: ClusterSettings, id: string): Promise<JobView> {
   await trySettlingJob(findJob(cluster, id).id);
+  const job = findJob(cluster, id);
+  if (mayStillRun(job)) await refreshMasks(jobs().store, job);
   return readJob(cluster, id);
 }
 

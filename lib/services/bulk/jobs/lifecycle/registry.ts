@@ -7,11 +7,12 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { currentActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { isSamePerson } from '@/lib/services/core/access/second-person';
+import { isSameAccount, isSamePerson } from '@/lib/services/core/access/second-person';
 import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { journal } from '@/lib/services/core/journal/journal';
 import { speedOf } from '@/lib/services/core/running/speed';
+import { unmaskedFactsOf } from '../checks/plan-access';
 import { deleteCost } from '../running/job-run';
 import { JobStore, type JobFacts, type JobRecord } from '../store/job-store';
 import { hasJobPermission, mayUndoJob, seesJob } from '../store/touched';
@@ -80,6 +81,9 @@ export function isResumable(job: JobRecord): boolean {
   return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null && !isUndone(job));
 }
 
+export const mayStillRun = (job: JobRecord): boolean =>
+  job.state === 'planned' || job.state === 'waiting' || isResumable(job);
+
 export const mayHaveChanged = (job: JobRecord): boolean =>
   jobs().store.counts(job.id).done + jobs().store.unansweredOf(job) > 0;
 
@@ -121,6 +125,7 @@ export function viewOf(job: JobRecord): JobView {
   const {
     author: _,
     pairs: _pairs,
+    namesSources: _namesSources,
     lacksEarlyEntries,
     ...facts
   } = planning().get(job.id)?.facts ?? job.facts;
@@ -132,6 +137,7 @@ export function viewOf(job: JobRecord): JobView {
   const isOver = job.head !== null && job.state !== 'running';
   return {
     ...facts,
+    ...(mayStillRun(job) && unmaskedFactsOf(job)),
     move: moveOf(job),
     ...((facts.archivedAt !== undefined || lacksEarlyEntries === true) &&
       facts.undo.kept === 'all' && { undo: { ...facts.undo, kept: 'partial' } }),
@@ -174,14 +180,13 @@ export function viewOf(job: JobRecord): JobView {
 }
 
 /** Whether the caller made the plan, or requested its approval. */
-export function isOwnJob({ actor, facts }: JobRecord): boolean {
-  return [actor, facts.author ?? actor].some((one) =>
-    isSamePerson(currentActor().person, one?.person ?? null),
-  );
+export function isOwnJob({ actor, facts }: JobRecord, isSame = isSameAccount): boolean {
+  return [actor, facts.author ?? actor].some((one) => isSame(currentActor().person, one?.person ?? null));
 }
 
+/** A new account does not make its user a second person. */
 export function mayDecide(job: JobRecord): boolean {
-  return hasJobPermission(job, 'approve') && !isOwnJob(job);
+  return hasJobPermission(job, 'approve') && !isOwnJob(job, isSamePerson);
 }
 
 export function findJob(cluster: ClusterSettings, id: string): JobRecord {

@@ -7,9 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { importError } from '@/lib/data/imports/imported';
 import { absolutePath, isWithin, relativePath } from '@/lib/protocol/path';
 import { quotaRoot } from '@/lib/protocol/quota';
-import { requirePermission } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
-import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportFile } from '../../transfer/stage';
@@ -95,7 +93,7 @@ async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<vo
       );
     const refusal = await gate.refusal(item);
     if (refusal === null) continue;
-    if (refusal === 'masked') requirePermission(findCluster(item.cluster), 'reveal', { at: [path] });
+    gate.requirePermissions(item, refusal);
     throw new ApiError(
       'NO_AUTH',
       `The plan cannot be saved, because the ACL of ${path} hides its value or its digests from the console. You can still run the plan.`,

@@ -1,4 +1,5 @@
 import 'server-only';
+import { createReadStream } from 'node:fs';
 import { ApiError } from '@/lib/api/errors';
 import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequestOf } from '@/lib/api/jobs';
@@ -6,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
 import { aclView } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { absolutePath, isDescendant } from '@/lib/protocol/path';
+import { absolutePath, isDescendant, pathSuffix } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -15,6 +16,7 @@ import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/i
 import { relationOf } from '@/lib/data/backup/same-tree';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportNode } from '@/lib/data/imports/imported';
+import { backupGate } from '../../backups/secrets';
 import { withStaged, type ImportFile, type StagedImport } from '../../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
@@ -23,6 +25,7 @@ import type { ParentStates } from '../checks/parent-states';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
+import type { ItemArgs } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
 import { backupTimeOf, fileHead, uploadedFile } from '../../transfer/uploads';
 import { isPlanFile, planSaved } from './plan-file';
@@ -39,6 +42,8 @@ interface ImportPlan extends Omit<ImportRequest, 'file'> {
   readonly origin: AclOrigin;
   /** A backup has an ACL for each znode, unless it could not be read. */
   readonly isBackup: boolean;
+  /** Set if one of the console's backups is restored: where it was saved from, and its masks. */
+  readonly savedFrom?: { readonly path: string; readonly gate: ValueGate } | undefined;
 }
 
 async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
@@ -162,10 +167,19 @@ class ImportComparison {
       return false;
     }
     const acl = node.acl ?? (this.options.isBackup && !node.implied ? unknownAcl : undefined);
-    const args = { acl, kind: node.kind };
+    const args = { acl, kind: node.kind, ...(await this.sourceOf(path, data)) };
     if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
     plan.facts.bytes += data?.byteLength ?? 0;
     return true;
+  }
+
+  private async sourceOf(target: string, data: Buffer | null): Promise<Pick<ItemArgs, 'syncedFrom'>> {
+    const { savedFrom, path: root } = this.options;
+    if (savedFrom === undefined || !data?.length) return {};
+    const path = absolutePath(savedFrom.path, pathSuffix(root, target));
+    const isMasked = await savedFrom.gate.isMasked(path);
+    if (path === target && !isMasked) return {};
+    return { syncedFrom: { cluster: this.cluster.id, path, ...(isMasked && { isMasked }) } };
   }
 
   private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
@@ -189,7 +203,7 @@ class ImportComparison {
       if (isSame && !setsAcl) plan.facts.unchanged += 1;
       else if (!overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
       if (!isSame) {
-        const args = { version: now.stat.version, czxid };
+        const args = { version: now.stat.version, czxid, ...(await this.sourceOf(path, data)) };
         await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
         plan.facts.bytes += data?.byteLength ?? 0;
       }
@@ -226,6 +240,12 @@ export const importPlanner: Planner<ImportRequest> = {
     { cluster: id, paths: [path], permissions: prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'] },
   ],
   async check(cluster, request) {
+    if (
+      request.asItIs === true &&
+      request.upload !== undefined &&
+      backupTimeOf(cluster, request.upload) !== null
+    )
+      throw new ApiError('BAD_REQUEST', 'A backup cannot be stored as the value of one znode. Omit asItIs.');
     requirePath(request.path);
     if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
     const file = fileOf(cluster, request);
@@ -254,7 +274,14 @@ export const importPlanner: Planner<ImportRequest> = {
         isRestore = relation === 'same' || (hasOwnId && !isOther);
       }
       const origin = isRestore ? 'backup' : 'elsewhere';
-      return planImport(cluster, { ...request, file, origin, isBackup: backup !== null }, plan);
+      const isOwnBackup = plan.facts.restoredTo !== undefined && typeof file === 'string';
+      const savedFrom = isOwnBackup
+        ? {
+            path: absolutePath(head.root ?? '/', request.subtree ?? '/'),
+            gate: backupGate(cluster, async () => createReadStream(/*turbopackIgnore: true*/ file)),
+          }
+        : undefined;
+      return planImport(cluster, { ...request, file, origin, isBackup: backup !== null, savedFrom }, plan);
     }
     // A plan has the ACLs that were reviewed for its target. zkData's plans name no cluster of the console.
     const isForHere = isOwnPath && (hasOwnId || !knownClusters().some(({ id }) => id === head.cluster));

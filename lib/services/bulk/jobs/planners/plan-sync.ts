@@ -19,7 +19,6 @@ import { comparedRelatives } from './plan-relatives';
 import { SyncCounters } from './sync-counters';
 import { copiedCounters } from '@/lib/data/subtree/counter-plan';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { isKnownMasked } from '@/lib/services/core/redaction/gate';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
@@ -149,13 +148,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const { found } = run.pairs;
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
-  const add = async (items: readonly NewItem[]): Promise<void> => {
-    const unmasked = items.filter(
-      ({ path, args }) => args.syncedFrom?.isMasked && !isKnownMasked(cluster, path),
-    );
-    if (unmasked.length > 0) plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + unmasked.length;
-    await target.add(await counters.addTo(items));
-  };
+  const add = async (items: readonly NewItem[]): Promise<void> => target.add(await counters.addTo(items));
   const slice = new TimeSlice();
   const { parents } = await plan.checksOf(cluster.id);
   const withoutAcl = (row: DifferenceRow): DifferenceRow =>

@@ -7,7 +7,6 @@ import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
-import { isKnownMasked, ValueGate } from '@/lib/services/core/redaction/gate';
 import { expiringKindOf } from '../checks/item-checks';
 import type { ItemArgs } from '../items/item';
 import { zxidsOf, type PlanBuilder } from './plan';
@@ -16,7 +15,6 @@ import { zxidsOf, type PlanBuilder } from './plan';
 const recentMinutes = 5;
 
 export class TreeCopies {
-  private readonly gate: ValueGate;
   private readonly recentFrom = clock.now() - recentMinutes * 60_000;
   private isEstablished = false;
 
@@ -25,9 +23,7 @@ export class TreeCopies {
     private readonly target: ClusterSettings,
     private readonly acls: Readonly<Record<'source' | 'target', PlannedAcls>>,
     private readonly plan: PlanBuilder,
-  ) {
-    this.gate = new ValueGate(source);
-  }
+  ) {}
 
   static async of(source: ClusterSettings, target: ClusterSettings, plan: PlanBuilder): Promise<TreeCopies> {
     const acls = {
@@ -56,9 +52,7 @@ export class TreeCopies {
     const path = node.path;
     const stat = node.stat!;
     const acl = node.acl!;
-    await this.gate.recognise(path);
     const own = nextSequence(stat);
-    const isUnmasked = isKnownMasked(source, path) && !isKnownMasked(target, at);
     const args = {
       acl: aclView(acl),
       source: {
@@ -67,7 +61,7 @@ export class TreeCopies {
         ...zxidsOf(stat),
         aversion: stat.aversion,
         counter: own,
-        ...(isUnmasked && { isUnmasked }),
+        ...(stat.dataLength === 0 && { isEmpty: true }),
       },
       ...more,
       kind: expiringKindOf(node) ?? more.kind,
@@ -83,7 +77,6 @@ export class TreeCopies {
       sourceAcl: more.acl && aclView(acl),
     } as const;
     if ((await plan.addFound(item)) === null) return false;
-    if (bytes > 0 && isUnmasked) plan.facts.unmaskedCount = (plan.facts.unmaskedCount ?? 0) + 1;
     if (plan.quotas.hasQuota(source.id, path)) plan.noteQuotaLeft(path);
     plan.facts.bytes += bytes;
     if (this.isRecentlyWritten(stat)) plan.noteRecentWrite(path, recentMinutes);

@@ -13,7 +13,7 @@ import { afterOf, beforeOf, checkItem, prepareItem, type ItemFailure } from '../
 import type { JobItem } from '../items/item';
 import { JobGate } from '../lifecycle/job-gate';
 import { findJob, jobs } from '../lifecycle/registry';
-import { liveSourcesOf } from '../running/live-sources';
+import { takesCurrentValue } from '../running/live-sources';
 
 /** Returns a job item with the znode before and after it: a preview if it is pending, otherwise from the journal. */
 export async function readItem(cluster: ClusterSettings, id: string, seq: number): Promise<JobItemResponse> {
@@ -35,7 +35,7 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
   }
   const session = clusterSession(findCluster(item.cluster));
   const preview = await withApiErrors(session, item.path, () =>
-    previewItem(item, liveSourcesOf(job) !== undefined),
+    previewItem(item, takesCurrentValue(job, item)),
   );
   const [before, after] = await gated(gate, item, preview.before, preview.after);
   return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };

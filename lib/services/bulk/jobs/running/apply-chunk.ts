@@ -45,6 +45,8 @@ export interface ChunkContext extends TransactionLog {
   readonly restorer?: Restorer | undefined;
   /** Set for a copy that takes current values. It says whether to go on without a source. */
   readonly skipsSource?: ((item: JobItem, from: ImageParts | null) => boolean) | undefined;
+  /** Whether a copy takes this value as it is when it is read, and not as it was planned. */
+  readonly isLive?: (item: JobItem) => boolean;
   /** Set for a move. */
   readonly guard?: MoveGuard | undefined;
 }
@@ -102,7 +104,7 @@ export async function checkChunk(
     const source = sources?.[at] ?? null;
     if (context.skipsSource?.(item, source) === true)
       return void checked.decided.push({ ...unsent(item), how: 'skipped' });
-    const one = prepareItem(item, states[at]!, source, context.skipsSource !== undefined);
+    const one = prepareItem(item, states[at]!, source, context.isLive?.(item));
     if ('code' in one) return fail({ item, now: null, data: null }, one);
     const verdict = decisionOf(one, context);
     const dependency = verdict === 'send' ? failed.dependencyOf(item) : null;

@@ -21,7 +21,7 @@ import { meter } from '@/lib/services/core/meter/meter';
 import { changedFailure, failureForCode, sessionErrors, type ItemFailure } from '../items/apply';
 import { stepsAtOnce, type FinishStep } from '../items/item';
 import type { RunContext } from './job-writer';
-import { requireItems } from '../store/touched';
+import { requireStillPermitted } from './still-permitted';
 
 /** Runs the steps that follow a job's creates. Each starts from the znode's current state, so it can be repeated. */
 
@@ -99,8 +99,8 @@ export class FinishRun {
   private async run(step: FinishStep, skipsMissing = false): Promise<boolean> {
     const { job, store, clusterOf } = this.context;
     const cluster = clusterOf(step.cluster);
-    this.requirePermitted(cluster, step);
     await pacesOf(cluster).writes.wait(1);
+    this.requirePermitted(step);
     let fault: ItemFailure | null | 'stopped';
     try {
       await this.requireLatest(cluster, step);
@@ -119,10 +119,8 @@ export class FinishRun {
     return fault !== null;
   }
 
-  private requirePermitted(cluster: ClusterSettings, step: FinishStep): void {
-    const { job } = this.context;
-    requireAllowed(cluster, 'prepare');
-    requireItems([step], job.actor, job.kind);
+  private requirePermitted(step: FinishStep): void {
+    requireStillPermitted(this.context, [{ ...step, hasData: false }]);
   }
 
   private send<T>(cluster: ClusterSettings, work: (client: ZooKeeperClient) => Promise<T>): Promise<T> {
@@ -149,7 +147,7 @@ export class FinishRun {
       await load.batchSize((left -= count));
       load.noteBatch({ count, bytes: 0 });
       await pacesOf(cluster).writes.wait(count);
-      this.requirePermitted(cluster, step);
+      this.requirePermitted(step);
     };
     const run = <T>(work: (client: ZooKeeperClient) => Promise<T>): Promise<T> =>
       this.send(cluster, async (client) => {

@@ -5,7 +5,6 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { roundTrip } from '@/lib/client/presence';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireAllowed } from '@/lib/services/core/access/decide';
 import { restorerIn } from '@/lib/services/core/acls/identities';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { loadMonitorOf } from '@/lib/services/core/clusters/load-monitor';
@@ -18,13 +17,13 @@ import { checkChunk, sendChunk, type ChunkContext } from './apply-chunk';
 import { CopyUndoGuard } from './copy-undo-guard';
 import { FailedPaths } from './failed-paths';
 import { FinishRun } from './finish-run';
-import type { JobItem } from '../items/item';
+import { outlineOf, type JobItem } from '../items/item';
 import type { JobRecord } from '../store/job-store';
 import { JobWriter, type RunContext } from './job-writer';
 import { MoveGuard } from './move-guard';
 import { ParentKeeper } from './parent-keeper';
-import { requireItems } from '../store/touched';
-import { isSkipped, liveSourcesOf } from './live-sources';
+import { requireStillPermitted } from './still-permitted';
+import { isSkipped, liveSourcesOf, takesCurrentValue } from './live-sources';
 import { settleSent } from './settle-sent';
 import { UpcomingItems } from './upcoming-items';
 
@@ -137,9 +136,8 @@ export class JobRun {
     const cost = chunk.reduce((sum, { op }) => sum + (op === 'delete' ? deleteCost : 1), 0);
     await pacesOf(cluster).writes.wait(cost, cancelled);
     if (cancelled()) return;
-    // The cluster may have become read-only since the run began, and its actor may have lost permissions.
-    requireAllowed(cluster, 'prepare');
-    requireItems(chunk, job.actor, this.ruleKind);
+    // Items that would only fail must stay pending too.
+    requireStillPermitted(this.context, chunk.map(outlineOf));
     const prepared = await withReconnectRetry(cluster, cancelled, (client) =>
       this.prepare(client, cluster, chunk),
     );
@@ -204,7 +202,12 @@ export class JobRun {
       ...writer.linkTo(cluster),
       readSources: (copies) => writer.readSources(copies),
       skipsSource: liveSourcesOf(job) && ((item, from) => isSkipped(job, item, from)),
+      isLive: (item) => takesCurrentValue(job, item),
       begin: (sending) => {
+        requireStillPermitted(
+          this.context,
+          sending.map(({ item }) => outlineOf(item)),
+        );
         writer.begin(sending);
         this.upcoming.prefetch();
       },

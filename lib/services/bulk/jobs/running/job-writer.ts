@@ -23,6 +23,8 @@ export interface RunContext {
   readonly store: JobStore;
   readonly clusterOf: (id: string) => ClusterSettings;
   readonly cancelled: () => boolean;
+  /** The items whose values may leave their masks, because that was confirmed for this run. */
+  readonly unmasking?: ReadonlySet<number>;
 }
 
 /** Both keep what they learn about a cluster during the run. */

@@ -13,6 +13,7 @@ import {
   stageSize,
   type FinishStep,
   type ItemArgs,
+  type ItemOutline,
   type JobItem,
 } from '../items/item';
 import { storedItemArgs } from './stored-job';
@@ -341,6 +342,20 @@ export class JobItems {
       for (const { seq, cluster, op, path } of rows)
         if (withAcls || (op !== 'acl' && !isStep({ op })))
           yield { seq, cluster: clusterOfKey(this.db, cluster), op, path };
+      if (rows.length < pageRows) return;
+      after = rows.at(-1)!.seq;
+    }
+  }
+
+  /** Yields the pending or the failed items in pages, without their values. */
+  *outlines(job: string, state: 'pending' | 'failed'): Generator<ItemOutline[]> {
+    const query = this.db.prepare<StoredItem<ItemOp> & { readonly bytes: number | null }>(
+      `SELECT ${stepColumns}, length(data) AS bytes FROM ${byState} WHERE job = ? AND state = ? AND seq > ?
+       ORDER BY seq LIMIT ${pageRows}`,
+    );
+    for (let after = beforeAllItems; ;) {
+      const rows = query.all(job, itemStates[state], after);
+      yield rows.map((row) => Object.assign(itemOf(this.db, row), { hasData: Boolean(row.bytes) }));
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
     }

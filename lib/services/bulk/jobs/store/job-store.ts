@@ -82,6 +82,8 @@ export type JobFacts = Omit<
   readonly pairs?: Pairs;
   /** The history dropped the job's entries while it was stopped, so it has only the later ones. */
   readonly lacksEarlyEntries?: boolean;
+  /** Its items say where their values come from. Syncs and restores of earlier releases do not. */
+  readonly namesSources?: boolean;
 };
 
 export interface JobRecord {

@@ -46,6 +46,7 @@ export const storedFacts = jobView
     author: storedActor.optional(),
     pairs: storedPairs.optional(),
     lacksEarlyEntries: z.boolean().optional(),
+    namesSources: z.boolean().optional(),
   })
   .loose();
 
@@ -89,7 +90,7 @@ export const storedItemArgs = z.looseObject({
       aversion: z.int().optional(),
       counter: z.int().optional(),
       aclHash: z.string().optional(),
-      isUnmasked: z.boolean().optional(),
+      isEmpty: z.boolean().optional(),
     })
     .optional(),
 });

@@ -5,12 +5,10 @@ import type { ChangeKind } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { findJobKind, jobKindOf, ruleKindOf, type JobKind } from '@/lib/api/job-kinds';
 import type { ItemOp } from '@/lib/api/jobs';
-import { consoleHost } from '@/lib/config/host';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
-import { isAccountValid } from '@/lib/services/core/access/still-valid';
-import { isKnownMasked } from '@/lib/services/core/redaction/gate';
+import { presentActor } from '@/lib/services/core/access/still-valid';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import type { JobItem } from '../items/item';
 import type { JobRecord, Touched } from './job-store';
@@ -98,11 +96,6 @@ export function requireJobs(job: JobRecord): void {
     if (isSource !== true) requirePermission(findCluster(cluster), access, { below: paths });
 }
 
-function isMasked(id: string, path: string): boolean {
-  const cluster = consoleHost().settings.clusters.find((one) => one.id === id);
-  return cluster !== undefined && isKnownMasked(cluster, path);
-}
-
 export type ItemAccess = Pick<JobItem, 'cluster' | 'path' | 'args'> & { readonly op: ItemOp };
 
 export function permitsItem(item: ItemAccess, actor: Actor | null, kind: JobKind): boolean {
@@ -115,37 +108,37 @@ export function permitsItem(item: ItemAccess, actor: Actor | null, kind: JobKind
   }
 }
 
-/** Checks the permissions for single items. Called when they are planned, and again when they run. */
-export function requireItems(items: readonly ItemAccess[], actor: Actor | null, kind: JobKind): void {
-  if (!needsLogin()) return;
-  if (actor !== null && !isAccountValid(actor))
-    throw new ApiError(
-      'FORBIDDEN',
-      `The account of ${actor.name ?? 'the requester'} was removed, or has expired.`,
-    );
-  const known = new Map<string, ClusterPermissions>();
-  const permissionsIn = (cluster: string): ClusterPermissions => {
-    const access = known.get(cluster) ?? currentPermissions(cluster, actor ?? anonymous);
-    known.set(cluster, access);
-    return access;
-  };
+/** Returns a check of the account's present permissions. Use it at once, because they can change at any time. */
+export function permissionCheckOf(stored: Actor | null, since?: number) {
+  const actor = needsLogin() ? presentActor(stored ?? anonymous, since) : anonymous;
+  if (actor === null) {
+    const message = `The account of ${stored?.name ?? 'the requester'} was removed or disabled, or has expired.`;
+    throw new ApiError('FORBIDDEN', message);
+  }
+  const accessIn = (cluster: string): ClusterPermissions => currentPermissions(cluster, actor);
   const requireAt = (cluster: string, required: RolePermission, path: string): void => {
-    if (permissionsIn(cluster).at(required, path)) return;
-    const message = `You don't have the "${required}" permission for ${path}.`;
+    if (accessIn(cluster).at(required, path)) return;
+    const subject = `${actor.name ?? 'The user'} does not have`;
+    const message = `${subject} the "${required}" permission for ${path} in ${cluster}.`;
     throw new ApiError('FORBIDDEN', message, { right: required, cluster });
   };
-  const kindAccess = jobKindOf(kind).access;
-  for (const { cluster, op, path, args } of items) {
-    if (kindAccess !== 'singleChange') requireAt(cluster, kindAccess, path);
+  const requireItem = ({ cluster, op, path, args }: ItemAccess, kind: JobKind): void => {
+    const { access } = jobKindOf(kind);
+    if (access !== 'singleChange') requireAt(cluster, access, path);
     requireAt(cluster, permissionFor[op], path);
-    if (args.source !== undefined) requireAt(args.source.cluster, 'read', args.source.path);
     const source = args.source ?? args.syncedFrom;
-    if (source === undefined || !(args.syncedFrom?.isMasked || isMasked(source.cluster, source.path)))
-      continue;
-    // The copy must not show a value that the original hides.
-    if (!isMasked(cluster, path) || permissionsIn(cluster).at('reveal', path))
-      requireAt(source.cluster, 'reveal', source.path);
-  }
+    if (source !== undefined) requireAt(source.cluster, 'read', source.path);
+  };
+  return { accessIn, requireAt, requireItem };
+}
+
+export type PermissionCheck = ReturnType<typeof permissionCheckOf>;
+
+/** Checks the roles for single items. Called when they are planned, and again when they run. */
+export function requireItems(items: readonly ItemAccess[], actor: Actor | null, kind: JobKind): void {
+  if (!needsLogin()) return;
+  const { requireItem } = permissionCheckOf(actor);
+  for (const item of items) requireItem(item, kind);
 }
 
 const anonymous: Actor = { address: null, name: null, reason: null, person: null };

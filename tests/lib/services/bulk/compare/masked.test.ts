@@ -104,10 +104,15 @@ test.each(cases)(
     expect((await callRoute(planRoute.GET, 'GET', 'a', { params, headers: bob })).status).toBe(403);
     if (unmaskedCount !== undefined) {
       const { id } = await planned(view, ann);
-      await callRoute(jobRoute.POST, 'POST', 'a', { params: { id }, body: {}, headers: bob });
-      expect(await settled(id, bob)).toMatchObject({ done: 0, error: { code: 'FORBIDDEN' } });
+      const refused = await callRoute(jobRoute.POST, 'POST', 'a', { params: { id }, body: {}, headers: bob });
+      expect(refused.body.error).toMatchObject({ code: 'FORBIDDEN', details: { right: 'reveal' } });
+      expect(await settled(id, bob)).toMatchObject({ state: 'planned', done: 0 });
     }
-    await callRoute(jobRoute.POST, 'POST', 'a', { params, body: {}, headers: ann });
+    await callRoute(jobRoute.POST, 'POST', 'a', {
+      params,
+      body: { allowUnmasking: unmaskedCount !== undefined },
+      headers: ann,
+    });
     expect((await settled(job.id, ann)).state).toBe('done');
     expect(String((await scene.client.getData(`${to}/new`)).value.data)).toBe('hush-new prod-db');
     expect(await reviewOf(job, bob)).not.toMatch(/hush|prod-db/);
