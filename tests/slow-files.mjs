@@ -32,7 +32,7 @@ export const slowFiles = {
     jobs/oidc-users jobs/present-masks jobs/present-roles
     jobs/wide-parent transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
-    access/hidden-names access/name-prefixes
+    access/hidden-names access/name-prefixes audit/job-znodes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
     meter/overload parser-pool/limits probes/address-monitor probes/kept-readings probes/member-limits tasks`,
   'lib/services/ensemble': `
@@ -48,6 +48,7 @@ export const slowFiles = {
     diagnosis/slow-probes dubbo-service lens-sessions lenses lenses-new lenses-recorded lenses-watched
     overview/clusters registry what-changed/compare`,
   'lib/services/history': `
+    changes/authors-model
     changes/history-model recorder/handover-model recorder/readers restore/builds watches/all-watches
     watches/beside-recorder watches/deployment-model watches/differences watches/ignored
     watches/merged-writes watches/net-model watches/turns watches/watch-model`,

@@ -11,7 +11,13 @@ export function numberOf(line: AuditLineView, name: string): number | null {
   return typeof value === 'number' ? value : null;
 }
 
-/** A job has one entry when it starts and one when it ends. This drops the first if the list has the second. */
+/** Returns the first of the znodes that a job wrote and that match the filters. */
+export function znodesOf(line: AuditLineView): string[] {
+  const value = line.details?.['znodes'];
+  return Array.isArray(value) ? value.filter((path) => typeof path === 'string') : [];
+}
+
+/** A job has one entry when it starts and one when it ends. This drops the first if it adds nothing to the second. */
 export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLineView[] {
   const keyOf = (line: AuditLineView): string | null => {
     const change = numberOf(line, 'change') ?? textDetailOf(line, 'job');
@@ -19,7 +25,11 @@ export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLin
   };
   const finished = new Set(lines.filter(({ result }) => result !== 'started').map(keyOf));
   return lines.filter(
-    (line) => line.result !== 'started' || keyOf(line) === null || !finished.has(keyOf(line)),
+    (line) =>
+      line.result !== 'started' ||
+      znodesOf(line).length > 0 ||
+      keyOf(line) === null ||
+      !finished.has(keyOf(line)),
   );
 }
 

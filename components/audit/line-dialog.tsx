@@ -19,7 +19,7 @@ import { isApiError } from '@/lib/api/errors';
 import { useChange } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useAuditAction } from './action-names';
-import { differingChangeOf, numberOf, textDetailOf } from './line-details';
+import { differingChangeOf, numberOf, textDetailOf, znodesOf } from './line-details';
 import { useLineTexts } from './use-line-texts';
 
 export interface LineDialogProps {
@@ -53,6 +53,7 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
     result: t(`results.${line.result}`),
     reason: line.reason !== null && <VisibleText text={reasonText(line.reason)} />,
     more: more.length > 0 && <VisibleText text={more.join(' · ')} />,
+    znodes: znodesOf(line).length > 0 && <WrittenZnodes line={line} />,
   } satisfies Record<string, ReactNode>;
   const footer = (
     <>
@@ -103,6 +104,24 @@ export function LineDialog({ line, onWho, onClose, valueChange }: LineDialogProp
         <CopyLine line={JSON.stringify(line)} what={t('entry')} />
       </details>
     </Dialog>
+  );
+}
+
+function WrittenZnodes({ line }: Pick<LineDialogProps, 'line'>) {
+  const t = useTranslations('audit');
+  const paths = znodesOf(line);
+  const more = (numberOf(line, 'znodeCount') ?? 0) - paths.length;
+  return (
+    <>
+      <ul className="font-mono text-xs">
+        {[...new Set(paths)].map((path) => (
+          <li key={path}>
+            <ReadablePath path={path} />
+          </li>
+        ))}
+      </ul>
+      {more > 0 && <p className="text-ink-3">{t('moreZnodes', { count: more })}</p>}
+    </>
   );
 }
 

@@ -49,6 +49,7 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
     const way = text('way');
     const token = text('token');
     const requester = text('requester');
+    const approver = text('approver');
     const names = [
       line.copy === undefined ? line.path : routeOf(line.copy, line.cluster ?? ''),
       text('name'),
@@ -64,6 +65,8 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
         !['copyTree', 'moveTree'].includes(line.act) &&
         t(itemUnitOf(line.act) === 'znodes' ? 'audit.items' : 'audit.changes', { items }),
       requester !== null && t('audit.requestedBy', { name: requester }),
+      approver !== null && t('audit.approvedBy', { name: approver }),
+      line.details?.['znodesNotRecorded'] === true && t('audit.znodesNotRecorded'),
       token !== null && t('audit.byToken', { token }),
       way !== null &&
         (Object.hasOwn(account.rights.ways, way) ? t(`account.rights.ways.${way as 'password'}`) : way),

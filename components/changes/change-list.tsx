@@ -1,9 +1,9 @@
 'use client';
 
-import { Download, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button, IconButton } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { ErrorNote } from '@/components/ui/states';
 import type { RecorderView } from '@/lib/api/recorder';
@@ -12,10 +12,10 @@ import type { FeedRow } from '@/lib/queries/live-feed';
 import { ActiveFilters } from './active-filters';
 import { ChangeFilter } from './change-filter';
 import { ChangeGrid } from './change-grid';
+import { ExportButton } from './export-button';
 import { ListFooter } from './list-footer';
 import { NoChanges } from './no-changes';
 import { RowsSkeleton } from './recent-changes';
-import { saveChanges } from './save-changes';
 import {
   hasJournalOnlyFilter,
   hiding,
@@ -48,7 +48,7 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
   if (scrolledList !== null && scrolledList !== listKey) setScrolledList(null);
   const isHeld = scrolledList === listKey;
   const source = { isRecorded: live === null, feed: live?.feed.rows ?? noEvents, isHeld, watch };
-  const { items, query, isSearching } = useChangeItems(cluster, params, source);
+  const { items, query, isSearching, filter, withEvents } = useChangeItems(cluster, params, source);
   const since = recorder?.kept?.since ?? null;
   const hasUndoable = items.some((item) => item.kind === 'made' && item.change.undoneBy === null);
   return (
@@ -100,6 +100,8 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
             <NoChanges
               isFiltered={isFiltered(params)}
               hasOlder={query.hasNextPage}
+              page={query.data.pages.at(-1)}
+              from={filter.from}
               live={live}
               onShowAll={() => onParams(unfiltered)}
             />
@@ -107,11 +109,10 @@ export function ChangeList({ cluster, params, onParams, recorder, live, watch, o
         )}
       </div>
       <ListFooter {...{ items, query, since, isHeld, isSearching }} evicted={live?.feed.evicted}>
-        <IconButton
-          icon={Download}
-          label={t('csv')}
+        <ExportButton
+          {...{ cluster, filter, withEvents }}
+          lacksEvents={(live?.feed.evicted ?? 0) > 0}
           disabled={items.length === 0}
-          onClick={() => saveChanges(cluster, items)}
         />
       </ListFooter>
     </>

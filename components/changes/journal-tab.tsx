@@ -6,13 +6,13 @@ import { useTranslations } from 'use-intl';
 import { madeItem } from '@/components/change-row/change-item';
 import { lazyComponent } from '@/components/ui/lazy';
 import { EmptyState, ErrorState } from '@/components/ui/states';
-import { Time } from '@/components/ui/time';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { useChanges } from '@/lib/queries/changes';
 import { useRecorder } from '@/lib/queries/recorder';
 import { ChangeGrid } from './change-grid';
-import { isPartlyWatched, ListFooter } from './list-footer';
+import { ListFooter } from './list-footer';
 import { RowsSkeleton } from './recent-changes';
+import { useEmptyListTexts } from './use-empty-list-texts';
 
 const ChangeDialog = lazyComponent(() => import('./change-dialog').then((module) => module.ChangeDialog));
 
@@ -34,6 +34,7 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   const pages = query.data?.pages;
   const items = useMemo(() => pages?.flatMap(({ changes }) => changes.map(madeItem)) ?? [], [pages]);
+  const empty = useEmptyListTexts()(pages?.at(-1));
   if (pages === undefined) {
     if (query.error === null) return <RowsSkeleton count={3} />;
     return <ErrorState error={query.error} onRetry={() => void query.refetch()} />;
@@ -42,10 +43,8 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
     <div className="flex h-full flex-col">
       <div className="min-h-24 grow basis-0">
         {items.length === 0 ? (
-          <EmptyState icon={History} title={t('empty')}>
-            {since === null || isPartlyWatched(pages[0])
-              ? t('emptyNext')
-              : t.rich('emptySince', { time: () => <Time at={since} /> })}
+          <EmptyState icon={History} title={empty.title}>
+            {empty.note}
           </EmptyState>
         ) : (
           <ChangeGrid
@@ -63,7 +62,9 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
           />
         )}
       </div>
-      <ListFooter items={items} query={query} since={since} isHeld={isScrolled} />
+      <ListFooter items={items} query={query} since={since} isHeld={isScrolled}>
+        {items.length > 0 && pages[0]?.certainty === undefined && <span>{t('onlyOwn')}</span>}
+      </ListFooter>
       {shown !== null && (
         <ChangeDialog
           key={shown}

@@ -13,6 +13,7 @@ import { changesPageMax } from '@/lib/api/limits';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshEvery } from '@/lib/queries/refresh';
+import { useEmptyListTexts } from './use-empty-list-texts';
 
 const pollMs = 10_000;
 
@@ -37,15 +38,15 @@ export function RecentChanges({ cluster, limit, session, address, from, to }: Re
   const { data } = query;
   const items = useMemo(() => data?.changes.map(madeItem) ?? [], [data]);
   const groups = useMemo(() => groupChanges(items), [items]);
+  const empty = useEmptyListTexts()(data, from);
   if (data === undefined) {
     if (query.error === null) return <RowsSkeleton count={limit} />;
     return <ErrorNote error={query.error} onRetry={() => void query.refetch()} className="m-3" />;
   }
   if (groups.length === 0)
     return (
-      <CompactEmptyState icon={History} title={t(from === undefined ? 'recent.empty' : 'recent.emptyPeriod')}>
-        {/* Only a recorded history has a certainty. */}
-        {data.certainty === undefined ? t('recent.notRecorded') : undefined}
+      <CompactEmptyState icon={History} title={empty.title}>
+        {empty.note || undefined}
       </CompactEmptyState>
     );
   const loaded = { items, hasOlder: data.more, hasAllAuthors: (session ?? address) === undefined };

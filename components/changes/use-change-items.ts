@@ -11,7 +11,7 @@ import {
 } from 'nuqs';
 import { useEffect, useMemo, useState } from 'react';
 import type { ChangeItem } from '@/components/change-row/change-item';
-import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
+import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import type { FeedRow } from '@/lib/queries/live-feed';
 import { usePaused } from '@/lib/queries/refresh';
@@ -110,6 +110,9 @@ export interface ChangeItems {
   readonly query: ReturnType<typeof useChanges>;
   /** The search continues by itself. */
   readonly isSearching: boolean;
+  readonly filter: ChangesFilter;
+  /** Adds the matching watch events to a complete list of changes. */
+  readonly withEvents: (changes: readonly ChangeRow[]) => ChangeItem[];
 }
 
 export interface ChangeSource {
@@ -150,10 +153,15 @@ export function useChangeItems(cluster: string, params: ChangesParams, source: C
   if (shown.at !== dataUpdatedAt || (!isFrozen && shown.feed !== source.feed))
     setShown({ feed: source.feed, at: dataUpdatedAt });
   const feed = source.isRecorded || hasJournalOnlyFilter(params) || job !== null ? null : shown.feed;
+  const eventFilter = useMemo(
+    () => ({ path, below, text: q, by, kinds, hide, ephemerals }),
+    [path, below, q, by, kinds, hide, ephemerals],
+  );
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
-    const filter = { path, below, text: q, by, kinds, hide, ephemerals };
-    return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, filter);
-  }, [pages, hasNextPage, feed, path, below, q, by, kinds, hide, ephemerals]);
-  return { items, query, isSearching };
+    return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, eventFilter);
+  }, [pages, hasNextPage, feed, eventFilter]);
+  const withEvents = (changes: readonly ChangeRow[]): ChangeItem[] =>
+    mergeChanges({ changes, hasOlder: false, feed: feed ?? [] }, eventFilter);
+  return { items, query, isSearching, filter: wanted, withEvents };
 }

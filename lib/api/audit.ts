@@ -5,6 +5,12 @@ import { copyEndpoints } from './changes';
 
 export const auditLinesMax = 10_000;
 
+/** A list has this many of the znodes that a job wrote. A download has all. */
+export const listedZnodesMax = 20;
+
+/** Set to `true` on a reply that leaves out entries because of its `limit`. */
+export const moreHeader = 'x-zoodeck-more';
+
 /** `partial` is a job that made `details.items` of `details.planned` changes. */
 export const auditResults = ['done', 'partial', 'started', 'refused', 'failed', 'unknown'] as const;
 
@@ -31,13 +37,17 @@ export const auditQuery = z.object({
   who: filterText.optional(),
   act: filterText.optional(),
   cluster: filterText.optional(),
-  /** Includes the descendants. */
+  /** Includes the descendants. Like `text`, it also finds a job by the znodes that it wrote. */
   path: filterText.optional(),
   result: z.enum(auditResults).optional().describe('`failed` also lists the entries with `partial`.'),
   text: filterText.optional(),
   after: filterText.optional(),
   before: filterText.optional(),
-  limit: z.literal('all').or(z.coerce.number().int().min(1).max(auditLinesMax)).default(1_000),
+  limit: z
+    .literal('all')
+    .or(z.coerce.number().int().min(1).max(auditLinesMax))
+    .default(1_000)
+    .describe('With `format=csv`, the default is `all`.'),
   format: z.enum(['jsonl', 'json', 'csv']).default('jsonl'),
 });
 export type AuditQuery = z.output<typeof auditQuery>;
@@ -61,5 +71,8 @@ const pageLine = auditLine.extend({ copy: copyEndpoints.optional() });
 export type AuditLineView = z.infer<typeof pageLine>;
 
 /** The response for `format=json`. */
-export const auditPage = z.object({ lines: z.array(pageLine) });
+export const auditPage = z.object({
+  lines: z.array(pageLine),
+  more: z.boolean().describe('Further entries match.'),
+});
 export type AuditPage = z.infer<typeof auditPage>;

@@ -161,7 +161,7 @@ export const shownKinds = ['create', 'set', 'acl', 'delete'] as const;
 
 /**
  * GET /changes?path=&below=0|1&job=&before=&limit= : newest first. `job` lists the znodes of that job; otherwise each
- * job is one row. `by=all` adds the recorded changes of other clients, and `by=others` lists only those. The filters
+ * job is one row, unless a filter matches only its znodes. `by=all` adds the recorded changes of other clients, and `by=others` lists only those. The filters
  * below need `by`.
  */
 export const changesQuery = z.object({
@@ -196,6 +196,11 @@ export const changesQuery = z.object({
   limit: z.coerce.number().int().min(1).max(changesPageMax).default(50),
 });
 export type ChangesQuery = z.output<typeof changesQuery>;
+
+/** Watches do not report changes of ACLs, so `hasAcls` is false for them. */
+const recordedPeriod = z.object({ since: epochMs, hasAcls: z.boolean() });
+export type RecordedPeriod = z.infer<typeof recordedPeriod>;
+
 export const changesResponse = z.object({
   changes: z.array(changeRow),
   more: z.boolean(),
@@ -220,6 +225,12 @@ export const changesResponse = z.object({
   durable: z.boolean(),
   /** With a recorder: whether the history has all changes that match the filter. */
   certainty: certainty.optional(),
+  recordedPeriod: recordedPeriod
+    .nullable()
+    .optional()
+    .describe(
+      'On an empty list with `by=all` or `by=others`: since when all changes were recorded. Null if there may be changes that were not recorded',
+    ),
 });
 export type ChangesResponse = z.infer<typeof changesResponse>;
 

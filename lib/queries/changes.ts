@@ -51,11 +51,26 @@ function readChanges(
   cluster: string,
   { below, kinds, hide, ...filter }: ChangesFilter,
   page: { readonly before?: number; readonly after?: number; readonly limit: number },
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<ChangesResponse> {
   const lists = { kinds: kinds?.join(), hide: hide?.join('\n') };
   const query = { ...filter, below: below === true ? '1' : undefined, ...lists, ...page } as const;
   return api('GET clusters/[cluster]/changes', { cluster, query, signal });
+}
+
+const nextPageOf = (page: ChangesResponse): number | undefined =>
+  page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined;
+
+export async function* allChangePages(
+  cluster: string,
+  filter: ChangesFilter,
+): AsyncGenerator<ChangesResponse> {
+  let before: number | undefined;
+  do {
+    const page = await readChanges(cluster, filter, { before, limit: pageRows });
+    yield page;
+    before = nextPageOf(page);
+  } while (before !== undefined);
 }
 
 /** A search that has collected more new rows starts again. */
@@ -108,7 +123,7 @@ export function useChanges(cluster: string, filter: ChangesFilter, everyMs: numb
     queryFn: ({ pageParam, signal }) =>
       readChanges(cluster, filter, { before: pageParam, limit: pageRows }, signal),
     initialPageParam: undefined as number | undefined,
-    getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
+    getNextPageParam: nextPageOf,
     staleTime: 0,
     refetchInterval: !isSearch && refetchInterval,
     refetchOnWindowFocus: !isSearch && everyMs !== false,

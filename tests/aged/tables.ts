@@ -20,6 +20,7 @@ export const smallTables: readonly string[] = [
   'acknowledgedLosses',
   'alertsTold',
   'auditDropped',
+  'auditRuns',
   'auditSent',
   'backupMarks',
   'backupSchedules',

@@ -1,5 +1,6 @@
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/driver';
+import { AuditZnodes, type WrittenZnodes } from './audit-znodes';
 import { hashOf } from './hashes';
 import { storedAuditDetails } from './stored';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
@@ -27,12 +28,24 @@ export interface AuditEntry {
   readonly details: Readonly<Record<string, unknown>> | null;
 }
 
+export interface NewAuditEntry extends AuditEntry {
+  /** The job that the line reports on. The line gets the znodes that the job has written since its previous line. */
+  readonly job?: string | undefined;
+}
+
 export interface AuditLine extends AuditEntry {
   /**
    * The line's time and part of its hash. It does not reveal the number of lines, because some readers see only a
    * subset.
    */
   readonly id: string;
+}
+
+export interface AuditCandidate {
+  readonly line: AuditLine;
+  readonly seq: number;
+  /** False for a line that is not a job's, or is from an earlier release, or whose list has been removed. */
+  readonly hasAllZnodes: boolean;
 }
 
 export interface AuditFilter {
@@ -53,12 +66,15 @@ export interface AuditFilter {
 export interface AuditBounds {
   readonly ageMs: number;
   readonly lines: number;
+  readonly znodeBytes?: number;
 }
 
 interface Row extends Omit<AuditEntry, 'from' | 'details'> {
   readonly seq: number;
   readonly origin: string | null;
   readonly details: string | null;
+  /** The digest of the znodes that belong to a job's line. */
+  readonly znodes?: string | null;
   readonly hash: string;
 }
 
@@ -96,6 +112,7 @@ export const hashOfRow = (before: string, row: Omit<Row, 'hash'>): string =>
       row.reason,
       row.result,
       row.details,
+      ...(typeof row.znodes === 'string' ? [row.znodes] : []),
     ]),
   );
 
@@ -118,7 +135,11 @@ function lineOf(row: Row): AuditLine {
   };
 }
 
-function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly values: (string | number)[] } {
+/** With `anyJob`, the lines that count znodes pass the filters `path` and `text`. */
+function conditionsOf(
+  filter: AuditFilter,
+  anyJob: boolean,
+): { readonly sql: string; readonly values: (string | number)[] } {
   const { from, to, who, act, cluster, path, result, text } = filter;
   const parts: (readonly [string, ...(string | number)[]])[] = [];
   if (from !== undefined) parts.push(['at >= ?', from]);
@@ -129,14 +150,12 @@ function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly val
   if (cluster !== undefined) parts.push(['cluster = ?', cluster]);
   if (result === 'failed') parts.push([`result IN ('failed', 'partial')`]);
   else if (result !== undefined) parts.push(['result = ?', result]);
+  const orJob = anyJob ? `OR instr(details, '"items":') > 0` : '';
   if (path !== undefined && path !== '/')
-    parts.push(['(path = ? OR substr(path, 1, ?) = ?)', path, [...path].length + 1, `${path}/`]);
+    parts.push([`(path = ? OR substr(path, 1, ?) = ? ${orJob})`, path, [...path].length + 1, `${path}/`]);
   if (path === '/') parts.push(['path IS NOT NULL']);
-  if (text !== undefined)
-    parts.push([
-      `instr(lower(concat_ws(char(10), who, origin, act, cluster, path, reason, result, details)), lower(?)) > 0`,
-      text,
-    ]);
+  const fields = 'concat_ws(char(10), who, origin, act, cluster, path, reason, result, details)';
+  if (text !== undefined) parts.push([`(instr(lower(${fields}), lower(?)) > 0 ${orJob})`, text]);
   return {
     sql: parts.map(([sql]) => ` AND ${sql}`).join(''),
     values: parts.flatMap(([, ...values]) => values),
@@ -144,6 +163,7 @@ function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly val
 }
 
 export class Audit {
+  readonly znodes: AuditZnodes;
   private sincePrune = 0;
   /** Positions that the disk did not accept. Without them, a target would get the same lines again and again. */
   private readonly unstoredSent = new Map<string, number>();
@@ -156,44 +176,60 @@ export class Audit {
     private readonly safeNow: () => number = () => Infinity,
     /** Later lines come from a clock that was ahead. */
     private readonly futureFrom: () => number = () => Number.MAX_SAFE_INTEGER,
-  ) {}
+  ) {
+    this.znodes = new AuditZnodes(db, bounds.znodeBytes);
+  }
 
-  note(entry: AuditEntry): AuditLine {
-    const { from, details, ...rest } = entry;
-    const insert = this.db.prepare(
-      `INSERT INTO audit (seq, at, who, origin, act, cluster, path, reason, result, details, hash)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    );
+  note(entry: NewAuditEntry): AuditLine {
+    const { from, details, job, ...rest } = entry;
+    const fields = { ...rest, origin: from, details: details === null ? null : JSON.stringify(details) };
     // The command line also appends, so hold the write lock from reading the last line until the insert.
     const row = this.db
       .transaction((): Row => {
-        const last = this.last();
-        const bare = {
-          ...rest,
-          seq: last.seq + 1,
-          origin: from,
-          details: details === null ? null : JSON.stringify(details),
-        };
-        const hash = hashOfRow(last.hash, bare);
-        insert.run(
-          bare.seq,
-          bare.at,
-          bare.who,
-          bare.origin,
-          bare.act,
-          bare.cluster,
-          bare.path,
-          bare.reason,
-          bare.result,
-          bare.details,
-          hash,
-        );
-        return { ...bare, hash };
+        this.reportRunsBefore(entry);
+        return this.append(fields, job);
       })
       .immediate() as Row;
     this.sincePrune += 1;
     if (this.sincePrune >= pruneEvery) tryWrite(() => this.prune(Math.min(entry.at, this.safeNow())));
     return lineOf(row);
+  }
+
+  noteWritten(written: WrittenZnodes): void {
+    this.db.transaction(() => this.znodes.add(written)).immediate();
+  }
+
+  private append(fields: Omit<Row, 'seq' | 'hash'>, job: string | undefined): Row {
+    const { at, who, origin, act, cluster, path, reason, result, details } = fields;
+    const last = this.last();
+    const seq = last.seq + 1;
+    const znodes =
+      job === undefined || cluster === null
+        ? null
+        : this.znodes.seal({ job, cluster }, seq, result !== 'started');
+    const row = { ...fields, seq, znodes };
+    const hash = hashOfRow(last.hash, row);
+    this.db
+      .prepare(
+        `INSERT INTO audit (seq, at, who, origin, act, cluster, path, reason, result, details, znodes, hash)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      )
+      .run(seq, at, who, origin, act, cluster, path, reason, result, details, znodes, hash);
+    return { ...row, hash };
+  }
+
+  /**
+   * The last line that has a znode must be that of its last change. So a job that has not ended gets another line before
+   * a change of one of its znodes, and before any run begins.
+   */
+  private reportRunsBefore({ at, cluster, path, result, details, job }: NewAuditEntry): void {
+    const isChange = job === undefined ? details?.['change'] !== undefined : result === 'started';
+    if (!isChange || cluster === null || path === null) return;
+    for (const run of this.znodes.runsIn(cluster)) {
+      if (!this.znodes.hasOpen(run, job === undefined ? path : null)) continue;
+      const start = this.db.prepare<Row>('SELECT * FROM audit WHERE seq = ?').get(run.seq);
+      if (start !== undefined) this.append({ ...start, at }, run.job);
+    }
   }
 
   private last(): ChainLink {
@@ -234,6 +270,7 @@ export class Audit {
         if (row === undefined) return;
         this.db.prepare('UPDATE auditDropped SET seq = ?, hash = ?').run(row.seq, row.hash);
         this.db.prepare('DELETE FROM audit WHERE seq <= ?').run(row.seq);
+        this.znodes.prune(row.seq);
       })
       .immediate();
   }
@@ -250,13 +287,26 @@ export class Audit {
     return rows.find((row) => row.hash.slice(0, hashPartLength) === hash)?.seq ?? null;
   }
 
-  /** Returns the matching lines in (`after`, `upTo`], oldest first. */
+  /** Returns the lines in (`after`, `upTo`] whose own fields match, oldest first. */
   between(after: number, upTo: number, filter: AuditFilter): AuditLine[] {
-    const { sql, values } = conditionsOf(filter);
-    const rows = this.db
+    return this.rowsBetween(after, upTo, filter, false).map(lineOf);
+  }
+
+  /** Like `between`, but leaves `path` and `text` to the caller for the lines with `details.items`. */
+  candidatesBetween(after: number, upTo: number, filter: AuditFilter): AuditCandidate[] {
+    const { evictedUpTo } = this.znodes;
+    return this.rowsBetween(after, upTo, filter, true).map((row) => ({
+      line: lineOf(row),
+      seq: row.seq,
+      hasAllZnodes: row.znodes !== null && row.seq > evictedUpTo,
+    }));
+  }
+
+  private rowsBetween(after: number, upTo: number, filter: AuditFilter, anyJob: boolean): Row[] {
+    const { sql, values } = conditionsOf(filter, anyJob);
+    return this.db
       .prepare<Row>(`SELECT * FROM audit WHERE seq > ? AND seq <= ?${sql} ORDER BY seq`)
       .all(after, upTo, ...values);
-    return rows.map(lineOf);
   }
 
   /** Returns the last sequence number forwarded to a target. A new target starts with the next line. */
@@ -279,6 +329,7 @@ export class Audit {
   /** Verifies the hash chain. `known` lists ids that were recorded elsewhere, such as in syslog, and must exist. */
   check(known: readonly string[] = []): AuditCheck {
     const dropped = this.dropped();
+    const { evictedUpTo } = this.znodes;
     const missing = new Set(known);
     let before = dropped;
     let first: string | null = null;
@@ -293,7 +344,9 @@ export class Audit {
       const previous: string = last ?? 'the beginning';
       if (row.seq !== before.seq + 1)
         return result(`${row.seq - before.seq - 1} lines are missing after ${previous}`);
-      if (hashOfRow(before.hash, row) !== row.hash)
+      const hasOtherZnodes =
+        row.znodes !== null && row.seq > evictedUpTo && this.znodes.digestOf(row.seq) !== row.znodes;
+      if (hasOtherZnodes || hashOfRow(before.hash, row) !== row.hash)
         return result(`The line after ${previous} was changed: ${new Date(row.at).toISOString()} ${row.act}`);
       before = row;
       last = idOf(row);

@@ -42,6 +42,18 @@ export const accountMigrations: readonly string[] = [
    INSERT OR REPLACE INTO externalUsers
      SELECT way, name, json_extract(facts, iif(way = 'ldap', '$.dn', '$.subject')), groups FROM logins
      WHERE way <> 'password' AND ended IS NULL AND json_valid(facts) ORDER BY began;`,
+  // The znodes that jobs wrote. `audit.znodes` is the digest of a line's blocks.
+  `ALTER TABLE audit ADD COLUMN znodes TEXT;
+   ALTER TABLE auditDropped ADD COLUMN znodesSeq INTEGER NOT NULL DEFAULT 0;
+   CREATE TABLE auditZnodes (
+     position INTEGER PRIMARY KEY, seq INTEGER NOT NULL, openJob TEXT, cluster TEXT NOT NULL, root TEXT NOT NULL,
+     count INTEGER NOT NULL, paths BLOB NOT NULL
+   );
+   CREATE INDEX auditZnodesByLine ON auditZnodes (seq);
+   CREATE INDEX auditZnodesOpen ON auditZnodes (openJob) WHERE openJob IS NOT NULL;
+   CREATE TABLE auditRuns (
+     cluster TEXT NOT NULL, job TEXT NOT NULL, seq INTEGER NOT NULL, PRIMARY KEY (cluster, job)
+   ) WITHOUT ROWID;`,
 ];
 
 export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');
@@ -50,6 +62,6 @@ export function openAccounts(dataDir: string): Db {
   return openOrWait(accountsFile(dataDir), {
     migrations: accountMigrations,
     setUp: disableAutoCheckpoints,
-    largeTables: ['audit'],
+    largeTables: ['audit', 'auditZnodes'],
   });
 }

@@ -38,6 +38,7 @@ export const audit = {
     result: 'Result',
     reason: 'Reason',
     more: 'Details',
+    znodes: 'Znodes written',
   },
   recorded: 'Show the stored entry',
   entry: 'audit log entry',
@@ -52,6 +53,9 @@ export const audit = {
   changes: '{items, plural, one {# change} other {# changes}}',
   items: '{items, plural, one {# znode} other {# znodes}}',
   requestedBy: 'requested by {name}',
+  approvedBy: 'approved by {name}',
+  moreZnodes: '{count, plural, one {# more is} other {# more are}} in the download.',
+  znodesNotRecorded: 'its znodes were not recorded',
   plan: 'Show job',
   share: '{done, number} of {total, number}',
   results: {

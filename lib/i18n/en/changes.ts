@@ -128,7 +128,27 @@ export const changes = {
   noMatch: 'No changes match the filters',
   noRecentMatch: 'No recent changes match the filters',
   showAll: 'Show all changes',
-  empty: 'No changes yet',
+  export: {
+    incomplete: 'The file may be incomplete',
+    failed: 'Could not export the changes',
+    omissions: {
+      notRecorded: 'Changes by other clients were not recorded.',
+      uncertain: 'The recorded history may lack some of these changes.',
+      dropped: 'The oldest changes have been removed from the history.',
+      jobZnodes: 'The history no longer has the znodes of some jobs. The audit log lists them.',
+      events: 'The page has dropped its oldest watch events.',
+    },
+  },
+  nothing: {
+    notRecorded: 'Not recorded',
+    noRecorder:
+      'Changes by other clients are not recorded. To record them, start the recorder on the Changes page.',
+    notCovered: 'Some changes may not have been recorded. The Changes page shows the state of the recorder.',
+    since: 'No changes since {time}',
+    inPeriod: 'No changes in this period',
+    earlier: 'Changes before {time} may not have been recorded.',
+    acls: 'Watches do not record changes of ACLs.',
+  },
   emptyRecorded: 'Changes by any client appear here as they happen.',
   emptyWatched:
     'Changes made in this console are kept here. Changes by other clients appear while this page is open.',
@@ -150,9 +170,5 @@ export const changes = {
   },
   recent: {
     title: 'Recent changes',
-    empty: 'No changes yet',
-    emptyPeriod: 'No changes in this period',
-    notRecorded:
-      'Changes by other clients are not recorded. To start the recorder or see its state, open the Changes page.',
   },
 } as const;

@@ -35,6 +35,7 @@ export const audit = {
     from: '地址',
     cluster: '集群',
     path: '路径',
+    znodes: '写入的节点',
     result: '结果',
     reason: '原因',
     more: '详情',
@@ -52,6 +53,9 @@ export const audit = {
   changes: '{items, plural, other {# 条变更}}',
   items: '{items, plural, other {# 个节点}}',
   requestedBy: '由 {name} 申请',
+  approvedBy: '由 {name} 批准',
+  moreZnodes: '{count, plural, other {其余 # 个节点}}见下载文件。',
+  znodesNotRecorded: '未记录写入了哪些节点',
   plan: '查看任务',
   share: '{done, number} / {total, number}',
   results: {

@@ -123,7 +123,26 @@ export const changes: Translation<typeof source> = {
   noMatch: '没有符合筛选条件的变更',
   noRecentMatch: '最近的变更中没有符合筛选条件的',
   showAll: '显示全部变更',
-  empty: '暂无变更',
+  export: {
+    incomplete: '文件可能不完整',
+    failed: '无法导出变更',
+    omissions: {
+      notRecorded: '未记录其他客户端的变更。',
+      uncertain: '变更记录中可能缺少部分变更。',
+      dropped: '最早的变更已从历史中清除。',
+      jobZnodes: '历史中已没有部分任务的节点明细，可在审计日志中查看。',
+      events: '本页已丢弃最早的监听事件。',
+    },
+  },
+  nothing: {
+    notRecorded: '未记录',
+    noRecorder: '未记录其他客户端的变更。如需记录，请在“变更”页开启变更记录。',
+    notCovered: '部分变更可能未被记录。可在“变更”页查看记录器状态。',
+    since: '{time} 以来没有变更',
+    inPeriod: '该时段没有变更',
+    earlier: '{time} 之前的变更可能未被记录。',
+    acls: '监听不会记录 ACL 变更。',
+  },
   emptyRecorded: '所有客户端的变更都会实时显示在这里。',
   emptyWatched: '在本控制台做的变更会保存在这里。其他客户端的变更在本页打开期间显示。',
   emptyUnwatched: '在本控制台做的变更会保存在这里。要查看其他客户端的变更，请按路径筛选，或监听整棵树。',
@@ -143,8 +162,5 @@ export const changes: Translation<typeof source> = {
   },
   recent: {
     title: '最近变更',
-    empty: '暂无变更',
-    emptyPeriod: '该时段没有变更',
-    notRecorded: '未记录其他客户端的变更。可在“变更”页开启变更记录，或查看记录器状态。',
   },
 };

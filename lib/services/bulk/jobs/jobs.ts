@@ -18,7 +18,7 @@ import { AccessCheck } from './checks/access-check';
 import { abandonJob, withoutDeadline } from './lifecycle/abandon';
 import { checkPlanAccess, requireUnmaskingAllowed, type PlanAccess } from './checks/plan-access';
 import { discard, saveJob } from './lifecycle/job-end';
-import { openHead } from './store/job-head';
+import { beginRun } from './store/job-head';
 import type { JobRecord } from './store/job-store';
 import { jobErrorOf, work } from './lifecycle/job-work';
 import { pairsOf } from './store/job-pairs';
@@ -291,7 +291,7 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor, access: P
   const active = admitJob();
   requireNoOppositeMove(job);
   // After an approval, the request is the approver's and the work is the requester's.
-  const head = job.head ?? asActor(actor, () => openHead(store, job, actor));
+  const head = asActor(actor, () => beginRun(store, job, actor));
   // A resumed job keeps the count of an earlier run that has no such values left.
   const facts = { ...job.facts, ...((job.head === null || access?.seqs.size) && access?.unmasked) };
   const running: JobRecord = { ...withoutDeadline(job), facts, state: 'running', actor, head, error: null };

@@ -1,5 +1,6 @@
 import 'server-only';
-import type { AuditEntry } from '@/lib/access/accounts/audit';
+import type { AuditEntry, NewAuditEntry } from '@/lib/access/accounts/audit';
+import type { WrittenZnodes } from '@/lib/access/accounts/audit-znodes';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
@@ -13,10 +14,12 @@ import { forwardLines } from './forward';
  * gets each of them too. The audit log counts those that did not fit into memory.
  */
 
+export type AuditRecord = NewAuditEntry | WrittenZnodes;
+
 const heldMax = 20_000;
 
 const held = singleton('heldAuditLines', () => {
-  const own = { lines: [] as AuditEntry[], lost: 0 };
+  const own = { lines: [] as AuditRecord[], lost: 0 };
   onStop('work', () => {
     if (own.lines.length === 0 || tryWrite(storeHeld)) return held.drop();
     const lines = own.lines.length + own.lost;
@@ -46,25 +49,32 @@ export function consoleAuditLine(
   };
 }
 
+function store(entry: AuditRecord): void {
+  const { audit } = accounts();
+  if ('paths' in entry) audit.noteWritten(entry);
+  else audit.note(entry);
+}
+
+export const actOf = (entry: AuditRecord): string => ('act' in entry ? entry.act : 'jobs');
+
 function storeHeld(): void {
   const own = held();
-  const { audit } = accounts();
-  for (; own.lines.length > 0; own.lines.shift()) audit.note(own.lines[0]!);
-  if (own.lost > 0) audit.note(consoleAuditLine('diskFull', 'failed', { lostLines: own.lost }));
+  for (; own.lines.length > 0; own.lines.shift()) store(own.lines[0]!);
+  if (own.lost > 0) store(consoleAuditLine('diskFull', 'failed', { lostLines: own.lost }));
   own.lost = 0;
   forwardLines();
 }
 
-export function storeOrHold(entry: AuditEntry): void {
+export function storeOrHold(entry: AuditRecord): void {
   const own = held();
-  if (heldAuditLines() === 0 && tryWrite(() => accounts().audit.note(entry))) return forwardLines();
+  if (heldAuditLines() === 0 && tryWrite(() => store(entry))) return forwardLines();
   if (own.lines.length < heldMax && own.lost === 0) own.lines.push(entry);
   else own.lost += 1;
   catchUpLater('auditLines', storeHeld);
   checkDisk();
   if (heldAuditLines() > 0)
     consoleHost().log.error(
-      { event: 'auditFailed', act: entry.act, entry },
+      { event: 'auditFailed', act: actOf(entry), entry },
       'an audit log line waits for room on the disk',
     );
 }

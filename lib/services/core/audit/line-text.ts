@@ -23,14 +23,34 @@ export const csvHead = csvLine([
   'id',
 ]);
 
+/** A spreadsheet cuts a cell at 32,767 characters. */
+const cellLengthMax = 30_000;
+
+/** Splits the znodes of a large job into parts that fit into a cell. */
+function partsOf(znodes: readonly string[]): string[][] {
+  const parts: string[][] = [];
+  let length = Infinity;
+  for (const path of znodes) {
+    const added = JSON.stringify(path).length + 1;
+    if (length + added > cellLengthMax) {
+      parts.push([]);
+      length = 0;
+    }
+    parts.at(-1)!.push(path);
+    length += added;
+  }
+  return parts;
+}
+
+/** The line of a large job takes several rows, which differ only in `details.znodes`. */
 export function csvOf(line: AuditLine): string {
-  const { details, ...view } = viewOf(line);
-  const { at, who, from, act, cluster, path, reason, result, id } = view;
-  const facts = details === null ? '' : JSON.stringify(details);
-  return csvLine([
-    at,
-    ...[who, from, act, cluster, path, reason, result].map((cell) => cell ?? ''),
-    facts,
-    id,
-  ]);
+  const { at, who, from, act, cluster, path, reason, result, details, id } = viewOf(line);
+  const cells = [who, from, act, cluster, path, reason, result].map((cell) => cell ?? '');
+  const rowOf = (facts: object | null): string =>
+    csvLine([at, ...cells, facts === null ? '' : JSON.stringify(facts), id]);
+  const znodes = details?.['znodes'];
+  if (!Array.isArray(znodes)) return rowOf(details);
+  return partsOf(znodes)
+    .map((part) => rowOf({ ...details, znodes: part }))
+    .join('');
 }

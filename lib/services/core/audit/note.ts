@@ -1,12 +1,12 @@
 import 'server-only';
-import type { AuditEntry, AuditResult } from '@/lib/access/accounts/audit';
+import type { AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
 import { currentAuditContext } from './context';
-import { storeOrHold } from './held-lines';
+import { actOf, storeOrHold, type AuditRecord } from './held-lines';
 import { reportedWrite } from '../periodic/write-tasks';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */
@@ -22,6 +22,8 @@ export interface AuditEvent {
   readonly details?: Readonly<Record<string, unknown>>;
   /** The author, if it is not the current caller. */
   readonly by?: Author;
+  /** See `NewAuditEntry.job`. */
+  readonly job?: string;
 }
 
 /** Returns the actor's name as written in roles, such as `user:ann`. */
@@ -39,12 +41,12 @@ function tokenOf({ person }: Actor): { readonly token?: string } {
 }
 
 /** A failure is reported and does not fail the request. */
-export function writeAuditLine(entry: AuditEntry): void {
+export function writeAuditLine(entry: AuditRecord): void {
   try {
     reportedWrite('audit', () => storeOrHold(entry));
   } catch (error) {
     consoleHost().log.error(
-      { event: 'auditFailed', act: entry.act, err: error },
+      { event: 'auditFailed', act: actOf(entry), err: error },
       'an audit log line could not be stored',
     );
   }
@@ -66,5 +68,6 @@ export function recordAuditEvent(auditEvent: AuditEvent, actor: Actor = currentA
     path: paths.length === 0 ? null : commonAncestorOf(paths),
     reason: by.reason,
     details: Object.keys(facts).length === 0 ? null : facts,
+    job: auditEvent.job,
   });
 }

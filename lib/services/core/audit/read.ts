@@ -2,43 +2,21 @@ import 'server-only';
 import type { AuditLine } from '@/lib/access/accounts/audit';
 import type { AuditQuery } from '@/lib/api/audit';
 import { ApiError } from '@/lib/api/errors';
-import { consoleHost } from '@/lib/config/host';
-import { listedClusters } from '@/lib/config/listed-clusters';
 import { accounts } from '../access/accounts';
-import { currentPermissions } from '../access/decide';
+import { shownJobLine } from './job-lines';
+import type { AuditVisibility } from './visibility';
 
-/** Reads the audit log, filtered to the clusters and znodes on which the caller has the `audit` permission. */
+/** Reads the lines of the audit log that match a query and that the caller may see. */
 
 /** The number of lines scanned before yielding to the event loop. */
 const windowLines = 1_000;
 
-export type AuditLinePredicate = (line: AuditLine) => boolean;
-
-export function auditVisibility(): AuditLinePredicate {
-  const permissionsByCluster = new Map(
-    listedClusters(consoleHost().settings).map(({ id }) => [id, currentPermissions(id)]),
-  );
-  const all = [...permissionsByCluster.values()];
-  if (!all.some((permissions) => permissions.has('audit')))
-    throw new ApiError('FORBIDDEN', `You don't have the "audit" permission.`, { right: 'audit' });
-  const seesAll = all.every((permissions) => permissions.hasAll('audit'));
-  return ({ cluster, path, details }) => {
-    const permissions = cluster === null ? undefined : permissionsByCluster.get(cluster);
-    if (seesAll || permissions === undefined) return seesAll;
-    // A check that compares with another subtree names that one too.
-    const { otherCluster, otherPath } = details ?? {};
-    if (
-      typeof otherCluster === 'string' &&
-      !permissionsByCluster.get(otherCluster)?.below('audit', String(otherPath))
-    )
-      return false;
-    if (path === null) return permissions.hasAll('audit');
-    // A job's count of changed znodes reveals something about the whole subtree.
-    return details?.items === undefined ? permissions.at('audit', path) : permissions.below('audit', path);
-  };
+export interface AuditLinePage {
+  /** Oldest first. */
+  readonly lines: AuditLine[];
+  /** The side on which further lines match. */
+  readonly more: 'before' | 'after' | null;
 }
-
-const yieldLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function sequenceOf(id: string | undefined): number | null {
   if (id === undefined) return null;
@@ -51,47 +29,58 @@ function sequenceOf(id: string | undefined): number | null {
   return seq;
 }
 
-/** Yields the oldest line first. An unknown line id throws immediately, before a download begins. */
-export function auditLines(query: AuditQuery, isVisible: AuditLinePredicate): AsyncGenerator<AuditLine> {
-  for (const id of [query.after, query.before]) sequenceOf(id);
-  return linesOf(query, isVisible);
+/** Returns the sequence numbers to scan as (exclusive start, inclusive end). */
+function rangeOf({ after, before }: AuditQuery): readonly [number, number] {
+  const [dropped, last] = accounts().audit.range();
+  return [Math.max(sequenceOf(after) ?? 0, dropped), Math.min((sequenceOf(before) ?? last + 1) - 1, last)];
 }
 
-async function* linesOf(query: AuditQuery, isVisible: AuditLinePredicate): AsyncGenerator<AuditLine> {
+async function* linesOf(
+  query: AuditQuery,
+  visibility: AuditVisibility,
+  [start, end]: readonly [number, number],
+  isNewestFirst: boolean,
+): AsyncGenerator<AuditLine> {
   const { audit } = accounts();
-  const [dropped, last] = audit.range();
-  const start = Math.max(sequenceOf(query.after) ?? 0, dropped);
-  const end = Math.min((sequenceOf(query.before) ?? last + 1) - 1, last);
-  const limit = query.limit === 'all' ? Infinity : query.limit;
-  const window = (after: number, upTo: number) => audit.between(after, upTo, query).filter(isVisible);
-  if (query.after === undefined && limit !== Infinity) {
-    yield* await newest(window, start, end, limit);
-    return;
-  }
-  let count = 0;
-  for (let at = start; at < end; at += windowLines) {
-    for (const line of window(at, Math.min(at + windowLines, end))) {
-      if (count === limit) return;
-      count += 1;
-      yield line;
+  for (let done = 0; done < end - start; done += windowLines) {
+    const found = isNewestFirst
+      ? audit.candidatesBetween(Math.max(end - done - windowLines, start), end - done, query).reverse()
+      : audit.candidatesBetween(start + done, Math.min(start + done + windowLines, end), query);
+    for (const candidate of found) {
+      const { line } = candidate;
+      const isJob = line.details?.['items'] !== undefined;
+      const shown = isJob ? await shownJobLine(candidate, query, visibility) : visibility.sees(line) && line;
+      if (shown) yield shown;
     }
-    await yieldLoop();
+    await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
-async function newest(
-  window: (after: number, upTo: number) => AuditLine[],
-  start: number,
-  end: number,
-  limit: number,
-): Promise<AuditLine[]> {
-  const windows: AuditLine[][] = [];
-  let count = 0;
-  for (let at = end; at > start && count < limit; at -= windowLines) {
-    const found = window(Math.max(at - windowLines, start), at);
-    windows.unshift(found);
-    count += found.length;
-    await yieldLoop();
+/** Yields the oldest line first. An unknown line id throws immediately, before a download begins. */
+export const allAuditLines = (query: AuditQuery, visibility: AuditVisibility): AsyncGenerator<AuditLine> =>
+  linesOf(query, visibility, rangeOf(query), false);
+
+/** Returns the newest lines, or those that follow `after`. */
+export async function auditLinePage(query: AuditQuery, visibility: AuditVisibility): Promise<AuditLinePage> {
+  const side = query.after === undefined ? 'before' : 'after';
+  const lines: AuditLine[] = [];
+  let more: AuditLinePage['more'] = null;
+  for await (const line of linesOf(query, visibility, rangeOf(query), side === 'before')) {
+    if (lines.length === query.limit) {
+      more = side;
+      break;
+    }
+    lines.push(line);
   }
-  return windows.flat().slice(-limit);
+  return { lines: side === 'before' ? lines.reverse() : lines, more };
+}
+
+/** A saved page has no headers, so the line at its open end says that it is not everything. */
+export function withIncompleteNote({ lines, more }: AuditLinePage): AuditLine[] {
+  if (more === null) return lines;
+  const at = more === 'before' ? 0 : -1;
+  const line = lines.at(at)!;
+  const missing = more === 'before' ? 'Older' : 'Newer';
+  const incomplete = `${missing} entries are missing from this list. Pass ${more}=${line.id}, or limit=all.`;
+  return lines.with(at, { ...line, details: { incomplete, ...line.details } });
 }

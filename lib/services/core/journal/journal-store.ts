@@ -68,11 +68,11 @@ export interface JournalBounds {
   readonly jobBytes?: number;
 }
 
-/** The event for a listed change that has ended, or a job that has started. */
+/** The event for a listed change that has ended. Jobs have none, because they audit each of their runs. */
 export type JournalEvent = Pick<
   ChangeRow,
-  'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'message' | 'items' | 'undoes'
-> & { readonly cluster: string; readonly isStart: boolean; readonly restoredTo: number | null };
+  'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
+> & { readonly cluster: string };
 
 interface Size {
   bytes: number;
@@ -85,6 +85,9 @@ const pruneTo = 0.95;
 export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
   c.items, c.undoes, c.copy, c.restoredTo,
   (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
+
+/** Somebody else may resume a job, so its entries can have several authors. */
+export const jobAndAuthor = ({ job, name }: ChangeRow): string => `${job} ${name ?? ''}`;
 
 export class JournalStore {
   /** The listed entries: single changes and job summaries. */
@@ -124,9 +127,6 @@ export class JournalStore {
     const ids = changes.map(({ at }) => (this.lastId = nextChangeId(this.lastId, at, 'console')));
     this.write(() => this.writer.insert(ids, changes));
     this.prune();
-    changes.forEach((change, index) => {
-      if (change.isJobHead === true && change.kind !== 'createPath') this.emitEvent(ids[index]!, true);
-    });
     return ids;
   }
 
@@ -140,14 +140,14 @@ export class JournalStore {
     this.lastId = present.get(limit)!.last;
   }
 
-  private emitEvent(id: number, isStart: boolean): void {
+  private emitEvent(id: number): void {
     const row = this.db
-      .prepare<Omit<JournalEvent, 'isStart'>>(
-        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, message, items, undoes, restoredTo
-         FROM changes WHERE id = ?`,
+      .prepare<JournalEvent>(
+        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes
+         FROM changes WHERE id = ? AND (job IS NULL OR kind = 'createPath')`,
       )
       .get(id);
-    if (row !== undefined) this.onEvent({ ...withClusterId(this.db, row), isStart });
+    if (row !== undefined) this.onEvent(withClusterId(this.db, row));
   }
 
   settle(id: number, settlement: Settlement): void {
@@ -158,7 +158,7 @@ export class JournalStore {
   settleAll(settled: readonly Settled[]): void {
     if (settled.length === 0) return;
     for (const { id, head } of this.write(() => this.writer.settle(settled)))
-      if (head === 1) this.emitEvent(id, false);
+      if (head === 1) this.emitEvent(id);
   }
 
   settleApplied(transactions: readonly AppliedEntries[]): void {
@@ -196,22 +196,37 @@ export class JournalStore {
 
   /**
    * Newest first. The work is bounded, so a page may be short or empty although more follow. `next` is the `before` of
-   * the following page, or null at the end.
+   * the following page, or null at the end. With `itemsExcept`, it lists the per-znode entries of all jobs, apart from
+   * those whose `jobAndAuthor` is given.
    */
-  list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; next: number | null } {
+  list(
+    cluster: string,
+    query: ChangesQuery,
+    itemsExcept?: readonly string[],
+  ): { changes: ChangeRow[]; next: number | null } {
     const { path = null, below, job = null, limit, before = Number.MAX_SAFE_INTEGER } = query;
     const key = journalKey(this.db, cluster);
-    const { ids, next } = candidatesOf(this.db, key, query);
-    const head = job !== null ? 0 : path === null || below === '1' ? 1 : null;
+    const { ids, next } = candidatesOf(this.db, key, query, itemsExcept === undefined ? 1 : 0);
+    const head = job !== null || itemsExcept !== undefined ? 0 : path === null || below === '1' ? 1 : null;
     // Unlike LIKE, a range treats no character as a wildcard.
     const rows = this.db
       .prepare<StoredRow>(
         `SELECT ${columns} FROM changes c NOT INDEXED WHERE c.id IN (SELECT value FROM json_each(?1))
            AND c.cluster = ?2 AND +c.id < ?3 AND (?4 IS NULL OR c.job = ?4) AND (?5 IS NULL OR c.head = ?5)
            AND (?6 IS NULL OR c.path = ?6 OR (c.path >= ?6 || '/' AND c.path < ?6 || '0'))
+           AND (c.job IS NULL OR c.job || ' ' || coalesce(c.name, '') NOT IN (SELECT value FROM json_each(?8)))
          ORDER BY c.id DESC LIMIT ?7`,
       )
-      .all([ids, key, before, job, head, path === '/' ? null : path, limit + 1]);
+      .all([
+        ids,
+        key,
+        before,
+        job,
+        head,
+        path === '/' ? null : path,
+        limit + 1,
+        JSON.stringify(itemsExcept ?? []),
+      ]);
     const changes = rows.slice(0, limit).map(rowOf);
     return { changes, next: rows.length > limit ? changes.at(-1)!.id : next };
   }

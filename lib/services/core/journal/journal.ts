@@ -11,7 +11,6 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { futureFrom } from '@/lib/config/retention-clock';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { plannedIfPartial } from './job-progress';
 import { LostReplyError } from './outcome';
 import { journalDatabase } from '../databases/journal-database';
 import { currentActor } from '../access/actor';
@@ -41,24 +40,21 @@ export const journalSize = () => ({
 });
 
 /** The audit log line refers to the history entry, which has the state before and after. */
-function noteChange({ isStart, cluster, path, kind, outcome, ...change }: JournalEvent): void {
-  const { id, code, items, undoes, restoredTo, name, address, reason } = change;
+function noteChange({ cluster, path, kind, outcome, ...change }: JournalEvent): void {
+  const { id, code, items, undoes, name, address, reason } = change;
   const isZnode = path.startsWith('/');
-  const planned = plannedIfPartial({ outcome, ...change });
   recordAuditEvent({
     act: kind,
     cluster,
     paths: isZnode ? [path] : [],
-    result: isStart ? 'started' : planned === undefined ? outcome : 'partial',
+    result: outcome,
     by: { name, address, reason },
     details: {
       change: id,
       ...(!isZnode && { command: path }),
       ...(code !== null && { code }),
       ...(items !== null && { items }),
-      ...(planned !== undefined && { planned }),
       ...(undoes !== null && { undoes }),
-      ...(restoredTo !== null && { restoredTo }),
     },
   });
 }

@@ -28,7 +28,7 @@ function select(db: Db, from: string, values: readonly (string | number)[]): Can
 
 const newest = 'AND id < ? ORDER BY id DESC';
 
-export function candidatesOf(db: Db, cluster: string, query: ChangesQuery): Candidates {
+export function candidatesOf(db: Db, cluster: string, query: ChangesQuery, head: 0 | 1): Candidates {
   const { path, below, job, before = Number.MAX_SAFE_INTEGER } = query;
   if (path !== undefined && below === '0')
     return select(db, `changes WHERE cluster = ? AND path = ? ${newest}`, [cluster, path, before]);
@@ -41,6 +41,6 @@ export function candidatesOf(db: Db, cluster: string, query: ChangesQuery): Cand
     if (subtree.next === null) return subtree;
   }
   return job === undefined
-    ? select(db, `changes WHERE cluster = ? AND head = 1 ${newest}`, [cluster, before])
+    ? select(db, `changes WHERE cluster = ? AND head = ? ${newest}`, [cluster, head, before])
     : select(db, `changes WHERE head = 0 AND job = ? ${newest}`, [job, before]);
 }

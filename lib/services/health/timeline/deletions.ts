@@ -88,7 +88,7 @@ export async function deletionsIn(
   const newest = Math.floor(Math.min(to, now) / windowMs) * windowMs;
   for (let start = newest; start + windowMs > Math.max(from, sinceMs); start -= windowMs) {
     for (const { root, count } of await subtreesIn(cluster, start, now)) {
-      const row = others.rowOf(root);
+      const row = others.rowOf(root)?.row ?? null;
       // The count would reveal hidden descendants.
       if (row === null || !permissions.below('read', row.path)) continue;
       const { id, at, path, undoneBy, session = null, client = null } = row;

@@ -24,6 +24,7 @@ import type { ChangeSearch } from './change-search';
 import { completenessOf, type Completeness } from './completeness';
 import { merged, type MergeStep } from './merge';
 import { OwnRows } from './own-rows';
+import { recordedPeriodOf } from './recorded-period';
 import { withUndoAndJob } from './undone';
 import { inZxidOrder } from './zxid-order';
 
@@ -71,10 +72,14 @@ async function* recorded(
         if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return;
         continue;
       }
-      const row = isHiddenChange(cluster, query, change) ? null : own.rowOf(change);
-      // The id of a miss lets a slow search stop within a block.
-      if (row !== null && sees(row.path))
-        yield search === null || (await search.findsRecorded(row, change)) ? row : row.id;
+      const found = isHiddenChange(cluster, query, change) ? null : own.rowOf(change);
+      if (found !== null && sees(found.row.path)) {
+        const { row, item } = found;
+        const isMatch = search === null || (await search.findsRecorded(row, change));
+        const isListed = isMatch && item !== undefined && (await search?.findsOwn(own.withTransaction(item)));
+        // The id of a miss lets a slow search stop within a block.
+        yield isMatch && !isListed ? row : row.id;
+      }
       await slice.yieldIfDue();
     }
     yield batch.from;
@@ -108,24 +113,28 @@ async function* gaps(
   }
 }
 
+/** Yields the journal's listed entries, or its `items`: the changes of the jobs whose rows the list lacks. */
 async function* ownChanges(
   cluster: ClusterSettings,
   query: ChangesQuery,
   own: OwnRows,
   search: ChangeSearch | null,
+  part: 'listed' | 'items',
 ): Steps {
   const { from = 0, to, after = 0 } = query;
   const slice = new TimeSlice();
   let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
   for (;;) {
     await slice.yieldIfDue();
-    const page = journal().list(cluster.id, {
-      ...query,
-      before: before < Infinity ? before : undefined,
-      limit: journalPageRows,
-    });
+    const range = { before: before < Infinity ? before : undefined, limit: journalPageRows };
+    const page = journal().list(
+      cluster.id,
+      { ...query, ...range },
+      part === 'items' ? own.listedJobs : undefined,
+    );
     for (const row of page.changes) {
       if (row.id <= after) return;
+      if (part === 'items' && !own.hasItem(row)) continue;
       const seen = visibleChange(cluster.id, row);
       const full = seen === null ? null : own.withTransaction(seen);
       const isWanted = full !== null && own.has(full) && !isHiddenPath(query, full.path);
@@ -133,8 +142,7 @@ async function* ownChanges(
         yield search === null || (await search.findsOwn(full)) ? full : full.id;
       await slice.yieldIfDue();
     }
-    if (page.next === null || page.next <= after || (page.changes.at(-1)?.at ?? from) < from - slackMs)
-      return;
+    if (page.next === null || page.next <= Math.max(after, firstIdAt(from - slackMs))) return;
     before = page.next;
     yield before;
   }
@@ -146,11 +154,33 @@ export async function listAllChanges(
   search: ChangeSearch | null = null,
 ): Promise<ChangesResponse> {
   // The console never changes a snapshot, so its own changes would always be an empty list.
-  if (request.by === undefined && !isFrozen(cluster)) return listChanges(cluster, request);
+  if (request.by === undefined && !isFrozen(cluster)) {
+    const isNarrow = search !== null || (request.below === '1' && (request.path ?? '/') !== '/');
+    return isNarrow && request.job === undefined
+      ? fullPage(cluster, { ...request, by: 'console' }, search)
+      : listChanges(cluster, request);
+  }
   const page = await (request.job === undefined
     ? mergedChanges(cluster, request, search)
     : listChanges(cluster, request));
   return { ...page, changes: page.changes.map((row) => withUndoAndJob(cluster.id, row)) };
+}
+
+/** Without `by`, a caller continues from the last row, so only the last page may be short. */
+async function fullPage(
+  cluster: ClusterSettings,
+  query: ChangesQuery,
+  search: ChangeSearch | null,
+): Promise<ChangesResponse> {
+  const changes: ChangeRow[] = [];
+  for (let { before } = query; ;) {
+    const rest = { ...query, before, limit: query.limit + 1 - changes.length };
+    const { next = null, kept, durable, ...page } = await mergedChanges(cluster, rest, search);
+    changes.push(...page.changes);
+    const more = changes.length > query.limit;
+    if (more || next === null) return { changes: changes.slice(0, query.limit), more, kept, durable };
+    before = next;
+  }
 }
 
 async function mergedChanges(
@@ -161,7 +191,7 @@ async function mergedChanges(
   const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   const durable = journalIsDurable();
   if (request.path !== undefined && !shows(request.path))
-    return { changes: [], more: false, next: null, kept: null, durable };
+    return { changes: [], more: false, next: null, kept: null, durable, recordedPeriod: null };
   const isBehind = await lacksSnapshotHistory(cluster);
   const zxid = request.zxid === undefined ? undefined : formatZxid(parseZxid(request.zxid) ?? 0n);
   const query = { ...request, zxid };
@@ -173,7 +203,8 @@ async function mergedChanges(
   if (isBehind) doubts.push('behind');
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
-    ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own, search)]),
+    ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own, search, 'listed')]),
+    ...(query.by !== 'others' && own.listsItems ? [ownChanges(cluster, query, own, search, 'items')] : []),
     recorded(cluster, query, own, search, () => doubts.push('damaged')),
     ...(hasGaps ? [gaps(cluster, query, completeness)] : []),
   ];
@@ -182,6 +213,8 @@ async function mergedChanges(
   const { rows, next } = await merged(lists, query.limit, isLate);
   const kept = isWhole ? journalSize() : null;
   const isRecorded = query.by !== 'console' && recordedHistoryOf(cluster).exists;
+  const certainty = certaintyOf(doubts);
+  const isEmpty = rows.length === 0 && next === null && query.by !== 'console';
   const answer = {
     changes: inZxidOrder(rows),
     more: next !== null,
@@ -189,6 +222,7 @@ async function mergedChanges(
     kept,
     durable,
     ...(search && { search: search.progress(next) }),
+    ...(isEmpty && { recordedPeriod: await recordedPeriodOf(cluster, query, certainty) }),
   };
-  return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;
+  return isRecorded ? { ...answer, certainty } : answer;
 }

@@ -9,6 +9,7 @@ import type { ReadChange } from '@/lib/data/history/reader';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { journal } from '@/lib/services/core/journal/journal';
+import { jobAndAuthor } from '@/lib/services/core/journal/journal-store';
 import {
   ownChangesBetween,
   oldestRetainedChangeId,
@@ -18,6 +19,7 @@ import {
   type MatchedChange,
 } from '@/lib/services/core/journal/transaction-match';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { rowOf } from '../recorder/recorded-rows';
@@ -27,7 +29,7 @@ import { isOwnSession, isJournaledWrite } from '@/lib/services/core/databases/ow
 /**
  * Deduplicates the console's own changes, which are in both the journal and the recorded history. A single change or a
  * job is one row, with its author and reason. If a filter excludes a job but matches its changes, they are listed
- * individually.
+ * individually: from the journal, or from the recorded history if the journal has not kept them.
  */
 
 /** Allows for clock differences and queueing. */
@@ -93,15 +95,23 @@ export function authoredRow(cluster: ClusterSettings, change: ReadChange): Chang
   return withVisibleClient(cluster.id, { ...row, name, address, reason, job, undoes, undoneBy, recorded });
 }
 
+export interface RecordedRow {
+  readonly row: ChangeRow;
+  /** The journal's entry of the same change. A search lists it if it matches, but it may lack the values. */
+  readonly item?: ChangeRow;
+}
+
 export class OwnRows {
   private readonly sessions: ReadonlySet<string> | null;
-  /** For each job, whether the list has its row. */
+  /** For each job and author, whether the job's row in the list stands for their changes. */
   private readonly jobs = new Map<string, boolean>();
   private readonly oldest = oldestRetainedChangeId();
   /** The filter can exclude a job while it matches the job's changes. */
   private readonly isNarrow: boolean;
   /** The filter is for one znode, so the journal already lists the items of jobs. */
   private readonly isSinglePath: boolean;
+  /** Whether the list may need the entries of jobs whose rows it lacks. */
+  readonly listsItems: boolean;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -121,6 +131,11 @@ export class OwnRows {
       kinds !== undefined ||
       zxid !== undefined ||
       search !== null;
+    const isLimited =
+      this.sessions !== null ||
+      (query.from ?? query.to) !== undefined ||
+      !currentVisibility(cluster.id).isWhole;
+    this.listsItems = !this.isSinglePath && (this.isNarrow || isLimited);
   }
 
   has(row: ChangeRow): boolean {
@@ -160,14 +175,15 @@ export class OwnRows {
   }
 
   /** Returns the row of a recorded change, or null if it is filtered out or already listed from the journal. */
-  rowOf(change: ReadChange): ChangeRow | null {
+  rowOf(change: ReadChange): RecordedRow | null {
     const found = this.unfilteredRow(change);
-    const row = found && withVisibleClient(this.cluster.id, found);
+    if (found === null) return null;
+    const row = withVisibleClient(this.cluster.id, found.row);
     // A filter must not reveal a session that the user may not see.
-    return this.sessions !== null && (row?.session ?? null) === null ? null : row;
+    return this.sessions !== null && (row.session ?? null) === null ? null : { ...found, row };
   }
 
-  private unfilteredRow(change: ReadChange): ChangeRow | null {
+  private unfilteredRow(change: ReadChange): RecordedRow | null {
     const { cluster, query } = this;
     const row = rowOf(cluster, change);
     if (row === null) return null;
@@ -176,19 +192,23 @@ export class OwnRows {
     if (query.by === (isOwn ? 'others' : 'console')) return null;
     // The journal does not have ephemerals that were deleted when the console's session ended.
     if (!isOwn || change.kind === 'sessionEnd')
-      return { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) };
+      return { row: { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) } };
     const journaled = match ?? journalEntryOf(cluster, row);
     if (journaled === null) {
       const isInHistory =
         isJournaledWrite(cluster.id, change.session, change.zxid) && change.id > this.oldest;
-      return isInHistory && !this.isNarrow ? null : row;
+      return isInHistory && !this.isNarrow ? null : { row };
     }
     if (
       journaled.isHead ? this.isListed(journaled.row) : this.isSinglePath || this.isJobListed(journaled.row)
     )
       return null;
     const { name, address, reason, job, undoes, undoneBy } = journaled.row;
-    return { ...row, name, address, reason, job, undoes, undoneBy };
+    const authored = { ...row, name, address, reason, job, undoes, undoneBy };
+    const isListed =
+      !journaled.isHead && this.listsItems && this.hasItem(journaled.row) && this.has(journaled.row);
+    if (!isListed) return { row: authored };
+    return this.search === null ? null : { row: authored, item: journaled.row };
   }
 
   private isListed(row: ChangeRow): boolean {
@@ -202,14 +222,28 @@ export class OwnRows {
     return this.search.isInRow(this.withTransaction(visibleChange(this.cluster.id, job)!));
   }
 
-  private isJobListed({ job }: ChangeRow): boolean {
-    const id = job ?? '';
-    const known = this.jobs.get(id);
+  private isJobListed(item: ChangeRow): boolean {
+    const key = jobAndAuthor(item);
+    const known = this.jobs.get(key);
     if (known !== undefined) return known;
-    const head = journal().head(id)?.row ?? null;
-    const row = head && { ...head, ...journal().transactionOf(head.id) };
-    const isListed = row !== null && this.isListed(row) && this.isFound(row);
-    this.jobs.set(id, isListed);
+    const head = journal().head(item.job ?? '');
+    // A move between clusters has its row only in the destination.
+    const row =
+      head?.cluster === this.cluster.id ? { ...head.row, ...journal().transactionOf(head.row.id) } : null;
+    // The row names only the user who began the job.
+    const isOfOther = this.listsItems && row?.name !== item.name;
+    const isListed = row !== null && !isOfOther && this.isListed(row) && this.isFound(row);
+    this.jobs.set(key, isListed);
     return isListed;
+  }
+
+  /** Whether a job's entry for one znode needs a row of its own, if it matches the filter. */
+  hasItem(item: ChangeRow): boolean {
+    return !this.isJobListed(item) && item.outcome !== 'failed';
+  }
+
+  /** The values of `jobAndAuthor` that are known to need no rows of their own. */
+  get listedJobs(): string[] {
+    return [...this.jobs].flatMap(([key, isListed]) => (isListed ? key : []));
   }
 }

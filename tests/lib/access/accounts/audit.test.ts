@@ -110,3 +110,43 @@ test('prunes the oldest entries by age and count without breaking the chain', ()
   audit.note(entry());
   expect(audit.check()).toMatchObject({ lines: 1, fault: null });
 });
+
+function noteJob(audit: Audit, job: string, paths: readonly string[]): void {
+  audit.note({ ...entry({ result: 'started', details: { items: paths.length } }), job });
+  audit.noteWritten({ job, cluster: 'orders', paths });
+  audit.note({ ...entry({ details: { items: paths.length } }), job });
+}
+
+test.each([
+  'DELETE FROM auditZnodes',
+  'UPDATE auditZnodes SET seq = 1',
+  `UPDATE auditZnodes SET root = '/x'`,
+])('detects a change of the znodes of a job: %s', (sql) => {
+  const db = open();
+  const audit = new Audit(db, bounds);
+  noteJob(audit, 'j', ['/app/a', '/app/b']);
+  expect(audit.check().fault).toBeNull();
+  db.exec(sql);
+  expect(audit.check().fault).toContain('was changed');
+});
+
+test('prunes the znodes of a job with its line, but not those of a job that still runs', () => {
+  const audit = new Audit(open(), { ...bounds, lines: 1 });
+  noteJob(audit, 'over', ['/app/a']);
+  audit.note({ ...entry({ result: 'started' }), job: 'running' });
+  audit.noteWritten({ job: 'running', cluster: 'orders', paths: ['/app/b'] });
+  audit.note(entry());
+  audit.prune(2_000);
+  audit.note({ ...entry(), job: 'running' });
+  expect(audit.znodes.blocksOf(2)).toEqual([]);
+  expect(audit.znodes.blocksOf(5).map((block) => audit.znodes.pathsOf(block))).toEqual([['/app/b']]);
+  expect(audit.check().fault).toBeNull();
+});
+
+test('removes the oldest lists of znodes beyond their size limit, and knows which lines lack them', () => {
+  const audit = new Audit(open(), { ...bounds, znodeBytes: 200 });
+  for (const job of ['a', 'b', 'c']) noteJob(audit, job, [`/app/${job}`]);
+  const ends = audit.candidatesBetween(0, 6, { result: 'done' });
+  expect(ends.map(({ hasAllZnodes }) => hasAllZnodes)).toEqual([false, true, true]);
+  expect(audit.check().fault).toBeNull();
+});

@@ -187,7 +187,7 @@ export class CleanupWriter {
     if (items.length === 0) return;
     if (reads.some(mayBePlanned)) return this.forget(items);
     this.losses = 0;
-    this.journal.settle(items.map((item) => resultOf(item, 'stood')));
+    this.journal.settle(items.map((item) => ({ ...resultOf(item, 'stood'), wasSent: true })));
     this.settleDone(items);
   }
 

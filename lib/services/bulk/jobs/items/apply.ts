@@ -30,6 +30,8 @@ export interface AppliedItem {
   readonly how: 'sent' | 'stood' | 'gone' | 'not' | 'unknown' | 'unsent' | 'skipped';
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
+  /** Set on `stood` if it was the job's own write, whose reply was lost. */
+  readonly wasSent?: true;
   /** Identifies a sent item in the recorder's history. */
   readonly place?: JournaledWrite;
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
+import { writeAuditLine } from '@/lib/services/core/audit/note';
 import { journal, journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import type { AppliedEntries, NewChange, Settled } from '@/lib/services/core/journal/entry-writer';
@@ -61,7 +62,15 @@ export class JobJournal {
     ids.forEach((id, index) => this.open.set(keys[index]!, id));
   }
 
+  /** The audit log has its own list, because it outlives the journal's entries, and a very large job has none. */
+  private auditWrites(results: readonly AppliedItem[]): void {
+    const written = results.filter(({ how, wasSent }) => how === 'sent' || wasSent === true);
+    for (const [cluster, some] of Map.groupBy(written, ({ item }) => item.cluster))
+      writeAuditLine({ job: this.job.id, cluster, paths: some.map(({ item }) => item.path) });
+  }
+
   settle(results: readonly AppliedItem[]): void {
+    this.auditWrites(results);
     if (this.kept === 'nothing') return;
     const settled: Settled[] = [];
     const applied = new Map<JournaledWrite, AppliedEntries['entries'][number][]>();

@@ -72,7 +72,7 @@ export async function settleSent(writer: JobWriter): Promise<void> {
     if (outcome === 'unknown')
       return { item, how: 'unknown', fault: unknownOutcome, before: null, after: null };
     const after = imageAfter(item, one, createdZxid ?? one.now?.stat?.czxid);
-    return { item, how: 'stood', fault: null, before: null, after };
+    return { item, how: 'stood', wasSent: true, fault: null, before: null, after };
   });
   await writer.settle(results);
 }

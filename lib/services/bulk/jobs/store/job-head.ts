@@ -13,24 +13,54 @@ import type { JobRecord, JobStore } from './job-store';
 import { storePairs } from './job-pairs';
 import { otherSourceOf } from './touched';
 
-/** The entry for a whole job in the history, from which the audit log takes its lines. */
+/** The entry for a whole job in the history, and the lines of the audit log for each of its runs. */
 
-/** The history has a move only at its destination. */
-function auditOtherCluster(job: JobRecord, result: AuditResult, counts: object): void {
-  const cluster = otherSourceOf(job);
-  if (cluster === null) return;
-  const details = { job: job.id, ...counts };
-  recordAuditEvent({ act: job.kind, cluster, paths: [job.path], result, details }, job.actor ?? undefined);
+interface RunFacts {
+  readonly code?: string | undefined;
+  readonly items: number;
+  readonly planned?: number | undefined;
 }
 
-export function openHead(store: JobStore, job: JobRecord, actor: Actor): number {
+/** The path of several roots is their common ancestor, which is not deleted. */
+const listedKindOf = ({ kind, facts }: JobRecord): JobRecord['kind'] =>
+  kind === 'deleteTree' && facts.roots > 1 ? 'deleteChildren' : kind;
+
+/** The lines have the name of the user who began this run, also if another one approved or stopped it. */
+function auditRun(store: JobStore, job: JobRecord, result: AuditResult, facts: RunFacts): void {
+  const { id, head, path, actor } = job;
+  const { approval, restoredTo } = job.facts;
+  const undoes = undoneEntryOf(job);
+  const people = approval?.decided?.how === 'approved' && {
+    requester: approval.asked.name,
+    approver: approval.decided.name,
+  };
+  const own = { change: head, ...facts, ...(undoes !== null && { undoes }), restoredTo };
+  // The history has a move only at its destination.
+  for (const cluster of new Set([
+    job.cluster,
+    otherSourceOf(job) ?? job.cluster,
+    ...store.items.clustersOf(id),
+  ])) {
+    const details = { ...(cluster === job.cluster ? own : { job: id, ...facts }), ...people };
+    const event = { act: listedKindOf(job), cluster, paths: [path], result, details, job: id };
+    recordAuditEvent(event, actor ?? undefined);
+  }
+}
+
+/** Begins a run, and returns the id of the job's entry. A resumed job keeps the entry of its first run. */
+export function beginRun(store: JobStore, job: JobRecord, actor: Actor): number {
+  const head = job.head ?? openHead(store, job, actor);
+  auditRun(store, { ...job, head, actor }, 'started', { items: store.counts(job.id).items });
+  return head;
+}
+
+function openHead(store: JobStore, job: JobRecord, actor: Actor): number {
   const { items } = store.counts(job.id);
   const entry = {
     cluster: job.cluster,
     at: clock.now(),
     path: job.path,
-    // The path of several roots is their common ancestor, which is not deleted.
-    kind: job.kind === 'deleteTree' && job.facts.roots > 1 ? 'deleteChildren' : job.kind,
+    kind: listedKindOf(job),
     actor,
     job: job.id,
     items,
@@ -38,13 +68,11 @@ export function openHead(store: JobStore, job: JobRecord, actor: Actor): number 
     restoredTo: job.facts.restoredTo ?? null,
     undoes: undoneEntryOf(job),
   };
-  const head = journalFirst((journal) => {
+  return journalFirst((journal) => {
     const id = journal.add({ ...entry, isJobHead: true, before: null, after: null });
     if (job.facts.pairs !== undefined) storePairs(id, job.facts.pairs);
     return id;
   });
-  auditOtherCluster({ ...job, actor }, 'started', { items });
-  return head;
 }
 
 export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrite): void {
@@ -76,5 +104,6 @@ export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrit
     message: result.message ?? null,
     items: applied,
   });
-  auditOtherCluster(job, planned === undefined ? result.outcome : 'partial', { items: applied, planned });
+  const facts = { code: result.code ?? undefined, items: applied, planned };
+  auditRun(store, job, planned === undefined ? result.outcome : 'partial', facts);
 }
