@@ -76,6 +76,7 @@ const steps: Record<string, (step: Step) => Promise<unknown>> = {
   import: ({ user, folder, fresh }) =>
     user.job({
       kind: 'import',
+      overwrite: true,
       path: folder,
       name: 'a.properties',
       file: base64(`k=${fresh}\nn=${fresh}n\n`),
@@ -116,10 +117,7 @@ async function runModel(id: string, client: ZooKeeperClient, seed: number, settl
     const other = pick(tops.filter((path) => path !== folder));
     const user = pick(users);
     const step = { user, id, root, fresh: `s${seed}x${at}y`, leaf, folder, other, before, lastJob };
-    const result = (await steps[kinds[at] ?? pick(kinds)]!(step).catch((error: Error) => {
-      // A plan that would change nothing cannot run.
-      if (at < kinds.length) throw error;
-    })) as JobView | undefined;
+    const result = (await steps[kinds[at] ?? pick(kinds)]!(step)) as JobView | undefined;
     lastJob = result?.state === 'done' && result.done > 0 && result.kind !== 'restore' ? result : undefined;
     const after = await read(client, root);
     for (const path of new Set([...before.keys(), ...after.keys()])) {
@@ -166,7 +164,7 @@ describe('without a recorder', () => {
 });
 
 describe('with a recorder', () => {
-  const scene = recordedConsole('ours', {}, access);
+  const scene = recordedConsole('zoodeck', {}, access, 'ours');
   test.each([4, 5])('the audit log and Changes name the authors of each znode, seed %i', (seed) =>
     runModel('ours', scene.client, seed, scene.untilCaughtUp),
   );
