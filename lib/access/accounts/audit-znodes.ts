@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { isWithin, parentPath } from '@/lib/protocol/path';
 import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
@@ -17,6 +16,8 @@ export interface JobRun {
 
 export interface WrittenZnodes extends JobRun {
   readonly paths: readonly string[];
+  /** Their common ancestor. */
+  readonly root: string;
 }
 
 export interface ZnodeBlock {
@@ -31,12 +32,6 @@ export const znodeListBytesMax = 256 * 2 ** 20;
 /** The approximate size of a row and its indexes, without its texts. */
 const rowBytes = 100;
 
-function rootOf(paths: readonly string[]): string {
-  let root = paths[0]!;
-  for (const path of paths) while (!isWithin(path, root)) root = parentPath(root);
-  return root;
-}
-
 export class AuditZnodes {
   constructor(
     private readonly db: Db,
@@ -44,10 +39,9 @@ export class AuditZnodes {
   ) {}
 
   /** A block's position is the size of all blocks up to it, so the limit needs no sum. */
-  add({ job, cluster, paths }: WrittenZnodes): void {
+  add({ job, cluster, paths, root }: WrittenZnodes): void {
     // ZooKeeper allows no line break in a path.
     const packed = deflateRawSync(paths.join('\n'));
-    const root = rootOf(paths);
     const last = this.db.prepare<{ position: number | null }>(
       'SELECT max(position) AS position FROM auditZnodes',
     );
@@ -98,7 +92,7 @@ export class AuditZnodes {
       .prepare<ZnodeBlock>('SELECT position, root, count FROM auditZnodes WHERE openJob = ? AND cluster = ?')
       .all(job, cluster);
     return blocks.some(
-      (block) => path === null || (isWithin(path, block.root) && this.pathsOf(block).includes(path)),
+      (block) => path === null || (path.startsWith(block.root) && this.pathsOf(block).includes(path)),
     );
   }
 

@@ -113,7 +113,7 @@ test('prunes the oldest entries by age and count without breaking the chain', ()
 
 function noteJob(audit: Audit, job: string, paths: readonly string[]): void {
   audit.note({ ...entry({ result: 'started', details: { items: paths.length } }), job });
-  audit.noteWritten({ job, cluster: 'orders', paths });
+  audit.noteWritten({ job, cluster: 'orders', paths, root: '/app' });
   audit.note({ ...entry({ details: { items: paths.length } }), job });
 }
 
@@ -134,7 +134,7 @@ test('prunes the znodes of a job with its line, but not those of a job that stil
   const audit = new Audit(open(), { ...bounds, lines: 1 });
   noteJob(audit, 'over', ['/app/a']);
   audit.note({ ...entry({ result: 'started' }), job: 'running' });
-  audit.noteWritten({ job: 'running', cluster: 'orders', paths: ['/app/b'] });
+  audit.noteWritten({ job: 'running', cluster: 'orders', paths: ['/app/b'], root: '/app/b' });
   audit.note(entry());
   audit.prune(2_000);
   audit.note({ ...entry(), job: 'running' });

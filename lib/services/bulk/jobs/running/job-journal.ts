@@ -2,6 +2,7 @@ import 'server-only';
 import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { writeAuditLine } from '@/lib/services/core/audit/note';
 import { journal, journalFirst, journalOutcome, journalSafely } from '@/lib/services/core/journal/journal';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
@@ -65,8 +66,10 @@ export class JobJournal {
   /** The audit log has its own list, because it outlives the journal's entries, and a very large job has none. */
   private auditWrites(results: readonly AppliedItem[]): void {
     const written = results.filter(({ how, wasSent }) => how === 'sent' || wasSent === true);
-    for (const [cluster, some] of Map.groupBy(written, ({ item }) => item.cluster))
-      writeAuditLine({ job: this.job.id, cluster, paths: some.map(({ item }) => item.path) });
+    for (const [cluster, some] of Map.groupBy(written, ({ item }) => item.cluster)) {
+      const paths = some.map(({ item }) => item.path);
+      writeAuditLine({ job: this.job.id, cluster, paths, root: commonAncestorOf(paths) });
+    }
   }
 
   settle(results: readonly AppliedItem[]): void {

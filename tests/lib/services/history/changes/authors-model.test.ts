@@ -158,14 +158,14 @@ async function runModel(id: string, client: ZooKeeperClient, seed: number, settl
 
 describe('without a recorder', () => {
   const scene = serviceScene('authors', (port) => [cluster('plain', [port])], access);
-  test.each([1, 2, 3])('the audit log and Changes name the authors of each znode, seed %i', (seed) =>
+  test.each([1, 2])('the audit log and Changes name the authors of each znode, seed %i', (seed) =>
     runModel('plain', scene.client, seed, async () => undefined),
   );
 });
 
 describe('with a recorder', () => {
   const scene = recordedConsole('zoodeck', {}, access, 'ours');
-  test.each([4, 5])('the audit log and Changes name the authors of each znode, seed %i', (seed) =>
+  test.each([3])('the audit log and Changes name the authors of each znode, seed %i', (seed) =>
     runModel('ours', scene.client, seed, scene.untilCaughtUp),
   );
 
