@@ -2,7 +2,7 @@ import * as audit from '@/app/api/audit/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
-import type { AuditLineView } from '@/lib/api/audit';
+import type { AuditLineView, AuditQuery } from '@/lib/api/audit';
 import type { ChangeRow } from '@/lib/api/changes';
 import { confirmOf } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
@@ -10,6 +10,8 @@ import { callRoute, type QueryOf } from './console-host';
 import type { JobBody } from './import-jobs';
 import { asUser } from './people';
 import { until } from './wait';
+
+type AuditParams = Partial<Record<keyof AuditQuery, string>>;
 
 /** One user's jobs, and their view of the audit log and of Changes, through the console's routes. */
 export function userOf(name: string, cluster: string) {
@@ -34,7 +36,7 @@ export function userOf(name: string, cluster: string) {
     if (reply.status !== 200) throw new Error(reply.body.error!.message);
     return after(planned.id, 'running');
   };
-  const auditReply = (query: Record<string, string>): Promise<Response> =>
+  const auditReply = (query: AuditParams): Promise<Response> =>
     audit.GET(
       new Request(`http://127.0.0.1:3000/api/audit?${new URLSearchParams(query)}`, {
         headers: { host: '127.0.0.1:3000', ...headers },
@@ -51,7 +53,7 @@ export function userOf(name: string, cluster: string) {
     job: async (body: JobBody): Promise<JobView> => run(await plan(body)),
     stop: (id: string) => callRoute(job.DELETE, 'DELETE', cluster, { params: { id }, headers }),
     /** Oldest first. */
-    async audit(query: Record<string, string>): Promise<AuditLineView[]> {
+    async audit(query: AuditParams): Promise<AuditLineView[]> {
       const reply = await auditReply({ ...query, format: 'json' });
       return ((await reply.json()) as { lines: AuditLineView[] }).lines;
     },
