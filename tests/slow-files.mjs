@@ -30,7 +30,7 @@ export const slowFiles = {
     jobs/moves jobs/no-loss jobs/own-users jobs/permissions jobs/plan-checks jobs/released-results
     jobs/replace jobs/restored-queues jobs/set-values jobs/shutdown jobs/stated-access jobs/unanswered
     jobs/oidc-users jobs/present-masks jobs/present-roles
-    jobs/wide-parent transfer/exports transfer/from-copy transfer/uploads usage/usage`,
+    jobs/wide-parent transfer/credentials transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
     access/hidden-names access/name-prefixes audit/job-znodes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
@@ -38,7 +38,7 @@ export const slowFiles = {
   'lib/services/ensemble': `
     agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling sessions/readings`,
   'lib/services/entry': `
-    assistant-answer assistants login/oidc login/slow-directory managed-clusters/connection-test
+    assistant-answer assistant-secrets assistants login/oidc login/slow-directory managed-clusters/connection-test
     snapshots/upload users/users`,
   'lib/services/health': `
     alerts/outage-model alerts/silences alerts/unchecked-console alerts/unchecked-kinds alerts/unchecked-members alerts/unchecked-systems

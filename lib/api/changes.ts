@@ -259,6 +259,8 @@ const valueChange = z.object({
 export const changePreview = z.object({
   id: z.int(),
   ...valueChange.shape,
+  /** Only in a watch's message with several differences: up to three fields whose hidden secrets differ. */
+  secrets: z.array(z.string()).optional(),
   /** On a creation within a minute of a deletion: the first field that differs from the deleted value. */
   recreated: valueChange.optional(),
   /** Why there are no texts. */

@@ -1,5 +1,7 @@
 import type { MarkedChange } from '@/lib/base/marked-change';
 import { isReadable } from '@/lib/base/readable';
+import { changedSecrets, SecretMarks } from '@/lib/base/secrets/compare';
+import { hasSecretBytes, placeholder } from '@/lib/base/secrets/hide';
 import { excerpts, firstChange, rowDiff } from '@/lib/base/text-changes';
 import { decodeText, hexText } from '@/lib/data/values/bytes';
 import { formatOf, type Format } from './detect';
@@ -18,6 +20,8 @@ export interface ValuePreview extends MarkedChange {
   readonly more?: number;
   /** The number of other differences: within that field and in comments, or within a value that has no fields. */
   readonly moreInText?: number;
+  /** If secrets are hidden and there are other differences: the first fields whose secrets differ. */
+  readonly secrets?: string[];
 }
 
 /** Null is a znode without data, and undefined is no znode. */
@@ -136,10 +140,32 @@ function hexPreview(before: Value, after: Value): ValuePreview {
   };
 }
 
+function textPreview(old: string | undefined, now: string | undefined): ValuePreview {
+  if (old === undefined || now === undefined) return excerpts(old, now);
+  return fieldPreview(old, now) ?? firstChange(old, now);
+}
+
 export function valuePreview(before: Value, after: Value): ValuePreview {
   const old = textOf(before);
   const now = textOf(after);
-  if (old === null || now === null) return hexPreview(before, after);
-  if (old === undefined || now === undefined) return excerpts(old, now);
-  return fieldPreview(old, now) ?? firstChange(old, now);
+  return old === null || now === null ? hexPreview(before, after) : textPreview(old, now);
+}
+
+/** For what leaves the console. A secret that changed is still a difference. */
+export function previewWithoutSecrets(before: Value, after: Value, path: string): ValuePreview {
+  const old = textOf(before);
+  const now = textOf(after);
+  if (old === null || now === null) {
+    if (![before, after].some((bytes) => bytes && hasSecretBytes(bytes, path)))
+      return hexPreview(before, after);
+    return excerpts(
+      before === undefined ? undefined : placeholder,
+      after === undefined ? undefined : placeholder,
+    );
+  }
+  const marks = new SecretMarks(path);
+  const preview = marks.hide(textPreview(old && marks.mark(old), now && marks.mark(now)));
+  const hasOthers = (preview.more ?? preview.moreInText) !== undefined;
+  const secrets = hasOthers ? changedSecrets(old ?? '', now ?? '', path) : [];
+  return { ...preview, ...(secrets.length > 0 && { secrets }) };
 }

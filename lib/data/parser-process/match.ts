@@ -2,6 +2,7 @@ import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/sea
 import { wordsOf } from '@/lib/base/matches-words';
 import { readableName, shortPath } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
+import { hasSecretBytes, hideSecrets } from '@/lib/base/secrets/hide';
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { nodeName } from '@/lib/protocol/path';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
@@ -18,6 +19,8 @@ export interface SearchCriteria {
   readonly matchCase: boolean;
   /** A name or path needs only the text's words, in any order. */
   readonly words?: boolean;
+  /** Only for plain text. It matches what remains without the secrets, so that no result tells their characters. */
+  readonly hidesSecrets?: boolean;
   /** `Matcher` ignores these two. They need `PatternMatcher`. */
   readonly syntax?: SearchPattern['syntax'];
   readonly previews?: boolean;
@@ -60,9 +63,11 @@ export class Matcher {
   private readonly inName: boolean;
   private readonly inPath: boolean;
   private readonly inValue: boolean;
+  private readonly hidesSecrets: boolean;
   private readonly spellings: SpellingFilter;
 
-  constructor({ text, places, matchCase, words = false }: SearchCriteria) {
+  constructor({ text, places, matchCase, words = false, hidesSecrets = false }: SearchCriteria) {
+    this.hidesSecrets = hidesSecrets;
     this.matchCase = matchCase;
     this.needle = matchCase ? text : text.toLowerCase();
     this.nameParts = words && text.trim() !== '' ? wordsOf(this.needle) : [this.needle];
@@ -79,12 +84,12 @@ export class Matcher {
     if (text === undefined) return undefined;
     // Decoding changes the length of base64, so such a text is the stored one.
     const stored = text?.length === data.length && data.length > 8 ? text : data.toString('utf8');
-    if (text === null) return this.withExcerpt(path, this.excerptIn(stored));
+    if (text === null) return this.withExcerpt(path, this.excerptInBytes(path, data, stored));
     const folded = this.folded(text);
     const excerpt = (text === stored ? null : this.excerptIn(stored)) ?? this.excerptIn(text, folded);
-    return excerpt === null && this.spellings.mayHide(text, folded)
-      ? undefined
-      : this.withExcerpt(path, excerpt);
+    const shown = excerpt === null ? text : this.shown(path, text);
+    const found = shown === text ? excerpt : this.excerptIn(shown);
+    return found === null && this.spellings.mayHide(text, folded) ? undefined : this.withExcerpt(path, found);
   }
 
   /** Prefers an excerpt of the stored value to one of the decoded value, except for a protobuf message. */
@@ -93,13 +98,24 @@ export class Matcher {
     const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
     const isLegacy = !mayFindMixedText(this.needle) && legacyTextOf(data) !== null;
     const asStored = isLegacy ? null : this.excerptIn(stored);
-    if (asStored !== null && schema === null) return this.withExcerpt(path, asStored);
+    if (asStored !== null && schema === null && !this.hidesSecrets) return this.withExcerpt(path, asStored);
     const { text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
-    if (text === null && stuck !== null) return asUnparsed(this.withExcerpt(path, asStored));
-    return this.withExcerpt(
-      path,
-      (text === null ? null : (this.excerptIn(text) ?? this.excerptAsShown(path, text))) ?? asStored,
-    );
+    if (text === null) {
+      const match = this.withExcerpt(path, asStored && this.excerptInBytes(path, data, stored));
+      return stuck === null ? match : asUnparsed(match);
+    }
+    const shown = this.shown(path, text);
+    const excerpt = this.excerptIn(shown) ?? this.excerptAsShown(path, shown);
+    return this.withExcerpt(path, excerpt ?? (shown === text ? asStored : null));
+  }
+
+  private shown(path: string, text: string): string {
+    return this.hidesSecrets ? hideSecrets(text, path) : text;
+  }
+
+  private excerptInBytes(path: string, data: Uint8Array, stored: string): string | null {
+    const excerpt = this.excerptIn(stored);
+    return excerpt !== null && this.hidesSecrets && hasSecretBytes(data, path) ? null : excerpt;
   }
 
   private excerptAsShown(path: string, text: string): string | null {
@@ -119,6 +135,10 @@ export class Matcher {
   }
 
   private isIn(path: string): boolean {
+    return this.hasParts(path) && (!this.hidesSecrets || this.hasParts(hideSecrets(path)));
+  }
+
+  private hasParts(path: string): boolean {
     const hasAll = this.nameParts.every(
       (part) =>
         this.folded(path).includes(part) ||

@@ -33,6 +33,7 @@ interface PreviewedChange extends Omit<StoredValue, 'data'> {
   readonly before: Uint8Array | null | undefined;
   readonly after: Uint8Array | null | undefined;
   readonly bytesMax: number;
+  readonly hidesSecrets?: boolean;
 }
 
 type Sync = Parameters<typeof planZnodeSync>;
@@ -82,15 +83,17 @@ export const tasks = {
 
   async preview(set: Uint8Array | null) {
     const { readValue } = await import('@/lib/data/values/read');
-    const { valuePreview } = await import('@/lib/data/formats/change-preview');
+    const { previewWithoutSecrets, valuePreview } = await import('@/lib/data/formats/change-preview');
     const schemaOf = await schemasIn(set);
-    return async ({ before, after, message, ...options }: PreviewedChange) => {
+    return async ({ before, after, message, hidesSecrets, ...options }: PreviewedChange) => {
       const textOf = async (data: PreviewedChange['before']) => {
         const text = data && (await readValue(data, { ...options, schema: schemaOf(message) })).text;
         return typeof text === 'string' ? Buffer.from(text) : data;
       };
       const old = await textOf(before);
       const now = await textOf(after);
+      // The stored bytes would show a secret in another encoding, such as base64.
+      if (hidesSecrets === true) return previewWithoutSecrets(old, now, options.path);
       // Only the packing or the encoding has changed.
       const isSame = old && now && Buffer.compare(old, now) === 0;
       return isSame ? valuePreview(before, after) : valuePreview(old, now);

@@ -21,7 +21,8 @@ export async function shortValue(
     const { data } = (await client.getData(path)).value;
     if (data === null) return null;
     const text = new TextDecoder('utf-8', { fatal: true }).decode(data).trim();
-    return text === '' || !isReadable(text) ? null : text.slice(0, shownMax);
+    if (text === '' || !isReadable(text)) return null;
+    return text.length > shownMax ? `${text.slice(0, shownMax - 1)}…` : text;
   } catch (error) {
     if (error instanceof TypeError || isKeeperError(error, 'NOAUTH') || isKeeperError(error, 'NONODE'))
       return null;

@@ -1,8 +1,11 @@
 import type { ApiErrorCode } from '@/lib/api/errors';
+import { hideSecrets } from '@/lib/base/secrets/hide';
+import { isRecord } from './lenient';
 
 /**
  * Formats answers for an assistant. Any client can write names and values, so they appear only as JSON strings under
- * `data`, which they cannot escape. Only `notice` and `next` come from the console.
+ * `data`, which they cannot escape. Only `notice` and `next` come from the console. Every text loses its secrets
+ * here, except an `untrustedText`: a tool hides those of a value before it takes a part of it.
  */
 
 export const dataNotice =
@@ -20,14 +23,16 @@ const timeKeys = /^(at|since|ctime|mtime|longWait)$|[a-z](At|Since)$/;
 const escaped = (found: string): string =>
   found.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-function serialize(answer: object, items: number): string {
+function serialize(answer: object, items: number, hide: (text: string) => string): string {
   const shortened = (key: string, value: unknown): unknown => {
     if (typeof value === 'number' && timeKeys.test(key)) return new Date(value).toJSON();
     if (Array.isArray(value) && value.length > items)
       return [...value.slice(0, items), { leftOut: value.length - items }];
-    const max = key === 'untrustedText' ? valueLengthMax : textLengthMax;
-    if (typeof value !== 'string' || value.length <= max) return value;
-    return `${value.slice(0, max)}… (cut from ${value.length} characters)`;
+    if (isRecord(value))
+      return Object.fromEntries(Object.entries(value).map(([name, field]) => [hide(name), field]));
+    if (typeof value !== 'string') return value;
+    const [text, max] = key === 'untrustedText' ? [value, valueLengthMax] : [hide(value), textLengthMax];
+    return text.length <= max ? text : `${text.slice(0, max)}… (cut from ${text.length} characters)`;
   };
   const text = JSON.stringify(answer, shortened);
   // Escaping is slow, so skip it for a text that is too long and will be serialized again.
@@ -42,9 +47,12 @@ export interface ToolAnswer {
 
 /** Returns one line of JSON. Lists are shortened until it fits. */
 export function answerText({ data, next }: ToolAnswer): string {
+  // A long answer is serialized several times.
+  const hidden = new Map<string, string>();
+  const hide = (text: string): string => hidden.get(text) ?? hidden.set(text, hideSecrets(text)).get(text)!;
   for (let items = itemsMax; ; items = Math.floor(items / 2)) {
     const advice = items === itemsMax ? next : `Lists were cut to ${items} items. Ask for less at a time.`;
-    const text = serialize({ notice: dataNotice, next: advice, data }, items);
+    const text = serialize({ notice: dataNotice, next: advice, data }, items, hide);
     if (text.length <= answerLengthMax || items === 0) return text;
   }
 }

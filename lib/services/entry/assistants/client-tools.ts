@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { LockEntry } from '@/lib/api/locks';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { ownReadBytesMax, sessionsBytes } from '@/lib/base/readings';
+import { hideSecrets } from '@/lib/base/secrets/hide';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
@@ -60,7 +61,15 @@ type Contender = Pick<LockEntry, 'name' | 'value' | 'session' | 'address' | 'cli
 };
 
 function contender({ name, value, session, address, client, persists, createdAt }: Contender): object {
-  return { znode: name, untrustedText: value, session, address, client, persists, since: createdAt || null };
+  return {
+    znode: name,
+    untrustedText: value && hideSecrets(value, ''),
+    session,
+    address,
+    client,
+    persists,
+    since: createdAt || null,
+  };
 }
 
 const locks = clusterTool(

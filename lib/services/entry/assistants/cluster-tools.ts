@@ -5,7 +5,12 @@ import { criterionNames, type Criteria } from '@/lib/api/health-criteria';
 import { overviewResponse } from '@/lib/api/overview';
 import { toneForPrograms, verdictOf } from '@/lib/api/verdict';
 import { overview as texts } from '@/lib/i18n/en/overview';
-import { nextStepOf, sentenceOf, uncheckedSentenceOf } from '@/lib/services/health/alerts/sentences';
+import {
+  nextStepOf,
+  quotingNoSecrets,
+  sentenceOf,
+  uncheckedSentenceOf,
+} from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
 import { listClusters } from '@/lib/services/health/overview/clusters';
 import { visibleOverview } from '@/lib/services/health/overview/seen-overview';
@@ -54,7 +59,7 @@ const clusters: Tool = {
         probes,
         health: health && {
           ...health,
-          problem: health.problem && sentenceOf(health.problem),
+          problem: health.problem && sentenceOf(quotingNoSecrets(health.problem)),
           problems: undefined,
         },
         rights: grants ?? 'all',
@@ -82,8 +87,8 @@ const health = clusterTool(
       data: {
         verdict: { title: verdict.title, tone: toneForPrograms(verdict) },
         criteria: criteria && withReasons(criteria),
-        problems: problems.map(explained),
-        notes: notes.map(explained),
+        problems: problems.map(quotingNoSecrets).map(explained),
+        notes: notes.map(quotingNoSecrets).map(explained),
         members: members.map(({ name, role, up, presence, since, fault, latency }) => ({
           name,
           role,

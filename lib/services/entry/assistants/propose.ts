@@ -16,6 +16,7 @@ import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { planJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
 import { readJob } from '@/lib/services/bulk/jobs/lifecycle/read-jobs';
+import { withKeptSecrets } from './secrets';
 import { clusterTool, awaitToolWork, pathInput, waitSecondsMax, type Tool } from './tool';
 
 /** The only tool that deals with changes. It stores a plan, which no tool can run. */
@@ -29,7 +30,9 @@ const input = z.object({
     .string()
     .max(valueBytesEager)
     .optional()
-    .describe('The whole new value; it is stored as plain UTF-8'),
+    .describe(
+      'The whole new value; it is stored as plain UTF-8. With "set", leave a hidden secret as "…" to keep it',
+    ),
   acl: z
     .array(aclEntry)
     .min(1)
@@ -58,18 +61,26 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
       'BAD_REQUEST',
       'The ACL has a hidden digest (name:x), which would lock that user out.',
     );
-  const data = value === undefined ? null : Buffer.from(value).toString('base64');
+  const dataOver = async (current: string | null): Promise<string | null> =>
+    value === undefined
+      ? null
+      : Buffer.from(await withKeptSecrets(cluster, path, value, current)).toString('base64');
   if (action === 'delete') return { kind: 'deleteTree', paths: [path], czxid: proposal.czxid };
-  if (action === 'create') return { kind: 'change', change: { op: 'create', path, data, acl } };
-  if (data === null && acl === null)
+  if (action === 'create')
+    return { kind: 'change', change: { op: 'create', path, data: await dataOver(null), acl } };
+  if (value === undefined && acl === null)
     throw new ApiError('BAD_REQUEST', `"${action}" needs "${action === 'set' ? 'value' : 'acl'}".`);
   requirePermission(cluster, 'read', { at: [path] });
   const node = await readNode(cluster, { path, full: false, sync: true, reveal: false });
-  const { stat } = node as Extract<typeof node, { stat: unknown }>;
+  const { stat, data: current } = node as Extract<typeof node, { stat: unknown }>;
   const { czxid = stat.czxid } = proposal;
-  if (acl === null)
-    return { kind: 'change', change: { op: 'set', path, data, version: version ?? stat.version, czxid } };
-  return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion, czxid } };
+  if (acl !== null)
+    return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion, czxid } };
+  const data = await dataOver(current);
+  // The kept secrets are those of the present version. They must not replace later ones.
+  if (version !== undefined && version > stat.version)
+    throw new ApiError('VERSION_CONFLICT', `The znode has version ${stat.version}, not ${version}.`);
+  return { kind: 'change', change: { op: 'set', path, data, version: version ?? stat.version, czxid } };
 }
 
 /** The console keeps only the newest plans, so an assistant in a loop would evict those that users are reviewing. */

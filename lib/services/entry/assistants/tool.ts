@@ -11,6 +11,7 @@ import { currentAuditContext, pathsIn } from '@/lib/services/core/audit/context'
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { ToolAnswer } from './answer';
+import { storedPath } from './secrets';
 
 /** Shared code for assistant tools. They call the same services as the pages, which filter and mask for the caller. */
 
@@ -57,13 +58,19 @@ export function clusterTool<Shape extends z.ZodRawShape>(
     ...described,
     input: z.strictObject({ cluster: clusterInput, ...input }),
     run(checked, call) {
-      const given = checked as z.output<z.ZodObject<Shape>> & { readonly cluster?: string };
+      const given = checked as z.output<z.ZodObject<Shape>> & {
+        readonly cluster?: string;
+        readonly path?: string;
+      };
       const id = given.cluster ?? onlyCluster();
       const act = described.proposes ? 'propose' : permission;
       Object.assign(currentAuditContext(), { act, cluster: id, paths: pathsIn(given) });
       const cluster = findCluster(id);
       requirePermission(cluster, permission, 'somewhere');
-      return asPurpose(id, purpose, () => work(cluster, given, call));
+      return asPurpose(id, purpose, async () => {
+        const path = given.path === undefined ? {} : { path: await storedPath(cluster, given.path) };
+        return work(cluster, { ...given, ...path }, call);
+      });
     },
   };
 }

@@ -5,7 +5,6 @@ import { hexId, type AclEntry } from '@/lib/api/common';
 import { comparisonRequest } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { searchFields } from '@/lib/api/searches';
-import type { ClusterSettings } from '@/lib/config/settings';
 import { readChildren } from '@/lib/services/tree/browse/children';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { readStats } from '@/lib/services/tree/browse/stats';
@@ -14,10 +13,9 @@ import { readComparison, startComparison, stopComparison } from '@/lib/services/
 import { listDifferences } from '@/lib/services/bulk/compare/difference';
 import { parsed } from '@/lib/services/http';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
-import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/searches';
 import { textLengthMax, valueLengthMax } from './answer';
+import { shownValue } from './secrets';
 import { clusterTool, awaitToolWork, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
 import { usageAnswer } from './usage-answer';
 
@@ -38,7 +36,10 @@ const tree = clusterTool(
   },
   async (cluster, { usage, ...page }, call) => {
     if (usage) return usageAnswer(cluster, page.path, page.limit, call);
-    const { path, names, total, matching, offset } = await readChildren(cluster, page);
+    const { path, names, total, matching, offset } = await readChildren(cluster, {
+      ...page,
+      hidesSecrets: true,
+    });
     const children = (await readStats(cluster, path, names)).children.map(({ name, stat, fault }) => ({
       name,
       ...(stat && { children: stat.numChildren, bytes: stat.dataLength, modifiedAt: stat.mtime }),
@@ -63,18 +64,10 @@ const omissions = {
 const withoutDigest = (entry: AclEntry): AclEntry =>
   entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:[^]*/, ':x') } : entry;
 
-async function decoded(cluster: ClusterSettings, path: string, base64: string) {
-  const { set, messageAt } = await schemasByPath(cluster);
-  const value = { path, data: Buffer.from(base64, 'base64'), message: messageAt(path) };
-  const { text, form, packings } = requireParsed(await parseOne('decode', set, value), 'the value');
-  if (text === null) return { text: base64, readAs: ['bytes in base64'] };
-  return { text, readAs: [...packings, form] };
-}
-
 const read = clusterTool(
   {
     description:
-      'Returns the value, Stat and ACL of a znode. Compressed and binary values are decoded where their format is known.',
+      'Returns the value, Stat and ACL of a znode. Compressed and binary values are decoded where their format is known. Secrets such as passwords are replaced with "…", in all tools.',
     input: {
       path: pathInput,
       offset: offsetInput.describe('First character of the value'),
@@ -91,10 +84,13 @@ const read = clusterTool(
     const facts = { path, stat, acl: node.acl?.map(withoutDigest) ?? null };
     if (omitted !== null) return { data: { ...facts, value: { omitted } }, next: omissions[omitted] };
     if (data === null) return { data: { ...facts, value: null } };
-    const { text, readAs } = await decoded(cluster, path, data);
+    const { text, readAs, hasHiddenSecrets } = await shownValue(cluster, path, data);
     const end = offset + length;
     return {
-      data: { ...facts, value: { readAs, characters: text.length, untrustedText: text.slice(offset, end) } },
+      data: {
+        ...facts,
+        value: { readAs, characters: text.length, hasHiddenSecrets, untrustedText: text.slice(offset, end) },
+      },
       next: end < text.length ? `The value was cut. Pass offset ${end} for more.` : undefined,
     };
   },
@@ -114,7 +110,7 @@ const search = clusterTool(
     purpose: 'search',
   },
   async (cluster, { path, text, places, limit }, call) => {
-    const { id } = await startSearch(cluster, path, { text, places, matchCase: false });
+    const { id } = await startSearch(cluster, path, { text, places, matchCase: false, hidesSecrets: true });
     const view = await awaitToolWork(
       call,
       () => readSearch(cluster, id),

@@ -1,8 +1,10 @@
 import { silenceSubject } from '@/lib/api/problem-kinds';
+import { hideSecretsInData } from '@/lib/base/secrets/hide';
 import { isSystem } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noCluster, type Condition } from './notices';
 import type { ClusterSilence } from './silences';
+import { withoutSecrets } from './without-secrets';
 
 /**
  * Alertmanager identifies an alert by its labels. They contain no figure and no time, and for a cluster nothing about
@@ -48,7 +50,7 @@ export function alertName({ cluster, kind }: Pick<Condition, 'cluster' | 'kind'>
  * fires.
  */
 export function postableAlert(condition: Condition, names: ClusterNames, console: string): PostableAlert {
-  const { cluster, kind, member, check, target, tone, since, text, link } = condition;
+  const { cluster, kind, member, check, target, tone, since, text, link } = withoutSecrets(condition);
   // Sorted, so that the same label wins on every console if two names become equal.
   const given = Object.entries(names.labels).sort(([one], [other]) => (one < other ? -1 : 1));
   const all = {
@@ -76,7 +78,7 @@ export function silencedLabels({ cluster, kind, member, target }: ClusterSilence
   // No alert of a system has a member, so this matches all its subjects.
   const subject = member === null && isSystem(kind) ? 'member' : silenceSubject(kind);
   const labels = { kind, [subject]: member ?? '', ...(target !== undefined && { target }) };
-  return { ...(cluster === noCluster ? { console } : { cluster }), ...labels };
+  return { ...(cluster === noCluster ? { console } : { cluster }), ...hideSecretsInData(labels) };
 }
 
 export const fingerprintOf = (labels: Labels): string =>

@@ -18,7 +18,7 @@ import { approvalConditions } from './approval-alerts';
 import { isMemberFailure } from './incident-messages';
 import { linkTo } from './links';
 import { downDegree, type Condition } from './notices';
-import { alertTextOf, shortTextOf } from './sentences';
+import { alertTextOf, quotingNoSecrets, shortTextOf } from './sentences';
 
 /** Returns the znodes that a problem of single znodes or locks is about. */
 function znodesOf({ kind, origin, words }: Problem): string[] | undefined {
@@ -55,6 +55,7 @@ export function conditionOf(
   const from = znodesOf(problem);
   const paths = problem.paths ?? from ?? (origin?.place ? [origin.place.path] : undefined);
   const degree = degreeOf(problem);
+  const quoted = quotingNoSecrets(problem);
   const nameOf = (address: string): string => shortNames[address] ?? address;
   return {
     cluster,
@@ -69,8 +70,8 @@ export function conditionOf(
     ...(paths !== undefined && { paths }),
     ...(degree !== undefined && { degree, application, isDown, affected }),
     since,
-    text: alertTextOf(problem),
-    shortText: shortTextOf(problem, nameOf),
+    text: alertTextOf(quoted),
+    shortText: shortTextOf(quoted, nameOf),
     ...(member !== null && { shortName: nameOf(member) }),
     ...linkTo(page),
   };

@@ -29,6 +29,7 @@ import { withSender } from './sender';
 import { gathered, summarized, worstFirst, type Round } from './storms';
 import { withRetirement } from './subject-text';
 import { limitsOf } from './target-limits';
+import { withoutSecrets } from './without-secrets';
 import { forAlertmanager, forPeople, forPrograms, wordedFor } from './wording';
 import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 import { noteExpiredByUser, type ClusterSilence } from './silences';
@@ -348,7 +349,11 @@ export class Delivery {
     const { cluster } = notice.condition;
     const reader = { isPerson: isForPeople(this.target), isCovered: this.covers(cluster) };
     const condition = wordedFor(reader, notice, this.recoveryOf?.(cluster));
-    return { ...notice, label: this.namesOf(cluster).label, condition: withSender(condition) };
+    return {
+      ...notice,
+      label: this.namesOf(cluster).label,
+      condition: withoutSecrets(withSender(condition)),
+    };
   }
 
   private warn(error: unknown, more: Readonly<Record<string, string>> = {}): void {

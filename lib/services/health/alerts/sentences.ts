@@ -3,6 +3,7 @@ import type { Problem, Unchecked } from '@/lib/api/problems';
 import { originSentences, problemFigures } from '@/lib/api/problem-figures';
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import { withMemberNames } from '@/lib/base/member-names';
+import { hideSecretsInData } from '@/lib/base/secrets/hide';
 import { visibleName } from '@/lib/base/visible-name';
 import { problems } from '@/lib/i18n/en/problems';
 import { formatMessage } from '@/lib/i18n/localize';
@@ -32,6 +33,12 @@ export function shortTextOf(problem: Problem, nameOf: (address: string) => strin
   const place = sentence.includes(path) ? '' : ` (${path})`;
   return [`${sentence}${place}`, ...confirmedCauseOf(problem)].join('. ');
 }
+
+/** Call it before the sentences are made, because they shorten names. */
+export const quotingNoSecrets = ({ words, origin, ...problem }: Problem): Problem => ({
+  ...problem,
+  ...hideSecretsInData({ words, origin }),
+});
 
 export const utcText = (at: number): string => new Date(at).toISOString().replace(/T(.{8}).*/, ' $1 UTC');
 

@@ -1,5 +1,6 @@
 import type { Span } from '@/lib/api/availability';
 import { shortened } from '@/lib/api/errors';
+import { hideSecrets } from '@/lib/base/secrets/hide';
 import { visibleName } from '@/lib/base/visible-name';
 import { durationText, type Recovery } from './closing-message';
 import type { Condition, Notice } from './notices';
@@ -20,7 +21,9 @@ const figure = (count: number): string => count.toLocaleString('en');
 function namesOf(conditions: readonly Condition[], max = namesMax): string {
   const names = conditions
     .slice(0, max)
-    .map(({ kind, target, check }) => visibleName(shortened(target ?? check ?? kind, nameCharsMax)));
+    .map(({ kind, target, check }) =>
+      visibleName(shortened(hideSecrets(target ?? check ?? kind), nameCharsMax)),
+    );
   const more = conditions.length - names.length;
   return `${names.join(', ')}${more === 0 ? '' : ` and ${figure(more)} more`}`;
 }

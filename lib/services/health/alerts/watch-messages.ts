@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
 import { watchPage } from '@/lib/api/problem-page';
 import { minuteMs } from '@/lib/base/duration';
+import { hideSecrets, hideSecretsInData } from '@/lib/base/secrets/hide';
 import { parseStored } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -116,8 +117,10 @@ async function unsent(cluster: ClusterSettings, watch: StoredWatch) {
   const query = { after: Math.max(watch.sent, watch.added), endMs: Infinity };
   return compared(cluster, watch, query, async (comparison) => {
     const { position, comparedFrom } = comparison;
-    const lists = await summedLists(cluster, comparison, { limit: linesMax });
-    return { lists: lists!, position, isCut: comparedFrom !== null };
+    const lists = await summedLists(cluster, comparison, { limit: linesMax, hidesSecrets: true });
+    // These have compared their secrets before they hid them.
+    const hidden = ['preview', 'before', 'after'];
+    return { lists: hideSecretsInData(lists!, hidden), position, isCut: comparedFrom !== null };
   });
 }
 
@@ -132,7 +135,8 @@ async function send(
   // A restart of the console is not news, unless something changed meanwhile.
   if (noted === null) return position;
   const { count, applications, znodes, groups, more } = lists;
-  const text = watchText(watch.path, lists, { changes: noted.changes, hasGap: noted.hasGap || isCut });
+  const path = hideSecrets(watch.path);
+  const text = watchText(path, lists, { changes: noted.changes, hasGap: noted.hasGap || isCut });
   const facts = {
     cluster: cluster.id,
     kind: 'watch',
@@ -141,7 +145,7 @@ async function send(
     since: noted.since,
     text,
   } as const;
-  const differences = { watch: watch.path, count, applications, znodes, groups, more };
+  const differences = { watch: path, count, applications, znodes, groups, more };
   const isSent = await delivery.notify(
     { ...facts, differences, ...linkTo(watchPage(cluster.id, watch.path)) },
     clock.now(),

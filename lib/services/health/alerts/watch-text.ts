@@ -40,12 +40,13 @@ const counted = (count: number, word: string): string => `${count} ${word}${coun
 
 function valuesOf({ kind, preview }: ZnodeDifference): string | null {
   if (preview === null || kind === 'acl') return null;
-  const { omitted, unknown, more = 0, moreInText = 0 } = preview;
+  const { omitted, unknown, more = 0, moreInText = 0, secrets } = preview;
   if (omitted !== undefined) return omissions[omitted];
   if (unknown === 'both') return 'value unknown';
   const text = changeText(unknown === 'old' ? { ...preview, before: '(unknown)' } : preview);
   if (more + moreInText === 0) return text;
-  return `${text} and ${counted(more + moreInText, moreInText > 0 ? 'other difference' : 'other field')}`;
+  const others = counted(more + moreInText, moreInText > 0 ? 'other difference' : 'other field');
+  return `${text} and ${others}${secrets === undefined ? '' : ` (changed secrets: ${secrets.join(', ')})`}`;
 }
 
 function znodeLine(change: ZnodeDifference): string {

@@ -4,7 +4,7 @@ import { LRUCache } from 'lru-cache';
 import type { NodeImage } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
+import { previewWithoutSecrets, valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
@@ -31,20 +31,27 @@ function isPlain(value: Value): boolean {
   return text === null || text === value.toString();
 }
 
+export interface PreviewOptions {
+  /** Set if the preview leaves the console. */
+  readonly hidesSecrets?: boolean;
+}
+
 /** Returns null if the values are too large to compare. */
 export async function decodedPreview(
   cluster: ClusterSettings,
   path: string,
   before: Value,
   after: Value,
+  { hidesSecrets = false }: PreviewOptions = {},
 ): Promise<ValuePreview | null> {
   const { set, messageAt } = await schemasByPath(cluster);
   const message = messageAt(path);
-  if (message === null && isPlain(before) && isPlain(after)) return valuePreview(before, after);
+  if (message === null && isPlain(before) && isPlain(after))
+    return hidesSecrets ? previewWithoutSecrets(before, after, path) : valuePreview(before, after);
   const parts = [before, after, message === null ? null : set].map((one) =>
     one ? hash('sha256', one) : String(one),
   );
-  const key = hash('sha256', JSON.stringify([path, message, ...parts]));
+  const key = hash('sha256', JSON.stringify([path, message, hidesSecrets, ...parts]));
   const known = parsedPreviews().get(key);
   if (known !== undefined) return known;
   const outcome = await parseOne('preview', set, {
@@ -53,6 +60,7 @@ export async function decodedPreview(
     after,
     message,
     bytesMax: unpackedBytesMax,
+    hidesSecrets,
   });
   if ('exceeded' in outcome) return null;
   parsedPreviews().set(key, outcome.value);

@@ -19,7 +19,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
 import { keptChangeOf, rowOf } from '../recorder/recorded-rows';
-import { imageValueOf, decodedPreview } from './decoded-values';
+import { imageValueOf, decodedPreview, type PreviewOptions } from './decoded-values';
 import { deletionsBefore } from './recreations';
 import { isRecorded } from './undo';
 
@@ -113,9 +113,12 @@ export async function previewOf(
   { kind, path }: ChangeRow,
   before: NodeImage | null,
   after: NodeImage | null,
+  options?: PreviewOptions,
 ): Promise<Preview | null> {
   const values = async (old: NodeImage | null): Promise<Preview> =>
-    (await decodedPreview(cluster, path, imageValueOf(old), imageValueOf(after))) ?? { omitted: 'tooLarge' };
+    (await decodedPreview(cluster, path, imageValueOf(old), imageValueOf(after), options)) ?? {
+      omitted: 'tooLarge',
+    };
   const { unknown } = unknownOf(kind, before, after);
   if (unknown !== undefined) {
     if (kind !== 'set' || after === null) return { unknown };

@@ -2,6 +2,7 @@ import 'server-only';
 import type { Visibility } from '@/lib/access/visibility';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { nameHas } from '@/lib/base/readable-names';
+import { hideSecrets } from '@/lib/base/secrets/hide';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
@@ -22,6 +23,8 @@ export interface ChildrenOptions {
   readonly offset: number;
   readonly limit: number;
   readonly filter: string;
+  /** The filter then matches no part of a secret. */
+  readonly hidesSecrets?: boolean;
 }
 
 export function matchingNames(names: readonly string[], filter: string): readonly string[] {
@@ -78,7 +81,11 @@ export function readChildren(cluster: ClusterSettings, options: ChildrenOptions)
     const { names, stat, provenance } = await (isWhole
       ? wholeList(session, path)
       : visibleList(session, visibility, path));
-    const matching = matchingNames(names, filter);
+    const found = matchingNames(names, filter);
+    const isNarrowed = options.hidesSecrets === true && filter !== '';
+    const matching = isNarrowed
+      ? found.filter((name) => nameHas(hideSecrets(name), filter.toLowerCase()))
+      : found;
     return {
       path,
       stat,

@@ -3,11 +3,13 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { shortened } from '@/lib/api/errors';
 import type { DifferencesQuery, DifferencesResponse, ZnodeDifference } from '@/lib/api/watch-differences';
 import { byImportance, percentDecoded, urlOfName } from '@/lib/base/url-names';
+import { hideSecrets } from '@/lib/base/secrets/hide';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeName } from '@/lib/protocol/path';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import type { PreviewOptions } from '../../changes/decoded-values';
 import { withInstances } from '../../changes/instances';
 import { authoredRow } from '../../changes/own-rows';
 import { previewOf } from '../../changes/previews';
@@ -32,7 +34,11 @@ function kindOf(states: States): ChangeRow['kind'] {
   return isOfAcl || (isUnwritten && !hasSameAcl(states)) ? 'acl' : 'set';
 }
 
-async function differenceOf(cluster: ClusterSettings, states: States): Promise<ZnodeDifference | null> {
+async function differenceOf(
+  cluster: ClusterSettings,
+  states: States,
+  options: PreviewOptions,
+): Promise<ZnodeDifference | null> {
   const { znode, last, before, after } = states;
   const own = last && authoredRow(cluster, last);
   if (own === null) return null;
@@ -42,7 +48,7 @@ async function differenceOf(cluster: ClusterSettings, states: States): Promise<Z
   const row = { ...(isSingle ? withUndoAndJob(cluster.id, own) : own), kind, recorded };
   const preview = recorded.unreadable
     ? { omitted: 'noAuth' as const }
-    : await previewOf(cluster, row, before, after);
+    : await previewOf(cluster, row, before, after, options);
   const { existed, exists, wasDeleted, version = NaN, oldVersion = NaN } = znode;
   return {
     ...row,
@@ -56,10 +62,14 @@ async function differenceOf(cluster: ClusterSettings, states: States): Promise<Z
   };
 }
 
-async function rowsOf(cluster: ClusterSettings, znodes: readonly NetZnode[]): Promise<ZnodeDifference[]> {
+async function rowsOf(
+  cluster: ClusterSettings,
+  znodes: readonly NetZnode[],
+  options: PreviewOptions = {},
+): Promise<ZnodeDifference[]> {
   const rows: ZnodeDifference[] = [];
   for await (const states of statesOf(cluster, znodes)) {
-    const row = await differenceOf(cluster, states);
+    const row = await differenceOf(cluster, states, options);
     if (row !== null) rows.push(row);
   }
   return rows;
@@ -121,11 +131,16 @@ function withRule(row: ZnodeDifference): ZnodeDifference {
 /** `count` includes the lines beyond the limit. */
 export type SummedLists = Required<Lists> & { readonly count: number };
 
-/** Returns null if time ran out. */
+/** Returns null if time ran out. `hidesSecrets` applies to the previews of the top lists, not to those of a group. */
 export async function summedLists(
   cluster: ClusterSettings,
   comparison: Comparison,
-  { group: kind, path, limit }: Pick<DifferencesQuery, 'group' | 'path' | 'limit'>,
+  {
+    group: kind,
+    path,
+    limit,
+    hidesSecrets,
+  }: Pick<DifferencesQuery, 'group' | 'path' | 'limit'> & PreviewOptions,
 ): Promise<SummedLists | null> {
   const summary = await comparison.summary();
   if (summary === null) return null;
@@ -142,8 +157,9 @@ export async function summedLists(
     return { ...empty, znodes, applications, more, count };
   }
   const bulks = groups.filter(isBulk);
+  const rows = await rowsOf(cluster, summary.znodes.slice(0, limit), { hidesSecrets });
   return {
-    znodes: (await rowsOf(cluster, summary.znodes.slice(0, limit))).map(withRule),
+    znodes: rows.map((row) => withRule(hidesSecrets ? { ...row, path: hideSecrets(row.path) } : row)),
     registries: [],
     applications,
     groups: [...bulks.slice(0, limit), ...groups.slice(bulks.length)].map((one) => ({

@@ -1,5 +1,6 @@
 import type { ApplicationDifference } from '@/lib/api/watch-differences';
 import { groupBy } from '@/lib/base/group-by';
+import { SecretMarks } from '@/lib/base/secrets/compare';
 import { firstChange } from '@/lib/base/text-changes';
 import { byImportance } from '@/lib/base/url-names';
 import type { Registration } from './registration';
@@ -11,7 +12,6 @@ type Parameter = ApplicationDifference['parameters'][number];
 /** These differ at each start, or with each address. */
 const ofProcess = /^(timestamp|pid|bind\.ip|bind\.port|register\.ip|ipv6|qos\.port|id)$/;
 const generated = /^(1\d{12}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})$/i;
-const secret = /password|secret|token|access\.?key/i;
 /** Nearly every new build of an application changes one of these. */
 const ofRelease =
   /^(revision|release|dubbo|methods|interface|application\.version|dubbo\.metadata\.revision)$/;
@@ -43,10 +43,13 @@ const namesInstance = (was: Values, is: Values): boolean =>
   new Set([...was, ...is]).size === was.length + is.length &&
   [...was, ...is].every((value) => value !== undefined && Number.isNaN(Number(value)));
 
-function listed(values: Values): string | undefined {
+function listed(values: Values, marks: SecretMarks): string | undefined {
   const known = [...new Set(values)].filter((value) => value !== undefined).sort();
   if (known.length === 0) return undefined;
-  return [...known.slice(0, valuesMax), ...(known.length > valuesMax ? ['…'] : [])].join(', ');
+  return [
+    ...known.slice(0, valuesMax).map((value) => marks.mark(value)),
+    ...(known.length > valuesMax ? ['…'] : []),
+  ].join(', ');
 }
 
 function changeOf(key: string, before: readonly Registration[], after: readonly Registration[]) {
@@ -59,11 +62,10 @@ function changeOf(key: string, before: readonly Registration[], after: readonly 
   // A value that disappeared only because its instance left is not a change.
   if (added.length === 0 && (removed.length === 0 || is.length < was.length)) return null;
   if (namesInstance(was, is)) return null;
-  const from = listed(removed.length > 0 ? removed : was);
-  const to = listed(added.length > 0 ? added : is);
-  const { moreInText: _more, ...change } = secret.test(key)
-    ? { before: from && '…', after: to && '…' }
-    : firstChange(from, to);
+  const marks = new SecretMarks(key);
+  const from = listed(removed.length > 0 ? removed : was, marks);
+  const to = listed(added.length > 0 ? added : is, marks);
+  const { moreInText: _more, ...change } = marks.hide(firstChange(from, to));
   const changed = after.filter((_, index) => added.length === 0 || !old.has(is[index]));
   return { change: { field: key, ...change }, addresses: changed.map(({ address }) => address) };
 }

@@ -85,6 +85,41 @@ test('a burst becomes one message, without masked values', async () => {
   expect(await messages()).toEqual([]);
 });
 
+test('a message says which secrets changed, and no field of a webhook has one', async () => {
+  const provider = (token: string) =>
+    `/config/shop.Orders/providers/${encodeURIComponent(`dubbo://app:${token}@10.0.0.1:1/shop.Orders?token=${token}`)}`;
+  const values = (word: string, pool: number) => ({
+    '/config/db.pwd': `${word}Zq7x`,
+    '/config/db': `pool=${pool}\npassword=${word}Zq7x\n`,
+    '/config/cache': `redis://:${word}Zq7x@cache:6379/0`,
+    '/config/base64': Buffer.from(`user=app\ntoken=${word}Zq7x`).toString('base64'),
+  });
+  const rule = `/config/shop.Orders/configurators/${encodeURIComponent('override://0.0.0.0/shop.Orders?token=Zq7x&weight=5')}`;
+  await plant(scene.client, {
+    ...values('Old', 20),
+    [provider('Zq7x')]: '',
+    [rule]: '',
+    '/config/last': 'x',
+  });
+  await me.untilLine('create /config/last x');
+  await sendWatchMessages();
+  await sendWatchMessages();
+  expect(JSON.stringify(hook.take())).toMatch(/^(?!.*Zq7x).*token=…/);
+  for (const [path, value] of Object.entries(values('New', 50))) await change(path, value);
+  await clock.advance(minuteMs);
+  await sendWatchMessages();
+  await sendWatchMessages();
+  const [alert] = hook.take();
+  expect(JSON.stringify(alert)).not.toMatch(/Zq7x|Old|New/);
+  expect(alert!.text.replace(/ http\S+$/, '').split('\n')).toEqual([
+    '4 changes in the watch of /config',
+    '/config/base64 changed: token: … → …',
+    '/config/cache changed: redis://:…@cache:6379/0 → redis://:…@cache:6379/0',
+    '/config/db changed: pool: 20 → 50 and 1 other field (changed secrets: password)',
+    '/config/db.pwd changed: … → …',
+  ]);
+});
+
 test('a message begins with ten differences, and folds the rest into one line', async () => {
   const settings = (value: string) =>
     Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`/config/k${n}`, value]));
