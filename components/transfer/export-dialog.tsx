@@ -5,7 +5,9 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
+import { isBackupFormat } from '@/lib/api/transfer';
 import { useStartExport } from '@/lib/queries/exports';
+import { usePermissions } from '@/lib/queries/permissions';
 
 const formats = ['backup', 'properties', 'yaml', 'json', 'csv', 'zip'] as const;
 
@@ -20,10 +22,13 @@ export function ExportDialog({ cluster, paths, onClose }: ExportDialogProps) {
   const t = useTranslations('transfer.export');
   const common = useTranslations('common');
   const [format, setFormat] = useState<(typeof formats)[number]>('backup');
+  const [isRevealing, setRevealing] = useState(false);
+  const mayReveal = usePermissions(cluster).has('reveal');
+  const isChoice = mayReveal && !isBackupFormat(format);
   const start = useStartExport();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    start.mutate({ cluster, paths, format }, { onSuccess: onClose });
+    start.mutate({ cluster, paths, format, reveal: isChoice && isRevealing }, { onSuccess: onClose });
   };
   return (
     <Dialog
@@ -62,6 +67,18 @@ export function ExportDialog({ cluster, paths, onClose }: ExportDialogProps) {
           </label>
         ))}
       </form>
+      {mayReveal && (
+        <label className="mt-4 flex items-center gap-2 border-t border-line pt-3">
+          <input
+            type="checkbox"
+            checked={!isChoice || isRevealing}
+            disabled={!isChoice}
+            onChange={(event) => setRevealing(event.target.checked)}
+            className="accent-accent"
+          />
+          {t('credentials')}
+        </label>
+      )}
       {start.error !== null && <ErrorNote error={start.error} className="mt-3" />}
     </Dialog>
   );

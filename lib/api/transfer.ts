@@ -9,6 +9,8 @@ const exportPaths = z.array(znodePath).max(jobRootsMax);
 
 export const exportFormats = ['backup', 'jsonl', 'csv', 'zip', 'properties', 'yaml', 'json'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
+/** A system cannot be restored without its credentials, so only these formats include them by default. */
+export const isBackupFormat = (format: ExportFormat): boolean => format === 'backup' || format === 'jsonl';
 export type TextFormat = Extract<ExportFormat, 'properties' | 'yaml' | 'json'>;
 
 /** `unreadable` includes masked znodes. `binary` is any value that is not UTF-8, and `noValue` is null. */
@@ -26,6 +28,12 @@ export const exportQuery = z
   .object({
     path: exportPaths,
     format: z.enum(exportFormats).default('jsonl'),
+    reveal: z
+      .enum(['0', '1'])
+      .default('0')
+      .describe(
+        'With `1`, a format for reading includes the credentials of known systems, as `backup` and `jsonl` do. Needs `reveal`',
+      ),
     /** The id of an announced export. It replaces the paths, which may be too long for a URL. */
     id: z.string().max(100).optional(),
   })

@@ -12,6 +12,8 @@ export interface ExportParams {
   readonly cluster: string;
   readonly paths: readonly string[];
   readonly format: ExportFormat;
+  /** A file for reading includes the credentials of known systems. */
+  readonly reveal?: boolean | undefined;
 }
 
 export interface FollowedExport extends ExportParams {
@@ -64,11 +66,16 @@ function download(url: string): void {
 /** Registers the export first, so that errors appear before the browser saves anything. */
 export function useStartExport() {
   return useMutation({
-    mutationFn: async ({ cluster, paths, format }: ExportParams) => {
+    mutationFn: async ({ cluster, paths, format, reveal }: ExportParams) => {
       const { id } = await api('POST clusters/[cluster]/exports', { cluster, body: { paths } });
-      set([...current(), { cluster, paths, format, id }]);
+      set([...current(), { cluster, paths, format, reveal, id }]);
       // The URL omits the paths, because a long list would exceed the URL limit of proxies.
-      download(apiUrl('GET clusters/[cluster]/export', { cluster, query: { format, id } }));
+      download(
+        apiUrl('GET clusters/[cluster]/export', {
+          cluster,
+          query: { format, id, ...(reveal === true && { reveal: '1' as const }) },
+        }),
+      );
     },
   });
 }

@@ -18,6 +18,7 @@ export const transfer = {
       csv: 'Paths and values, for a spreadsheet',
       zip: 'One file for each value',
     },
+    credentials: 'Include the credentials of known systems, such as Kafka’s users',
     start: 'Export',
   },
   import: 'Import a file or folder',

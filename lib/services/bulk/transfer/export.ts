@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ExportFormat } from '@/lib/api/transfer';
+import { isBackupFormat, type ExportFormat } from '@/lib/api/transfer';
 import { gzipText } from '@/lib/data/backup/pack';
 import { attributesFormatter, backupText, missingIn, scopeFields } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
@@ -76,11 +76,13 @@ const writers: Record<ExportFormat, (content: ExportContent, emit: Emit) => Prom
   json: (content, emit) => exportText('json', content, emit),
 };
 
+/** With `reveals`, a file for reading also has the credentials of systems, as far as the caller may reveal them. */
 export function writeExport(
   run: ExportRun,
   format: ExportFormat,
   emit: Emit,
   isAborted: () => boolean,
+  reveals = false,
 ): Promise<void> {
-  return run.write(emit, isAborted, writers[format]);
+  return run.write(emit, isAborted, writers[format], reveals || isBackupFormat(format));
 }

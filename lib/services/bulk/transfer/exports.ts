@@ -121,6 +121,7 @@ export class ExportRun extends Run {
     emit: Emit,
     isAborted: () => boolean,
     format: (content: ExportContent, emit: Emit) => Promise<void>,
+    hasCredentials: boolean,
   ): Promise<void> {
     if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
     this.isFetched = true;
@@ -143,7 +144,7 @@ export class ExportRun extends Run {
         isPartial,
         coversOnly: () => (finder.scope.covers('') ? undefined : finder.scope.roots.sort()),
         zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
-        nodes: (wants) => this.nodes(tree, wants, note),
+        nodes: (wants) => this.nodes(tree, wants, note, hasCredentials),
         extras: () => this.extras(tree),
         noteLeftOut: (znode, bytes) => this.noteLeftOut(znode, bytes),
         describeFailure: (error) => this.failureOf(error).message,
@@ -211,10 +212,11 @@ export class ExportRun extends Run {
     tree: TreeSource,
     wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
     note: (node: WalkedZnode) => void,
+    hasCredentials: boolean,
   ): AsyncGenerator<readonly WalkedZnode[]> {
     const revealed = new Revealed();
-    // A system's tree is useless without its credentials.
-    const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
+    const reveals = hasCredentials ? 'systems' : undefined;
+    const gate = new ValueGate(this.cluster, { reveals, onRevealed: revealed.add });
     const options = {
       ...wants,
       kinds: true,

@@ -3,6 +3,7 @@ import { backupExtension } from '@/lib/data/backup/format';
 import { exportQuery } from '@/lib/api/transfer';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { callerValidator } from '@/lib/services/core/access/caller';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { startedDownloadOf } from '@/lib/services/core/http/download';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { asPurpose } from '@/lib/services/core/meter/meter';
@@ -38,7 +39,9 @@ const options = {
 export const GET = rawClusterRoute(options, async (cluster, request) => {
   const { searchParams } = new URL(request.url);
   const rawQuery = { ...Object.fromEntries(searchParams), path: searchParams.getAll('path') };
-  const { format, id, path } = parsed(exportQuery, rawQuery, 'query');
+  const { format, id, path, reveal } = parsed(exportQuery, rawQuery, 'query');
+  const reveals = reveal === '1';
+  if (reveals) requirePermission(cluster, 'reveal', 'somewhere');
   const run =
     id !== undefined && path.length === 0
       ? await registeredExport(cluster, id)
@@ -56,7 +59,9 @@ export const GET = rawClusterRoute(options, async (cluster, request) => {
   const isUnwanted = (): boolean => request.signal.aborted || !mayRead();
   return startedDownloadOf(
     (emit, isClosed) =>
-      asPurpose(cluster.id, 'job', () => writeExport(run, format, emit, () => isClosed() || isUnwanted())),
+      asPurpose(cluster.id, 'job', () =>
+        writeExport(run, format, emit, () => isClosed() || isUnwanted(), reveals),
+      ),
     { name: `${cluster.id}-${name.slice(-80)}${extension}`, type },
   );
 });

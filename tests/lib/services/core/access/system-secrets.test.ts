@@ -66,7 +66,7 @@ test('masks a credential from the first request, even after its system is gone o
 test('the audit log records an export that contains a credential as a reveal', async () => {
   await plantUsers('/events', '/shop');
   const exported = async (path: string) => {
-    const request = new Request(`http://127.0.0.1:3000/api?path=${path}&format=csv`, {
+    const request = new Request(`http://127.0.0.1:3000/api?path=${path}&format=csv&reveal=1`, {
       headers: { host: '127.0.0.1:3000' },
     });
     return (await exporting.GET(request, { params: Promise.resolve({ cluster: 'main' }) })).text();
