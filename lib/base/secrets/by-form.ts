@@ -15,7 +15,7 @@ const forms: readonly (readonly [name: string, pattern: RegExp])[] = [
   ['password', /\bdigest:[^\s:]{1,200}:([\w+/]{27,}=*|…)/dg],
   ['token', /\bBearer ((?=[a-z]{0,200}[\d._-])[\w.~+/=-]{8,}|…)/dgi],
   ['token', /(?<![\w-])(eyJ[\w-]{8,}\.eyJ[\w-]{8,}\.[\w-]*)/dg],
-  // Whoever knows the address of a chat's webhook can post to it.
+  // Anyone who knows the address of a chat's webhook can post to it.
   [
     'token',
     /(?:hooks\.slack\.com\/services\/|\/bot\/v2\/hook\/|\/webhook\/send\?key=|[?&](?:sig|signature)=)([\w/%+=…-]+)/dgi,

@@ -40,7 +40,7 @@ function merged(spans: SecretSpan[]): SecretSpan[] {
   return result;
 }
 
-/** Tells the passwords of two URLs apart. Both lists are in their order. */
+/** Distinguishes the passwords of two URLs. Both lists are in their order. */
 function namedByEntries(spans: readonly SecretSpan[], entries: readonly SecretSpan[]): SecretSpan[] {
   let at = 0;
   return spans.map((span) => {

@@ -22,10 +22,6 @@ export const standInFor = ({ isBare }: SecretSpan, mark = placeholder): string =
 export const hideSecrets = (text: string, path?: string): string =>
   replaceSpans(text, findSecrets(text, path), (span) => standInFor(span));
 
-/** For bytes in no known format, which may have text between them. */
-export const hasSecretBytes = (bytes: Uint8Array, path: string): boolean =>
-  findSecrets(new TextDecoder().decode(bytes).replace(/[\p{Cc}\ufffd]/gu, '\n'), path).length > 0;
-
 /** Hides the secrets in all texts of JSON data, as in sentences. The fields in `except` have hidden theirs already. */
 export function hideSecretsInData<Data>(data: Data, except: readonly string[] = []): Data {
   const hide = (value: unknown): unknown => {

@@ -20,7 +20,7 @@ const lineEnd = /[\r\n]/g;
 const closingBrace = /\}(?=;|$)|[\r\n]/g;
 const nested = /^(?:[{[]\s*(?:["'\r\n]|$)|\{\s*[\w.-]+: )/;
 
-/** What stands before a name tells what ends its value. */
+/** What stands before a name decides what ends its value. */
 function endAfter(before: string, separator: string, isSentence: boolean): RegExp {
   if (/(?:[?&]|&amp;)$/.test(before)) return ends.query;
   if (/[,{(] ?$/.test(before)) return ends.commas;

@@ -32,7 +32,7 @@ const keyKinds = setOf(`
 /** A word before `token` or `pass` that gives it another meaning. */
 const otherMeanings = setOf(`
   max min num total input output prompt completion per initial fencing page proxy first second single multi`);
-/** These tell one secret from another. */
+/** These distinguish one secret from another. */
 const qualifiers = setOf(`
   value values val string str text plain raw hash base hex encrypted enc encoded old new current previous next default
   primary secondary backup prod production test dev staging`);

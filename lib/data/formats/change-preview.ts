@@ -1,7 +1,5 @@
 import type { MarkedChange } from '@/lib/base/marked-change';
 import { isReadable } from '@/lib/base/readable';
-import { changedSecrets, SecretMarks } from '@/lib/base/secrets/compare';
-import { hasSecretBytes, placeholder } from '@/lib/base/secrets/hide';
 import { excerpts, firstChange, rowDiff } from '@/lib/base/text-changes';
 import { decodeText, hexText } from '@/lib/data/values/bytes';
 import { formatOf, type Format } from './detect';
@@ -25,7 +23,7 @@ export interface ValuePreview extends MarkedChange {
 }
 
 /** Null is a znode without data, and undefined is no znode. */
-type Value = Uint8Array | null | undefined;
+export type Value = Uint8Array | null | undefined;
 
 const hexBytesMax = 8;
 
@@ -118,7 +116,7 @@ function fieldPreview(from: string, to: string): ValuePreview | null {
 }
 
 /** Returns null for binary data. */
-function textOf(value: Value): string | null | undefined {
+export function textOf(value: Value): string | null | undefined {
   if (value === undefined) return undefined;
   const text = value === null ? 'null' : decodeText(value);
   return text !== null && isReadable(text) ? text : null;
@@ -140,7 +138,7 @@ function hexPreview(before: Value, after: Value): ValuePreview {
   };
 }
 
-function textPreview(old: string | undefined, now: string | undefined): ValuePreview {
+export function textPreview(old: string | undefined, now: string | undefined): ValuePreview {
   if (old === undefined || now === undefined) return excerpts(old, now);
   return fieldPreview(old, now) ?? firstChange(old, now);
 }
@@ -149,23 +147,4 @@ export function valuePreview(before: Value, after: Value): ValuePreview {
   const old = textOf(before);
   const now = textOf(after);
   return old === null || now === null ? hexPreview(before, after) : textPreview(old, now);
-}
-
-/** For what leaves the console. A secret that changed is still a difference. */
-export function previewWithoutSecrets(before: Value, after: Value, path: string): ValuePreview {
-  const old = textOf(before);
-  const now = textOf(after);
-  if (old === null || now === null) {
-    if (![before, after].some((bytes) => bytes && hasSecretBytes(bytes, path)))
-      return hexPreview(before, after);
-    return excerpts(
-      before === undefined ? undefined : placeholder,
-      after === undefined ? undefined : placeholder,
-    );
-  }
-  const marks = new SecretMarks(path);
-  const preview = marks.hide(textPreview(old && marks.mark(old), now && marks.mark(now)));
-  const hasOthers = (preview.more ?? preview.moreInText) !== undefined;
-  const secrets = hasOthers ? changedSecrets(old ?? '', now ?? '', path) : [];
-  return { ...preview, ...(secrets.length > 0 && { secrets }) };
 }

@@ -2,8 +2,9 @@ import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/sea
 import { wordsOf } from '@/lib/base/matches-words';
 import { readableName, shortPath } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
-import { hasSecretBytes, hideSecrets } from '@/lib/base/secrets/hide';
+import { hideSecrets } from '@/lib/base/secrets/hide';
 import { StoredText } from '@/lib/data/formats/stored-text';
+import { hasSecretBytes } from '@/lib/data/formats/without-secrets';
 import { nodeName } from '@/lib/protocol/path';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { readValue } from '@/lib/data/values/read';
@@ -19,7 +20,7 @@ export interface SearchCriteria {
   readonly matchCase: boolean;
   /** A name or path needs only the text's words, in any order. */
   readonly words?: boolean;
-  /** Only for plain text. It matches what remains without the secrets, so that no result tells their characters. */
+  /** Only for plain text. It matches what remains without the secrets, so that no result reveals their characters. */
   readonly hidesSecrets?: boolean;
   /** `Matcher` ignores these two. They need `PatternMatcher`. */
   readonly syntax?: SearchPattern['syntax'];

@@ -83,7 +83,8 @@ export const tasks = {
 
   async preview(set: Uint8Array | null) {
     const { readValue } = await import('@/lib/data/values/read');
-    const { previewWithoutSecrets, valuePreview } = await import('@/lib/data/formats/change-preview');
+    const { previewWithoutSecrets } = await import('@/lib/data/formats/without-secrets');
+    const { valuePreview } = await import('@/lib/data/formats/change-preview');
     const schemaOf = await schemasIn(set);
     return async ({ before, after, message, hidesSecrets, ...options }: PreviewedChange) => {
       const textOf = async (data: PreviewedChange['before']) => {

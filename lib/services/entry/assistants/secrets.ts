@@ -1,8 +1,9 @@
 import 'server-only';
 import { ApiError, shortened } from '@/lib/api/errors';
-import { hasSecretBytes, hideSecrets, placeholder } from '@/lib/base/secrets/hide';
+import { hideSecrets, placeholder } from '@/lib/base/secrets/hide';
 import { hasHiddenSecret, restoreSecrets } from '@/lib/base/secrets/restore';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { hasSecretBytes } from '@/lib/data/formats/without-secrets';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { joinPath } from '@/lib/protocol/path';
 import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findSecrets } from '@/lib/base/secrets/find';
 import { hideSecrets, hideSecretsInData } from '@/lib/base/secrets/hide';
-import { previewWithoutSecrets } from '@/lib/data/formats/change-preview';
+import { previewWithoutSecrets } from '@/lib/data/formats/without-secrets';
 import { mutatedText } from '../../../fuzz/mutate';
 import { Random } from '../../../sim/random';
 import { harmlessValues, providerName, valuesWithSecrets } from './samples';
@@ -66,7 +66,7 @@ test('a sentence keeps its other words, also if a part of it was cut', () => {
   expect(hideSecrets('held by redis://app:Zq7… for 5 s')).toBe('held by redis://app:… for 5 s');
 });
 
-test('a preview tells that a secret changed, and no part of it', () => {
+test('a preview shows that a secret changed, and no part of it', () => {
   const preview = (before: string, after: string, name = path) =>
     previewWithoutSecrets(Buffer.from(before), Buffer.from(after), name);
   expect(preview('a', 'b', '/app/password')).toEqual({ before: '…', after: '…' });
