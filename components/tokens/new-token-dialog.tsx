@@ -56,11 +56,14 @@ export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogPr
   const [clusters, setClusters] = useState<readonly string[] | null>(null);
   const [paths, setPaths] = useState('');
   const first = useRef<HTMLInputElement>(null);
+  // The second click of a double click can arrive before the button is rendered as busy.
+  const isSending = useRef(false);
+  const pathLines = linesOf(paths);
   const isReady = name.trim() !== '' && can?.length !== 0 && clusters?.length !== 0;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!isReady) return;
-    const pathLines = linesOf(paths);
+    if (!isReady || isSending.current) return;
+    isSending.current = true;
     creation.mutate(
       {
         name: name.trim(),
@@ -69,7 +72,7 @@ export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogPr
         clusters: clusters === null ? null : [...clusters],
         paths: pathLines.length === 0 ? null : pathLines,
       },
-      { onSuccess: onCreated },
+      { onSuccess: onCreated, onError: () => void (isSending.current = false) },
     );
   };
   const permissions = permissionNames.filter((permission) => offered.rights.includes(permission));

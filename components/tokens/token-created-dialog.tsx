@@ -31,6 +31,11 @@ export function TokenCreatedDialog({ created: { text, token }, onClose }: TokenC
     >
       <div className="flex flex-col items-start gap-3">
         <CopyLine line={text} what={t('token')} />
+        <p className="text-sm text-ink-2">
+          {token.permissions.length === 0
+            ? t('nothing')
+            : t('can', { permissions: token.permissions.join(', ') })}
+        </p>
         <p className="text-sm text-ink-2">{t('example')}</p>
         <CopyLine line={command} what={t('command')} />
       </div>

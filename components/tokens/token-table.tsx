@@ -52,11 +52,22 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
   );
 }
 
-function Limits({ token: { can, clusters, paths } }: { readonly token: TokenView }) {
+function Limits({
+  token: { owner, isSuspended, permissions, can, clusters, paths },
+}: {
+  readonly token: TokenView;
+}) {
   const t = useTranslations('tokens');
   return (
     <span className="flex flex-col">
-      <span>{can === null ? t('everything') : can.join(', ')}</span>
+      {isSuspended ? (
+        <span>
+          <Badge tone="warn">{t('suspended')}</Badge> {t('ownerDisabled')}
+        </span>
+      ) : (
+        <span>{permissions.length === 0 ? t('nothing') : permissions.join(', ')}</span>
+      )}
+      {can === null && owner !== null && <span className="text-xs text-ink-3">{t('everything')}</span>}
       {clusters !== null && <span className="text-xs text-ink-3">{clusters.join(', ')}</span>}
       {paths !== null && <span className="font-mono text-xs break-all text-ink-3">{paths.join(' ')}</span>}
     </span>

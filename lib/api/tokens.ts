@@ -11,7 +11,11 @@ export const tokenView = z.object({
   /** Null for a standalone token, which roles refer to as `token:…`. */
   owner: z.string().nullable(),
   isOwn: z.boolean(),
-  /** The token's permission limit. Null means all of its owner's permissions. */
+  /** The owner is a disabled user. */
+  isSuspended: z.boolean(),
+  /** What the token can do now, by its limits and the present roles. Empty if it has expired or is suspended. */
+  permissions: z.array(z.string()),
+  /** Null if the token has no limits, and so follows the roles. Otherwise the same as `permissions`. */
   can: z.array(z.string()).nullable(),
   clusters: z.array(z.string()).nullable(),
   paths: z.array(z.string()).nullable(),

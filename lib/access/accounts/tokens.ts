@@ -1,4 +1,4 @@
-import type { RolePermission } from '../permissions';
+import type { TokenLimits } from '../grants';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, newToken } from './hashes';
@@ -12,13 +12,6 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 const usedEveryMs = 60_000;
 /** This much of the hash identifies a token but does not help to guess it. */
 const idLength = 16;
-
-/** The most that a token may do. A token without limits has all of its owner's permissions. */
-export interface TokenLimits {
-  readonly can: readonly RolePermission[];
-  readonly clusters: readonly string[] | null;
-  readonly paths: readonly string[] | null;
-}
 
 export type OwnerLoginMethod = LoginMethod | 'proxy';
 

@@ -7,7 +7,10 @@ import {
   type RolePermission,
 } from '@/lib/access/permissions';
 import { isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
-import type { TokenLimits } from '@/lib/access/accounts/tokens';
+import type { TokenLimits } from '@/lib/access/grants';
+import { permissionsOfToken } from '@/lib/access/accounts/token-permissions';
+import type { TokenRecord } from '@/lib/access/accounts/tokens';
+import type { Users } from '@/lib/access/accounts/users';
 import { onInterrupt } from '@/lib/command/interrupt';
 import { out, OutputError, print, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
@@ -19,6 +22,7 @@ import {
   formatUtcMinute,
   printTable,
   withAccounts,
+  type CliConfig,
   type CliContext,
 } from './accounts';
 import { parseExpiry } from './expiry';
@@ -94,14 +98,22 @@ export function limitsOf(
   };
 }
 
+function permissionsText(token: TokenRecord, users: Users, { roles, clusters }: CliConfig): string {
+  if (token.isSuspended) return 'none (the owner is disabled)';
+  // The console may run with a configuration that this command was not given.
+  if (roles.length === 0) return 'unknown (no roles are configured; see --config)';
+  return permissionsOfToken(token, { users, roles, clusters, now: Date.now() }).join(', ') || 'none';
+}
+
 async function addToken(context: CliContext, given: string, options: Options): Promise<void> {
-  const { dataDir, roles, clusters } = readCliConfig(context, options);
+  const config = readCliConfig(context, options);
+  const { dataDir, roles, clusters } = config;
   const name = checkedName('The name', given);
   const ends = parseExpiry(options.ends ?? '90d', Date.now());
   const limits = limitsOf(options.can, options.on, clusters);
   await withAccounts(
     dataDir,
-    async ({ tokens, note }) => {
+    async ({ users, tokens, note }) => {
       const text = tokens.add({ name, owner: null, groups: [], limits, ends });
       if (text === null)
         throw new StartupError(
@@ -125,6 +137,8 @@ async function addToken(context: CliContext, given: string, options: Options): P
       printError(
         `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
       );
+      const added = tokens.list().find((token) => token.owner === null && token.name === name);
+      if (added !== undefined) printError(`Its permissions: ${permissionsText(added, users, config)}.`);
     },
     { mayCreate: true },
   );
@@ -136,20 +150,23 @@ async function addToken(context: CliContext, given: string, options: Options): P
 }
 
 async function listTokens(context: CliContext, options: Options): Promise<void> {
-  const { dataDir } = readCliConfig(context, options);
-  const tokens = await withAccounts(dataDir, (accounts) => accounts.tokens.list());
-  if (tokens.length === 0) return printError(`There are no tokens in ${dataDir}.`);
+  const config = readCliConfig(context, options);
   const now = Date.now();
-  printTable([
-    ['NAME', 'OWNER', 'ENDS (UTC)', 'LAST USED (UTC)', 'FROM'],
-    ...tokens.map(({ name, owner, ends, used, usedFrom }) => [
-      name,
-      owner ?? '-',
-      ends === null ? 'never' : `${formatUtcMinute(ends)}${ends <= now ? ' (ended)' : ''}`,
-      used === null ? 'never' : formatUtcMinute(used),
-      usedFrom ?? '-',
-    ]),
-  ]);
+  const rows = await withAccounts(config.dataDir, ({ users, tokens }) =>
+    tokens.list().map((token) => {
+      const { name, owner, ends, used, usedFrom } = token;
+      return [
+        name,
+        owner ?? '-',
+        ends === null ? 'never' : `${formatUtcMinute(ends)}${ends <= now ? ' (ended)' : ''}`,
+        used === null ? 'never' : formatUtcMinute(used),
+        usedFrom ?? '-',
+        permissionsText(token, users, config),
+      ];
+    }),
+  );
+  if (rows.length === 0) return printError(`There are no tokens in ${config.dataDir}.`);
+  printTable([['NAME', 'OWNER', 'ENDS (UTC)', 'LAST USED (UTC)', 'FROM', 'PERMISSIONS'], ...rows]);
 }
 
 async function removeToken(context: CliContext, name: string, options: Options): Promise<void> {

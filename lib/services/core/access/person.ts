@@ -1,7 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { accessPattern } from '@/lib/access/path-pattern';
-import { grantedPermissions, type RolePermission } from '@/lib/access/permissions';
 import {
   intersectPermissions,
   appliesToCluster,
@@ -15,7 +14,7 @@ import {
   type ClusterPermissions,
   type Role,
 } from '@/lib/access/roles';
-import type { TokenLimits } from '@/lib/access/accounts/tokens';
+import { grantsSettings, hasSettings, permissionsWithin, type TokenLimits } from '@/lib/access/grants';
 import { consoleHost } from '@/lib/config/host';
 
 /** A logged-in user, or a program with a token. */
@@ -52,24 +51,11 @@ export function accountMarkOf(person: Person): string | number | null {
 
 export const needsLogin = (): boolean => consoleHost().settings.access.login !== null;
 
-/** A token that is limited to clusters or paths never has `settings`, which applies to the whole console. */
-export function permissionsWithin({ can, clusters, paths }: TokenLimits): ReadonlySet<RolePermission> {
-  const isScoped = clusters !== null || paths !== null;
-  return grantedPermissions(isScoped ? can.filter((permission) => permission !== 'settings') : can);
-}
-
-/** The roles that grant `settings`, which needs the whole console. */
-export const settingsRoles = (): Role[] =>
-  consoleHost().settings.access.roles.filter(
-    ({ can, clusters, paths }) => can.has('settings') && clusters === null && paths === null,
-  );
+export const settingsRoles = (): Role[] => consoleHost().settings.access.roles.filter(grantsSettings);
 
 export function mayChangeSettings(person: Person | 'console' | null): boolean {
   if (person === 'console' || !needsLogin()) return true;
-  if (person === null) return false;
-  if (person.limits !== null && !permissionsWithin(person.limits).has('settings')) return false;
-  const names = roleSubjectsOf(person.claims);
-  return settingsRoles().some((role) => isAssignedTo(role, names));
+  return person !== null && hasSettings(consoleHost().settings.access.roles, person);
 }
 
 function permissionsOfLimits(limits: TokenLimits, cluster: string): ClusterPermissions {

@@ -1,6 +1,8 @@
 import 'server-only';
+import { usablePermissions } from '@/lib/access/grants';
 import { accessPatternError } from '@/lib/access/path-pattern';
 import { clusterPermissions, rolePermissions, type RolePermission } from '@/lib/access/permissions';
+import { permissionsOfToken } from '@/lib/access/accounts/token-permissions';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';
@@ -10,7 +12,7 @@ import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions, knowsCluster, requireActiveConsole } from '@/lib/services/core/access/decide';
-import { mayChangeSettings, needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
+import { needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { consoleHost } from '@/lib/config/host';
@@ -23,12 +25,13 @@ function currentPerson(): Person | null {
   return person === 'console' ? null : person;
 }
 
-const ownPermissions = (): RolePermission[] =>
-  rolePermissions.filter((permission) => {
-    if (permission === 'settings') return mayChangeSettings(currentActor().person);
-    const scope = permission === 'metrics' ? 'hasAll' : 'has';
-    return consoleHost().settings.clusters.some(({ id }) => currentPermissions(id)[scope](permission));
-  });
+const clusterIds = (): string[] => listedClusters(consoleHost().settings).map(({ id }) => id);
+
+function ownPermissions(): RolePermission[] {
+  if (!needsLogin()) return [...rolePermissions];
+  const person = currentPerson();
+  return person === null ? [] : usablePermissions(consoleHost().settings.access.roles, person, clusterIds());
+}
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
@@ -42,14 +45,22 @@ function seesAll(): boolean {
 
 const copyOf = (texts: readonly string[] | null | undefined): string[] | null => (texts ? [...texts] : null);
 
-function viewOf(token: TokenRecord, person: Person | null): TokenView {
-  const { id, name, owner, limits, made, ends, used, usedFrom } = token;
+function viewOf(token: TokenRecord): TokenView {
+  const { id, name, owner, limits, made, ends, used, usedFrom, isSuspended } = token;
+  const permissions = permissionsOfToken(token, {
+    users: accounts().users,
+    roles: consoleHost().settings.access.roles,
+    clusters: clusterIds(),
+    now: clock.now(),
+  });
   return {
     id,
     name,
     owner,
-    isOwn: owner !== null && owner === person?.claims.user,
-    can: copyOf(limits?.can),
+    isOwn: isOwnToken(token),
+    isSuspended,
+    permissions,
+    can: limits && permissions,
     clusters: copyOf(limits?.clusters),
     paths: copyOf(limits?.paths),
     made,
@@ -59,18 +70,18 @@ function viewOf(token: TokenRecord, person: Person | null): TokenView {
   };
 }
 
-function visible(): TokenView[] {
-  const person = currentPerson();
-  const all = accounts()
-    .tokens.list()
-    .map((token) => viewOf(token, person));
-  return seesAll() ? all : all.filter(({ isOwn }) => isOwn);
+const isOwnToken = ({ owner }: TokenRecord): boolean =>
+  owner !== null && owner === currentPerson()?.claims.user;
+
+function visible(): TokenRecord[] {
+  const all = accounts().tokens.list();
+  return seesAll() ? all : all.filter(isOwnToken);
 }
 
 export function tokensOf(): TokensResponse {
   const isToken = currentPerson()?.way === 'token';
   return {
-    tokens: needsLogin() ? visible() : [],
+    tokens: needsLogin() ? visible().map(viewOf) : [],
     rights: ownPermissions(),
     clusters: knownClusters().map(({ id }) => id),
     seesAll: seesAll(),
@@ -136,9 +147,9 @@ export function makeToken(request: z.output<typeof newTokenRequest>): NewTokenRe
   if (text === null)
     throw new ApiError('TOKEN_EXISTS', `You have a token named "${name}". Choose another name.`);
   recordAuditEvent({ act: 'tokenAdd', details: { name, ends, can, clusters, paths } });
-  const made = visible().find((token) => token.isOwn && token.name === name);
+  const made = visible().find((token) => isOwnToken(token) && token.name === name);
   if (made === undefined) throw new Error('The new token is missing.');
-  return { text, token: made };
+  return { text, token: viewOf(made) };
 }
 
 export function removeToken(id: string): TokensResponse {

@@ -67,6 +67,44 @@ test('a token has at most its owner’s permissions, and loses those that its ow
   expect(await clustersOf(sue.body.text)).toEqual([]);
 });
 
+test('a token lists only the permissions that it can use now', async () => {
+  const paths = ['/app/**'];
+  expect((await make({ name: 'all', paths }, ann)).body.token.can).toEqual(['read', 'edit']);
+  const sue = asUser('sue', 'sre');
+  const can = ['edit', 'members', 'metrics', 'settings'];
+  await make({ name: 'a', can }, sue);
+  await make({ name: 'b', can, paths }, sue);
+  await make({ name: 'c', can, clusters: ['two'] }, sue);
+  await make({ name: 'd' }, sue);
+  const listed = async (headers: Record<string, string>) =>
+    (await list(headers)).tokens.filter(({ isOwn }) => isOwn).map(({ permissions }) => permissions.join(' '));
+  expect(await listed(sue)).toEqual([
+    'read edit members metrics settings',
+    'read edit',
+    'read edit members metrics',
+    'read edit delete acl jobs members clients backups reveal approve audit settings',
+  ]);
+  expect(await listed(asUser('sue', 'orders'))).toEqual(['read edit metrics', 'read edit', '', 'read edit']);
+  expect(await listed(asUser('sue'))).toEqual(['', '', '', '']);
+});
+
+test('an expired token and that of a disabled user list no permissions', async () => {
+  const { users, tokens } = accounts();
+  await users.set('tom', 'long enough', ['orders']);
+  for (const [name, ends] of [
+    ['new', null],
+    ['old', 1],
+  ] as const)
+    tokens.add({ name, owner: 'tom', way: 'password', groups: ['sre'], limits: null, ends });
+  const listed = async () => (await list(asUser('sue', 'sre'))).tokens;
+  expect(await listed()).toMatchObject([
+    { isSuspended: false, permissions: ['read', 'edit'] },
+    { permissions: [] },
+  ]);
+  users.setDisabled('tom', true);
+  expect((await listed())[0]).toMatchObject({ isSuspended: true, permissions: [] });
+});
+
 test('removing a local user revokes their token', async () => {
   await accounts().users.set('tom', 'long enough', ['sre']);
   const text = accounts().tokens.add({
