@@ -14,6 +14,7 @@ import { removeDir, tempDir } from '../support/temp';
 const config = `login: { users: true }
 roles:
   - { name: readers, who: ['*'], can: [read] }
+  - { name: admins, who: ['group:admins'], can: [all] }
   - { name: orders, who: ['group:orders', 'token:deploy'], on: { clusters: [shop], paths: ['/orders/**'] }, can: [edit] }
 clusters:
   - id: shop
@@ -53,7 +54,7 @@ test('users are added, changed, listed and removed', () => {
   expect(added.said).toContain('Added ann (sre, orders)');
   // Changing only the password keeps the groups.
   expect(zoodeck('user add ann', 'battery staple').said).toContain('Changed ann (sre, orders)');
-  expect(zoodeck('user list').out).toMatch(/^NAME +GROUPS +ADDED \(UTC\)\nann +sre, orders +\d{4}-/);
+  expect(zoodeck('user list').out).toMatch(/^NAME +GROUPS +ADDED \(UTC\) +STATE\nann +sre, orders +\d{4}-/);
   expect(zoodeck('user remove ann')).toMatchObject({ status: 0, out: 'Removed ann.\n' });
   expect(zoodeck('user remove ann')).toMatchObject({ status: 1, out: '' });
   expect(statSync(path.join(home, 'data/console/access.db')).mode & 0o777).toBe(0o600);
@@ -72,6 +73,32 @@ test('removing a user removes that user’s tokens, and keeps a service token of
   } finally {
     db.close();
   }
+});
+
+test('a user is disabled and enabled, but the last administrator only with --force', () => {
+  const run = (line: string, input = '') => zoodeck(line, input, path.join(home, 'disabled'));
+  for (const name of ['ada', 'bob']) run(`user add ${name} --group admins`, 'correct horse');
+  expect(run('user disable bob')).toMatchObject({ status: 0, out: 'Disabled bob.\n' });
+  expect(run('user list').out).toMatch(/\nada .* enabled\nbob .* disabled\n/);
+  expect(run('user add bob', 'battery staple').said).toContain('bob is still disabled');
+  expect(run('access check --user bob --can read --cluster shop')).toMatchObject({
+    status: 1,
+    out: 'No: bob is disabled\n',
+  });
+  expect(run('user disable ada')).toMatchObject({
+    status: 1,
+    said: expect.stringContaining('the last enabled local user'),
+  });
+  expect(run('user disable ada --force').status).toBe(0);
+  expect(run('user enable bob')).toMatchObject({ status: 0, out: 'Enabled bob.\n' });
+  expect(run('user enable nobody').said).toContain('There is no user "nobody"');
+  const db = openAccounts(path.join(home, 'disabled'));
+  const commands = db
+    .prepare("SELECT details ->> 'command' FROM audit WHERE details ->> 'name' = 'bob'")
+    .raw()
+    .all();
+  db.close();
+  expect(commands.flat()).toEqual(['user add', 'user disable', 'user add', 'user enable']);
 });
 
 test.each([
@@ -95,12 +122,13 @@ test.each([
 });
 
 test('prints a new token once, alone on stdout, and lists it without its secret', () => {
-  const { out, said } = zoodeck('token add deploy --ends 30d --can edit --on shop:/orders/live/**');
+  const { out, said } = zoodeck('token add deploy --ends 30d --can all --on shop:/orders/live/**');
+  expect(said).toContain('Its permissions: read, edit.');
   expect(out).toMatch(/^zdk_[\w-]{43}\n$/);
   expect(said).toMatch(/shown only once. It expires \d{4}-/);
   expect(zoodeck('token add deploy').said).toContain('The token "deploy" already exists');
   const { out: list } = zoodeck('token list');
-  expect(list).toContain('deploy');
+  expect(list).toMatch(/\ndeploy .* read, edit\n/);
   expect(list).not.toContain('zdk_');
   expect(zoodeck('token remove deploy').out).toBe('Removed deploy.\n');
 });

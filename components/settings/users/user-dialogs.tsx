@@ -165,6 +165,27 @@ export function ResetPasswordDialog({ user: { name }, onClose }: UserDialogProps
   );
 }
 
+/** Disables an enabled user, or enables a disabled one. */
+export function SwitchUserDialog({ user: { name, tokens, isDisabled }, onClose }: UserDialogProps) {
+  const t = useTranslations(isDisabled ? 'settings.users.enable' : 'settings.users.disable');
+  const update = useUserUpdate(name);
+  const options = useClosingOptions(t('done', { name }), onClose);
+  return (
+    <AlertDialog
+      open
+      danger={!isDisabled}
+      onOpenChange={(open) => !open && onClose()}
+      title={t('title', { name })}
+      confirm={t('confirm')}
+      busy={update.isPending}
+      onConfirm={() => update.mutate({ isDisabled: !isDisabled }, options)}
+    >
+      <p>{t('text', { tokens })}</p>
+      {update.error !== null && <ErrorNote error={update.error} className="mt-2" />}
+    </AlertDialog>
+  );
+}
+
 export function RemoveUserDialog({ user: { name, tokens }, onClose }: UserDialogProps) {
   const t = useTranslations('settings.users');
   const removal = useUserRemoval();

@@ -1,6 +1,6 @@
 'use client';
 
-import { KeyRound, Pencil, Plus, Trash2, UserRound } from 'lucide-react';
+import { KeyRound, Pencil, Plus, Trash2, UserRound, UserRoundCheck, UserRoundX } from 'lucide-react';
 import { parseAsString, useQueryState } from 'nuqs';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -18,12 +18,18 @@ import type { UserView } from '@/lib/api/users';
 import { pagePaths } from '@/lib/queries/paths';
 import { useUsers } from '@/lib/queries/users';
 import { SettingsPage } from '../settings-page';
-import { AddUserDialog, GroupsDialog, RemoveUserDialog, ResetPasswordDialog } from './user-dialogs';
+import {
+  AddUserDialog,
+  GroupsDialog,
+  RemoveUserDialog,
+  ResetPasswordDialog,
+  SwitchUserDialog,
+} from './user-dialogs';
 
 const filterThreshold = 8;
 
 interface UserAction {
-  readonly kind: 'groups' | 'reset' | 'remove';
+  readonly kind: 'groups' | 'reset' | 'disable' | 'enable' | 'remove';
   readonly user: UserView;
 }
 
@@ -52,6 +58,9 @@ export function UsersPage() {
             <GroupsDialog user={action.user} knownGroups={groups} onClose={close} />
           )}
           {action?.kind === 'reset' && <ResetPasswordDialog user={action.user} onClose={close} />}
+          {(action?.kind === 'disable' || action?.kind === 'enable') && (
+            <SwitchUserDialog user={action.user} onClose={close} />
+          )}
           {action?.kind === 'remove' && <RemoveUserDialog user={action.user} onClose={close} />}
         </>
       )}
@@ -86,9 +95,10 @@ function UserList({ users, onAction }: UserListProps) {
     {
       key: 'name',
       head: t('name'),
-      cell: ({ name, isCaller }) => (
+      cell: ({ name, isCaller, isDisabled }) => (
         <span className="font-medium wrap-anywhere">
           {name} {isCaller && <Badge tone="accent">{t('you')}</Badge>}
+          {isDisabled && <Badge tone="warn">{t('disabled')}</Badge>}
         </span>
       ),
     },
@@ -149,7 +159,7 @@ function UserList({ users, onAction }: UserListProps) {
 
 function UserActions({ user, onAction }: { readonly user: UserView } & Pick<UserListProps, 'onAction'>) {
   const t = useTranslations('settings.users');
-  const { name, isCaller } = user;
+  const { name, isCaller, isDisabled } = user;
   const button = (kind: UserAction['kind'], icon: typeof Pencil, whyNot?: string) => (
     <IconButton
       icon={icon}
@@ -163,6 +173,9 @@ function UserActions({ user, onAction }: { readonly user: UserView } & Pick<User
     <span className="flex justify-end">
       {button('groups', Pencil)}
       {button('reset', KeyRound, isCaller ? t('ownPassword') : undefined)}
+      {isDisabled
+        ? button('enable', UserRoundCheck)
+        : button('disable', UserRoundX, isCaller ? t('ownAccount') : undefined)}
       {button('remove', Trash2, isCaller ? t('ownAccount') : undefined)}
     </span>
   );

@@ -32,14 +32,15 @@ export function accessCommand(context: CliContext): Command {
   return new Command('access').description('what roles allow').addCommand(check);
 }
 
-async function claimsOf(options: Options, { dataDir }: CliConfig): Promise<Claims> {
+async function claimsOf(options: Options, { dataDir }: CliConfig): Promise<Claims | 'disabled'> {
   const { user, group, token } = options;
   if ((user === undefined && group === undefined) === (token === undefined))
     throw new StartupError('Specify a user or a token: --user ann --group sre, or --token deploy.');
   if (token !== undefined) return { user: null, groups: [], token };
   if (group !== undefined || user === undefined)
     return { user: user ?? null, groups: group ?? [], token: null };
-  const known = await withAccounts(dataDir, ({ users }) => users.find(user));
+  const known = await withAccounts(dataDir, ({ users }) => users.findEvenDisabled(user));
+  if (known !== null && known.disabled !== null) return 'disabled';
   return { user, groups: known?.groups ?? [], token: null };
 }
 
@@ -82,6 +83,11 @@ async function checkAccess(context: CliContext, path: string | undefined, option
   const config = readCliConfig(context, options);
   const query = queryOf(path, options, config);
   const claims = await claimsOf(options, config);
+  if (claims === 'disabled') {
+    print(`No: ${options.user} is disabled`);
+    process.exitCode = 1;
+    return;
+  }
   const verdicts = config.roles.map((role) => ({ role, verdict: matchRole(role, claims, query) }));
   const isAllowed = verdicts.some(({ verdict }) => verdict === 'grants');
   const who =

@@ -8,10 +8,15 @@ import type { Row, Scene, Staged } from './scene';
 const zoodeck = (line: string, data = 'console') => ['zoodeck', ...line.split(' '), '--data', data];
 
 function accountsIn(scene: Scene, data = 'console') {
-  if (!fs.existsSync(scene.at(data))) return { tokens: [], users: [] };
+  if (!fs.existsSync(scene.at(data))) return { tokens: [], users: [], disabled: [] };
   const db = openAccounts(scene.at(data));
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name);
-  const found = { tokens: names(new Tokens(db).list()), users: names(new Users(db).list()) };
+  const users = new Users(db).list();
+  const found = {
+    tokens: names(new Tokens(db).list()),
+    users: names(users),
+    disabled: names(users.filter(({ disabled }) => disabled !== null)),
+  };
   db.close();
   return found;
 }
@@ -52,6 +57,14 @@ export const zoodeckRows: Row[] = [
     input: 'another long password\n',
     isDone: () => accountsIn(scene).users.includes('bob'),
   })),
+  withAccounts('user disable', (scene) => ({
+    words: zoodeck('user disable ann'),
+    isDone: () => accountsIn(scene).disabled.includes('ann'),
+  })),
+  withAccounts('user enable', async (scene) => {
+    await scene.run('zoodeck', ...zoodeck('user disable ann').slice(1));
+    return { words: zoodeck('user enable ann'), isDone: () => accountsIn(scene).disabled.length === 0 };
+  }),
   withAccounts('user remove', (scene) => ({
     words: zoodeck('user remove ann'),
     isDone: () => accountsIn(scene).users.length === 0,

@@ -76,6 +76,21 @@ test('the watches and streams of a removed user end', async () => {
   await expect.poll(() => clusterRecorder.made('main')!.hasWatcher).toBe(false);
 });
 
+test('a disabled user’s stream ends, and their watch reads nothing until they are enabled', async () => {
+  const lee = await addLee();
+  await lee.add({ path: '/a' });
+  const script = await lee.openChanges('path=/b');
+  await script.untilCount('ready', 1);
+  const setDisabled = (isDisabled: boolean) =>
+    callRoute(user.PUT, 'PUT', 'main', { headers, params: { name: 'lee' }, body: { isDisabled } });
+  await setDisabled(true);
+  await script.ended;
+  expect(await list()).toMatchObject([{ path: '/a' }, { path: '/b' }]);
+  expect(clusterRecorder.made('main')!.users.roots).toEqual([]);
+  await setDisabled(false);
+  expect(await lee.untilState('/a', 'active')).toMatchObject({ path: '/a' });
+});
+
 test('a new user gets no watches of one whom another process removed', async () => {
   await (await addLee()).add({ path: '/a' });
   accounts().users.remove('lee');
