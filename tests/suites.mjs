@@ -174,7 +174,7 @@ export const suites = {
     share: 3,
     needs: ['ldap', 'proxies'],
     files: {
-      e2e: 'assistants audit login* masks partly shared-browser',
+      e2e: 'accounts assistants audit login* masks partly shared-browser',
       interop: 'ldap ldap-jobs',
       process: 'accounts api-fuzz audit-verify',
     },

@@ -7,7 +7,7 @@ import type { AccessResponse } from '@/lib/api/access';
 
 export function AccessAnswer({ answer }: { readonly answer: AccessResponse }) {
   const t = useTranslations('account.rights');
-  const { isAllowed, isLimited, roles } = answer;
+  const { isAllowed, isLimited, isDisabled, roles } = answer;
   if (isAllowed === null) return null;
   const Icon = isAllowed ? CircleCheck : CircleX;
   const isTokenLimit = !isAllowed && isLimited && roles.some(({ verdict }) => verdict === 'grants');
@@ -26,9 +26,9 @@ export function AccessAnswer({ answer }: { readonly answer: AccessResponse }) {
       />
       <div>
         <p className={cx('font-medium', isAllowed ? 'text-good-text' : 'text-danger-text')}>
-          {t(isAllowed ? 'yes' : 'no')}
+          {t(isAllowed ? 'yes' : isDisabled ? 'disabled' : 'no')}
         </p>
-        {!isAllowed && <p className="text-ink-2">{t(isTokenLimit ? 'limited' : 'noNext')}</p>}
+        {!isAllowed && !isDisabled && <p className="text-ink-2">{t(isTokenLimit ? 'limited' : 'noNext')}</p>}
       </div>
     </div>
   );

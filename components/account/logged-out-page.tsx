@@ -5,13 +5,18 @@ import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/states';
-import { forgetWatchLogs } from '@/lib/queries/login';
 import { basePath, pagePaths } from '@/lib/queries/paths';
+import { forgetActivity } from '@/lib/queries/storage-cleanup';
+import { useVisitor } from './visitor';
 
-export function LoggedOutPage() {
+export function LoggedOutPage({ isRevoked }: { readonly isRevoked: boolean }) {
   const t = useTranslations('account.loggedOut');
-  // A busy watch may have written again between the logout and this page.
-  useEffect(() => forgetWatchLogs(), []);
+  const { needsLogin, person } = useVisitor();
+  const isAfterLogout = needsLogin && person === null && !isRevoked;
+  useEffect(() => {
+    // Another tab may have written again before it learned of the logout.
+    if (isAfterLogout) forgetActivity();
+  }, [isAfterLogout]);
   return (
     <main className="pt-[8vh]">
       <EmptyState
@@ -25,7 +30,7 @@ export function LoggedOutPage() {
           </a>
         }
       >
-        {t('next')}
+        {t(isRevoked ? 'revoked' : 'next')}
       </EmptyState>
     </main>
   );

@@ -6,12 +6,16 @@ import { useStore } from '@/components/ui/use-store';
 import type { Visitor } from '@/lib/api/login';
 import { Store } from '@/lib/base/store';
 import { drafts } from '@/lib/queries/drafts';
-import { forgetStoredValues, logOut } from '@/lib/queries/login';
+import { logOut } from '@/lib/queries/login';
 import { loginGate } from '@/lib/queries/login-gate';
 import { basePath, pagePaths } from '@/lib/queries/paths';
+import { forgetActivity, forgetExports } from '@/lib/queries/storage-cleanup';
+import { checkOtherAccounts, watchOwnAccount } from './account-checks';
 import { broadcastLoginNews, onLoginNews, type LoginNews } from './login-channel';
+import { LogoutNotice } from './logout-notice';
 
 const isCleared = new Store(false);
+const logoutFailure = new Store<'shown' | 'retrying' | null>(null);
 
 /** Empties the page at once, because the next one may be slow to load. It stays empty until it is replaced. */
 function clearPage(): void {
@@ -20,25 +24,44 @@ function clearPage(): void {
   document.title = 'Zoodeck';
 }
 
-const loggedOutUrl = (): string => `${basePath}${pagePaths.loggedOut()}`;
-
-export async function signOut(): Promise<void> {
-  const { next } = await logOut();
+/** Also discards the input and the exports that only this tab knows. */
+function discardPage(): void {
   clearPage();
-  forgetStoredValues();
+  drafts.forgetUnstored();
+  forgetExports();
+}
+
+const loggedOutUrl = (cause?: 'revoked'): string => `${basePath}${pagePaths.loggedOut(cause)}`;
+
+/** After a failure the page stays as it is, because an empty one would look like a logout. */
+export async function signOut(): Promise<void> {
+  if (logoutFailure.get() !== null) logoutFailure.set('retrying');
+  const reply = await logOut().catch(() => null);
+  if (reply === null) return logoutFailure.set('shown');
+  discardPage();
+  forgetActivity();
   broadcastLoginNews({ kind: 'logout' });
-  window.location.assign(next ?? loggedOutUrl());
+  window.location.assign(reply.next ?? loggedOutUrl());
+}
+
+function leaveRevoked(): void {
+  discardPage();
+  window.location.replace(loggedOutUrl('revoked'));
 }
 
 /** `name` is undefined on a page without a user, which waits for a login only if the console has got one since. */
-function receive(name: string | undefined, news: LoginNews): void {
+function receive(name: string | undefined, stamp: string | null, news: LoginNews): void {
   if (isCleared.get() || (name === undefined && loginGate.get() === 'open')) return;
-  if (news.kind === 'login' && news.name === name) return loginGate.resume();
-  clearPage();
-  if (news.kind === 'login') return window.location.reload();
-  // Leaving the page would store its latest input.
-  drafts.forgetUnstored();
-  window.location.replace(loggedOutUrl());
+  if (news.kind === 'logout') {
+    discardPage();
+    return window.location.replace(loggedOutUrl());
+  }
+  const isSameName = news.name === name;
+  // Another stamp is a new account with this name, or the same one after it was disabled.
+  if (isSameName && (stamp === null || (news.stamp ?? stamp) === stamp)) return loginGate.resume();
+  if (isSameName) discardPage();
+  else clearPage();
+  window.location.reload();
 }
 
 /** A page in the back-forward cache would miss a logout. So it waits there empty, and is loaded again on return. */
@@ -51,18 +74,41 @@ function clearWhenCached(): () => void {
 }
 
 export interface LoginBoundaryProps {
-  readonly person: Visitor['person'];
+  readonly visitor: Visitor;
   readonly children: ReactNode;
 }
 
-/** Removes a user's page after a logout or another user's login in any tab. An expired login keeps it, with its input. */
-export function LoginBoundary({ person, children }: LoginBoundaryProps) {
+/**
+ * Removes a user's page after a logout or another user's login in any tab, and when the user is removed or disabled. An
+ * expired login keeps it, with its input.
+ */
+export function LoginBoundary({ visitor: { person, needsLogin }, children }: LoginBoundaryProps) {
   const name = person?.name;
-  useEffect(() => onLoginNews((news) => receive(name, news)), [name]);
+  const stamp = person?.stamp ?? null;
+  const failure = useStore(logoutFailure);
+  useEffect(() => onLoginNews((news) => receive(name, stamp, news)), [name, stamp]);
   useEffect(() => {
     if (name === undefined) return;
-    broadcastLoginNews({ kind: 'login', name });
+    broadcastLoginNews({ kind: 'login', name, stamp });
     return clearWhenCached();
-  }, [name]);
-  return useStore(isCleared) ? null : children;
+  }, [name, stamp]);
+  useEffect(() => {
+    if (name !== undefined && stamp !== null) return watchOwnAccount(name, stamp, leaveRevoked);
+  }, [name, stamp]);
+  useEffect(() => {
+    if (needsLogin) void checkOtherAccounts(stamp);
+  }, [needsLogin, stamp]);
+  if (useStore(isCleared)) return null;
+  return (
+    <>
+      {children}
+      {failure !== null && (
+        <LogoutNotice
+          isRetrying={failure === 'retrying'}
+          onRetry={() => void signOut()}
+          onDismiss={() => logoutFailure.set(null)}
+        />
+      )}
+    </>
+  );
 }

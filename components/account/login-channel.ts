@@ -1,7 +1,9 @@
 import { basePath } from '@/lib/queries/paths';
 
 /** The tabs of a browser share their login. Each reports the user that it has found logged in, and a logout. */
-export type LoginNews = { readonly kind: 'login'; readonly name: string } | { readonly kind: 'logout' };
+export type LoginNews =
+  | { readonly kind: 'login'; readonly name: string; readonly stamp: string | null }
+  | { readonly kind: 'logout' };
 
 /** Also reaches the listeners of this tab, because they have channels of their own. */
 export function broadcastLoginNews(news: LoginNews): void {

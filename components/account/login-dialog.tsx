@@ -15,7 +15,7 @@ import { useVisitor } from './visitor';
 
 /** The `LoginBoundary` of each tab then resumes or reloads its page, also in this one. */
 function reportLogin({ person }: Me): void {
-  if (person !== null) broadcastLoginNews({ kind: 'login', name: person.name });
+  if (person !== null) broadcastLoginNews({ kind: 'login', name: person.name, stamp: person.stamp });
 }
 
 export function LoginDialog({ open }: { readonly open: boolean }) {

@@ -5,10 +5,9 @@ import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
-import { useDraftKeys } from '@/lib/queries/drafts';
 import { pagePaths } from '@/lib/queries/paths';
 import { signOut } from './login-boundary';
-import { useVisitor } from './visitor';
+import { useDraftCount, useVisitor } from './visitor';
 
 /** The menu of the logged-in user. Renders nothing if no user is logged in. */
 export function UserMenu() {
@@ -16,7 +15,7 @@ export function UserMenu() {
   const router = useRouter();
   const { person } = useVisitor();
   const editing = useTranslations('editing.drafts');
-  const count = useDraftKeys().length;
+  const count = useDraftCount();
   if (person === null) return null;
   const isByProxy = person.way === 'proxy';
   return (

@@ -2,6 +2,7 @@
 
 import { createContext, useContext } from 'react';
 import type { Visitor } from '@/lib/api/login';
+import { useDraftKeys } from '@/lib/queries/drafts';
 import { storageOwner } from '@/lib/queries/user-storage';
 
 const VisitorContext = createContext<Visitor | null>(null);
@@ -15,3 +16,9 @@ export function useVisitor(): Visitor {
 }
 
 export const useStorageOwner = (cluster: string): string => storageOwner(cluster, useVisitor().person);
+
+/** Counts the user's own drafts in all clusters. */
+export function useDraftCount(): number {
+  const name = useVisitor().person?.name ?? '';
+  return useDraftKeys().filter(({ user }) => user === name).length;
+}

@@ -53,7 +53,7 @@ export function Providers(props: ProvidersProps) {
           <AddressAdapter>
             <DisplayProvider value={display}>
               <PreferencesProvider theme={theme} zone={zone} onZone={setZone}>
-                <LoginBoundary person={visitor.person}>
+                <LoginBoundary visitor={visitor}>
                   <VisitorProvider value={visitor}>
                     {children}
                     <LoginAgain />

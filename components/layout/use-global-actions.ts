@@ -15,8 +15,7 @@ import {
 } from 'lucide-react';
 import { useLocale, useTranslations } from 'use-intl';
 import { signOut } from '@/components/account/login-boundary';
-import { useDraftKeys } from '@/lib/queries/drafts';
-import { useVisitor } from '@/components/account/visitor';
+import { useDraftCount, useVisitor } from '@/components/account/visitor';
 import { openGlossary } from '@/components/terms/glossary-host';
 import type { ActionGroup } from '@/components/ui/actions';
 import { setPaused, usePaused } from '@/lib/queries/refresh';
@@ -41,7 +40,7 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
     { value: 'utc', icon: Globe },
   ] as const;
   const editing = useTranslations('editing.drafts');
-  const count = useDraftKeys().length;
+  const count = useDraftCount();
   const logOutLabel =
     count === 0 ? account('logOut') : `${account('logOut')} · ${editing('logOut', { count })}`;
   return {

@@ -2,7 +2,6 @@ import type { DroppedEvent } from '@/lib/api/live';
 import { watchCovers, type WatchFilter } from '@/lib/api/watch-modes';
 import type { ValuePreview } from '@/lib/data/formats/change-preview';
 import { browserStore } from '@/lib/queries/browser-store';
-import { watchLogName } from '@/lib/queries/login';
 
 /** The changes that earlier releases stored in the browser, newest first. Nothing is added to them. */
 
@@ -40,7 +39,7 @@ export function parseStoredLog(text: string | null): readonly StoredEntry[] {
   }
 }
 
-export const storedLog = browserStore(watchLogName, parseStoredLog);
+export const storedLog = browserStore('watch-log', parseStoredLog);
 
 function isCovered(watch: WatchFilter, entry: StoredEntry): boolean {
   if (entry.kind === 'gap' && entry.path === '') return watch.mode === 'subtree';

@@ -55,5 +55,7 @@ export const accessResponse = z.object({
   isAllowed: z.boolean().nullable(),
   /** The caller's token has fewer permissions than its owner. */
   isLimited: z.boolean(),
+  /** The user is disabled, so nothing is allowed, whatever the roles grant. */
+  isDisabled: z.boolean(),
 });
 export type AccessResponse = z.infer<typeof accessResponse>;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { stampStates } from '@/lib/base/account';
 
 /** POST /api/login, POST /api/logout and GET /api/me: the current user and the login methods. */
 
@@ -20,6 +21,8 @@ export const visitor = z.object({
       kind: z.enum(['user', 'token']),
       name: z.string(),
       way: loginMethodName,
+      /** Null except for a local user's login. It changes when the user is disabled. */
+      stamp: z.string().nullable(),
     })
     .nullable(),
   ways: z.object({
@@ -39,7 +42,15 @@ export const visitor = z.object({
 });
 export type Visitor = z.infer<typeof visitor>;
 
-export const meResponse = visitor.extend({ groups: z.array(z.string()) });
+export const meQuery = z.object({
+  stamp: z.string().max(100).optional().describe('An earlier `person.stamp`, whose state to return'),
+});
+
+export const meResponse = visitor.extend({
+  groups: z.array(z.string()),
+  /** Only for a `stamp` in the query: `revoked` if its user was disabled since, and `removed` if they no longer exist. */
+  stampState: z.enum(stampStates).optional(),
+});
 export type Me = z.infer<typeof meResponse>;
 
 export const logoutResponse = z.object({

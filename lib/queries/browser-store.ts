@@ -1,5 +1,6 @@
 import { Listeners } from '@/lib/base/store';
-import { basePath } from './paths';
+import { loginGate } from './login-gate';
+import { entryKey } from './stored-entries';
 
 /**
  * A value per cluster in localStorage. It survives a reload, and other tabs see changes immediately. If the browser
@@ -20,7 +21,6 @@ export function browserStore<Value>(
   const cache = new Map<string, { readonly text: string | null; readonly value: Value }>();
   /** Texts that the browser failed to store. A full storage can still be read, but returns the previous text. */
   const unsaved = new Map<string, string>();
-  const keyOf = (cluster: string): string => `zoodeck.${name}${basePath}:${cluster}`;
   const latest = (key: string): string | null => {
     try {
       return unsaved.get(key) ?? localStorage.getItem(key);
@@ -30,7 +30,7 @@ export function browserStore<Value>(
   };
   return {
     read(cluster) {
-      const key = keyOf(cluster);
+      const key = entryKey(name, cluster);
       const text = latest(key);
       const known = cache.get(key);
       if (known?.text === text) return known.value;
@@ -39,7 +39,9 @@ export function browserStore<Value>(
       return value;
     },
     write(cluster, text) {
-      const key = keyOf(cluster);
+      // The storage may just have been cleared of this user's entries.
+      if (loginGate.isLeaving) return;
+      const key = entryKey(name, cluster);
       try {
         localStorage.setItem(key, text);
         unsaved.delete(key);

@@ -1,4 +1,5 @@
 import { Listeners } from '@/lib/base/store';
+import { attempt } from './stored-entries';
 
 /**
  * Unsaved input by user, cluster, znode and part. Each draft is one entry in browser storage, so that all tabs show the same draft, and a tab
@@ -102,12 +103,7 @@ export class DraftStore {
     return [...this.entries].every(([name, { state }]) => state === 'stored' || isCopy(name));
   }
 
-  /** Removes all drafts from storage and from this tab. Other tabs must call `forgetUnstored`. */
-  clear(): void {
-    for (const name of this.storedNames()) this.remove(name);
-    this.forgetUnstored();
-  }
-
+  /** Call it when the stored drafts are removed, because leaving the page would store the latest input again. */
   forgetUnstored(): void {
     this.entries.clear();
     this.noteChange(null);
@@ -160,13 +156,4 @@ function keyOf(text: string): DraftKey | null {
   if (!Array.isArray(found) || found.some((item) => typeof item !== 'string')) return null;
   const [user, cluster, path, part] = found as [string, string, string, DraftPart];
   return draftParts.includes(part) ? { user, cluster, path, part } : null;
-}
-
-/** Returns null if the browser allows no storage, or if a stored text is not JSON. */
-function attempt<Result>(step: () => Result): Result | null {
-  try {
-    return step();
-  } catch {
-    return null;
-  }
 }

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { DraftStore, type DraftKey } from './draft-store';
 import { loginGate } from './login-gate';
-import { basePath } from './paths';
+import { entryKey } from './stored-entries';
 
 const typingPauseMs = 300;
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -12,7 +12,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
  */
 export const drafts: DraftStore = new DraftStore(
   () => window.localStorage,
-  `zoodeck.draft${basePath}:`,
+  entryKey('draft', ''),
   () => {
     clearTimeout(timer);
     timer = setTimeout(() => drafts.flush(), typingPauseMs);

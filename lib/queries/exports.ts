@@ -4,6 +4,7 @@ import type { ExportFormat } from '@/lib/api/transfer';
 import { Listeners } from '@/lib/base/store';
 import { api, apiUrl } from './api';
 import { useRun } from './run';
+import { exportsKey } from './storage-cleanup';
 import { ownKey } from './user-storage';
 
 /** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */
@@ -21,14 +22,13 @@ export interface FollowedExport extends ExportParams {
 }
 
 const pollMaxMs = 1_000;
-const storageKey = 'zoodeck.exports';
 const none: readonly FollowedExport[] = [];
 const listeners = new Listeners();
 let followed: readonly FollowedExport[] | null = null;
 
 function readStored(): readonly FollowedExport[] {
   try {
-    return JSON.parse(sessionStorage.getItem(ownKey(storageKey)) ?? '[]') as readonly FollowedExport[];
+    return JSON.parse(sessionStorage.getItem(ownKey(exportsKey)) ?? '[]') as readonly FollowedExport[];
   } catch {
     // Storage is disabled or holds invalid data.
     return none;
@@ -40,7 +40,7 @@ const current = (): readonly FollowedExport[] => (followed ??= readStored());
 function set(next: readonly FollowedExport[]): void {
   followed = next;
   try {
-    sessionStorage.setItem(ownKey(storageKey), JSON.stringify(next));
+    sessionStorage.setItem(ownKey(exportsKey), JSON.stringify(next));
   } catch {
     // Storage is disabled or full. The list then lasts only as long as the page.
   }

@@ -1,6 +1,6 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
+import type { StampState } from '@/lib/base/account';
 import { api } from './api';
-import { drafts } from './drafts';
 
 /** The password was correct, but the browser did not send the session cookie back. */
 export class CookieLostError extends Error {
@@ -16,30 +16,23 @@ export async function logIn(name: string, password: string): Promise<Me> {
   return me;
 }
 
-/** The name in browser storage of the changes that earlier releases kept there. They include parts of values. */
-export const watchLogName = 'watch-log';
+/** Returns null if the console does not answer, or has no login. */
+export const readStampState = (stamp: string): Promise<StampState | null> =>
+  api('GET me', { query: { stamp } })
+    .then(({ stampState }) => stampState ?? null)
+    .catch(() => null);
 
+/** The user is about to leave, and must learn of a failure before that. */
+const logoutTimeoutMs = 8_000;
+const confirmationTimeoutMs = 3_000;
+
+/** Throws unless the console confirms that the login has ended. */
 export async function logOut(): Promise<LogoutResponse> {
-  try {
-    return await api('POST logout');
-  } catch (error) {
-    // The login also ends if the disk is full, or if only the response was lost.
-    if ((await readMe()).person !== null) throw error;
-    return { next: null };
-  }
-}
-
-/** Removes the values of znodes from browser storage. */
-export function forgetStoredValues(): void {
-  forgetWatchLogs();
-  drafts.clear();
-}
-
-export function forgetWatchLogs(): void {
-  try {
-    for (const key of Object.keys(localStorage))
-      if (key.startsWith(`zoodeck.${watchLogName}`)) localStorage.removeItem(key);
-  } catch {
-    // The browser allows no storage, so nothing was stored.
-  }
+  // A proxy can answer in the console's place, with any status and body.
+  const reply = await api('POST logout', { timeoutMs: logoutTimeoutMs }).catch(() => null);
+  if (reply?.next !== undefined) return reply;
+  // The login also ends if the disk is full, or if only the response was lost.
+  const { person } = await api('GET me', { timeoutMs: confirmationTimeoutMs });
+  if (person !== null) throw new Error('The login is still valid.');
+  return { next: null };
 }

@@ -61,7 +61,8 @@ export const pagePaths = {
   /** `next` is the page to open after the login. `fault` is the id of a login error. */
   logIn: (next?: string, fault?: string) => withQuery('/login', { next, fault }),
   /** This page does not start a new login. */
-  loggedOut: () => '/logged-out',
+  /** `revoked` means that the user was removed or disabled. */
+  loggedOut: (cause?: 'revoked') => withQuery('/logged-out', { cause }),
   /** Explains why a user has or lacks a permission. `path` may end with `/**`. */
   rights: (question: { cluster?: string; right?: string; path?: string } = {}) =>
     withQuery('/account/rights', question),

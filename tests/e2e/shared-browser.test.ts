@@ -83,7 +83,7 @@ test('after Not now, another user’s login in another tab reloads the page', as
   expect(await first.content()).not.toContain('hunter2');
 });
 
-test('stored paths go to the first user, and the next one sees none of them', async () => {
+test('stored paths go to the first user, whose bookmarks outlast a logout and are hidden from the next user', async () => {
   const page = await openAs('ann', `${running().url}/api/health`);
   const stored = { recent: ['/was-recent'], bookmarks: [{ path: '/was-marked', name: '' }] };
   await page.evaluate((text) => localStorage.setItem('zoodeck.places:main', text), JSON.stringify(stored));
@@ -96,13 +96,13 @@ test('stored paths go to the first user, and the next one sees none of them', as
     await page.keyboard.press('Escape');
     return text;
   };
-  await paletteOf('/secrets/payroll');
+  expect(await paletteOf('/secrets/payroll')).toContain('was-recent');
   await logOut(page);
   await logIn(page, 'eve');
   expect(await paletteOf('/orders')).not.toMatch(/payroll|was-/);
   await logOut(page);
   await logIn(page, 'ann');
   await page.goto(`${running().url}${pagePaths.tree('main')}`);
-  for (const name of ['payroll', 'was-recent', 'was-marked'])
-    await page.getByRole('main').getByRole('button', { name }).first().waitFor();
+  await page.getByRole('main').getByRole('button', { name: 'was-marked' }).first().waitFor();
+  expect(await page.getByRole('main').innerText()).not.toMatch(/payroll|was-recent/);
 });

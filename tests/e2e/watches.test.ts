@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SavedWatchesResponse } from '@/lib/api/saved-watches';
+import { storageOwner } from '@/lib/queries/user-storage';
 import { closePages, sharedBrowser } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import { storedLogText } from '../support/watch-samples';
@@ -190,7 +191,8 @@ test('watches and rows in browser storage carry over on any page, and belong to 
   await page.evaluate((items) => void Object.assign(localStorage, items), stored);
   await page.reload();
   await expect.poll(() => savedWatches(page)).toEqual(['/chosen subtree active']);
-  await page.waitForFunction((key) => localStorage.getItem(key) === '[]', `zoodeck.watched:${owner}`);
+  const key = `zoodeck.watched:${storageOwner('local', me.person)}`;
+  await page.waitForFunction((name) => localStorage.getItem(name) === '[]', key);
   await goTo(page, 'Watches');
   await writer.set('/chosen', 'second');
   await expect

@@ -53,6 +53,10 @@ export class Users {
     return row === undefined ? null : userOf(row);
   }
 
+  addedAt(time: number): LocalUser[] {
+    return this.db.prepare<Row>('SELECT * FROM users WHERE added = ?').all(time).map(userOf);
+  }
+
   private row(name: string): Row | undefined {
     return this.db.prepare<Row>('SELECT * FROM users WHERE name = ?').get(name);
   }

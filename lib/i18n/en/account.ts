@@ -26,7 +26,13 @@ export const account = {
   loggedOut: {
     title: 'You are logged out',
     next: 'Close this browser if others use this computer.',
+    revoked:
+      'Your account was disabled or removed, so your drafts were discarded. Ask an administrator for access.',
     again: 'Log in again',
+  },
+  logoutFailed: {
+    title: 'Logout failed',
+    next: 'The console did not confirm it. Assume that your login is still valid, and try again before you leave.',
   },
   loggedIn: {
     title: 'You are logged in',
@@ -71,6 +77,7 @@ export const account = {
     ask: 'Check',
     yes: 'Yes, this is allowed',
     no: 'No, no role allows this',
+    disabled: 'No, this user is disabled',
     limited: 'The token allows less than the roles of its owner.',
     noNext:
       'Ask an operator for a role with this permission for this path, or to add you to a group that has one.',

@@ -28,7 +28,12 @@ export const account: Translation<typeof source> = {
   loggedOut: {
     title: '已退出登录',
     next: '如果这是公用电脑，请关闭浏览器。',
+    revoked: '账号已被停用或删除，草稿已清除。如需继续使用，请联系管理员。',
     again: '重新登录',
+  },
+  logoutFailed: {
+    title: '退出登录失败',
+    next: '控制台未确认退出，登录状态可能仍然有效。请在离开前重试。',
   },
   loggedIn: {
     title: '登录成功',
@@ -73,6 +78,7 @@ export const account: Translation<typeof source> = {
     ask: '检查',
     yes: '有权限',
     no: '无权限：没有角色允许此操作',
+    disabled: '无权限：该用户已停用',
     limited: '令牌的权限小于所有者角色的权限。',
     noNext: '请向运维人员申请在该路径上有此权限的角色，或申请加入拥有这类角色的用户组。',
     roles: '角色',

@@ -60,13 +60,14 @@ test('drafts work in a browser that blocks storage', () => {
   expect([tab.flush(), tab.read(key), tab.list()]).toEqual([false, { text: 'mine' }, [key]]);
 });
 
-test('logging out clears storage and the memory of other tabs', () => {
+test('after the storage is cleared, tabs forget their drafts and do not store them again', () => {
   const { tab, other, items } = twoTabs();
   tab.keep(key, { text: 'stored' }, false);
   tab.flush();
   other.keep({ ...key, path: '/secret' }, { text: 'password' }, true);
   other.keep({ ...key, path: '/pending' }, { text: 'typing' }, false);
-  tab.clear();
+  items.clear();
+  tab.forgetUnstored();
   other.forgetUnstored();
   other.flush();
   expect([tab.list(), other.list(), items.size]).toEqual([[], [], 0]);

@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 const logIn = (name: string, way: 'password' | 'oidc' = 'password'): void =>
-  setStorageUser({ kind: 'user', name, way });
+  setStorageUser({ kind: 'user', name, way, stamp: null });
 const shown = (): unknown[] => ['main', 'other'].map(savedPathsOf);
 const whole = Object.values(released).map((text): unknown => JSON.parse(text));
 

@@ -35,16 +35,19 @@ interface AccessQuery {
   readonly person: AccessResponse['person'];
   /** Null if the caller asks about another user. */
   readonly self: Person | null;
+  readonly isDisabled: boolean;
 }
 
 function other(name: string, typed: readonly string[] | undefined): AccessQuery {
   const { users, logins } = accounts();
   const login = typed === undefined ? logins.latestOf(name) : null;
-  const groups = typed ?? login?.groups ?? users.find(name)?.groups ?? [];
+  const local = typed === undefined && login === null ? users.findEvenDisabled(name) : null;
+  const groups = typed ?? login?.groups ?? local?.groups ?? [];
   return {
     claims: { user: name, groups, token: null },
     person: { name, kind: 'user', way: login?.way ?? null, groups: [...groups], facts: login?.facts ?? {} },
     self: null,
+    isDisabled: local !== null && local.disabled !== null,
   };
 }
 
@@ -59,6 +62,7 @@ function self(): AccessQuery {
     claims,
     person: { name, kind, way, groups: [...claims.groups], facts: { ...facts } },
     self: person,
+    isDisabled: false,
   };
 }
 
@@ -110,7 +114,7 @@ export function explainAccess(query: Query): AccessResponse {
   const question = questionOf(query);
   if (query.user !== undefined) requireAudit(question === null ? clusters : [question.cluster]);
   const asked = query.user === undefined ? self() : other(query.user, query.groups);
-  const { claims, person } = asked;
+  const { claims, person, isDisabled } = asked;
   const roles = consoleHost()
     .settings.access.roles.filter(
       (role) =>
@@ -123,7 +127,9 @@ export function explainAccess(query: Query): AccessResponse {
     person,
     mayAskOthers: clusters.some(mayAudit),
     roles,
-    isAllowed: question && allows(permissionsFor(asPerson, question.cluster), question.right, question),
+    isAllowed:
+      question && !isDisabled && allows(permissionsFor(asPerson, question.cluster), question.right, question),
+    isDisabled,
     isLimited: asPerson.limits !== null,
   };
 }

@@ -1,8 +1,10 @@
 import 'server-only';
 import type { Me, Visitor } from '@/lib/api/login';
+import { addedOfStamp, stampOf, stampState, type StampState } from '@/lib/base/account';
 import { isLoopback } from '@/lib/base/loopback';
 import { consoleHost } from '@/lib/config/host';
 import { manageBlock } from '@/lib/config/manage';
+import { accounts } from '@/lib/services/core/access/accounts';
 import { mayChangeSettings, type Person } from '@/lib/services/core/access/person';
 
 /** Returns the caller and the available login methods. This needs no login, so it must reveal nothing else. */
@@ -25,7 +27,23 @@ export function visitorOf(person: Person | null): Visitor {
 }
 
 function personView({ claims: { user, token }, way }: Person): NonNullable<Visitor['person']> {
-  return { kind: user === null ? 'token' : 'user', name: user ?? token ?? '', way };
+  const local = way === 'password' && user !== null ? accounts().users.find(user) : null;
+  return {
+    kind: user === null ? 'token' : 'user',
+    name: user ?? token ?? '',
+    way,
+    stamp: local && stampOf(local),
+  };
+}
+
+/** A browser asks this after its login has ended. It takes no name, so strangers cannot learn which accounts exist. */
+export function stateOfStamp(stamp: string): StampState {
+  return stampState(
+    stamp,
+    accounts()
+      .users.addedAt(addedOfStamp(stamp) || 0)
+      .map(stampOf),
+  );
 }
 
 export function meOf(person: Person | null): Me {

@@ -4,7 +4,7 @@ import { POST as runCommand } from '@/app/api/clusters/[cluster]/commands/route'
 import { GET as getEnsemble } from '@/app/api/clusters/[cluster]/ensemble/route';
 import { GET as getOverview } from '@/app/api/clusters/[cluster]/overview/route';
 import { GET as getMe } from '@/app/api/me/route';
-import type { TokenLimits } from '@/lib/access/accounts/tokens';
+import type { TokenLimits } from '@/lib/access/grants';
 import { offeredWords, costOf } from '@/lib/api/four-letter-words';
 import { roles as rolesSchema } from '@/lib/config/access-schema';
 import { manageEntry } from '@/lib/config/manage';

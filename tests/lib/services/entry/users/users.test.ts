@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { GET as me } from '@/app/api/me/route';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { actorOf } from '@/lib/services/core/access/actor';
 import { loginCookie } from '@/lib/services/core/access/identify';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
-import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { askRoute, routes } from '../../../../support/routes';
 
@@ -150,6 +151,24 @@ test('a disabled user loses logins, and gets tokens and work back when enabled',
     true,
   ]);
   expect(actors.map((actor) => isAccountValid(actor))).toEqual([true, true]);
+});
+
+test('a stamp stays valid after a new password, and shows that its user was disabled or removed', async () => {
+  await add('dan');
+  const { stamp } = (await call('GET me', browserOf('dan'))).body.person;
+  const state = async (): Promise<string> =>
+    (await callRoute(me, 'GET', '', { query: { stamp } })).body.stampState!;
+  await update('dan', { password: second });
+  await update('dan', { groups: ['orders'] });
+  expect(await state()).toBe('valid');
+  for (const isDisabled of [true, false]) {
+    await update('dan', { isDisabled });
+    expect(await state()).toBe('revoked');
+  }
+  await remove('dan');
+  expect(await state()).toBe('removed');
+  await add('dan');
+  expect(await state()).toBe('removed');
 });
 
 test('the login of a disabled user gets the reply for an unknown name', async () => {
