@@ -197,7 +197,7 @@ export const configFile = z
     userHeader: headerName.optional(),
     publicUrl: publicUrl.optional(),
     login: login.optional(),
-    requireLogin: z.boolean().default(false),
+    requireLogin: z.boolean().default(true),
     mcp: z.boolean().default(false),
     manage: manageEntry.optional(),
     reverseDns: z.boolean().default(true),

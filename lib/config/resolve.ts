@@ -1,4 +1,3 @@
-import { isLoopback } from '@/lib/base/loopback';
 import { type ConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
@@ -32,6 +31,7 @@ import { destinationsOf } from './resolve-destinations';
 import { historyOf } from './resolve-history';
 import { kerberosOf } from './resolve-kerberos';
 import { checkProtobufFiles, protobufOf } from './resolve-protobuf';
+import { checkRequiredLogin, startModeOf, textYesNo } from './resolve-start';
 import { tunedSettings, tuningText } from './resolve-tuning';
 import { socksOf, sshOf } from './resolve-tunnel';
 import { restartSettingsOf, defaultRestartSettings } from './restart-schema';
@@ -94,7 +94,6 @@ const defaultAdminServer = 'http://{host}:8080/commands';
 const defaultMetricsProvider = 'http://{host}:7000/metrics';
 
 const textPort = z.string().regex(/^\d+$/, { error: 'must be a whole number' }).transform(Number).pipe(port);
-const textYesNo = z.enum(['0', '1', 'true', 'false']).transform((text) => text === '1' || text === 'true');
 const textSwitch = z.enum(['1', '0'], { error: 'must be 1 or 0' }).transform((text) => text === '1');
 const textSeconds = z
   .string()
@@ -169,7 +168,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     backupDestinations: destinationsOf(inputs, collect),
     alerts: alertsOf(inputs, collect),
-    isRehearsal: options.rehearsal ?? collect.pick(textYesNo, [['ZOODECK_REHEARSAL', env.ZOODECK_REHEARSAL]]),
+    ...startModeOf(inputs, collect),
     heartbeat: heartbeatOf(inputs, collect),
     clusters: [
       ...(withServer ? [{ ...bundledCluster(plan, protobufOf(undefined, inputs)), ...own }] : []),
@@ -187,17 +186,11 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   collect.faults.push(...checkReferenceIssues(file?.name ?? '', file?.content.clusters ?? [], ids));
   const access = accessOf(inputs, ids, settings.trustedProxies.length > 0, collect);
   checkPublicPath(publicUrl, settings, file?.name ?? '', collect);
-  if (access.login === null) checkWithoutLogin(settings.host, inputs, collect);
+  checkRequiredLogin(settings.host, access.login !== null, inputs, collect);
   const archive = archiveOf(inputs, settings.dataDir, settings.backupDestinations ?? [], collect);
   if (collect.faults.length > 0)
     throw new ConfigError([...new Set([...collect.faults, ...disabled.flatMap(({ missing }) => missing)])]);
   return { settings: { ...settings, access, archive }, bundled: withServer ? plan : null };
-}
-
-function checkWithoutLogin(host: string, { file }: ConfigInputs, collect: ConfigIssueCollector): void {
-  if (file?.content.requireLogin !== true || isLoopback(host)) return;
-  const message = `refuses to serve ${host} without login: anyone who reaches the console could change its clusters`;
-  collect.faults.push({ source: file.name, field: 'requireLogin', message });
 }
 
 /** The paths may differ behind a trusted proxy, which can set its own prefix. */

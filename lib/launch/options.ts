@@ -28,6 +28,7 @@ export interface Installation {
 const environment = (start: string) => `
 Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DATA, ZOODECK_CONNECT, ZOODECK_CONFIG,
 ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE, ZOODECK_BROWSER and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
+ZOODECK_REQUIRE_LOGIN (false allows an address beyond loopback without a login),
 ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS, ZOODECK_LATENCY_PROBE and
 ZOODECK_WRITE_PROBE (1 or 0), ZOODECK_HEARTBEAT_URL, ZOODECK_ARCHIVE_FOLDER, ZOODECK_ARCHIVE_KEY, and ZOODECK_LOG_LEVEL (warn, info, debug).
@@ -80,7 +81,7 @@ export function parseOptions(
   command
     .version(version)
     .option('--port <number>', 'port of the console (default 3000)')
-    .option('--host <address>', 'address the console listens on (default 127.0.0.1)')
+    .option('--host <address>', 'address the console listens on (default 127.0.0.1); others need a login')
     .option('--base-path <path>', 'sub-path browsers see behind a proxy, such as /zk')
     .option('--data <folder>', `where data is kept between runs (default ${defaultData})`)
     .addOption(new Option('--data-dir <folder>').hideHelp())

@@ -29,7 +29,8 @@ services:
     <<: *zoodeck
     environment:
       ZOODECK_CONNECT: ${ZOODECK_CONNECT:-zk1:2181,zk2:2181,zk3:2181}
-    # No login is configured, so anyone who can reach this port can change the ensemble's data.
+      # Anyone who reaches the port can change the ensemble's data, so it is published only to this machine.
+      ZOODECK_REQUIRE_LOGIN: 'false'
     ports: ['127.0.0.1:3000:3000']
     volumes: ['console:/data']
 

@@ -400,6 +400,7 @@ export const startOptions: readonly (readonly [string | null, string | null, str
   ['--base-path <path>', 'ZOODECK_BASE_PATH', 'Overrides `basePath`.'],
   [null, 'ZOODECK_ALLOWED_HOSTS', 'Adds to `allowedHosts`; separate the names with commas.'],
   [null, 'ZOODECK_TRUSTED_PROXIES', 'Adds to `trustedProxies`; separate the addresses with commas.'],
+  [null, 'ZOODECK_REQUIRE_LOGIN', 'Overrides `requireLogin`: `true` or `false`.'],
   [null, 'ZOODECK_REVERSE_DNS', 'Overrides `reverseDns`: `1` or `0`.'],
   [null, 'ZOODECK_LATENCY_PROBE', '`latencyProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],
   [null, 'ZOODECK_WRITE_PROBE', '`writeProbe` for the bundled ensemble and `--connect`: `1` or `0`.'],

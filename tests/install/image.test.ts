@@ -105,8 +105,14 @@ test('the package has the whole Helm chart', () => {
   expect(filesIn(packed)).toEqual(filesIn(chart));
 });
 
-test('without a command or variables, the console runs with its bundled ensemble', async () => {
-  const container = start({ name: 'alone' });
+test('without a login or the choice to have none, the console does not start', async () => {
+  const { child } = start({ name: 'undecided' });
+  expect(await child.exited).toBe(1);
+  expect(child.output()).toContain('ZOODECK_REQUIRE_LOGIN=false');
+});
+
+test('without a command or a cluster, the console runs with its bundled ensemble', async () => {
+  const container = start({ name: 'alone', env: { ZOODECK_REQUIRE_LOGIN: 'false' } });
   expect(await healthy(container)).toBe('/api/health: 200\n');
   expect(await clusterShownAt(container, network.address(1))).toMatchObject({ members: 4, down: [] });
   expect(await container.stop()).toBe(0);
@@ -133,9 +139,11 @@ test('the compose file’s services form an ensemble and a console that shows it
 });
 
 test('the commands of the systemd units run with the documented configuration files', async () => {
-  const [server, console] = ['zoodeck-server', 'zoodeck'].map((name) =>
-    start(commandOfUnit(name, path.join(folder, name))),
-  );
+  const [server, console] = ['zoodeck-server', 'zoodeck'].map((name) => {
+    const unit = commandOfUnit(name, path.join(folder, name));
+    // The image, unlike the unit, makes the console listen on the network, where this test reaches it.
+    return start({ ...unit, env: { ...unit.env, ZOODECK_REQUIRE_LOGIN: 'false' } });
+  });
   const shown = await clusterShownAt(console!, network.address(1));
   expect(shown).toMatchObject({ members: 1, down: [] });
   expect(await Promise.all([console!.stop(), server!.stop()])).toEqual([0, 0]);

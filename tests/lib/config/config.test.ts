@@ -123,7 +123,7 @@ describe('cluster configuration', () => {
   });
 
   test('the command line overrides the environment, which overrides the file', () => {
-    const text = 'port: 8000\nhost: 10.0.0.1\ndata: kept\nclusters: []\n';
+    const text = 'port: 8000\nhost: 10.0.0.1\nrequireLogin: false\ndata: kept\nclusters: []\n';
     const env = { ZOODECK_PORT: '8001', ZOODECK_CONNECT: 'zk9', ZOODECK_ALLOWED_HOSTS: 'zk.example, other' };
     const { settings } = resolveConfig(inputs({ text, env, options: { port: '8002' } }));
     expect(settings).toMatchObject({ port: 8002, host: '10.0.0.1', dataDir: '/file/kept' });

@@ -41,7 +41,7 @@ test.each([
 });
 
 test.each([
-  { env: { ZOODECK_HOST: '::' } },
+  { env: { ZOODECK_HOST: '::', ZOODECK_REQUIRE_LOGIN: 'false' } },
   { env: { container: 'podman' } },
   { env: { KUBERNETES_SERVICE_HOST: '10.96.0.1' } },
   { env: { INVOCATION_ID: 'a1' }, hasTerminal: false },

@@ -43,6 +43,8 @@ metricsProvider: false
 {{- /* A pod that still listens on the network must not restart with a newer file that has no login. */ -}}
 {{- if or $console.loopbackOnly (not $console.allowAnonymous) -}}
 {{- $_ := set $config "requireLogin" true -}}
+{{- else if not (hasKey $config "requireLogin") -}}
+{{- $_ := set $config "requireLogin" false -}}
 {{- end -}}
 {{- /* On loopback and without a login, the console would count as personal, and let everyone add clusters. */ -}}
 {{- if and $console.loopbackOnly $console.allowAnonymous (not $config.login) (not (hasKey $config "manage")) -}}
