@@ -66,7 +66,7 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
   const myid = path.join(folder, 'myid');
   let text: string;
   try {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(myid)) writeFileSync(myid, `${member.serverId}\n`);
     text = memberZooCfg(existingConfig(configFile, dataDir), folder, member, members);
     updateFile(configFile, text);

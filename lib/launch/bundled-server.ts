@@ -41,7 +41,7 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
   const address = { host: bundledHost, port: options.port, dataDir: path.join(folder, 'data') };
   await refuseServersIn([address.dataDir]);
   try {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
     const before = existsSync(configFile) ? readFileSync(configFile, 'utf8') : null;
     updateFile(configFile, zooCfg(before, address));
   } catch (cause) {

@@ -28,7 +28,7 @@ export function lockDataFolder(dataDir: string): () => void {
   const holderFile = path.join(folder, 'holder.txt');
   let database: Db | null = null;
   try {
-    makeFolder(folder);
+    makeFolder(folder, 0o700);
     database = connectDatabase(path.join(folder, 'hold.db'), { timeout: 0 });
     // A journal on the disk would need room.
     database.exec('PRAGMA journal_mode = MEMORY; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE');
@@ -92,12 +92,12 @@ export function refuseInterruptedRestore(dataDir: string, start: string): void {
 }
 
 /** Node's recursive mkdir hangs if the system reports an existing parent as missing (below /proc). */
-function makeFolder(folder: string): void {
+function makeFolder(folder: string, mode?: number): void {
   if (existsSync(folder)) return;
   const parent = path.dirname(folder);
   // On Windows, a missing drive is its own parent.
   if (parent !== folder) makeFolder(parent);
-  mkdirSync(folder);
+  mkdirSync(folder, mode);
 }
 
 const addressFileOf = (dataDir: string): string => path.join(dataDir, 'console', 'holder-address.txt');

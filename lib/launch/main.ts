@@ -25,6 +25,7 @@ import { refuseNewerData } from './newer-data';
 import { OpenCommand } from './open/command';
 import { type Installation, parseOptions, type StartOptions } from './options';
 import { nextFreePort, requireFreePorts } from './ports';
+import { protectDataFolder } from './private-data';
 import { startProgram } from './program';
 import { configInputs, readConfig, withoutStack } from './read-config';
 import { StartHooks } from './start-hooks';
@@ -117,6 +118,7 @@ async function run(start: Start, builder: Builder): Promise<void> {
     );
     process.kill(process.pid, 'SIGTERM');
   });
+  for (const warning of protectDataFolder(dataDir)) printLine(`Warning: ${warning}`);
   refuseInterruptedRestore(dataDir, builder.start);
   recordDatabases(dataDir, Date.now());
   tryWrite(() => rmSync(snapshotsFolder(dataDir), { recursive: true, force: true }));
@@ -165,6 +167,8 @@ async function run(start: Start, builder: Builder): Promise<void> {
       servers = await starting;
       progress.begin('console');
       await serving;
+      // The start has added files and folders.
+      protectDataFolder(dataDir);
       hooks.run();
       isServing = true;
       reloader?.watch();

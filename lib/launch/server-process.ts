@@ -14,6 +14,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/injected-failures';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { withPrivateFiles } from './private-data';
 
 /**
  * Supervises one server process, whose output goes to a file. A crash is reported with the last log line, and the
@@ -75,7 +76,12 @@ export class ServerProcess {
     this.child = this.launch();
   }
 
+  /** The server inherits the umask, so its snapshots and logs are private too. */
   private launch(): ChildProcess {
+    return withPrivateFiles(() => this.spawn());
+  }
+
+  private spawn(): ChildProcess {
     const { command, folder, dataDir, logFile } = this.options;
     const [program, ...args] = command;
     const log = openSync(logFile, 'a');

@@ -81,7 +81,7 @@ async function copyToAll(dataDir: string, single: string, members: readonly Bund
   for (const member of members) {
     const copy = path.join(storeOf(dataDir, member), copyName);
     await rm(copy, { recursive: true, force: true });
-    await mkdir(path.dirname(copy), { recursive: true });
+    await mkdir(path.dirname(copy), { recursive: true, mode: 0o700 });
     const filter = (source: string) => path.basename(source) !== lockName;
     await cp(path.join(single, 'version-2'), copy, { recursive: true, filter });
     await syncCopy(copy);

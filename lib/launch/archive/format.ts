@@ -23,6 +23,10 @@ export const manifestSchema = manifestHead.extend({
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 
+/** The folders of a restore: the unpacked archive, and the data that it has moved aside. */
+export const stagingName = '.restoring';
+export const keptPrefix = 'before-restore-';
+
 export const isServerFolder = (name: string): boolean => /^(server|zk\d+)$/.test(name);
 
 /** Zoodeck owns these entries of the data folder, and leaves all others alone. */

@@ -15,11 +15,20 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { lockDataFolder, restoreMarkOf } from '../data-folder';
+import { protectDataFolder } from '../private-data';
 import { refuseServersIn } from '../servers-in-use';
 import { StartupError } from '../startup-error';
 import { adaptData, noteRestore } from './adapt';
 import { filesAt, namesIn } from './capture';
-import { isLockFile, isOwnFolder, isServerFolder, type ArchivedFile, type Manifest } from './format';
+import {
+  isLockFile,
+  isOwnFolder,
+  isServerFolder,
+  keptPrefix,
+  stagingName,
+  type ArchivedFile,
+  type Manifest,
+} from './format';
 import type { Archive } from './read';
 import { hasUsedArchives } from './trial';
 
@@ -47,7 +56,6 @@ export interface RestoredData {
   readonly kept: string | null;
 }
 
-const stagingName = '.restoring';
 const scratchName = 'archive.zip';
 
 /** `open` may write a decrypted copy to the file that it is given. The archive is closed afterwards. */
@@ -67,6 +75,7 @@ export async function restoreArchive(
     const archive = await open(path.join(staging, scratchName));
     const kept = await replaceData(archive, staging, options).finally(() => archive.close());
     isRestored = true;
+    protectDataFolder(dataDir);
     return { manifest: archive.manifest, kept };
   } finally {
     rmSync(staging, { recursive: true, force: true, maxRetries: 3 });
@@ -172,7 +181,7 @@ function syncAll(staging: string, files: readonly ArchivedFile[]): void {
 /** A failed rename undoes the earlier ones. After a crash, the mark keeps a console from starting on mixed data. */
 function swap(dataDir: string, staging: string, present: readonly string[]): string | null {
   const time = new Date().toISOString().slice(0, 19).replaceAll(':', '');
-  const kept = present.length === 0 ? null : mkdtempSync(path.join(dataDir, `before-restore-${time}Z-`));
+  const kept = present.length === 0 ? null : mkdtempSync(path.join(dataDir, `${keptPrefix}${time}Z-`));
   const movesOf = (names: readonly string[], from: string, to: string) =>
     names.map((name) => ({ from: path.join(from, name), to: path.join(to, name) }));
   const moves = [

@@ -81,7 +81,8 @@ async function make(
   cancelled: () => boolean,
 ): Promise<Made> {
   // Only create the console's own folders. If a configured one is missing, its disk is not mounted.
-  if (destination !== null || folder === defaultBackupFolder()) await mkdir(folder, { recursive: true });
+  if (destination !== null || folder === defaultBackupFolder())
+    await mkdir(folder, { recursive: true, mode: 0o700 });
   requireRoomIn(folder, 'No backup was made');
   const lineage = lineageOf(cluster.id);
   const release = clusterSession(cluster).hold();
