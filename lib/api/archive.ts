@@ -18,7 +18,7 @@ export type RestoredArchive = z.infer<typeof restoredArchive>;
 export const successor = z.object({
   /** When this console noticed it. */
   since: epochMs,
-  /** Null if it saved a newer archive without a takeover, as a copy of this console's disk does. */
+  /** Null without a takeover: it saved a newer archive, as a copy of this console's disk does, or it was alive after a restore. */
   generation: z.int().nullable(),
   /** Its name and the time of its takeover, if they are known. */
   console: z.string().nullable(),

@@ -3,14 +3,15 @@ import type { Successor } from '@/lib/api/archive';
 import { isApiError } from '@/lib/api/errors';
 import { archivesAmong, isNewerThan, type StoredArchive } from './series';
 import { newClaim, type ArchiveState, type StateHolder } from './state';
-import type { ArchiveStore } from './store';
+import { readText, type ArchiveStore } from './store';
 
 /**
  * Decides which of the consoles of one installation is current. The first has generation 0. Each takeover creates the
  * record of the next generation beside the archives, such as `generation_1f2e3d4c_2.json`, and only one console can create
  * it. A lease would instead stop the only console during an outage of its store. The restored console creates the record
  * itself, so a restore that fails leaves the old console in charge. Only writes are fenced: the successor may have been a
- * test that no longer runs, and two alerts are better than none.
+ * test that no longer runs, and two alerts are better than none. Unless an operator asked for it, no takeover begins while
+ * the current console is alive (presence.ts).
  *
  * Limits:
  * - A console that cannot reach the location does not notice a takeover. It accepts changes, and can abort its successor's
@@ -39,7 +40,7 @@ export interface Listing {
   readonly record: GenerationRecord | null;
 }
 
-const recordName = (installation: string, generation: number): string =>
+export const recordName = (installation: string, generation: number): string =>
   `generation_${installation}_${generation}.json`;
 
 /** Archives count too, because a lifecycle rule or a partial copy can lose the records. */
@@ -52,10 +53,9 @@ export function highestGeneration(sizes: ReadonlyMap<string, number>, installati
 }
 
 async function readRecord(store: ArchiveStore, name: string): Promise<GenerationRecord | null> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of store.read(name)) chunks.push(chunk);
+  const text = await readText(store, name);
   try {
-    return generationRecord.parse(JSON.parse(Buffer.concat(chunks).toString()));
+    return generationRecord.parse(JSON.parse(text));
   } catch {
     return null;
   }
@@ -125,6 +125,15 @@ function successorIn(state: ArchiveState, listing: Listing): Omit<Successor, 'si
   return { generation: null, console: null, at: null };
 }
 
+const isClaimDue = (state: ArchiveState, listing: Listing): boolean =>
+  state.takeover !== null && listing.record?.claim !== state.claim && successorIn(state, listing) === null;
+
+/** Returns null unless a console with this state would now begin a takeover. Writes nothing. */
+export async function listBeforeClaim(store: ArchiveStore, state: ArchiveState): Promise<Listing | null> {
+  const listing = await list(store, state);
+  return isClaimDue(state, listing) ? listing : null;
+}
+
 /** Calls must not overlap. They reject if the location cannot be read or written. */
 export class Generations {
   constructor(
@@ -132,12 +141,14 @@ export class Generations {
     private readonly holder: StateHolder,
     /** This console's name, and the time. */
     private readonly self: () => Pick<GenerationRecord, 'console' | 'at'>,
+    /** Returns the console that a takeover would replace, if it may be alive. */
+    private readonly findIncumbent: (listing: Listing) => Promise<Pick<Successor, 'console'> | null>,
   ) {}
 
   /** Completes a takeover that waits, and sets `replacedBy` unless this console is current. Only a takeover clears that. */
   async check(mayBeEmpty = false): Promise<Listing> {
     const { holder } = this;
-    const listing = await this.claimIfDue(await list(this.store, holder.state));
+    const listing = await this.claimIfDue(await this.yieldToIncumbent());
     const { state } = holder;
     if (
       !mayBeEmpty &&
@@ -165,15 +176,33 @@ export class Generations {
     const { holder } = this;
     const listing = await list(this.store, holder.state);
     await approve?.(listing);
-    holder.update({ claim: newClaim(), takeover: { after: listing.generation, isForced: true } });
+    holder.update({
+      claim: newClaim(),
+      takeover: { after: listing.generation, isForced: true, isRequested: true },
+    });
     return this.check();
+  }
+
+  /** Gives up a waiting takeover if the current console may be alive. Returns a listing from after that question. */
+  private async yieldToIncumbent(): Promise<Listing> {
+    const { holder } = this;
+    let vacant: number | null = null;
+    for (;;) {
+      const listing = await list(this.store, holder.state);
+      const isRequested = holder.state.takeover?.isRequested === true;
+      if (isRequested || vacant === listing.generation || !isClaimDue(holder.state, listing)) return listing;
+      const incumbent = await this.findIncumbent(listing);
+      vacant = listing.generation;
+      if (incumbent === null) continue;
+      const replacedBy = { generation: null, console: incumbent.console, at: null, since: this.self().at };
+      holder.update({ replacedBy, takeover: null });
+    }
   }
 
   private async claimIfDue(listing: Listing): Promise<Listing> {
     const { state } = this.holder;
     const { installation, takeover, claim } = state;
-    if (takeover === null || listing.record?.claim === claim || successorIn(state, listing) !== null)
-      return listing;
+    if (takeover === null || !isClaimDue(state, listing)) return listing;
     // After a crash or a lost reply, the stored claim shows that the record is this console's own.
     this.holder.update({ takeover: { ...takeover, after: listing.generation } });
     const name = recordName(installation, Math.max(listing.generation, state.generation) + 1);

@@ -59,6 +59,8 @@ const archiveState = z.object({
       after: z.int().nullable(),
       /** An operator chose this data, although there may be newer archives. */
       isForced: z.boolean(),
+      /** An operator asked for it, so the current console may be alive. */
+      isRequested: z.literal(true).optional(),
     })
     .nullable()
     .default(null),

@@ -1,11 +1,11 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { open, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { ArchiveSettings } from '@/lib/config/archive-settings';
 import type { BackupDestination } from '@/lib/config/backup-destinations';
-import { deleteObject, listObjects, rangesOf } from '@/lib/connect/s3/objects';
-import { createObject, hashOf, uploadStream } from '@/lib/connect/s3/upload-object';
+import { ageOfObject, deleteObject, listObjects, rangesOf } from '@/lib/connect/s3/objects';
+import { createObject, hashOf, replaceObject, uploadStream } from '@/lib/connect/s3/upload-object';
 import { syncFolder, toFolderError, unfinishedExtension } from '@/lib/data/backup/folder';
 import { moveFile } from '@/lib/store/files/durable-file';
 
@@ -26,7 +26,16 @@ export interface ArchiveStore {
   put(name: string, chunks: AsyncIterable<Buffer>, options: PutOptions): Promise<void>;
   /** Leaves a file of that name as it is. Only reading it shows whose text it has. */
   create(name: string, text: string): Promise<void>;
+  /** Readers get the earlier text or the new one. */
+  replace(name: string, text: string): Promise<void>;
+  /** Returns the milliseconds since the file was written, by the location's own clock. */
+  ageOf(name: string): Promise<number>;
   remove(name: string): Promise<void>;
+}
+
+/** For small files. */
+export async function readText(store: ArchiveStore, name: string): Promise<string> {
+  return Buffer.concat(await Array.fromAsync(store.read(name))).toString();
 }
 
 /** `current` returns the newest settings of the same bucket, because its keys may rotate during a transfer. */
@@ -49,6 +58,8 @@ export function archiveStoreOf(
         earlierKeys: earlier.map((one) => folder + one),
       }),
     create: (file, text) => createObject({ ...access, retriesLonger: false }, folder + file, text),
+    replace: (file, text) => replaceObject({ ...access, retriesLonger: false }, folder + file, text),
+    ageOf: (file) => ageOfObject({ ...access, retriesLonger: false }, folder + file),
     remove: (file) => deleteObject(access, folder + file),
   };
 }
@@ -119,6 +130,30 @@ class FolderStore implements ArchiveStore {
       this.fail(error);
     }
     await syncFolder(this.location);
+  }
+
+  replace(name: string, text: string): Promise<void> {
+    return this.withNewFile(text, (file) => moveFile(file, path.join(this.location, name)));
+  }
+
+  /** A new file shows the time of a file server, whose clock can differ from this machine's. */
+  ageOf(name: string): Promise<number> {
+    return this.withNewFile('', async (file) => {
+      const [now, written] = await Promise.all([stat(file), stat(path.join(this.location, name))]);
+      return now.mtimeMs - written.mtimeMs;
+    });
+  }
+
+  private async withNewFile<Result>(text: string, use: (file: string) => Promise<Result>): Promise<Result> {
+    const file = path.join(this.location, randomBytes(8).toString('hex') + unfinishedExtension);
+    try {
+      await writeFile(file, text, { flag: 'wx', mode: 0o640, flush: true });
+      return await use(file);
+    } catch (error) {
+      return this.fail(error);
+    } finally {
+      await rm(file, { force: true }).catch(() => undefined);
+    }
   }
 
   remove(name: string): Promise<void> {

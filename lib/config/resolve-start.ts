@@ -29,8 +29,9 @@ export function checkRequiredLogin(
 export function startModeOf(
   { options, env }: ConfigInputs,
   collect: ConfigIssueCollector,
-): Pick<ConsoleSettings, 'isRehearsal'> {
+): Pick<ConsoleSettings, 'isRehearsal' | 'takesOver'> {
   return {
     isRehearsal: options.rehearsal ?? collect.pick(textYesNo, [['ZOODECK_REHEARSAL', env.ZOODECK_REHEARSAL]]),
+    takesOver: options.takeover ?? collect.pick(textYesNo, [['ZOODECK_TAKEOVER', env.ZOODECK_TAKEOVER]]),
   };
 }

@@ -54,6 +54,7 @@ export interface CommandLine {
   readonly peerPort?: string | undefined;
   readonly single?: boolean | undefined;
   readonly rehearsal?: boolean | undefined;
+  readonly takeover?: boolean | undefined;
   readonly withServer?: boolean | undefined;
 }
 

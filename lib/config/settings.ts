@@ -150,6 +150,8 @@ export interface ConsoleSettings {
   readonly archive?: ArchiveSettings | undefined;
   /** The console stays on standby (standby.ts). */
   readonly isRehearsal?: boolean | undefined;
+  /** A restored console takes over even from one that is alive. */
+  readonly takesOver?: boolean | undefined;
   readonly alerts: readonly AlertTarget[];
   readonly heartbeat?: HeartbeatSettings | undefined;
   /** The Protobuf schemas of all clusters, for those from the form. */

@@ -120,6 +120,9 @@ async function run(start: Start, builder: Builder): Promise<void> {
   });
   for (const warning of protectDataFolder(dataDir)) printLine(`Warning: ${warning}`);
   refuseInterruptedRestore(dataDir, builder.start);
+  if (start.settings.archive !== undefined)
+    await (await import('./archive/incumbent')).checkWaitingTakeover(start.settings, log, signal);
+  if (signal.aborted) return release();
   recordDatabases(dataDir, Date.now());
   tryWrite(() => rmSync(snapshotsFolder(dataDir), { recursive: true, force: true }));
   const common = { root: builder.root, dataDir, signal, printLine };

@@ -27,7 +27,7 @@ export interface Installation {
 
 const environment = (start: string) => `
 Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DATA, ZOODECK_CONNECT, ZOODECK_CONFIG,
-ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE, ZOODECK_BROWSER and ZOODECK_REHEARSAL (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
+ZOODECK_CLUSTER_SETTINGS, ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE, ZOODECK_BROWSER, ZOODECK_REHEARSAL and ZOODECK_TAKEOVER (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
 ZOODECK_REQUIRE_LOGIN (false allows an address beyond loopback without a login),
 ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS, ZOODECK_LATENCY_PROBE and
@@ -102,6 +102,13 @@ export function parseOptions(
     .showHelpAfterError(`See \`${start} ${isOpen ? 'open ' : ''}--help\`.`)
     .allowExcessArguments(false);
   if (!isOpen) command.option('--rehearsal', 'start read-only, without schedules, alerts or a takeover');
+  if (!isOpen)
+    command.addOption(
+      new Option(
+        '--takeover',
+        'after a restore, replace the current console even if it is running',
+      ).conflicts('rehearsal'),
+    );
   if (checkout) command.option('--dev', 'run the console in development mode');
   withSharedOutput(command, 1).parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
   const options = command.opts<Record<string, string & true>>();
@@ -119,6 +126,7 @@ export function parseOptions(
     single: options.single === true,
     withServer: options.withServer === true,
     rehearsal: options.rehearsal,
+    takeover: options.takeover,
     config: options.config,
     dev: options.dev === true,
     browser: options.browser,

@@ -431,6 +431,11 @@ export const startOptions: readonly (readonly [string | null, string | null, str
     'Starts a read-only [rehearsal](../deploy/takeover.md#rehearse-a-takeover).',
   ],
   [
+    '--takeover',
+    'ZOODECK_TAKEOVER',
+    'After a restore, [takes over](../deploy/takeover.md#only-one-console-is-current) even from a console that is running.',
+  ],
+  [
     '--browser',
     'ZOODECK_BROWSER',
     'Opens the console in a browser. This is the default of a [portable build](../deploy/install.md#without-node).',

@@ -186,7 +186,7 @@ backupFolders: ['${home}']
   const schedule = `backups/${(await backupsAre(old, 1)).schedules[0]!.id}`;
   await old.send('POST', '/settings/archive');
   await old.when<ArchiveStatus>('/settings/archive', ({ isSaving }) => !isSaving);
-  const second = await startConsole({ config, env });
+  const second = await startConsole({ config, env: { ...env, ZOODECK_TAKEOVER: '1' } });
   onTestFinished(() => second.stop());
   const next = await loggedIn(second.url);
   await next.send('POST', schedule);

@@ -93,6 +93,7 @@ test('a restore by hand takes over, and a rehearsal leaves the location alone', 
   await start('old');
   for (const text of ['1', '2']) await save(text);
   const stored = names();
+  const files = fs.readdirSync(folder);
   await start('rehearsal');
   await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
   startArchives();
@@ -101,7 +102,7 @@ test('a restore by hand takes over, and a rehearsal leaves the location alone', 
     403,
   ]);
   await stop();
-  expect([noteIn('rehearsal'), fs.readdirSync(folder).sort()]).toEqual(['2', stored]);
+  expect([noteIn('rehearsal'), fs.readdirSync(folder)]).toEqual(['2', files]);
 
   fs.copyFileSync(path.join(folder, stored[0]!), at('renamed.age'));
   const byHand = (data: string) =>
@@ -111,7 +112,7 @@ test('a restore by hand takes over, and a rehearsal leaves the location alone', 
   await setConfiguredSettings({ ...consoleHost().settings, isRehearsal: true });
   startArchives();
   await boot('tried');
-  expect([await refusal(), fs.readdirSync(folder).sort()]).toEqual(['READ_ONLY_CONSOLE', stored]);
+  expect([await refusal(), fs.readdirSync(folder)]).toEqual(['READ_ONLY_CONSOLE', files]);
 
   configure({ keep: 1 });
   byHand('manual');

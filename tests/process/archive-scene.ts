@@ -90,7 +90,7 @@ export const noteIn = (data: string): string => fs.readFileSync(at(data, 'consol
 export const names = (): string[] =>
   fs
     .readdirSync(folder)
-    .filter((name) => !name.startsWith('generation_'))
+    .filter((name) => !name.endsWith('.json'))
     .sort();
 export const sequences = (): number[] => names().map((name) => parseInt(name));
 export const kinds = (): string[] => consoleProblems().map(({ kind }) => kind);

@@ -93,6 +93,7 @@ test('damaged archives and those of a newer release are skipped, and do not coun
   newer.exec('PRAGMA user_version = 9999');
   newer.close();
   await save('6');
+  await stop();
   const [first, ...unusable] = names();
   change(unusable[0]!, (bytes) => bytes.subarray(0, -1));
   change(unusable[1]!, flip(40));
@@ -141,6 +142,7 @@ test('a key is rotated by a reload, and a missing key stops the start although a
   zoodeck(['restore', older!, '--data', at('manual'), '--config', at('zoodeck.yaml')]);
   expect(noteIn('manual')).toBe('first key');
 
+  await stop();
   configure();
   await expectNoStart('was encrypted with another key');
   const manually = (...more: string[]) => zoodeck(['restore', newest!, '--data', at('new'), ...more]);
@@ -189,6 +191,7 @@ test('commands do not keep an empty folder from being restored, and a first user
   await start('old');
   expect(logged).toEqual(['noArchive']);
   await save('saved');
+  await stop();
 
   zoodeck(['user', 'list', '--data', at('new')]);
   expect(() => zoodeck(['audit', 'verify', '--data', at('new')])).toThrow('has no audit log');
@@ -267,11 +270,16 @@ test('in a bucket, a large archive survives a kill during its restore, and no er
   expect([await save(), await save(large)]).toEqual([null, null]);
   expect(await s3.bucket.listObjects('/', 'archives/')).toMatchObject([
     { Key: `archives/zoodeck/${archiver().status().last!.name}` },
+    { Key: expect.stringContaining('archives/zoodeck/presence_') },
   ]);
 
   const store = archiveStoreOf(consoleHost().settings.archive!);
   for (const text of ['first', 'second']) await store.create('once.json', text);
   expect(await s3.bucket.getObject('archives/zoodeck/once.json')).toBe('first');
+  await store.replace('once.json', 'third');
+  expect(await s3.bucket.getObject('archives/zoodeck/once.json')).toBe('third');
+  expect(Math.abs(await store.ageOf('once.json'))).toBeLessThan(600_000);
+  await stop();
 
   inBucket({ bucket: 'mistyped' });
   await expectNoStart('the bucket mistyped does not exist');

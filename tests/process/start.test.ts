@@ -133,6 +133,15 @@ describe('from start to stop', () => {
     expect(await get(`${again.url}/api/health`)).toMatchObject({ databases: { answers: true } });
   });
 
+  test('only the owner can read the data, also that of an earlier release', async () => {
+    const data = path.join(home, 'private');
+    await mkdir(path.join(data, 'console'), { recursive: true, mode: 0o755 });
+    await writeFile(path.join(data, 'console/changes.db'), '', { mode: 0o644 });
+    const started = await startAll(data);
+    expect(await started.child.stop(20_000)).toBe(0);
+    expect(await runToEnd('find', [data, '-perm', '/077'])).toBe('');
+  });
+
   test('samples and an operator’s zoo.cfg edits survive a restart', async () => {
     const data = path.join(home, 'kept');
     const first = await startAll(data);

@@ -146,9 +146,9 @@ class Story {
     this.archivedKeep = keep;
   }
 
-  private async addMachine(): Promise<void> {
+  private async addMachine(env?: Record<string, string>): Promise<void> {
     if (this.machines.length === 3) await this.machines.shift()!.running.stop();
-    const started = await this.stage.start();
+    const started = await this.stage.start(env);
     const api = new ConsoleApi(started.running.url);
     const isConfirmed = this.machines.length === 0;
     this.machines.push({ ...started, api, keep: this.archivedKeep, isConfirmed, knowsItIsReplaced: false });
@@ -241,7 +241,8 @@ class Story {
       await this.backUp(old, true);
       const end = this.random.pick(['stop', 'kill', null] as const);
       if (end !== null) await old.running.child[end]();
-      await this.addMachine();
+      // takeover-choice.test.ts has the wait for a console that was killed.
+      await this.addMachine(end === 'stop' ? {} : { ZOODECK_TAKEOVER: '1' });
       expect(
         this.token('list')
           .match(/first|second|third|fourth/g)!

@@ -101,6 +101,18 @@ export async function readObject(access: BucketAccess, key: string, bytes?: numb
   return stream;
 }
 
+/** Returns the milliseconds since the object was written, by the server's clock. A listing also has objects in cold storage. */
+export async function ageOfObject(access: BucketAccess, key: string): Promise<number> {
+  const query = { 'list-type': '2', prefix: key, 'max-keys': '1' };
+  const isComplete = endsDocument('ListBucketResult');
+  const { headers, body } = await send(access, { method: 'GET', key: '', query, isComplete });
+  const ageMs =
+    Date.parse(headers.get('date') ?? '') - Date.parse(elementText(body.toString(), 'LastModified'));
+  if (Number.isNaN(ageMs))
+    throw storageError(access.destination(), `the server does not tell the age of ${key}`);
+  return ageMs;
+}
+
 export async function deleteObject(access: BucketAccess, key: string): Promise<void> {
   // Some servers report this for the repeat of a request whose reply was lost.
   await send(access, { method: 'DELETE', key, tolerated: ['NoSuchKey'] });

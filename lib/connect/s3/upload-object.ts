@@ -56,7 +56,13 @@ export async function createObject(access: BucketAccess, key: string, text: stri
     body,
     tolerated: ['PreconditionFailed', 'NotImplemented'],
   });
-  if (code === 'NotImplemented') await send(access, { method: 'PUT', key, headers, body });
+  if (code === 'NotImplemented') await replaceObject(access, key, text);
+}
+
+export async function replaceObject(access: BucketAccess, key: string, text: string): Promise<void> {
+  const body = Buffer.from(text);
+  const headers = { ...objectHeadersOf(access.destination(), key), ...digestOf(body) };
+  await send(access, { method: 'PUT', key, headers, body });
 }
 
 async function* partsOf({ file, size, destination, signal }: FileUpload): AsyncGenerator<Buffer, void> {

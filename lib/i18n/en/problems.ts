@@ -166,7 +166,8 @@ export const problems = {
       'The console’s disk {cause, select, inodes {is running out of inodes} trend {will be full in about {hours} h: {value} of {against} is free} other {is nearly full: {value} of {against} is free}}',
     consoleOverloaded: 'The console is overloaded, so its data may be out of date',
     archiveFailing: 'The console cannot save the archive of its own data',
-    archiveShared: 'This console is read-only, because another one has saved a newer archive',
+    archiveShared:
+      'This console is read-only, because another one has saved a newer archive or may still be running',
     archiveSpaceLow:
       '{step, select, restore {A restore of the console’s archive needs about {value}, and its volume holds {against}} other {The console’s archive needs about {value} of free space, and {against} is free}}',
     consoleReplaced:
@@ -336,7 +337,7 @@ export const problems = {
     archiveFailing:
       '{reason, select, no {The cause is in the console’s log, and in Settings for users with the settings permission.} other {{reason}}} The console retries by itself.',
     archiveShared:
-      'This console has older data, as after a rollback of its disk. Stop it, or restart it with an empty data folder to restore the newer archive. To keep its data, choose Take over in Settings.',
+      'This console has older data, as after a restore or a rollback of its disk. Stop it, or restart it with an empty data folder to restore the newer archive. To keep its data, choose Take over in Settings.',
     archiveSpaceLow:
       'Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     consoleReplaced:

@@ -84,7 +84,7 @@ export const settings = {
       '{step, select, restore {A restore needs about {needed}, and this volume holds {available}} other {An archive needs about {needed} of free space, and {available} is free}}. Enlarge the volume, move backups off it, or limit the history with diskBudgetMegabytes.',
     replaced: 'The console on {successor} took over at <time></time>.',
     replacedUnknown: 'Another console has taken over.',
-    shared: 'Another console has saved a newer archive.',
+    shared: 'Another console has saved a newer archive, or may still be running.',
     readOnly:
       'This one is read-only and runs no schedules, but still monitors and alerts. Stop it if the other one is in use. Otherwise, take over.',
     rehearsal: 'This is a rehearsal. The console is read-only, and runs no schedules or alerts.',

@@ -162,7 +162,7 @@ export const problems: Translation<typeof source> = {
       '控制台的磁盘{cause, select, inodes {的 inode 即将用尽} trend {约 {hours} 小时后将写满：剩余 {value}，共 {against}} other {即将写满：剩余 {value}，共 {against}}}',
     consoleOverloaded: '控制台过载，显示的数据可能不是最新的',
     archiveFailing: '控制台无法保存自身数据的归档',
-    archiveShared: '另一个控制台保存了较新的归档，本控制台已转为只读',
+    archiveShared: '另一个控制台保存了较新的归档或可能仍在运行，本控制台已转为只读',
     archiveSpaceLow:
       '{step, select, restore {恢复控制台归档约需 {value}，而存储卷总共只有 {against}} other {保存控制台归档约需 {value} 可用空间，目前剩余 {against}}}',
     consoleReplaced:
@@ -319,7 +319,7 @@ export const problems: Translation<typeof source> = {
     archiveFailing:
       '{reason, select, no {原因见控制台日志，有 settings 权限的用户也可以在“设置”中查看。} other {{reason} }}控制台会自动重试。',
     archiveShared:
-      '本控制台的数据较旧，磁盘回滚后就会出现这种情况。请停止本控制台，或用空的数据目录重启，恢复较新的归档。如需保留本控制台的数据，请在“设置”中点击“接管”。',
+      '本控制台的数据较旧，恢复归档或磁盘回滚后就会出现这种情况。请停止本控制台，或用空的数据目录重启，恢复较新的归档。如需保留本控制台的数据，请在“设置”中点击“接管”。',
     archiveSpaceLow: '请扩容存储卷、把备份移到别处，或用 diskBudgetMegabytes 限制历史记录的大小。',
     consoleReplaced:
       '监控和告警照常运行，备份已停止。如果另一个控制台正在使用，请停止本控制台；否则请在“设置”中点击“接管”。',

@@ -81,7 +81,7 @@ export const settings: Translation<typeof source> = {
       '{step, select, restore {恢复约需 {needed}，但存储卷总共只有 {available}} other {归档约需 {needed} 可用空间，目前只剩 {available}}}。请扩容存储卷、把备份移到别处，或用 diskBudgetMegabytes 限制历史数据的大小。',
     replaced: '{successor} 上的控制台已于 <time></time> 接管。',
     replacedUnknown: '其他控制台已接管。',
-    shared: '其他控制台保存了更新的归档。',
+    shared: '其他控制台保存了更新的归档，或可能仍在运行。',
     readOnly:
       '本控制台已转为只读，不再执行定时任务，监控和告警照常运行。如果另一个控制台正在使用，请停止本控制台；否则请重新接管。',
     rehearsal: '当前为演练模式：控制台只读，不执行定时任务，也不发送告警。',

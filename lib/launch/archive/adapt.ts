@@ -27,13 +27,17 @@ export function adaptData(staging: string, manifest: Manifest, dataDir: string, 
   }
 }
 
+/** A trial never takes over. Without a mode, the console takes over unless the current one is alive. */
+export type RestoreMode = 'trial' | 'takeover';
+
 /** The restored console continues the same series of archives, and takes over from the generation `after` when it starts, unless it is a trial. */
 export function noteRestore(
   staging: string,
   restored: RestoredArchive,
   after: number | null,
-  isTrial: boolean,
+  mode: RestoreMode | undefined,
 ): void {
+  const isTrial = mode === 'trial';
   const fresh = newArchiveState();
   let { installation, generation, attempts, pinned, extras } = fresh;
   try {
@@ -49,7 +53,11 @@ export function noteRestore(
     attempts: attempts.slice(0, 1),
     pinned,
     extras,
-    takeover: { after, isForced: !restored.isAtStart && !isTrial },
+    takeover: {
+      after,
+      isForced: !restored.isAtStart && !isTrial,
+      ...(mode === 'takeover' && { isRequested: true }),
+    },
     ...(isTrial && { isTrial }),
     confirmedSchedules: [],
     restored: { ...restored, isAudited: false },

@@ -3,6 +3,7 @@ import { archiveOf } from '@/lib/config/resolve-archive';
 import type { Log } from '@/lib/config/log';
 import { dataDirOf, type ConfigInputs } from '@/lib/config/resolve';
 import { destinationsOf } from '@/lib/config/resolve-destinations';
+import { startModeOf } from '@/lib/config/resolve-start';
 import { restoreMarkOf } from '../data-folder';
 import { configuresArchives, resolvePart } from '../read-config';
 import { filesAt } from './capture';
@@ -22,5 +23,7 @@ export async function restoreEmptyFolder(inputs: ConfigInputs, log: Log): Promis
   );
   if (settings?.restore !== true) return;
   const { requireFirstInstallation, restoreAtStart } = await import('./restore-at-start');
-  await (files.length === 0 ? restoreAtStart : requireFirstInstallation)(settings, dataDir, log);
+  if (files.length > 0) return requireFirstInstallation(settings, dataDir, log);
+  const { isRehearsal, takesOver } = resolvePart((collect) => startModeOf(inputs, collect));
+  await restoreAtStart(settings, { dataDir, log, asksFirst: isRehearsal !== true && takesOver !== true });
 }

@@ -9,6 +9,7 @@ import type { Log } from '@/lib/config/log';
 import { restoreMarkOf } from '../data-folder';
 import { StartupError } from '../startup-error';
 import { decryptTo } from './encryption';
+import { requireNoIncumbent, TakeoverRefused } from './incumbent';
 import { Archive, damaged, UnusableArchive } from './read';
 import { restoreArchive } from './restore';
 
@@ -52,11 +53,26 @@ export async function requireFirstInstallation(
   );
 }
 
-export async function restoreAtStart(settings: ArchiveSettings, dataDir: string, log: Log): Promise<void> {
+interface EmptyStart {
+  readonly dataDir: string;
+  readonly log: Log;
+  /** The folder stays empty while the current console is alive, so that a later start restores its last archive. */
+  readonly asksFirst: boolean;
+}
+
+export async function restoreAtStart(
+  settings: ArchiveSettings,
+  { dataDir, log, asksFirst }: EmptyStart,
+): Promise<void> {
   const store = archiveStoreOf(settings);
   try {
+    const series = asksFirst ? await listArchives(store) : null;
+    const installation = series?.archives[0]?.installation;
+    if (series !== null && installation !== undefined)
+      await requireNoIncumbent({ store, installation, schedule: settings }, series, log);
     await restoreNewest(store, settings, dataDir, log);
   } catch (cause) {
+    if (cause instanceof TakeoverRefused) throw cause;
     throw new StartupError(
       `The data folder ${dataDir} is empty, and cannot be restored from ${store.location}. ${(cause as Error).message}\n` +
         `${retryAdvice}\n${startEmptyAdvice}`,
@@ -82,7 +98,11 @@ async function restoreNewest(
     try {
       const open = (file: string): Promise<Archive> => download(store, archive, settings, file);
       const force = existsSync(restoreMarkOf(dataDir));
-      const { manifest } = await restoreArchive(open, { dataDir, force, atStart: { skipped, generation } });
+      const { manifest } = await restoreArchive(open, {
+        dataDir,
+        force,
+        atStart: { skipped, generation },
+      });
       const ageSeconds = Math.round((Date.now() - Date.parse(manifest.at)) / 1_000);
       const age =
         ageSeconds < 0

@@ -18,7 +18,7 @@ import { lockDataFolder, restoreMarkOf } from '../data-folder';
 import { protectDataFolder } from '../private-data';
 import { refuseServersIn } from '../servers-in-use';
 import { StartupError } from '../startup-error';
-import { adaptData, noteRestore } from './adapt';
+import { adaptData, noteRestore, type RestoreMode } from './adapt';
 import { filesAt, namesIn } from './capture';
 import {
   isLockFile,
@@ -30,7 +30,6 @@ import {
   type Manifest,
 } from './format';
 import type { Archive } from './read';
-import { hasUsedArchives } from './trial';
 
 /**
  * `zoodeck restore` unpacks and checks everything next to the existing data, and then only renames. The data folder
@@ -44,8 +43,7 @@ export interface RestoreOptions {
   readonly signal?: AbortSignal;
   /** A file of `zoodeck backup` keeps them, so that a planned move or upgrade logs nobody out. */
   readonly keepsLogins?: boolean;
-  /** Called when the archive has passed all checks, before any data is replaced. Without it, the console takes over. */
-  readonly isTrial?: (hasUsedArchives: boolean) => boolean | Promise<boolean>;
+  readonly mode?: RestoreMode | undefined;
   /** Set if the console restores by itself. Only `console` must then be empty, and other folders that have data stay. */
   readonly atStart?: { readonly skipped: readonly string[]; readonly generation: number };
 }
@@ -73,10 +71,10 @@ export async function restoreArchive(
     rmSync(staging, { recursive: true, force: true });
     mkdirSync(staging, { mode: 0o700 });
     const archive = await open(path.join(staging, scratchName));
-    const kept = await replaceData(archive, staging, options).finally(() => archive.close());
+    const replaced = await replaceData(archive, staging, options).finally(() => archive.close());
     isRestored = true;
     protectDataFolder(dataDir);
-    return { manifest: archive.manifest, kept };
+    return { manifest: archive.manifest, ...replaced };
   } finally {
     rmSync(staging, { recursive: true, force: true, maxRetries: 3 });
     release();
@@ -92,7 +90,7 @@ async function replaceData(
   archive: Archive,
   staging: string,
   options: RestoreOptions,
-): Promise<string | null> {
+): Promise<Omit<RestoredData, 'manifest'>> {
   const { dataDir, force, signal, atStart } = options;
   const hasData = (name: string): boolean => filesAt(dataDir, name).length > 0;
   const staying = new Set(
@@ -101,8 +99,8 @@ async function replaceData(
   staying.delete('console');
   if (!archive.manifest.files.some(({ name }) => groupOf(name) === 'servers')) staying.add('servers');
   const files = archive.manifest.files.filter(({ name }) => !staying.has(groupOf(name)));
-  const present = partsOf(dataDir).filter((name) => !staying.has(groupOf(name)));
-  const used = present.find(hasData);
+  const present = (): string[] => partsOf(dataDir).filter((name) => !staying.has(groupOf(name)));
+  const used = present().find(hasData);
   if (used !== undefined && !force)
     throw new StartupError(
       `The data folder ${dataDir} already has data (${used}). Choose an empty folder with --data, ` +
@@ -110,7 +108,6 @@ async function replaceData(
     );
   await unpack(archive, files, staging, signal);
   adaptData(staging, { ...archive.manifest, files }, dataDir, options.keepsLogins === true);
-  const isTrial = (await options.isTrial?.(hasUsedArchives(staging))) ?? false;
   noteRestore(
     staging,
     {
@@ -121,13 +118,15 @@ async function replaceData(
       skipped: [...(atStart?.skipped ?? [])],
     },
     atStart?.generation ?? null,
-    isTrial,
+    options.mode,
   );
   syncAll(staging, files);
   // Another server may have taken over a bundled member's folder.
-  const servers = present.filter(isServerFolder).map((name) => path.join(dataDir, name));
+  const servers = present()
+    .filter(isServerFolder)
+    .map((name) => path.join(dataDir, name));
   if (servers.length > 0) await refuseServersIn(servers.flatMap((one) => [one, path.join(one, 'data')]));
-  return swap(dataDir, staging, present);
+  return { kept: swap(dataDir, staging, present()) };
 }
 
 /** The entries that are renamed as a whole. */

@@ -1,7 +1,7 @@
 import { readArchiveState, type ArchiveState } from '@/lib/archive/state';
 
 /** The console reports a damaged file. It then counts as another installation, which cannot take over. */
-function stateIn(dataDir: string): ArchiveState | null {
+export function stateIn(dataDir: string): ArchiveState | null {
   try {
     return readArchiveState(dataDir);
   } catch {

@@ -15,11 +15,10 @@ import {
 } from '@/lib/command/input-file';
 import { stopSignals } from '@/lib/command/interrupt';
 import { out, print, printError } from '@/lib/command/output';
-import { isTrialFolder, trialNote } from '../archive/trial';
+import { hasUsedArchives, trialNote } from '../archive/trial';
 import { configInputs, resolvePart } from '../read-config';
 import { StartupError } from '../startup-error';
 import { becomeOwner, command, readCliConfig, formatUtcMinute, type CliContext } from './accounts';
-import { askIsTrial, canAsk } from './restore-question';
 
 /** `zoodeck backup`, `restore` and `archive-key`. Their modules load only when they run, so that the console starts without them. */
 
@@ -31,6 +30,12 @@ interface Options {
   readonly trial?: boolean;
   readonly takeover?: boolean;
 }
+
+const takeoverNote =
+  'When this console starts, it takes over. Any other console that uses its archives becomes read-only, and makes no more backups.';
+const waitingNote =
+  'When this console starts, it takes over only if the current console has stopped or is gone. Otherwise it refuses to start, ' +
+  'unless you add --takeover to replace that console, or --rehearsal to run beside it.';
 
 const resolved = ({ workingDir }: CliContext, file: string): string =>
   file === '-' ? file : path.resolve(workingDir, file);
@@ -53,7 +58,7 @@ export function restoreCommand(context: CliContext): Command {
     .addOption(
       new Option(
         '--takeover',
-        'the restored console replaces the current one (default without a terminal)',
+        'the restored console replaces the current one, even if that is running',
       ).conflicts('trial'),
     )
     .action((file: string, options: Options) => {
@@ -100,7 +105,7 @@ async function restore(
     import('../archive/encryption'),
   ]);
   const { dataDir, hasArchives } = readCliConfig(context, options);
-  const isDecided = options.trial === true || options.takeover === true;
+  const mode = (['trial', 'takeover'] as const).find((name) => options[name] === true);
   // The owner of the data folder may not be allowed to open the archive and its key.
   let openArchive: Parameters<typeof restoreArchive>[0];
   const isEncrypted = await beginsWith(readable, encryptedStart);
@@ -124,16 +129,14 @@ async function restore(
     dataDir,
     force: options.force === true,
     keepsLogins: !isEncrypted,
-    // Only a console with archives takes over. The data counts too, because this command often gets no configuration.
-    isTrial: (hasUsedArchives) =>
-      !isDecided && canAsk() && (hasArchives || hasUsedArchives)
-        ? askIsTrial(signal)
-        : options.trial === true,
+    mode,
     signal,
   });
   print(`Restored the data of ${formatUtcMinute(Date.parse(manifest.at))} UTC to ${dataDir}.`);
   if (kept !== null) print(`The data that was there before is in ${kept}.`);
-  if (isTrialFolder(dataDir)) print(trialNote);
+  if (mode === 'trial') print(trialNote);
+  // Only a console with archives takes over. The data counts too, because this command often gets no configuration.
+  else if (hasArchives || hasUsedArchives(dataDir)) print(mode === 'takeover' ? takeoverNote : waitingNote);
 }
 
 async function beginsWith(file: string, text: string): Promise<boolean> {

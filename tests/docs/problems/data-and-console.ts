@@ -228,7 +228,8 @@ export const dataAndConsoleProblems = {
     subject: 'console',
     meaning:
       'Two consoles save their [archives](../deploy/takeover.md#only-one-console-is-current) to the same location.',
-    evidence: 'The newest archive is not this console’s, and no console has taken over.',
+    evidence:
+      'The newest archive is not this console’s, and no console has taken over. Or this console was restored while the current one may be running.',
     severity: warning,
   },
   archiveSpaceLow: {

@@ -50,14 +50,16 @@ class Store implements ArchiveStore {
   list = () => this.request(this.sizes);
   put = (name: string) => this.request(() => void this.files.set(name, 'archive'));
   remove = (name: string) => this.request(() => void this.files.delete(name));
+  replace = (name: string, text: string) => this.request(() => void this.files.set(name, text));
+  ageOf = () => this.request(() => 0);
   create = (name: string, text: string) =>
     this.request(() => {
       if (!this.isConditional || !this.files.has(name)) this.files.set(name, text);
     });
 
   /** A lifecycle rule reaches a record only long after its takeover. */
-  freezeRecords(): void {
-    for (const { generation } of archivesAmong(this.sizes()))
+  freezeRecords(upTo = Infinity): void {
+    for (const { generation } of archivesAmong(this.sizes()).filter((one) => one.generation <= upTo))
       this.unreadable.set(`generation_${installation}_${generation}.json`, inColdStorage);
   }
 
@@ -78,7 +80,12 @@ class Machine {
     readonly removed: number[] = [],
   ) {
     this.state = { ...newArchiveState(), installation, ...state };
-    this.generations = new Generations(store, this, () => ({ console: 'host', at: 10 }));
+    this.generations = new Generations(
+      store,
+      this,
+      () => ({ console: 'host', at: 10 }),
+      () => Promise.resolve(null),
+    );
   }
 
   update(change: Partial<ArchiveState>): void {
@@ -128,9 +135,12 @@ test('whatever the order of requests, one console at most is current, and no res
     const machines = [new Machine(store)];
     await machines[0]!.save(contents);
     store.lossRate = random.pick([0, 0.1]);
+    /** The newest generation with an archive when each machine began its step. */
+    const settled = [0, 0, 0];
     const step = async (index: number): Promise<void> => {
       const machine = machines[index];
-      if (seed % 2 === 0 && random.chance(0.2)) store.freezeRecords();
+      settled[index] = archivesAmong(store.sizes())[0]!.generation;
+      if (seed % 2 === 0 && random.chance(0.2)) store.freezeRecords(Math.min(...settled));
       if (machine === undefined || random.chance(0.25))
         return void (machines[index] = await restore(store, contents));
       const before = [...archived];

@@ -79,8 +79,17 @@ export class Scene extends Transcript {
     return { server, app };
   }
 
-  async console(config: object, prepare?: ConsoleOptions['prepare']): Promise<RunningConsole & { api: Api }> {
-    const running = await startConsole({ checkout: this.checkout, config: JSON.stringify(config), prepare });
+  async console(
+    config: object,
+    prepare?: ConsoleOptions['prepare'],
+    env?: ConsoleOptions['env'],
+  ): Promise<RunningConsole & { api: Api }> {
+    const running = await startConsole({
+      checkout: this.checkout,
+      config: JSON.stringify(config),
+      prepare,
+      env,
+    });
     this.atEnd(() => running.stop());
     this.label(running.url, 'console');
     this.label(running.dataDir, 'data folder');

@@ -1,6 +1,7 @@
 import 'server-only';
 import { archiveStatus, type ArchiveShortage, type ArchiveStatus } from '@/lib/api/archive';
 import { ApiError } from '@/lib/api/errors';
+import { answerEveryMs } from '@/lib/archive/presence';
 import { keyIdOf, keyUsesOf } from '@/lib/archive/series';
 import { removeTakeoverRequest } from '@/lib/archive/takeover-request';
 import { minuteMs } from '@/lib/base/duration';
@@ -72,10 +73,13 @@ class Archiver {
     const generation = every('archiveGeneration', generationEveryMs, () => this.holder.check(), {
       hasOwnProblem: true,
     });
+    const presence = every('archivePresence', answerEveryMs, () => this.holder.answer(), {
+      hasOwnProblem: true,
+    });
     this.tasks = {
       save: new Task('archive', { hasOwnProblem: true, hangsAfterMs: overdueAfterMs }),
       retention: new Task('archiveRetention'),
-      loops: [scheduling, generation],
+      loops: [scheduling, generation, presence],
     };
   }
 

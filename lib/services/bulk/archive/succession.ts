@@ -3,6 +3,7 @@ import os from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { Generations, type Listing } from '@/lib/archive/generation';
+import { announcePresence, findIncumbent, type Announcement, type Incumbent } from '@/lib/archive/presence';
 import {
   newArchiveState,
   readArchiveState,
@@ -26,6 +27,7 @@ import { recordAuditEvent } from '@/lib/services/core/audit/note';
 
 /** A location that hangs must not keep the console from working. */
 const firstCheckMs = 10_000;
+const leavingMs = 2_000;
 
 export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
   archiveStoreOf(settings, (used) => {
@@ -48,6 +50,9 @@ class Succession implements StateHolder {
   listing: (Listing & { readonly location: string }) | null = null;
   failure: { readonly since: number; readonly message: string } | null = null;
   private readonly enqueue = oneAtATime();
+  /** A check that hangs must not keep this console from answering. */
+  private readonly enqueueAnnouncement = oneAtATime();
+  private readonly leaving = new AbortController();
   isStopped = false;
 
   constructor() {
@@ -110,7 +115,11 @@ class Succession implements StateHolder {
     const self = () => ({ console: ownAddress(), at: clock.now() });
     return this.enqueue(async () => {
       try {
-        const listing = await step(new Generations(store, this, self));
+        const listing = await step(
+          new Generations(store, this, self, (one) => this.incumbentIn(settings, one)),
+        );
+        // The next archive reports a location that accepts no writes.
+        await this.announce(settings, { status: 'running', mayCreate: true }).catch(() => undefined);
         this.listing = { ...listing, location: store.location };
         this.failure = null;
         return listing;
@@ -120,6 +129,50 @@ class Succession implements StateHolder {
         throw error;
       }
     });
+  }
+
+  private async incumbentIn(settings: ArchiveSettings, listing: Listing): Promise<Incumbent | null> {
+    if (this.host.settings.takesOver === true) return null;
+    const { installation } = this.state;
+    const inquiry = {
+      store: storeOf(settings),
+      installation,
+      schedule: settings,
+      signal: this.leaving.signal,
+    };
+    const incumbent = await findIncumbent(inquiry, listing);
+    if (incumbent !== null)
+      this.host.log.warn(
+        { event: 'takeoverRefused', evidence: incumbent.evidence },
+        'this console stays read-only, because the current one may be running; to replace it, run "zoodeck takeover"',
+      );
+    return incumbent;
+  }
+
+  private announce(
+    settings: ArchiveSettings | undefined,
+    what: Omit<Announcement, 'console'>,
+  ): Promise<void> {
+    return this.enqueueAnnouncement(async () => {
+      const isOutdated = what.status === 'running' && this.leaving.signal.aborted;
+      if (settings === undefined || this.host.settings.isRehearsal === true || isOutdated) return;
+      await announcePresence(storeOf(settings), this.state, { ...what, console: ownAddress() });
+    });
+  }
+
+  /** Answers a console that asks whether this one is alive. */
+  answer(): Promise<void> {
+    return this.announce(this.host.settings.archive, { status: 'running', mayCreate: false });
+  }
+
+  /** If this fails, the next console only waits for an answer first. */
+  async leave(): Promise<void> {
+    this.leaving.abort();
+    const told = this.announce(this.host.settings.archive, { status: 'stopped', mayCreate: false });
+    await waitAtMost(
+      leavingMs,
+      told.catch(() => undefined),
+    );
   }
 
   /** Rejects if the location cannot be read. A rehearsal never looks there, because it would take over. */
@@ -132,7 +185,7 @@ class Succession implements StateHolder {
     const { takeover } = this.state;
     // The folder of a rehearsal must not displace newer data if it is later started without the flag.
     if (this.host.settings.isRehearsal === true && takeover?.isForced === true)
-      this.update({ takeover: { ...takeover, isForced: false } });
+      this.update({ takeover: { after: takeover.after, isForced: false } });
     if (this.host.settings.archive === undefined) return;
     this.standby.firstCheck = waitAtMost(
       firstCheckMs,
@@ -173,6 +226,7 @@ class Succession implements StateHolder {
 
 export const succession = singleton<Succession>('succession', () => {
   const made = new Succession();
+  onStop('connections', () => made.leave());
   onStop('databases', () => void (made.isStopped = true));
   onStop('caches', () => {
     succession.drop();

@@ -86,7 +86,7 @@ export const takeover: Script = {
       archive: { folder: path.join(scene.folder, 'archives'), key: { secretFile: key }, when: 'manually' },
     };
     const start = async (name: string, prepare?: (dataDir: string) => unknown): Promise<Machine> => {
-      const machine = await scene.console(config, prepare);
+      const machine = await scene.console(config, prepare, { ZOODECK_TAKEOVER: '1' });
       scene.label(`${hostname()}:${machine.port}`, `${name} console`);
       await connected(machine.api);
       return machine;

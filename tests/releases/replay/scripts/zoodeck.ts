@@ -76,10 +76,11 @@ export const zoodeck: Script = {
       first.dataDir,
     ]);
     await scene.tool('restore a missing file', ['zoodeck', 'restore', 'none.zip', '--data', 'none']);
-    const second = await scene.console(config, (dataDir) => {
+    const restore = (dataDir: string): Promise<string> => {
       scene.label(dataDir, 'data folder');
       return scene.tool('restore', ['zoodeck', 'restore', 'console.zip', '--data', dataDir]);
-    });
+    };
+    const second = await scene.console(config, restore, { ZOODECK_TAKEOVER: '1' });
     await connected(second.api);
     await second.advance(60_000);
     await first.advance(60_000);
