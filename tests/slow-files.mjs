@@ -9,13 +9,13 @@ export const slowFiles = {
     pages/metrics pages/registry pages/reviews pages/unread-lists recovery/advice`,
   fuzz: 'fuzz',
   'lib/access': 'prefix-patterns',
-  'lib/archive': 'generation',
+  'lib/archive': 'generation presence',
   'lib/config': 'live-settings',
   'lib/data': `
     backup/retention compare/generated-values compare/value-relation editing/generated-fields
     formats/replacements history/block history/history imports/any-bytes imports/text-export
     parser-process/simple-text subtree/pace-control subtree/usage values/hostile values/messages`,
-  'lib/launch': 'dev-restart',
+  'lib/launch': 'dev-restart revocations',
   'lib/lenses': `
     bad-input dubbo-registry kafka kafka-subjects large-clickhouse large-data-platforms large-registries
     references unread`,

@@ -101,6 +101,17 @@ test('a user is disabled and enabled, but the last administrator only with --for
   expect(commands.flat()).toEqual(['user add', 'user disable', 'user add', 'user enable']);
 });
 
+test('restore --force keeps out what was removed after the backup, and says so', () => {
+  const data = path.join(home, 'restored');
+  const run = (line: string) => zoodeck(line, 'correct horse', data).out;
+  for (const line of ['user add ann', 'user add bob', 'token add kept', 'token add leaked']) run(line);
+  for (const line of ['backup accounts.zip', 'user remove bob', 'token remove leaked']) run(line);
+  expect(run('restore accounts.zip --force')).toContain(
+    'The user "bob" stays removed.\n  The token "leaked" stays removed.',
+  );
+  expect((run('user list') + run('token list')).match(/ann|bob|kept|leaked/g)).toEqual(['ann', 'kept']);
+});
+
 test.each([
   ['user add ann', 'short', 'has 8 to 1000 characters; this one has 5'],
   ['user add ann', 'correct horse\nbattery staple', 'has 2 different lines'],

@@ -98,7 +98,7 @@ async function restoreNewest(
     try {
       const open = (file: string): Promise<Archive> => download(store, archive, settings, file);
       const force = existsSync(restoreMarkOf(dataDir));
-      const { manifest } = await restoreArchive(open, {
+      const { manifest, accountNotes } = await restoreArchive(open, {
         dataDir,
         force,
         atStart: { skipped, generation },
@@ -115,6 +115,7 @@ async function restoreNewest(
         archiveAt: manifest.at,
         ageSeconds,
         skipped,
+        ...(accountNotes.length > 0 && { accountNotes }),
       };
       return log.warn(fields, `restored an archive ${age}; later changes to the console's data are lost`);
     } catch (error) {

@@ -29,6 +29,7 @@ import {
   type ArchivedFile,
   type Manifest,
 } from './format';
+import { keepRevocations } from './keep-revocations';
 import type { Archive } from './read';
 
 /**
@@ -52,6 +53,8 @@ export interface RestoredData {
   readonly manifest: Manifest;
   /** The folder with the data that was replaced, or null if there was none. */
   readonly kept: string | null;
+  /** Sentences about users and tokens that differ from the archive, or that may have come back. */
+  readonly accountNotes: readonly string[];
 }
 
 const scratchName = 'archive.zip';
@@ -108,6 +111,7 @@ async function replaceData(
     );
   await unpack(archive, files, staging, signal);
   adaptData(staging, { ...archive.manifest, files }, dataDir, options.keepsLogins === true);
+  const accountNotes = force ? keepRevocations(staging, dataDir) : [];
   noteRestore(
     staging,
     {
@@ -126,7 +130,8 @@ async function replaceData(
     .filter(isServerFolder)
     .map((name) => path.join(dataDir, name));
   if (servers.length > 0) await refuseServersIn(servers.flatMap((one) => [one, path.join(one, 'data')]));
-  return { kept: swap(dataDir, staging, present()) };
+  // Reading the accounts can add a file beside them.
+  return { kept: swap(dataDir, staging, present()), accountNotes };
 }
 
 /** The entries that are renamed as a whole. */

@@ -125,7 +125,7 @@ async function restore(
   using cleanUp = new DisposableStack();
   if (readable !== file) cleanUp.defer(() => process.seteuid?.(user));
   becomeOwner(dataDir);
-  const { manifest, kept } = await restoreArchive(openArchive, {
+  const { manifest, kept, accountNotes } = await restoreArchive(openArchive, {
     dataDir,
     force: options.force === true,
     keepsLogins: !isEncrypted,
@@ -134,6 +134,7 @@ async function restore(
   });
   print(`Restored the data of ${formatUtcMinute(Date.parse(manifest.at))} UTC to ${dataDir}.`);
   if (kept !== null) print(`The data that was there before is in ${kept}.`);
+  for (const line of accountNotes) print(line);
   if (mode === 'trial') print(trialNote);
   // Only a console with archives takes over. The data counts too, because this command often gets no configuration.
   else if (hasArchives || hasUsedArchives(dataDir)) print(mode === 'takeover' ? takeoverNote : waitingNote);
