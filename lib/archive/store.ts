@@ -35,7 +35,9 @@ export interface ArchiveStore {
 
 /** For small files. */
 export async function readText(store: ArchiveStore, name: string): Promise<string> {
-  return Buffer.concat(await Array.fromAsync(store.read(name))).toString();
+  const chunks: Buffer[] = [];
+  for await (const chunk of store.read(name)) chunks.push(chunk);
+  return Buffer.concat(chunks).toString();
 }
 
 /** `current` returns the newest settings of the same bucket, because its keys may rotate during a transfer. */

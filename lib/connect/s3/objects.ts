@@ -109,7 +109,7 @@ export async function ageOfObject(access: BucketAccess, key: string): Promise<nu
   const ageMs =
     Date.parse(headers.get('date') ?? '') - Date.parse(elementText(body.toString(), 'LastModified'));
   if (Number.isNaN(ageMs))
-    throw storageError(access.destination(), `the server does not tell the age of ${key}`);
+    throw storageError(access.destination(), `the server does not report the age of ${key}`);
   return ageMs;
 }
 

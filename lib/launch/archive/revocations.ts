@@ -24,7 +24,7 @@ function changesOf(user: UserRow, present: UserRow): Revocation[] {
 }
 
 /**
- * Returns null if the replaced data is that of another console, or was created anew.
+ * Returns null if the replaced data is that of another console, or was freshly created.
  *
  * If it continues the archive's audit log, it is newer in every respect, and each difference counts. Otherwise it is
  * older, or both went on separately, and a missing account may be one that it never had. Then only the changes in its

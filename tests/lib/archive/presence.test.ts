@@ -48,7 +48,7 @@ test('after any sequence of starts, stops, crashes and questions, exactly a runn
   let isRunning = true;
   await announce('running');
   for (let step = 0; step < 100; step += 1) {
-    const event = isRunning ? random.pick(['save', 'save', 'stop', 'crash']) : random.pick(['start', 'wait']);
+    const event: string = random.pick(isRunning ? ['save', 'save', 'stop', 'crash'] : ['start', 'wait']);
     if (event === 'save') state = { ...state, attempts: [addArchive(random.int(0, 9) * hourMs)] };
     if (event === 'stop' || event === 'start') await announce(event === 'stop' ? 'stopped' : 'running');
     isRunning = event === 'save' || event === 'start';

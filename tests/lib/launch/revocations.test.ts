@@ -92,7 +92,8 @@ test.each(['newer', 'older', 'separate', 'pruned'])(
   async (relation) => {
     for (let seed = 1; seed <= 5; seed += 1) {
       const random = new Random(seed);
-      const [archived, replaced] = [`archived${seed}`, `replaced${seed}`];
+      const archived = `archived${seed}`;
+      const replaced = `replaced${seed}`;
       const changeSome = (side: string) => (accounts: Accounts) => {
         for (let index = 0; index < 8; index += 1) {
           const act = random.pick(acts);
