@@ -102,13 +102,7 @@ export function parseOptions(
     .showHelpAfterError(`See \`${start} ${isOpen ? 'open ' : ''}--help\`.`)
     .allowExcessArguments(false);
   if (!isOpen) command.option('--rehearsal', 'start read-only, without schedules, alerts or a takeover');
-  if (!isOpen)
-    command.addOption(
-      new Option(
-        '--takeover',
-        'after a restore, replace the current console even if it is running',
-      ).conflicts('rehearsal'),
-    );
+  if (!isOpen) command.option('--takeover', 'after a restore, replace the current console even if it runs');
   if (checkout) command.option('--dev', 'run the console in development mode');
   withSharedOutput(command, 1).parse(argv.slice(isOpen ? 1 : 0), { from: 'user' });
   const options = command.opts<Record<string, string & true>>();
