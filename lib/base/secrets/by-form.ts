@@ -13,6 +13,8 @@ const forms: readonly (readonly [name: string, pattern: RegExp])[] = [
   ],
   ['password', /\b(?:IDENTIFIED (?:WITH \w{1,40} )?BY|PASSWORD) '([^'\r\n]{1,200})'/dgi],
   ['password', /\bdigest:[^\s:]{1,200}:([\w+/]{27,}=*|…)/dg],
+  // The login of ZooKeeper's clients, and that of Kafka's schema registry.
+  ['password', /\b(?:digest|user.?info)["']? ?[=:] ?["']?(?!sha|md5)[\w.@-]{1,100}:([^\s"',]+)/dgi],
   ['token', /\bBearer ((?=[a-z]{0,200}[\d._-])[\w.~+/=-]{8,}|…)/dgi],
   ['token', /(?<![\w-])(eyJ[\w-]{8,}\.eyJ[\w-]{8,}\.[\w-]*)/dg],
   // Anyone who knows the address of a chat's webhook can post to it.
@@ -21,6 +23,9 @@ const forms: readonly (readonly [name: string, pattern: RegExp])[] = [
     /(?:hooks\.slack\.com\/services\/|\/bot\/v2\/hook\/|\/webhook\/send\?key=|[?&](?:sig|signature)=)([\w/%+=…-]+)/dgi,
   ],
 ];
+
+/** A server's JAAS entry lists its users with their passwords. */
+const jaasUser = /(?<=\s)(user_[^\s=]{1,200}) ?= ?\\?"([^"\r\n]*?)\\?"/dg;
 
 const urlEnd = /[\s"<>]|:\/\//g;
 const user = /^[^:/?#;[]*:/;
@@ -62,6 +67,8 @@ export function findByForm(scan: Scan): void {
   for (const [name, pattern] of forms)
     for (const { indices } of text.matchAll(pattern))
       scan.add(name, { from: indices![1]![0], to: indices![1]![1] });
+  for (const { 1: name, indices } of text.includes('LoginModule') ? text.matchAll(jaasUser) : [])
+    scan.add(name!, { from: indices![2]![0], to: indices![2]![1] });
   if (!encodedSeparator.test(text)) return;
   // Dubbo's names are encoded URLs, and a link to such a znode encodes them again.
   for (const { 0: run, index } of text.matchAll(encodedRun))

@@ -1,4 +1,4 @@
-import { isSecret, roleInPair, within, type Scope } from './names';
+import { isSecret, noScope, roleInPair, within, type Scope } from './names';
 import { closingQuote, nextIndex, Pair, trimmed, type Range, type Scan, type SecretSpan } from './scan';
 
 /** Finds secrets line by line: in properties, `.env`, INI and YAML, and in any text that no parser would accept. */
@@ -96,6 +96,9 @@ class LineReader {
     } else {
       if (isMapping || entry[4] === '=')
         this.entries.push({ name: scope.name, from: line.from, to: line.to });
+      // Java stores `mysql\://` and `password\=` in a properties file.
+      if (/\\[:=]/.test(rest))
+        scan.descend(noScope, { from: line.to - rest.length, to: line.to }, 'backslashes');
       this.notePair(block, key, rest, value);
     }
   }

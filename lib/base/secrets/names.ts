@@ -24,6 +24,7 @@ const password =
 const store = /(?:password|secret|credential)s$|^creds$/;
 const token = /(?:token|令牌|凭证)$/;
 const gluedKey = /(?:api|access|secret|private|app|auth|sign|encrypt|aes)keys?$/;
+const gluedPass = /^(?:db|store|key|admin|root|user|mysql|redis|smtp|mail|ftp|ssh)(?:pass|pw)$/;
 /** These say nothing about the values below them: `auth` mostly has settings. */
 const otherSecrets = setOf('pass pw psw pswd requirepass masterauth auth authorization ak sk salt psk');
 const keyKinds = setOf(`
@@ -69,7 +70,7 @@ function parentKindOf(word: string, previous: string): Scope['parent'] | null {
   if (otherMeanings.has(previous) && /^(?:tokens?|pass)$/.test(word)) return null;
   if (word === 'tokens') return 'store';
   if (token.test(word)) return 'token';
-  return otherSecrets.has(word) ? 'none' : null;
+  return otherSecrets.has(word) || gluedPass.test(word) ? 'none' : null;
 }
 
 function withPart(outer: Scope, part: string): Scope {

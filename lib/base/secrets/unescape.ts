@@ -8,7 +8,7 @@ const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 
 const escapings: Readonly<Record<Escaping, readonly [RegExp, (escape: string) => string]>> = {
   backslashes: [
-    /\\(?:u[\da-fA-F]{4}|[nrt"'\\/])/g,
+    /\\(?:u[\da-fA-F]{4}|[nrt"'\\/:=#!])/g,
     (escape) =>
       escape.length === 6
         ? String.fromCharCode(parseInt(escape.slice(2), 16))
