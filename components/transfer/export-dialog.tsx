@@ -5,7 +5,6 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
-import { isBackupFormat } from '@/lib/api/transfer';
 import { useStartExport } from '@/lib/queries/exports';
 import { usePermissions } from '@/lib/queries/permissions';
 
@@ -24,7 +23,7 @@ export function ExportDialog({ cluster, paths, onClose }: ExportDialogProps) {
   const [format, setFormat] = useState<(typeof formats)[number]>('backup');
   const [isRevealing, setRevealing] = useState(false);
   const mayReveal = usePermissions(cluster).has('reveal');
-  const isChoice = mayReveal && !isBackupFormat(format);
+  const isChoice = mayReveal && format !== 'backup';
   const start = useStartExport();
   const submit = (event: FormEvent): void => {
     event.preventDefault();

@@ -9,8 +9,6 @@ const exportPaths = z.array(znodePath).max(jobRootsMax);
 
 export const exportFormats = ['backup', 'jsonl', 'csv', 'zip', 'properties', 'yaml', 'json'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
-/** A system cannot be restored without its credentials, so only these formats include them by default. */
-export const isBackupFormat = (format: ExportFormat): boolean => format === 'backup' || format === 'jsonl';
 export type TextFormat = Extract<ExportFormat, 'properties' | 'yaml' | 'json'>;
 
 /** `unreadable` includes masked znodes. `binary` is any value that is not UTF-8, and `noValue` is null. */

@@ -1,5 +1,5 @@
 import 'server-only';
-import { isBackupFormat, type ExportFormat } from '@/lib/api/transfer';
+import type { ExportFormat } from '@/lib/api/transfer';
 import { gzipText } from '@/lib/data/backup/pack';
 import { attributesFormatter, backupText, missingIn, scopeFields } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
@@ -75,6 +75,9 @@ const writers: Record<ExportFormat, (content: ExportContent, emit: Emit) => Prom
   yaml: (content, emit) => exportText('yaml', content, emit),
   json: (content, emit) => exportText('json', content, emit),
 };
+
+/** A system cannot be restored without its credentials, so only these formats include them by default. */
+const isBackupFormat = (format: ExportFormat): boolean => format === 'backup' || format === 'jsonl';
 
 /** With `reveals`, a file for reading also has the credentials of systems, as far as the caller may reveal them. */
 export function writeExport(
