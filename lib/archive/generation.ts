@@ -72,7 +72,7 @@ function needsRecord({ takeover }: ArchiveState, found: Omit<Listing, 'record'>,
   return mayBeOwn || !(isApiError(error, 'STORAGE_FAILED') && error.details['isCold'] === true);
 }
 
-async function list(store: ArchiveStore, state: ArchiveState): Promise<Listing> {
+export async function listLocation(store: ArchiveStore, state: ArchiveState): Promise<Listing> {
   const { installation } = state;
   const sizes = await store.list();
   const archives = archivesAmong(sizes);
@@ -130,7 +130,7 @@ const isClaimDue = (state: ArchiveState, listing: Listing): boolean =>
 
 /** Returns null unless a console with this state would now begin a takeover. Writes nothing. */
 export async function listBeforeClaim(store: ArchiveStore, state: ArchiveState): Promise<Listing | null> {
-  const listing = await list(store, state);
+  const listing = await listLocation(store, state);
   return isClaimDue(state, listing) ? listing : null;
 }
 
@@ -174,7 +174,7 @@ export class Generations {
    */
   async takeOver(approve?: (listing: Listing) => Promise<void>): Promise<Listing> {
     const { holder } = this;
-    const listing = await list(this.store, holder.state);
+    const listing = await listLocation(this.store, holder.state);
     await approve?.(listing);
     holder.update({
       claim: newClaim(),
@@ -188,7 +188,7 @@ export class Generations {
     const { holder } = this;
     let vacant: number | null = null;
     for (;;) {
-      const listing = await list(this.store, holder.state);
+      const listing = await listLocation(this.store, holder.state);
       const isRequested = holder.state.takeover?.isRequested === true;
       if (isRequested || vacant === listing.generation || !isClaimDue(holder.state, listing)) return listing;
       const incumbent = await this.findIncumbent(listing);
@@ -212,7 +212,7 @@ export class Generations {
       name,
       JSON.stringify({ claim, pinned, ...this.self() } satisfies GenerationRecord),
     );
-    return list(this.store, this.holder.state);
+    return listLocation(this.store, this.holder.state);
   }
 
   private becomeCurrent(listing: Listing): void {

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { isApiError } from '@/lib/api/errors';
@@ -46,6 +47,19 @@ async function readPresence(store: ArchiveStore, name: string): Promise<Presence
     if (isCold || error instanceof SyntaxError || error instanceof z.ZodError) return unreadable;
     throw error;
   }
+}
+
+/** The setting `name` is the same on the old machine and the new one. */
+export const addressOf = ({ port }: { readonly port: number }): string => `${hostname()}:${port}`;
+
+/** Whether this state's file names a console at another address that has not stopped, as when its data folder was copied. */
+export async function mayHaveTwin(
+  store: ArchiveStore,
+  state: ArchiveState,
+  address: string,
+): Promise<boolean> {
+  const found = await readPresence(store, presenceName(state.installation, state.generation));
+  return found !== null && found.status !== 'stopped' && found.console !== null && found.console !== address;
 }
 
 export interface Announcement {
@@ -115,7 +129,7 @@ export async function findIncumbent(inquiry: Inquiry, series: Series): Promise<I
       };
   }
   // The check before the takeover itself need not wait again. A console that returns sets `running`.
-  await write({ status: 'stopped', sequence });
+  await write({ status: 'stopped', sequence: Math.max(sequence, found.sequence) });
   return null;
 }
 

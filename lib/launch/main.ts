@@ -120,13 +120,11 @@ async function run(start: Start, builder: Builder): Promise<void> {
   });
   for (const warning of protectDataFolder(dataDir)) printLine(`Warning: ${warning}`);
   refuseInterruptedRestore(dataDir, builder.start);
-  if (start.settings.archive !== undefined)
-    await (await import('./archive/incumbent')).checkWaitingTakeover(start.settings, log, signal);
-  if (signal.aborted) return release();
   recordDatabases(dataDir, Date.now());
   tryWrite(() => rmSync(snapshotsFolder(dataDir), { recursive: true, force: true }));
   const common = { root: builder.root, dataDir, signal, printLine };
   const { settings, bundled, runner } = await arrangeStart(start, common);
+  if (settings.archive) await (await import('./archive/incumbent')).checkIncumbent(settings, log, signal);
   const hooks = new StartHooks();
   const server = new ConsoleServer(hostOf(version, builder, settings, log, hooks), options.dev);
   if (reloader !== null) installReloader(reloader);
@@ -170,8 +168,7 @@ async function run(start: Start, builder: Builder): Promise<void> {
       servers = await starting;
       progress.begin('console');
       await serving;
-      // The start has added files and folders.
-      protectDataFolder(dataDir);
+      protectDataFolder(dataDir); // The start has added files and folders.
       hooks.run();
       isServing = true;
       reloader?.watch();

@@ -76,8 +76,15 @@ function closeBackups(folder: string): void {
   }
 }
 
+/** In a shared folder, anybody can create an entry with one of Zoodeck's names. */
+export function isOwnEntry(file: string): boolean {
+  const uid = orNull(() => lstatSync(file).uid);
+  return uid === 0 || uid === process.geteuid?.();
+}
+
 function isPrivatePart(dataDir: string, name: string): boolean {
-  if (!isServerFolder(name)) return name === 'console' || name === stagingName || name.startsWith(keptPrefix);
+  if (name.startsWith(keptPrefix)) return isOwnEntry(path.join(dataDir, name));
+  if (!isServerFolder(name)) return name === 'console' || name === stagingName;
   return ['zoo.cfg', 'data', 'version-2'].some((part) => existsSync(path.join(dataDir, name, part)));
 }
 

@@ -52,6 +52,17 @@ test('a running console is replaced only on request', async () => {
   expect(await whenSaved(await launch('later', told))).toMatchObject({ generation: 3 });
 });
 
+test('the copy of a running console’s data folder starts only on request, and then takes over', async () => {
+  const first = await launch();
+  await whenSaved(first);
+  fs.mkdirSync(at('copy/console'), { recursive: true });
+  fs.copyFileSync(path.join(first.dataDir, 'console/archive.json'), at('copy/console/archive.json'));
+  await first.killAndRestart();
+  expect(first.child.output()).not.toContain('askingCurrentConsole');
+  await expect(launch('copy')).rejects.toThrow(`:${first.port} is running`);
+  await statusOf(await launch('copy', { ZOODECK_TAKEOVER: '1' }), ({ generation }) => generation === 1);
+});
+
 test('a console that stopped or was killed is replaced unattended', async () => {
   const first = await launch();
   await whenSaved(first);

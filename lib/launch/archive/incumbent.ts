@@ -1,5 +1,6 @@
-import { listBeforeClaim, type Listing } from '@/lib/archive/generation';
-import { answerWaitMs, findIncumbent, type Inquiry } from '@/lib/archive/presence';
+import { listBeforeClaim, listLocation, type Listing } from '@/lib/archive/generation';
+import { addressOf, answerWaitMs, findIncumbent, mayHaveTwin, type Inquiry } from '@/lib/archive/presence';
+import { newClaim, writeArchiveState } from '@/lib/archive/state';
 import { archiveStoreOf } from '@/lib/archive/store';
 import type { Log } from '@/lib/config/log';
 import type { ConsoleSettings } from '@/lib/config/settings';
@@ -9,8 +10,8 @@ import { stateIn } from './trial';
 
 /** Refuses a start that would take over from a console that is alive. */
 
-/** A location that hangs must not keep a restored console from starting. */
-const listingMs = 10_000;
+/** A location that hangs must not keep the console from starting. */
+const readingMs = 5_000;
 
 export class TakeoverRefused extends StartupError {}
 
@@ -33,27 +34,46 @@ export async function requireNoIncumbent(
   );
 }
 
-/** For a folder that was restored earlier. If the location fails, the console starts, and asks before it takes over. */
-export async function checkWaitingTakeover(
-  { archive, dataDir, isRehearsal, takesOver }: ConsoleSettings,
-  log: Log,
-  signal?: AbortSignal,
-): Promise<void> {
-  if (archive === undefined || isRehearsal === true || takesOver === true) return;
-  const state = stateIn(dataDir);
-  if (!state?.takeover || state.takeover.isRequested === true) return;
-  const store = archiveStoreOf(archive);
-  const seen: { listing?: Listing | null } = {};
+/** Returns undefined if the location fails or hangs. */
+async function promptly<Value>(reading: Promise<Value>): Promise<Value | undefined> {
+  let value: Value | undefined;
   await waitAtMost(
-    listingMs,
-    listBeforeClaim(store, state).then(
-      (listing) => (seen.listing = listing),
+    readingMs,
+    reading.then(
+      (found) => (value = found),
       () => undefined,
     ),
   );
-  if (!seen.listing) return;
-  const inquiry = { store, installation: state.installation, schedule: archive, signal };
-  await requireNoIncumbent(inquiry, seen.listing, log).catch((error: unknown) => {
-    if (error instanceof TakeoverRefused) throw error;
-  });
+  return value;
+}
+
+/**
+ * For a folder with data: one that was restored earlier, or the copy of a running console's, whose next archive would make
+ * the original read-only. If the location fails, the console starts. A restored one then asks before it takes over.
+ */
+export async function checkIncumbent(
+  settings: ConsoleSettings,
+  log: Log,
+  signal: AbortSignal,
+): Promise<void> {
+  const { archive, dataDir, isRehearsal, takesOver } = settings;
+  const state = stateIn(dataDir);
+  if (archive === undefined || isRehearsal === true || state === null || state.replacedBy !== null) return;
+  const { installation, generation, takeover } = state;
+  if (takeover !== null && (takesOver === true || takeover.isRequested === true)) return;
+  const store = archiveStoreOf(archive);
+  if (takeover === null && (await promptly(mayHaveTwin(store, state, addressOf(settings)))) !== true) return;
+  const series = await promptly(
+    takeover === null ? listLocation(store, state) : listBeforeClaim(store, state),
+  );
+  // A console with a successor finds that out by itself.
+  if (!series || (takeover === null && series.generation !== generation)) return;
+  try {
+    await requireNoIncumbent({ store, installation, schedule: archive, signal }, series, log);
+  } catch (error) {
+    if (!(error instanceof TakeoverRefused)) return;
+    if (takesOver !== true) throw error;
+    const requested = { after: generation, isForced: true, isRequested: true } as const;
+    writeArchiveState(dataDir, { ...state, claim: newClaim(), takeover: requested, confirmedSchedules: [] });
+  }
 }

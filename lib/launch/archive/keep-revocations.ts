@@ -4,6 +4,7 @@ import { Audit } from '@/lib/access/accounts/audit';
 import { accountMigrations, accountsFile } from '@/lib/access/accounts/database';
 import { Users } from '@/lib/access/accounts/users';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
+import { isOwnEntry } from '../private-data';
 import { storedFormatOf } from '../stored-formats';
 import { AccountHistory, readOnlyUri, withAttached, type TokenRow } from './account-history';
 import { namesIn } from './capture';
@@ -22,7 +23,9 @@ const repeatAdvice =
 export function keepRevocations(staging: string, dataDir: string): string[] {
   const file = accountsFile(staging);
   if (!existsSync(file)) return [];
-  const earlier = namesIn(dataDir).filter((name) => name.startsWith(keptPrefix));
+  const earlier = namesIn(dataDir).filter(
+    (name) => name.startsWith(keptPrefix) && isOwnEntry(path.join(dataDir, name)),
+  );
   const warnings: string[] = [];
   const revocations = [...earlier, '.'].flatMap((name) => {
     const replaced = accountsFile(path.join(dataDir, name));

@@ -1,9 +1,14 @@
 import 'server-only';
-import os from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { Generations, type Listing } from '@/lib/archive/generation';
-import { announcePresence, findIncumbent, type Announcement, type Incumbent } from '@/lib/archive/presence';
+import {
+  addressOf,
+  announcePresence,
+  findIncumbent,
+  type Announcement,
+  type Incumbent,
+} from '@/lib/archive/presence';
 import {
   newArchiveState,
   readArchiveState,
@@ -35,8 +40,7 @@ export const storeOf = (settings: ArchiveSettings): ArchiveStore =>
     return current?.url === used.url ? current : used;
   });
 
-/** The setting `name` is the same on the old machine and the new one. */
-export const ownAddress = (): string => `${os.hostname()}:${consoleHost().settings.port}`;
+export const ownAddress = (): string => addressOf(consoleHost().settings);
 
 const isRefusal = (error: unknown): boolean =>
   isApiError(error, 'TAKEOVER_DENIED') || isApiError(error, 'TAKEOVER_UNVERIFIED');
