@@ -35,6 +35,31 @@ export function isOfEphemeral(id: number): boolean {
   return isEphemeral(BigInt(row?.owner ?? '0x0'));
 }
 
+/** Whether a job's last entry has another author than its first, because somebody else resumed it. */
+export function hasOtherAuthor(job: string): boolean {
+  const last = 'SELECT name FROM changes WHERE job = ? ORDER BY id DESC LIMIT 1';
+  const first = 'SELECT name FROM changes WHERE job = ? ORDER BY id LIMIT 1';
+  const nameIn = (sql: string) => journalDatabase().prepare<{ name: string | null }>(sql).get(job)?.name;
+  return nameIn(last) !== nameIn(first);
+}
+
+export interface SmallEntry extends Pick<ChangeRow, 'id' | 'session' | 'zxid'> {
+  /** In base64. */
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+/** Reads the transactions and values of many entries at once. It leaves out those with a large value. */
+export function smallEntriesOf(ids: readonly number[]): Map<number, SmallEntry> {
+  const rows = journalDatabase()
+    .prepare<SmallEntry>(
+      `SELECT id, session, zxid, json_extract(before, '$.data') AS before, json_extract(after, '$.data') AS after
+       FROM changes c WHERE id IN (SELECT value FROM json_each(?)) AND 'blob' NOT IN (typeof(c.before), typeof(c.after))`,
+    )
+    .all([JSON.stringify(ids)]);
+  return new Map(rows.map((row) => [row.id, row]));
+}
+
 /** Returns the summary row of a job. It is the job's first entry, unless it was evicted. */
 export const summaryOfJob = (job: string): ChangeRow | null =>
   rowWhere('c.id = (SELECT min(id) FROM changes WHERE job = ?) AND c.head = 1', job);

@@ -24,7 +24,7 @@ import type { IntendedResult } from './outcome-of';
 import { imageFrom, type StoredImage } from './stored-image';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
-import { candidatesOf } from './page-candidates';
+import { candidatesOf, itemCandidatesOf } from './page-candidates';
 import { batchBytesMax, oldestJobBut, oldestListed, oldestOfJob } from './oldest-entries';
 
 /**
@@ -85,9 +85,6 @@ const pruneTo = 0.95;
 export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
   c.items, c.undoes, c.copy, c.restoredTo,
   (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
-
-/** Somebody else may resume a job, so its entries can have several authors. */
-export const jobAndAuthor = ({ job, name }: ChangeRow): string => `${job} ${name ?? ''}`;
 
 export class JournalStore {
   /** The listed entries: single changes and job summaries. */
@@ -196,25 +193,28 @@ export class JournalStore {
 
   /**
    * Newest first. The work is bounded, so a page may be short or empty although more follow. `next` is the `before` of
-   * the following page, or null at the end. With `itemsExcept`, it lists the per-znode entries of all jobs, apart from
-   * those whose `jobAndAuthor` is given.
+   * the following page, or null at the end. With `skippedJobs`, it lists the per-znode entries of the other jobs.
    */
   list(
     cluster: string,
     query: ChangesQuery,
-    itemsExcept?: readonly string[],
+    skippedJobs?: readonly string[],
   ): { changes: ChangeRow[]; next: number | null } {
     const { path = null, below, job = null, limit, before = Number.MAX_SAFE_INTEGER } = query;
     const key = journalKey(this.db, cluster);
-    const { ids, next } = candidatesOf(this.db, key, query, itemsExcept === undefined ? 1 : 0);
-    const head = job !== null || itemsExcept !== undefined ? 0 : path === null || below === '1' ? 1 : null;
+    const { ids, next } =
+      skippedJobs === undefined
+        ? candidatesOf(this.db, key, query)
+        : itemCandidatesOf(this.db, key, query, skippedJobs);
+    const head = job !== null || skippedJobs !== undefined ? 0 : path === null || below === '1' ? 1 : null;
     // Unlike LIKE, a range treats no character as a wildcard.
     const rows = this.db
       .prepare<StoredRow>(
         `SELECT ${columns} FROM changes c NOT INDEXED WHERE c.id IN (SELECT value FROM json_each(?1))
            AND c.cluster = ?2 AND +c.id < ?3 AND (?4 IS NULL OR c.job = ?4) AND (?5 IS NULL OR c.head = ?5)
            AND (?6 IS NULL OR c.path = ?6 OR (c.path >= ?6 || '/' AND c.path < ?6 || '0'))
-           AND (c.job IS NULL OR c.job || ' ' || coalesce(c.name, '') NOT IN (SELECT value FROM json_each(?8)))
+           AND (c.job IS NULL OR c.job NOT IN (SELECT value FROM json_each(?8)))
+           AND (?9 IS NULL OR instr(?9, c.kind) > 0)
          ORDER BY c.id DESC LIMIT ?7`,
       )
       .all([
@@ -225,7 +225,8 @@ export class JournalStore {
         head,
         path === '/' ? null : path,
         limit + 1,
-        JSON.stringify(itemsExcept ?? []),
+        JSON.stringify(skippedJobs ?? []),
+        (skippedJobs && query.kinds?.join()) ?? null,
       ]);
     const changes = rows.slice(0, limit).map(rowOf);
     return { changes, next: rows.length > limit ? changes.at(-1)!.id : next };

@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { searchLengthMax } from '@/lib/api/change-limits';
 import { changesQuery, changesResponse } from '@/lib/api/changes';
 import { hexId, type AclEntry } from '@/lib/api/common';
 import { comparisonRequest } from '@/lib/api/comparisons';
@@ -9,6 +10,7 @@ import { readChildren } from '@/lib/services/tree/browse/children';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { readStats } from '@/lib/services/tree/browse/stats';
 import { listAllChanges } from '@/lib/services/history/changes/all-changes';
+import { ChangeSearch } from '@/lib/services/history/changes/change-search';
 import { readComparison, startComparison, stopComparison } from '@/lib/services/bulk/compare/comparisons';
 import { listDifferences } from '@/lib/services/bulk/compare/difference';
 import { parsed } from '@/lib/services/http';
@@ -135,12 +137,21 @@ const search = clusterTool(
   },
 );
 
+const notRecorded =
+  'Not recorded: other clients may have changed these znodes. Their Stat has the time of the last change.';
+
 const changes = clusterTool(
   {
     description:
       'Lists who changed what at and below a path, when and why, the newest first. Changes by clients other than the console appear only while the cluster has a recorder.',
     input: {
       path: pathInput.default('/'),
+      text: z
+        .string()
+        .min(1)
+        .max(searchLengthMax)
+        .optional()
+        .describe('A part of a path, an old or new value, an author or a reason'),
       since: z.iso.datetime({ offset: true }).optional(),
       session: hexId.optional(),
       before: z.int().positive().optional().describe('For the next page'),
@@ -149,16 +160,25 @@ const changes = clusterTool(
     permission: 'read',
     purpose: 'browse',
   },
-  async (cluster, { since, ...filter }) => {
+  async (cluster, { since, text, ...filter }) => {
     const from = since === undefined ? undefined : Date.parse(since);
     const query = parsed(changesQuery, { ...filter, from, by: 'all', below: '1' }, 'filter');
-    const page = changesResponse.parse(await listAllChanges(cluster, query));
+    const search = ChangeSearch.of(cluster, text, () => '', { hidesSecrets: true });
+    const page = changesResponse.parse(await listAllChanges(cluster, query, search));
     const rows = page.changes.map((row) =>
       Object.fromEntries(Object.entries(row).filter(([, value]) => value !== null)),
     );
     return {
-      data: { changes: rows, ...(page.certainty?.level === 'approximate' && { certainty: page.certainty }) },
-      next: page.more ? `Pass before ${page.next ?? page.changes.at(-1)?.id} for older ones.` : undefined,
+      data: {
+        changes: rows,
+        ...(page.certainty?.level === 'approximate' && { certainty: page.certainty }),
+        recordedPeriod: page.recordedPeriod ?? undefined,
+      },
+      next: page.more
+        ? `Pass before ${page.next ?? page.changes.at(-1)?.id} for older ones.`
+        : page.recordedPeriod === null
+          ? notRecorded
+          : undefined,
     };
   },
 );

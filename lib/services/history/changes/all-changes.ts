@@ -1,4 +1,5 @@
 import 'server-only';
+import { visibleRoots } from '@/lib/access/visibility';
 import { certaintyOf } from '@/lib/api/certainty';
 import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -35,6 +36,9 @@ const workMs = 1_000;
 const emptyWorkMs = 3_000;
 /** The page size for reading the journal, because a filter may skip many rows. */
 const journalPageRows = 200;
+const itemPageRows = 500;
+/** The entries of jobs are read separately for each of this many subtrees that a role names. */
+const visibleRootsMax = 20;
 /** Ids follow the time, except when there are many changes within one millisecond. */
 const slackMs = 1_000;
 
@@ -126,15 +130,18 @@ async function* ownChanges(
   let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
   for (;;) {
     await slice.yieldIfDue();
-    const range = { before: before < Infinity ? before : undefined, limit: journalPageRows };
+    const range = {
+      before: before < Infinity ? before : undefined,
+      limit: part === 'items' ? itemPageRows : journalPageRows,
+    };
     const page = journal().list(
       cluster.id,
       { ...query, ...range },
       part === 'items' ? own.listedJobs : undefined,
     );
-    for (const row of page.changes) {
+    const rows = part === 'items' ? page.changes.filter((row) => own.hasItem(row)) : page.changes;
+    for (const row of part === 'items' && search !== null ? await search.candidatesAmong(rows) : rows) {
       if (row.id <= after) return;
-      if (part === 'items' && !own.hasItem(row)) continue;
       const seen = visibleChange(cluster.id, row);
       const full = seen === null ? null : own.withTransaction(seen);
       const isWanted = full !== null && own.has(full) && !isHiddenPath(query, full.path);
@@ -146,6 +153,20 @@ async function* ownChanges(
     before = page.next;
     yield before;
   }
+}
+
+/** A large job outside of the caller's paths must not delay their list. */
+function itemsOfJobs(
+  cluster: ClusterSettings,
+  query: ChangesQuery,
+  own: OwnRows,
+  search: ChangeSearch | null,
+): Steps[] {
+  const { path = '/' } = query;
+  const roots = visibleRoots(currentVisibility(cluster.id), path);
+  return (roots.length > visibleRootsMax ? [path] : roots).map((root) =>
+    ownChanges(cluster, { ...query, path: root, below: '1' }, own, search, 'items'),
+  );
 }
 
 export async function listAllChanges(
@@ -204,7 +225,7 @@ async function mergedChanges(
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
     ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own, search, 'listed')]),
-    ...(query.by !== 'others' && own.listsItems ? [ownChanges(cluster, query, own, search, 'items')] : []),
+    ...(query.by !== 'others' && own.listsItems ? itemsOfJobs(cluster, query, own, search) : []),
     recorded(cluster, query, own, search, () => doubts.push('damaged')),
     ...(hasGaps ? [gaps(cluster, query, completeness)] : []),
   ];

@@ -3,17 +3,19 @@ import { patternOf } from '@/lib/api/change-groups';
 import type { ChangeRow, ChangesResponse, NodeImage } from '@/lib/api/changes';
 import { minuteMs, secondMs } from '@/lib/base/duration';
 import { changeText } from '@/lib/base/marked-change';
+import { hideSecrets, hideSecretsInData } from '@/lib/base/secrets/hide';
 import { pathShows } from '@/lib/base/shown-path';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { firstIdAt, timeOfId } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { changes as english } from '@/lib/i18n/en/changes';
 import { changes as chinese } from '@/lib/i18n/zh-CN/changes';
 import { instanceOfValue } from '@/lib/lenses/value-instance';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
-import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
+import { smallEntriesOf, soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -22,7 +24,8 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
 import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
-import { imageValueOf, valueTexts } from './decoded-values';
+import { clientOf } from '../recorder/session-clients';
+import { imageValueOf, valueTexts, type PreviewOptions } from './decoded-values';
 import { previewOf } from './previews';
 
 /** Finds text in what the rows of changes show. It compares only what the caller may see. */
@@ -54,6 +57,8 @@ export class ChangeSearch {
     private readonly cluster: ClusterSettings,
     private readonly wanted: string,
     private readonly namesOf: ClientNames,
+    /** Set if the result leaves the console. A match must then not reveal the characters of a secret. */
+    private readonly hidesSecrets: boolean,
   ) {
     this.gate = new ValueGate(cluster);
     this.words = wanted.split(separators).filter((word) => word !== '');
@@ -64,9 +69,14 @@ export class ChangeSearch {
   }
 
   /** Returns null if there is nothing to search for. */
-  static of(cluster: ClusterSettings, text: string | undefined, namesOf: ClientNames): ChangeSearch | null {
+  static of(
+    cluster: ClusterSettings,
+    text: string | undefined,
+    namesOf: ClientNames,
+    { hidesSecrets = false }: PreviewOptions = {},
+  ): ChangeSearch | null {
     const wanted = text?.trim().toLowerCase() ?? '';
-    return wanted === '' ? null : new ChangeSearch(cluster, wanted, namesOf);
+    return wanted === '' ? null : new ChangeSearch(cluster, wanted, namesOf, hidesSecrets);
   }
 
   /** `next` is the cursor of the page that was searched. */
@@ -75,7 +85,21 @@ export class ChangeSearch {
   }
 
   /** Searches all but the values. Takes a row as the caller may see it. */
-  isInRow({ path, copy, name, address, reason, client, session, zxid, recorded }: ChangeRow): boolean {
+  isInRow(row: ChangeRow): boolean {
+    return this.isInFields(row) && (!this.hidesSecrets || this.isInFields(hideSecretsInData(row)));
+  }
+
+  private isInFields({
+    path,
+    copy,
+    name,
+    address,
+    reason,
+    client,
+    session,
+    zxid,
+    recorded,
+  }: ChangeRow): boolean {
     const paths = copy === null ? [path] : [path, copy.from.path, copy.to];
     if (paths.some((one) => pathShows(one, this.wanted))) return true;
     const pattern = this.wanted.includes('*') ? patternOf(path) : null;
@@ -113,6 +137,40 @@ export class ChangeSearch {
     return entry !== null && this.isInImages(shown!, [entry.before, entry.after], null);
   }
 
+  /**
+   * Leaves out the entries of jobs that cannot match, much faster than `findsOwn`. It ignores what the caller may see, so
+   * `findsOwn` must decide on the rest.
+   */
+  async candidatesAmong(rows: readonly ChangeRow[]): Promise<ChangeRow[]> {
+    if (this.bytes !== null || rows.length === 0) return [...rows];
+    const schemas = (this.schemas ??= await schemasByPath(this.cluster));
+    const entries = smallEntriesOf(rows.map(({ id }) => id));
+    const clients = new Map<string, string | null>();
+    const mayMatch = async (row: ChangeRow): Promise<boolean> => {
+      const entry = entries.get(row.id);
+      if (entry === undefined || row.kind === 'acl') return true;
+      const { session, zxid, before, after } = entry;
+      const client = clients.getOrInsertComputed(
+        session ?? '',
+        (id) => clientOf(this.cluster.id, id)?.address ?? null,
+      );
+      if (this.isInRow({ ...row, session, zxid, client })) return true;
+      return this.hasWords(await valueTexts(schemas, row.path, [{ data: before }, { data: after }]));
+    };
+    const candidates: ChangeRow[] = [];
+    const slice = new TimeSlice();
+    for (const row of rows) {
+      if (await mayMatch(row)) candidates.push(row);
+      await slice.yieldIfDue();
+    }
+    return candidates;
+  }
+
+  private hasWords(texts: readonly string[]): boolean {
+    const whole = texts.join('\n').toLowerCase();
+    return this.words.every((word) => whole.includes(word));
+  }
+
   private isIn(texts: readonly (string | null | undefined)[]): boolean {
     return texts.some((text) => text?.toLowerCase().includes(this.wanted));
   }
@@ -131,11 +189,11 @@ export class ChangeSearch {
       await gate.image(path, images[1], origin),
     ] as const;
     const texts = await valueTexts((this.schemas ??= await schemasByPath(cluster)), path, shown);
+    if (this.hidesSecrets) return this.isIn(texts) && this.isIn(texts.map((text) => hideSecrets(text, path)));
     if (this.isIn(texts)) return true;
     if (bytes !== null && shown.some((image) => imageValueOf(image)?.includes(bytes))) return true;
     // The other texts of a row are costly to make, and consist of the words of its values.
-    const whole = texts.join('\n').toLowerCase();
-    if (kind !== 'acl' && !this.words.every((word) => whole.includes(word))) return false;
+    if (kind !== 'acl' && !this.hasWords(texts)) return false;
     const addresses = texts.flatMap(
       (text) => instanceOfValue(fromChroot(cluster, path), text)?.address ?? [],
     );

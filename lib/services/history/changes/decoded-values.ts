@@ -10,7 +10,7 @@ import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
 
-/** Reads the values of changes as the editor does. All of them have passed the gate. */
+/** Reads the values of changes as the editor does. Only what has passed the gate may be shown. */
 
 /** Null is a znode without data, and undefined is no znode. */
 type Value = Buffer | null | undefined;
@@ -19,7 +19,7 @@ type Value = Buffer | null | undefined;
 const inlineBytesMax = 48_000;
 const unpackedBytesMax = 4 * 2 ** 20;
 
-export const imageValueOf = (image: NodeImage | null): Value =>
+export const imageValueOf = (image: Pick<NodeImage, 'data'> | null): Value =>
   image === null ? undefined : image.data === null ? null : Buffer.from(image.data, 'base64');
 
 /** A page asks for the same rows again after each change. */
@@ -72,7 +72,7 @@ export async function decodedPreview(
 export async function valueTexts(
   { set, messageAt }: Schemas,
   path: string,
-  images: readonly (NodeImage | null)[],
+  images: readonly (Pick<NodeImage, 'data'> | null)[],
 ): Promise<string[]> {
   const message = messageAt(path);
   const texts: string[] = [];

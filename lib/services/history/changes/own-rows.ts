@@ -7,9 +7,8 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
-import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
+import { hasOtherAuthor, soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { journal } from '@/lib/services/core/journal/journal';
-import { jobAndAuthor } from '@/lib/services/core/journal/journal-store';
 import {
   ownChangesBetween,
   oldestRetainedChangeId,
@@ -105,6 +104,8 @@ export class OwnRows {
   private readonly sessions: ReadonlySet<string> | null;
   /** For each job and author, whether the job's row in the list stands for their changes. */
   private readonly jobs = new Map<string, boolean>();
+  /** The jobs that are known to need no rows for their znodes. */
+  readonly listedJobs: string[] = [];
   private readonly oldest = oldestRetainedChangeId();
   /** The filter can exclude a job while it matches the job's changes. */
   private readonly isNarrow: boolean;
@@ -131,11 +132,10 @@ export class OwnRows {
       kinds !== undefined ||
       zxid !== undefined ||
       search !== null;
-    const isLimited =
-      this.sessions !== null ||
-      (query.from ?? query.to) !== undefined ||
-      !currentVisibility(cluster.id).isWhole;
-    this.listsItems = !this.isSinglePath && (this.isNarrow || isLimited);
+    const isLimited = (query.from ?? query.to) !== undefined || !currentVisibility(cluster.id).isWhole;
+    // Only the recorded history has an index of sessions and transactions.
+    const isOfTransactions = this.sessions !== null || zxid !== undefined;
+    this.listsItems = !this.isSinglePath && !isOfTransactions && (this.isNarrow || isLimited);
   }
 
   has(row: ChangeRow): boolean {
@@ -223,7 +223,7 @@ export class OwnRows {
   }
 
   private isJobListed(item: ChangeRow): boolean {
-    const key = jobAndAuthor(item);
+    const key = `${item.job} ${item.name}`;
     const known = this.jobs.get(key);
     if (known !== undefined) return known;
     const head = journal().head(item.job ?? '');
@@ -234,16 +234,12 @@ export class OwnRows {
     const isOfOther = this.listsItems && row?.name !== item.name;
     const isListed = row !== null && !isOfOther && this.isListed(row) && this.isFound(row);
     this.jobs.set(key, isListed);
+    if (isListed && !hasOtherAuthor(item.job!)) this.listedJobs.push(item.job!);
     return isListed;
   }
 
   /** Whether a job's entry for one znode needs a row of its own, if it matches the filter. */
   hasItem(item: ChangeRow): boolean {
     return !this.isJobListed(item) && item.outcome !== 'failed';
-  }
-
-  /** The values of `jobAndAuthor` that are known to need no rows of their own. */
-  get listedJobs(): string[] {
-    return [...this.jobs].flatMap(([key, isListed]) => (isListed ? key : []));
   }
 }

@@ -7,6 +7,7 @@ import { consoleHost, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { assistantOn, type Assistant } from '../../../support/assistant';
 import { callRoute, cluster } from '../../../support/console-host';
+import { plan, run as runJob } from '../../../support/import-jobs';
 import { plant } from '../../../support/plant';
 import { serviceScene } from '../../../support/service-scene';
 import { dropSingleton } from '../../../support/singletons';
@@ -123,4 +124,19 @@ test.each([
     error: 'BAD_REQUEST',
     message: expect.stringContaining('secret'),
   });
+});
+
+test('the search of changes finds a job by its value, but not by a secret in it', async () => {
+  await plant(scene.client, { '/saved/a': '', '/saved/b': '' });
+  const values = Object.entries({ '/saved/a': settings, '/saved/b': 'other' }).map(([path, text]) => ({
+    path,
+    data: Buffer.from(text).toString('base64'),
+    version: 0,
+  }));
+  await runJob(await plan({ kind: 'setValues', values }, 'main'));
+  const found = async (text: string) =>
+    (await assistant.call('changes', { path: '/saved', text })).data.changes;
+  expect(await found('pool=20')).toMatchObject([{ path: '/saved/a' }]);
+  expect(await found(secret.slice(0, 4))).toEqual([]);
+  expect((await assistant.call('changes', { path: '/locks' })).text).toContain('Not recorded');
 });
