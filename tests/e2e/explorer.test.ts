@@ -130,7 +130,7 @@ describe('by keyboard and mouse', () => {
     ]);
   });
 
-  test('a move out of a mask stops at a warning, and the audit log of its source has it', async () => {
+  test('a move out of a mask needs a confirmation, and the audit log of its source has it', async () => {
     await create({ '/secrets/token': 'hunter2' });
     const page = await select('/secrets/token');
     await page.keyboard.press('Control+x');
@@ -138,11 +138,12 @@ describe('by keyboard and mouse', () => {
     await page.goto(page.url().replace(/\/c\/dev\/.*/, '/c/staging/tree?path=/plain'));
     await page.getByRole('treeitem', { selected: true }).waitFor();
     await page.keyboard.press('Control+v');
-    await dialog(page).getByText('1 masked value may not be masked at the new path').waitFor();
-    await page.keyboard.press('Enter');
+    await dialog(page).getByText('1 masked value will not be masked at the new path').waitFor();
+    await dialog(page).getByText('Write the masked values to a path without a mask').click();
+    await dialog(page).getByRole('button', { name: /^Move/ }).click();
     await pane(page, '/plain/token').waitFor();
     const audit = await page.request.get(`${stage.running.url}/api/audit?cluster=dev&path=/secrets/token`);
-    expect(await audit.text()).toContain('"act":"moveTree"');
+    expect(await audit.text()).toMatch(/^(?=.*"act":"moveTree")(?=.*"act":"unmask")/s);
   });
 
   test('Ctrl+C, Ctrl+V and Enter duplicate a Kafka topic’s configuration', async () => {

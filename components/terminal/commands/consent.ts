@@ -61,7 +61,6 @@ async function consentToPlan(context: TerminalContext, plan: JobView): Promise<s
   const advice = await readAdvice(context.send, plan.id);
   context.print({ job: plan, advice });
   if (plan.lockout.length > 0) await confirm(context, 'askLockout');
-  if (plan.unmaskedCount !== undefined) await confirm(context, 'askUnmasking');
   const word = production ? (textToType(plan, true) ?? 'yes') : 'yes';
   // Deleting a leaf needs no more than the `delete` command does.
   const isLeaf =
@@ -109,7 +108,6 @@ export async function runPlan(
     const body = {
       confirm: confirmOf(plan),
       allowLockout: plan.lockout.length > 0,
-      allowUnmasking: plan.unmaskedCount !== undefined,
       without: 'ask',
     } as const;
     started = await send('POST clusters/[cluster]/jobs/[id]', { id, body, reason });

@@ -72,7 +72,7 @@ export const audit = {
     logout: 'Logged out',
     request: 'Sent a request',
     reveal: 'Revealed value',
-    unmask: 'Copied values out of their mask',
+    unmask: 'Confirmed a copy out of a mask',
     download: 'Downloaded',
     recoveryBuild: 'Built data folders',
     settings: 'Changed settings',

@@ -66,8 +66,6 @@ export const terminal = {
     askProduction: '{cluster} is a production cluster. Type {word} to make this change.',
     askPlan: 'Run this plan on {cluster}? Type {word} to continue.',
     askApproval: 'A second person must approve this change of {cluster}. Type {word} to request approval.',
-    askUnmasking:
-      'No mask covers the new path, so everyone who may read it will see the masked values. Type {word} to continue.',
     askLockout:
       'With this ACL the console can no longer read or administer these znodes. Type {word} to continue.',
     askReason: 'Type the reason for this change of {cluster}.',

@@ -71,7 +71,7 @@ export const audit = {
     logout: '退出登录',
     request: '发送请求',
     reveal: '查看明文',
-    unmask: '将脱敏数据复制到未脱敏路径',
+    unmask: '确认将脱敏数据复制到未脱敏路径',
     download: '下载',
     settings: '修改设置',
     reload: '重新加载配置',

@@ -67,7 +67,6 @@ export const terminal: Translation<typeof source> = {
     askProduction: '{cluster} 是生产集群，输入 {word} 确认变更。',
     askPlan: '确定在 {cluster} 上执行计划？输入 {word} 继续。',
     askApproval: '对 {cluster} 的本次变更须经他人审批，输入 {word} 提交审批。',
-    askUnmasking: '新路径没有配置脱敏，有读取权限的人都将看到这些数据的明文。输入 {word} 继续。',
     askLockout: '使用该 ACL 后，控制台将无法读取或管理这些节点。输入 {word} 继续。',
     askReason: '请输入本次变更 {cluster} 的原因。',
     askOtherCluster: '这行命令复制自连接 {server} 的会话。输入 {word} 确认在 {cluster} 上执行。',

@@ -259,3 +259,14 @@ test('a replacement that Java and dotenv would read differently waits for the fo
   await user.click(await within(dialog).findByRole('button', { name: /^Replace/ }));
   await waitFor(async () => expect(await valueAt('/either')).toBe('USER=DOM\\\\svc\nPORT=1\n'));
 });
+
+test('a move out of a mask runs only after its own confirmation', async () => {
+  await plant(scene.client, { '/kafka/config/users/app': 'key', '/kafka/brokers': '', '/kafka/admin': '' });
+  const from = { cluster: 'job-reviews', paths: ['/kafka/config'] };
+  const { user, dialog } = await review({ kind: 'moveTree', from, to: '/saved' } as JobRequest);
+  await within(dialog).findByText(/^1 masked value will not be masked at the new path/);
+  expect(within(dialog).getByRole('button', { name: /^Move/ })).toHaveProperty('disabled', true);
+  await user.click(within(dialog).getByText('Write the masked values to a path without a mask'));
+  await user.click(await enabledButton(within(dialog).getByRole('button', { name: /^Move/ }).textContent));
+  await waitFor(async () => expect(await valueAt('/saved/users/app')).toBe('key'));
+});

@@ -271,11 +271,13 @@ async function prepareToApprove(job: JobRecord): Promise<PlanAccess | null> {
   await prepareToRun(job);
   if (job.state !== 'waiting' || !mayDecide(job)) return null;
   const since = job.facts.approval?.asked.at;
-  return checkPlanAccess(jobs().store, job, job.actor, { since }).catch((cause: unknown) => {
-    if (!isApiError(cause, 'FORBIDDEN')) throw cause;
-    const message = `The requester may no longer run this plan, so it can only be rejected. ${cause.message}`;
-    throw new ApiError('REQUESTER_FORBIDDEN', message, {}, { cause });
-  });
+  return checkPlanAccess(jobs().store, job, job.actor, { since, isForOthers: true }).catch(
+    (cause: unknown) => {
+      if (!isApiError(cause, 'FORBIDDEN')) throw cause;
+      const message = `The requester may no longer run this plan, so it can only be rejected. ${cause.message}`;
+      throw new ApiError('REQUESTER_FORBIDDEN', message, {}, { cause });
+    },
+  );
 }
 
 /** The actor must be allowed to change every cluster that the plan touches. */

@@ -19,7 +19,12 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { SystemSecrets } from '@/lib/services/core/redaction/system-secrets';
 import type { ItemOutline } from '../items/item';
 import type { JobRecord, JobStore } from '../store/job-store';
-import { permissionCheckOf, permissionFor, type PermissionCheck } from '../store/touched';
+import {
+  permissionCheckOf,
+  permissionFor,
+  type PermissionCheck,
+  type StoredActorOptions,
+} from '../store/touched';
 import {
   configured,
   copiedValueOf,
@@ -181,17 +186,14 @@ const copiesNoSecret: PlanAccess = {
   begin: () => undefined,
 };
 
-/** Throws unless the actor may run the rest of the plan. `since` is when the job stored that actor. */
+/** Throws unless the actor may run the rest of the plan. */
 export async function checkPlanAccess(
   store: JobStore,
   job: JobRecord,
   actor: Actor | null,
-  {
-    since,
-    areRolesChecked = false,
-  }: { readonly since?: number | undefined; readonly areRolesChecked?: boolean } = {},
+  { areRolesChecked = false, ...options }: StoredActorOptions & { readonly areRolesChecked?: boolean } = {},
 ): Promise<PlanAccess> {
-  const check = permissionCheckOf(actor, since);
+  const check = permissionCheckOf(actor, options);
   if (needsLogin() && !areRolesChecked && !permitsAnyItem(store, job, check)) {
     const kind = ruleKindOf(job.kind, job.facts);
     for await (const page of pagesToRun(store, job)) for (const item of page) check.requireItem(item, kind);

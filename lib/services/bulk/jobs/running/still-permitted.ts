@@ -16,7 +16,7 @@ import type { RunContext } from './job-writer';
 /** Call this before each transaction. The account, its roles, the masks and the cluster may all change while a job runs. */
 export function requireStillPermitted({ job, unmasking }: RunContext, items: readonly ItemOutline[]): void {
   requireAllowed(findCluster(items[0]?.cluster ?? job.cluster), 'prepare');
-  const check = permissionCheckOf(job.actor);
+  const check = permissionCheckOf(job.actor, { isForOthers: true });
   const kind = ruleKindOf(job.kind, job.facts);
   for (const item of items) {
     check.requireItem(item, kind);

@@ -108,8 +108,18 @@ export function permitsItem(item: ItemAccess, actor: Actor | null, kind: JobKind
   }
 }
 
+export interface StoredActorOptions {
+  /** When the job stored the actor. */
+  readonly since?: number | undefined;
+  /** Other users read the refusal, so it names the account. */
+  readonly isForOthers?: boolean;
+}
+
 /** Returns a check of the account's present permissions. Use it at once, because they can change at any time. */
-export function permissionCheckOf(stored: Actor | null, since?: number) {
+export function permissionCheckOf(
+  stored: Actor | null,
+  { since, isForOthers = false }: StoredActorOptions = {},
+) {
   const actor = needsLogin() ? presentActor(stored ?? anonymous, since) : anonymous;
   if (actor === null) {
     const message = `The account of ${stored?.name ?? 'the requester'} was removed or disabled, or has expired.`;
@@ -118,8 +128,8 @@ export function permissionCheckOf(stored: Actor | null, since?: number) {
   const accessIn = (cluster: string): ClusterPermissions => currentPermissions(cluster, actor);
   const requireAt = (cluster: string, required: RolePermission, path: string): void => {
     if (accessIn(cluster).at(required, path)) return;
-    const subject = `${actor.name ?? 'The user'} does not have`;
-    const message = `${subject} the "${required}" permission for ${path} in ${cluster}.`;
+    const subject = isForOthers ? `${actor.name ?? 'The user'} does not have` : "You don't have";
+    const message = `${subject} the "${required}" permission for ${path}.`;
     throw new ApiError('FORBIDDEN', message, { right: required, cluster });
   };
   const requireItem = ({ cluster, op, path, args }: ItemAccess, kind: JobKind): void => {

@@ -6,6 +6,7 @@ import * as nodeRoute from '@/app/api/clusters/[cluster]/node/route';
 import * as uploadRoute from '@/app/api/clusters/[cluster]/uploads/[id]/route';
 import type { JobView } from '@/lib/api/jobs';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { Random } from '../../../../sim/random';
 import { compare, listed, tree } from '../../../../support/comparisons';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { JobUser, reloadAccess, wideTree } from '../../../../support/job-user';
@@ -250,6 +251,45 @@ describe('with a login', () => {
     });
     await ed.settled(job);
   });
+
+  test.each([1, 2, 3])(
+    'no value leaves a mask without reveal and a confirmation, with seed %i',
+    async (seed) => {
+      const random = new Random(seed);
+      const names = ['one', 'two', 'three'];
+      const patterns = [
+        ...names.flatMap((name) => [`/from/*/${name}`, `/to/*/${name}`]),
+        '/from/**',
+        '/to/**',
+      ];
+      const changeMasks = () => mask(random.pick(patterns), random.pick(patterns));
+      const isMasked = async (path: string) => (await readAs(vic, path)).dataOmitted === 'masked';
+      for (let round = 0; round < 12; round += 1) {
+        const [from, to] = [`/from/${round}`, `/to/${round}`];
+        const kind = random.pick(['copyTree', 'moveTree', 'bringOver'] as const);
+        await plant(scene.client, {
+          ...Object.fromEntries(names.map((name) => [`${from}/${name}`, secret])),
+          '/to': null,
+        });
+        changeMasks();
+        const { id } = await compare({ left: tree('a', from), right: tree('a', to) }, olga.headers);
+        const job = await olga.plan(
+          kind === 'bringOver' ? { kind, path: to, comparison: id, lists: ['left'] } : copy(from, to, kind),
+        );
+        changeMasks();
+        const wasMasked = await Promise.all(names.map((name) => isMasked(`${from}/${name}`)));
+        const user = random.pick([ed, olga]);
+        const allowUnmasking = random.pick([false, true]);
+        const { status } = await user.start(job, { allowUnmasking });
+        if (status !== 200) await olga.start(job, allowed);
+        const { state, unmaskedCount = 0 } = await olga.settled(job);
+        const areMasked = await Promise.all(names.map((name) => isMasked(`${to}/${name}`)));
+        const left = wasMasked.filter((was, at) => was && !areMasked[at]).length;
+        const mayRun = left === 0 || (user === olga && allowUnmasking);
+        expect([state, unmaskedCount, status === 200], `round ${round}`).toEqual(['done', left, mayRun]);
+      }
+    },
+  );
 });
 
 describe('without a login', () => {
