@@ -21,7 +21,7 @@ export const transfer: Translation<typeof source> = {
       csv: '路径和数据，适合用表格软件打开',
       zip: '每个节点的数据存为一个文件',
     },
-    credentials: '包含已知系统的凭证（如 Kafka 用户）',
+    credentials: '包含已知系统的认证信息（如 Kafka 用户）',
     start: '导出',
   },
   import: '导入文件或文件夹',
