@@ -1,4 +1,4 @@
-import { nextIndex, type Range, type Scan } from './scan';
+import { matchesIn, nextIndex, type Range, type Scan } from './scan';
 
 /** Finds the secrets that have no name: credentials in URLs, private keys, and other well-known forms. */
 
@@ -65,7 +65,7 @@ export function findByForm(scan: Scan): void {
   const { text } = scan;
   findInUrls(scan);
   for (const [name, pattern] of forms)
-    for (const { indices } of text.matchAll(pattern))
+    for (const { indices } of matchesIn(text, pattern))
       scan.add(name, { from: indices![1]![0], to: indices![1]![1] });
   for (const { 1: name, indices } of text.includes('LoginModule') ? text.matchAll(jaasUser) : [])
     scan.add(name!, { from: indices![2]![0], to: indices![2]![1] });

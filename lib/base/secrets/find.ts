@@ -14,7 +14,9 @@ import { unescape } from './unescape';
 
 /** An embedded text counts as a secret once it is this deep, or the whole has been read this many times. */
 const depthMax = 6;
-const readingsMax = 8;
+const readingsMax = 4;
+/** Short texts may be read more often. */
+const spareChars = 20_000;
 /** Every syntax needs one of these. */
 const structured = /[\s=:：<%[]|eyJ|\/services\/|\/hook\//;
 const variable = /^\$\{[\w.-]+\}$/;
@@ -59,7 +61,7 @@ interface Reading {
 
 const readingOf = ({ length }: string, isSentence: boolean): Reading => ({
   isSentence,
-  charsLeft: readingsMax * length,
+  charsLeft: readingsMax * length + spareChars,
 });
 
 function spansIn(text: string, scope: Scope, reading: Reading, depth: number): SecretSpan[] {

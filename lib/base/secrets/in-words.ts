@@ -3,7 +3,7 @@ import { closingQuote, nextIndex, type Range, type Scan } from './scan';
 
 /** Finds the secrets that are named inside a line: parameters of URLs, connection strings, JAAS entries and options. */
 
-const assignmentPattern =
+const assignments =
   /(?<![\p{L}\p{N}_.-])(?:([\p{L}\p{N}_.-]+)(\\{0,7}["']|\])?[ \t]*(=>|:=|[=:：])[ \t\u00a0]*|(--[\w.-]+)[ \t]+(?!-))/gu;
 
 /** A quote or a tag that closes the text around the assignment. */
@@ -47,7 +47,7 @@ function valueAt(text: string, from: number, end: RegExp): Range {
 
 export function findInWords(scan: Scan): void {
   const { text, isSentence } = scan;
-  const assignments = new RegExp(assignmentPattern);
+  assignments.lastIndex = 0;
   for (let found = assignments.exec(text); found !== null; found = assignments.exec(text)) {
     const { 0: whole, 1: key, 2: quote, 3: separator = '', 4: option, index } = found;
     const scope = within(noScope, key ?? option!);

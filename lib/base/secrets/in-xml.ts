@@ -1,5 +1,5 @@
 import { roleInPair, within, type Scope } from './names';
-import { Pair, trimmed, type Range, type Scan } from './scan';
+import { matchesIn, Pair, trimmed, type Range, type Scan } from './scan';
 
 /** Finds secrets in XML: in elements, attributes, and properties with a name and a value. */
 
@@ -46,7 +46,8 @@ export function findInXml(scan: Scan): void {
   const { text } = scan;
   const open: Element[] = [];
   let from = 0;
-  for (const { 0: whole, 1: cdata, 2: slash, 3: tag, 4: attributes = '', index } of text.matchAll(
+  for (const { 0: whole, 1: cdata, 2: slash, 3: tag, 4: attributes = '', index } of matchesIn(
+    text,
     markupPattern,
   )) {
     readText(scan, open, { from, to: index });

@@ -35,6 +35,10 @@ export function nextIndex(text: string, pattern: RegExp, from: number): number {
   return pattern.exec(text)?.index ?? text.length;
 }
 
+/** Like `matchAll`, which copies its pattern. That dominates the time for many short texts without a match. */
+export const matchesIn = (text: string, pattern: RegExp): Iterable<RegExpExecArray> =>
+  text.search(pattern) < 0 ? [] : text.matchAll(pattern);
+
 export function trimmed(text: string, { from, to }: Range): Range {
   const part = text.slice(from, to);
   const start = to - part.trimStart().length;

@@ -42,6 +42,8 @@ export const asUnparsed = (match: Match | null): Match => ({
   isUnparsed: true,
 });
 
+/** The secrets of a larger value are found in a parser process, which has a time limit. */
+const hiddenInlineBytesMax = 48_000;
 const before = 30;
 const after = 90;
 /** Only this much of a compressed value is searched, so that one znode does not delay the others. */
@@ -81,6 +83,7 @@ export class Matcher {
   /** Decodes nothing that needs a parser process. Returns undefined for such a value. */
   simple(path: string, data: Buffer | null): Match | null | undefined {
     if (data === null || !this.inValue) return this.withExcerpt(path, null);
+    if (this.hidesSecrets && data.length > hiddenInlineBytesMax) return undefined;
     const text = simpleTextOf(data);
     if (text === undefined) return undefined;
     // Decoding changes the length of base64, so such a text is the stored one.

@@ -34,6 +34,7 @@ beforeAll(async () => {
     ),
     '/app/db.password': secret,
     '/app/base64': Buffer.from(settings).toString('base64'),
+    '/app/large': `${'a=1\n'.repeat(20_000)}${settings}`,
     '/edited/db': settings,
     '/locks': '',
     [provider(secret)]: '10.0.0.1',
