@@ -24,6 +24,8 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['FROM audit WHERE +at BETWEEN ? AND ? AND seq <= ?', '(rowid<?)'],
     ['FROM audit WHERE seq < ? AND +at < ?', '(rowid<?)'],
     ['DELETE FROM audit WHERE seq <= ?', '(rowid<?)'],
+    ['DELETE FROM auditZnodes WHERE seq <= ?', '(seq<?)'],
+    ['DELETE FROM auditZnodes WHERE position <= ?', '(rowid<?)'],
     ['FROM audit WHERE seq > ? AND seq <= ?', '(rowid>? AND rowid<?)'],
     ['AND seq > ? AND seq <= ?', 'jobItems_1 (job=? AND seq>? AND seq<?)'],
     ['DELETE FROM jobItems WHERE job = ? AND seq <= ?', '(job=? AND seq<?)'],
