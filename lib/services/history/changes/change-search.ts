@@ -150,10 +150,9 @@ export class ChangeSearch {
       const entry = entries.get(row.id);
       if (entry === undefined || row.kind === 'acl') return true;
       const { session, zxid, before, after } = entry;
-      const client = clients.getOrInsertComputed(
-        session ?? '',
-        (id) => clientOf(this.cluster.id, id)?.address ?? null,
-      );
+      const id = session ?? '';
+      if (!clients.has(id)) clients.set(id, clientOf(this.cluster.id, id)?.address ?? null);
+      const client = clients.get(id);
       if (this.isInRow({ ...row, session, zxid, client })) return true;
       return this.hasWords(await valueTexts(schemas, row.path, [{ data: before }, { data: after }]));
     };
