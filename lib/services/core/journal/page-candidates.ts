@@ -75,7 +75,7 @@ export function itemCandidatesOf(
   if (next !== null) return { ids: '[]', next };
   if (path !== '/') {
     const { ids } = select(db, subtreeOf, [cluster, path, `${path}0`], sortedMax);
-    const all = JSON.parse(ids) as number[];
+    const all = ids.match(/\d+/g)?.map(Number) ?? [];
     if (all.length < sortedMax) {
       const older = all.filter((id) => id < before).sort((one, other) => other - one);
       const page = older.slice(0, candidatesMax);
