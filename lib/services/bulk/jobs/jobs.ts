@@ -16,7 +16,12 @@ import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './review/approval';
 import { AccessCheck } from './checks/access-check';
 import { abandonJob, withoutDeadline } from './lifecycle/abandon';
-import { checkPlanAccess, requireUnmaskingAllowed, type PlanAccess } from './checks/plan-access';
+import {
+  checkPlanAccess,
+  PlannedAccess,
+  requireUnmaskingAllowed,
+  type PlanAccess,
+} from './checks/plan-access';
 import { discard, saveJob } from './lifecycle/job-end';
 import { beginRun } from './store/job-head';
 import type { JobRecord } from './store/job-store';
@@ -86,10 +91,12 @@ export async function planJob(
   const ruleKind = ruleKindOf(request.kind, requestFacts ?? {});
   const active = admitJob();
   const roots = planner.roots(request);
+  const access = new PlannedAccess(actor);
   const plan = new PlanBuilder(
     {
       add(items) {
         requireItems(items, actor, ruleKind);
+        access.note(items);
         store.items.add(id, items);
       },
       remove: (seqs) => store.items.remove(id, seqs),
@@ -134,12 +141,8 @@ export async function planJob(
     .finally(() => plan.close())
     .then(async () => {
       await plan.finish();
-      if (!active.isStopRequested) {
-        const { unmasked } = await checkPlanAccess(store, { ...job, facts: plan.facts }, actor, {
-          areRolesChecked: true,
-        });
-        Object.assign(plan.facts, unmasked);
-      }
+      if (!active.isStopRequested)
+        Object.assign(plan.facts, await access.finish(store, { ...job, facts: plan.facts }));
       saveJob(store, { ...job, facts: plan.facts, state: active.isStopRequested ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>

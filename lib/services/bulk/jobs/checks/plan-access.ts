@@ -1,5 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { jobKindOf, ruleKindOf } from '@/lib/api/job-kinds';
 import { jobListedMax, type ItemOp, type JobView } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
@@ -60,6 +61,26 @@ interface Survey {
 /** A plan may have millions of items, and pages poll it. */
 const surveys = singleton('planSurveys', () => new LRUCache<string, Survey>({ max: 500 }));
 
+/** The permissions with which each item was checked when it was planned. Equal roles give the same objects. */
+const plannedWith = singleton(
+  'planPermissions',
+  () => new LRUCache<string, ClusterPermissions[]>({ max: 500 }),
+);
+
+const permissionsOf = ({ accessIn }: PermissionCheck): ClusterPermissions[] =>
+  consoleHost().settings.clusters.map(({ id }) => accessIn(id));
+
+function wasPlannedWith({ id }: JobRecord, check: PermissionCheck): boolean {
+  const before = plannedWith().get(id);
+  const now = permissionsOf(check);
+  return before?.length === now.length && now.every((one, at) => one === before[at]);
+}
+
+function mayBeSystemSecret({ cluster, path }: NonNullable<ValueSource>): boolean {
+  const chroot = configured(cluster)?.chroot;
+  return chroot !== undefined && mayBeCredential(chroot, path);
+}
+
 const copiesValues = (job: JobRecord): boolean =>
   storesCopies(job) || jobKindOf(job.kind).source !== null || job.facts.pairs !== undefined;
 
@@ -119,7 +140,7 @@ class MaskSurvey implements PlanAccess {
         const source = copiedValueOf(job, item);
         if (source === undefined) continue;
         const isMasked =
-          isSourceMasked(source) || (this.mayBeCredential(source!) && (await this.isCredential(source!)));
+          isSourceMasked(source) || (mayBeSystemSecret(source!) && (await this.isCredential(source!)));
         if (!isMasked) continue;
         this.isHarmless = false;
         // The copy of a whole system has the same masks.
@@ -136,11 +157,6 @@ class MaskSurvey implements PlanAccess {
     if (origin === null) return;
     const details = { job: job.id, values: seqs.size };
     recordAuditEvent({ act: 'unmask', cluster: origin.cluster, paths: [origin.path], details }, actor);
-  }
-
-  private mayBeCredential({ cluster, path }: NonNullable<ValueSource>): boolean {
-    const chroot = configured(cluster)?.chroot;
-    return chroot !== undefined && mayBeCredential(chroot, path);
   }
 
   private isCredential({ cluster, path }: NonNullable<ValueSource>): Promise<boolean> {
@@ -191,10 +207,10 @@ export async function checkPlanAccess(
   store: JobStore,
   job: JobRecord,
   actor: Actor | null,
-  { areRolesChecked = false, ...options }: StoredActorOptions & { readonly areRolesChecked?: boolean } = {},
+  options?: StoredActorOptions,
 ): Promise<PlanAccess> {
   const check = permissionCheckOf(actor, options);
-  if (needsLogin() && !areRolesChecked && !permitsAnyItem(store, job, check)) {
+  if (needsLogin() && !wasPlannedWith(job, check) && !permitsAnyItem(store, job, check)) {
     const kind = ruleKindOf(job.kind, job.facts);
     for await (const page of pagesToRun(store, job)) for (const item of page) check.requireItem(item, kind);
   }
@@ -204,6 +220,33 @@ export async function checkPlanAccess(
     survey.run((source, item, isLeaving) => requireMayCopy(source, item, isLeaving, check)),
   );
   return survey;
+}
+
+/** Follows a plan while its items are added and checked, so that few plans must be read again. */
+export class PlannedAccess {
+  private readonly rules = consoleHost().settings.access;
+  private readonly permissions: ClusterPermissions[];
+  private isHarmless = true;
+
+  constructor(private readonly actor: Actor) {
+    this.permissions = permissionsOf(permissionCheckOf(actor));
+  }
+
+  note(items: readonly Pick<ItemOutline, 'args'>[]): void {
+    this.isHarmless &&= items.every(({ args: { source, syncedFrom } }) => {
+      const from = source ?? syncedFrom;
+      return from === undefined || !(isSourceMasked(from) || mayBeSystemSecret(from));
+    });
+  }
+
+  /** Throws if the author may not take the plan's values out of their masks. */
+  async finish(store: JobStore, job: JobRecord): Promise<UnmaskedFacts> {
+    const { rules, isHarmless, actor } = this;
+    plannedWith().set(job.id, this.permissions);
+    if (isHarmless)
+      surveys().set(job.id, { rules, settled: 0, isHarmless, unmasked: copiesNoSecret.unmasked });
+    return (await checkPlanAccess(store, job, actor)).unmasked;
+  }
 }
 
 export function requireUnmaskingAllowed(

@@ -136,8 +136,8 @@ export class JobRun {
     const cost = chunk.reduce((sum, { op }) => sum + (op === 'delete' ? deleteCost : 1), 0);
     await pacesOf(cluster).writes.wait(cost, cancelled);
     if (cancelled()) return;
-    // Items that would only fail must stay pending too.
-    requireStillPermitted(this.context, chunk.map(outlineOf));
+    // Each transaction is checked in full. This ends a run whose items would all fail without one.
+    requireStillPermitted(this.context, [outlineOf(chunk[0]!)]);
     const prepared = await withReconnectRetry(cluster, cancelled, (client) =>
       this.prepare(client, cluster, chunk),
     );
