@@ -127,6 +127,11 @@ export class ValueGate {
     if (await this.isMasked(path)) recordAuditEvent({ act: 'reveal', cluster: id, paths: [path] });
   }
 
+  /** Makes the masks permanent that so far depend on `sourceHas`. */
+  keepMasksOfSource(): void {
+    this.secrets.rememberRootsInSource();
+  }
+
   private async withinAcls(path: string, image: NodeImage, { acls }: ImageOrigin): Promise<NodeImage> {
     return shownImage(image, await this.consoleIdentities(), acls ?? (await laterAcls(this.cluster, path)));
   }

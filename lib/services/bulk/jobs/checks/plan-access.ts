@@ -17,7 +17,6 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { SystemSecrets } from '@/lib/services/core/redaction/system-secrets';
 import type { ItemOutline } from '../items/item';
 import type { JobRecord, JobStore } from '../store/job-store';
 import {
@@ -112,7 +111,7 @@ class MaskSurvey implements PlanAccess {
   /** The common ancestor of the values that leave their masks, in their own cluster. */
   private origin: { readonly cluster: string; readonly path: string } | null = null;
   private readonly sources = new Map<string, ValueGate>();
-  private readonly target: SystemSecrets;
+  private readonly target: ValueGate;
   private signs: Promise<ReadonlySet<string>> | undefined;
 
   constructor(
@@ -120,9 +119,9 @@ class MaskSurvey implements PlanAccess {
     private readonly job: JobRecord,
   ) {
     const cluster = findCluster(job.facts.pairs?.to.cluster ?? job.cluster);
-    this.target = new SystemSecrets(cluster, async (path) =>
-      (await (this.signs ??= this.readSigns())).has(path),
-    );
+    this.target = new ValueGate(cluster, {
+      sourceHas: async (path) => (await (this.signs ??= this.readSigns())).has(path),
+    });
   }
 
   get unmasked(): UnmaskedFacts {
@@ -144,7 +143,7 @@ class MaskSurvey implements PlanAccess {
         if (!isMasked) continue;
         this.isHarmless = false;
         // The copy of a whole system has the same masks.
-        const isLeaving = !isTargetMasked(item) && !(await this.target.has(item.path));
+        const isLeaving = !isTargetMasked(item) && !(await this.target.isCredential(item.path));
         if (isLeaving) this.note(source ?? item, item);
         onMasked?.(source, item, isLeaving);
       }
@@ -153,7 +152,7 @@ class MaskSurvey implements PlanAccess {
 
   begin(actor: Actor): void {
     const { origin, job, seqs } = this;
-    this.target.rememberRootsInSource();
+    this.target.keepMasksOfSource();
     if (origin === null) return;
     const details = { job: job.id, values: seqs.size };
     recordAuditEvent({ act: 'unmask', cluster: origin.cluster, paths: [origin.path], details }, actor);
