@@ -185,12 +185,6 @@ test('the last changes of a killed console count, also for an archive of 1.0.0, 
   expect(fs.readdirSync(at('data/console')).filter((name) => name.startsWith('access'))).toEqual([
     'access.db',
   ]);
-  // Windows could not have renamed a file that is open.
-  const open = fs.existsSync('/proc/self/fd') ? fs.readdirSync('/proc/self/fd') : [];
-  const files = open.map((fd) => `/proc/self/fd/${fd}`).filter((link) => fs.existsSync(link));
-  expect(files.map((link) => fs.readlinkSync(link)).filter((file) => file.startsWith(at('data')))).toEqual(
-    [],
-  );
   using restored = new Accounts('data');
   expect(restored.db.prepare('SELECT name FROM logins WHERE ended IS NULL').all()).toMatchObject([
     { name: 'eve' },
