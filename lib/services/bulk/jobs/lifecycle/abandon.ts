@@ -76,7 +76,8 @@ export async function abandonJob(id: string): Promise<void> {
 /** Also finds the jobs that a crash has interrupted, and those of earlier releases. */
 export async function abandonOverdueJobs(): Promise<void> {
   const { store, busy } = jobs();
-  for (const id of store.stoppedBeforeFinalAcls()) {
+  const ids = consoleHost().settings.clusters.flatMap((cluster) => store.stoppedBeforeFinalAcls(cluster.id));
+  for (const id of ids) {
     const stored = store.get(id);
     if (stored === null || busy.has(id)) continue;
     const job = withDeadline(stored);

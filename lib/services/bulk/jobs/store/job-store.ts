@@ -208,12 +208,12 @@ export class JobStore {
   }
 
   /** Returns the ids of the stopped jobs that have planned a temporary ACL, and are not abandoned yet. */
-  stoppedBeforeFinalAcls(): string[] {
+  stoppedBeforeFinalAcls(cluster: string): string[] {
     const select = this.db.prepare<{ id: string }>(
-      `SELECT id FROM jobs WHERE head IS NOT NULL AND state IN ('interrupted', 'cancelled')
+      `SELECT id FROM jobs WHERE cluster = ? AND state IN ('interrupted', 'cancelled') AND head IS NOT NULL
          AND instr(facts, '"finalAcl":') > 0 AND instr(facts, '"isAbandoned":') = 0`,
     );
-    return select.all().map(({ id }) => id);
+    return select.all(cluster).map(({ id }) => id);
   }
 
   listActive(cluster: string): JobRecord[] {
