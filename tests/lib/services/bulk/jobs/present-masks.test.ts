@@ -265,7 +265,8 @@ describe('with a login', () => {
       const changeMasks = () => mask(random.pick(patterns), random.pick(patterns));
       const isMasked = async (path: string) => (await readAs(vic, path)).dataOmitted === 'masked';
       for (let round = 0; round < 12; round += 1) {
-        const [from, to] = [`/from/${round}`, `/to/${round}`];
+        const from = `/from/${round}`;
+        const to = `/to/${round}`;
         const kind = random.pick(['copyTree', 'moveTree', 'bringOver'] as const);
         await plant(scene.client, {
           ...Object.fromEntries(names.map((name) => [`${from}/${name}`, secret])),
