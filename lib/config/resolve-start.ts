@@ -1,10 +1,16 @@
 import { z } from 'zod';
 import { isLoopback } from '@/lib/base/loopback';
 import type { ConfigIssueCollector } from './collector';
-import type { ConfigInputs } from './resolve';
+import type { ConfigFile } from './file-schema';
 import type { ConsoleSettings } from './settings';
 
 /** The choices that decide whether the console may start, and as what. */
+
+interface StartInputs {
+  readonly options: { readonly rehearsal?: boolean | undefined; readonly takeover?: boolean | undefined };
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly file: { readonly content: ConfigFile } | null;
+}
 
 export const textYesNo = z
   .enum(['0', '1', 'true', 'false'])
@@ -13,7 +19,7 @@ export const textYesNo = z
 export function checkRequiredLogin(
   host: string,
   hasLogin: boolean,
-  { env, file }: ConfigInputs,
+  { env, file }: StartInputs,
   collect: ConfigIssueCollector,
 ): void {
   const chosen = collect.pick(textYesNo, [['ZOODECK_REQUIRE_LOGIN', env.ZOODECK_REQUIRE_LOGIN]]);
@@ -27,7 +33,7 @@ export function checkRequiredLogin(
 }
 
 export function startModeOf(
-  { options, env }: ConfigInputs,
+  { options, env }: StartInputs,
   collect: ConfigIssueCollector,
 ): Pick<ConsoleSettings, 'isRehearsal' | 'takesOver'> {
   return {
