@@ -22,9 +22,12 @@ afterEach(() => removeDir(home));
 /** Writes rows directly, because hashing hundreds of passwords is slow. */
 class Accounts implements Disposable {
   readonly db: Db;
+  /** Today's audit log cannot write to an earlier schema. */
+  private readonly isAudited: boolean;
 
   constructor(folder: string, migrations = accountMigrations) {
     this.db = openDatabase(accountsFile(at(folder)), migrations);
+    this.isAudited = migrations === accountMigrations;
   }
 
   [Symbol.dispose](): void {
@@ -35,6 +38,7 @@ class Accounts implements Disposable {
   change(act: string, name: string, sql = ''): void {
     now += 1;
     this.db.exec(sql.replaceAll('NAME', `'${name}'`).replaceAll('NOW', String(now)));
+    if (!this.isAudited) return;
     const entry = { at: now, who: null, from: null, cluster: null, path: null, reason: null };
     new Audit(this.db).note({ ...entry, act, result: 'done', details: { name } });
   }
