@@ -9,6 +9,7 @@ import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
+import { mayBeMasked, withoutQuotes } from '../checks/masked-quotes';
 import { Alertmanager } from './alertmanager';
 import { postableAlert, silencedLabels, type ClusterNames } from './alertmanager-labels';
 import { Attempts } from './attempts';
@@ -73,6 +74,10 @@ type NamedCluster = Pick<ClusterSettings, 'id'> & ClusterNames;
 const consoleName = (): string =>
   consoleHost().settings.name ?? `${os.hostname()}:${consoleHost().settings.port}`;
 const addressOf = ({ recipient }: Receiver): string => recipient ?? '';
+
+/** An open alert repeats its last reading, which may be older than a mask. */
+const mayQuoteMaskedValue = ({ kind, cluster, paths, target }: Condition): boolean =>
+  kind === 'check' && mayBeMasked(cluster, target ?? paths?.[0]);
 
 const isForPeople = ({ type }: AlertTarget): boolean => type === 'slack' || type === 'email';
 
@@ -158,6 +163,7 @@ export class Delivery {
       const why = whyUnchecked?.(condition) ?? null;
       return why === null ? 'ended' : { noEvidence: why };
     };
+    for (const channel of channels) channel.rounds.reword(mayQuoteMaskedValue, withoutQuotes);
     for (const channel of channels)
       if (channel.rounds.update(wanted, now, isHeldBack, absenceOf)) this.save(channel);
     this.silences = silences;

@@ -8,6 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemsOf } from '../diagnosis/diagnosis';
+import { problemWithinMasks } from '../checks/masked-quotes';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { withBurstsCut } from '../periods/bursts';
 import { periodsMax, PeriodStore } from '../periods/period-store';
@@ -35,7 +36,7 @@ function pastProblems(
   return new PeriodStore(metricsDatabase())
     .list(cluster, { from: now - pastDays * 86_400_000, to: now, limit: periodsMax })
     .flatMap(({ problem: stored, began, seen, ended }) => {
-      const problem = within(stored);
+      const problem = within(problemWithinMasks(cluster, stored));
       const key = keyOf({ ...stored, cluster });
       if (unchecked.delete(key) || problem === null || (ended === null && ongoing.has(key))) return [];
       return { problem, began, ended: ended ?? seen };

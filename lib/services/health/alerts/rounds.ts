@@ -163,6 +163,25 @@ export class AlertRounds {
     return hasChanged;
   }
 
+  /** Changes all texts of some known alerts. That sends nothing. */
+  reword(isConcerned: (condition: Condition) => boolean, change: (text: string) => string): void {
+    const reworded = (one: Condition): Condition => ({
+      ...one,
+      text: change(one.text),
+      shortText: one.shortText && change(one.shortText),
+    });
+    for (const [key, one] of this.known) {
+      const { condition, due, sent } = one;
+      if (!isConcerned(condition)) continue;
+      this.known.set(key, {
+        ...one,
+        condition: reworded(condition),
+        due: due && reworded(due),
+        sent: sent && { ...sent, headline: sent.headline && change(sent.headline) },
+      });
+    }
+  }
+
   /** The notices of an incident must be sent in this order. */
   waiting(): Notice[] {
     const due = [...this.known.values()].filter((one): one is DueAlert => one.due !== null);

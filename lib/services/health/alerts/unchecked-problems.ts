@@ -4,6 +4,7 @@ import { subjectOf } from '@/lib/api/problem-kinds';
 import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
+import { problemWithinMasks } from '../checks/masked-quotes';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { PeriodStore } from '../periods/period-store';
 import { keyOf } from './notices';
@@ -22,7 +23,13 @@ export function uncheckedProblems(
   return [...new Map(alerts.map((alert) => [keyOf(alert), alert])).values()].flatMap((alert) => {
     const period = new PeriodStore(metricsDatabase()).last(cluster, alert.kind, subjectOf(alert));
     if (period === null) return [];
-    return within({ ...period.problem, tone: alert.tone, unchecked: alert.unchecked }) ?? [];
+    return (
+      within({
+        ...problemWithinMasks(cluster, period.problem),
+        tone: alert.tone,
+        unchecked: alert.unchecked,
+      }) ?? []
+    );
   });
 }
 

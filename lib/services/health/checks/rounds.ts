@@ -7,7 +7,7 @@ import { localize } from '@/lib/i18n/localize';
 import { hourMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
-import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
+import { forEachCluster, onClusterChange, onSettingsChange } from '@/lib/config/live-settings';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -18,6 +18,7 @@ import type { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { KeptResult } from '@/lib/services/core/trees/tree-version';
 import { storedChecks } from './check-store';
 import { ClusterTree, isTreeLost, treesForChecks } from './cluster-tree';
+import { verdictWithinMasks } from './masked-quotes';
 
 /** Runs the checks of a cluster every 10 s. The more a round reads, the later the next one begins. */
 
@@ -73,6 +74,7 @@ class ClusterChecks {
   isStale = false;
   private pauseMs = baseEveryMs;
   private readonly loop: Loop;
+  private readonly stopFollowing: () => void;
   /** The errors of the stored checks that cannot be read. */
   private unusable: Error[] = [];
   private isStopped = false;
@@ -87,6 +89,9 @@ class ClusterChecks {
       () => this.round(),
       { cluster: cluster.id, hangsAfterMs: hourMs },
     );
+    this.stopFollowing = onSettingsChange(({ before }) => {
+      if (before.access !== consoleHost().settings.access) this.followMasks();
+    });
     this.load();
   }
 
@@ -108,6 +113,10 @@ class ClusterChecks {
       return { ...one, last, since, starts };
     });
     this.loop.runIn(0);
+  }
+
+  private followMasks(): void {
+    for (const known of this.checks) known.last &&= verdictWithinMasks(this.cluster.id, known.last);
   }
 
   private readStored(): ReturnType<typeof storedChecks> {
@@ -163,7 +172,7 @@ class ClusterChecks {
     this.keptAcls.set(known.check, keptAcls);
     try {
       const ran = await runCheck(this.cluster, known.check, trees, keptAcls);
-      known.last = ran;
+      known.last = verdictWithinMasks(this.cluster.id, ran);
       known.since = ran.findings.length === 0 ? null : (known.since ?? ran.at);
       known.starts = startsAfter(known.starts, ran, ran.at);
       this.isStale = false;
@@ -180,6 +189,7 @@ class ClusterChecks {
   stop(): void {
     this.isStopped = true;
     this.loop.stop();
+    this.stopFollowing();
   }
 }
 

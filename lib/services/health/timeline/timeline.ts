@@ -25,6 +25,7 @@ import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
+import { problemWithinMasks } from '../checks/masked-quotes';
 import { periodsMax, PeriodStore } from '../periods/period-store';
 import { electionsOf } from './elections';
 import { outageEntriesOf } from './outage-entries';
@@ -143,7 +144,9 @@ export function readTimeline(
   const notes = reach.hasAll('read')
     ? new NoteStore(journal).list(cluster, { ...range, limit: perKindMax + 1 })
     : [];
-  const periods = new PeriodStore(metrics).list(cluster, { ...range, limit: periodsMax });
+  const periods = new PeriodStore(metrics)
+    .list(cluster, { ...range, limit: periodsMax })
+    .map((period) => ({ ...period, problem: problemWithinMasks(cluster, period.problem) }));
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax), events),
     ...outageEntriesOf([...events.reverse(), ...store.listAfter(cluster, readTo, now)]),
