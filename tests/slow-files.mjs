@@ -32,7 +32,7 @@ export const slowFiles = {
     jobs/oidc-users jobs/present-masks jobs/present-roles
     jobs/wide-parent transfer/credentials transfer/exports transfer/from-copy transfer/uploads usage/usage`,
   'lib/services/core': `
-    access/hidden-names access/name-prefixes audit/job-znodes
+    access/hidden-names access/name-prefixes access/planted-secrets audit/job-znodes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
     meter/overload parser-pool/limits probes/address-monitor probes/kept-readings probes/member-limits tasks`,
   'lib/services/ensemble': `
