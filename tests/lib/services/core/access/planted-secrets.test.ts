@@ -14,9 +14,10 @@ import { clusters, namedSecrets, vaults, World } from './planted/world';
 
 /**
  * Runs a seeded mix of jobs, watches and alerts while masks, roles and users change. Every reply to a user without `reveal`,
- * every message, every answer of MCP and the log are searched for marked secrets. PLANTED_SEEDS chooses other seeds.
+ * every message, every answer of MCP and the log are searched for marked secrets. `PLANTED_SEEDS=2..9` runs other seeds.
  */
-const seeds = (process.env['PLANTED_SEEDS'] ?? '1').split(',').map(Number);
+const [first = 1, last = first] = process.env.PLANTED_SEEDS?.split('..').map(Number) ?? [];
+const seeds = Array.from({ length: last - first + 1 }, (_, at) => first + at);
 const rounds = 4;
 
 async function useFeatures(world: World): Promise<void> {
