@@ -80,7 +80,8 @@ test.each(Array.from({ length: 16 }, (_, index) => index + 1))(
     const before = filesOf(settings);
     const expected = await recovered(settingsIn(untouched, changes));
 
-    await purgeAtStart(settings, events);
+    // A purge that takes long leaves the rest to the running server.
+    await purgeAtStart(settings, events, { ...systemDisk, nowMs: () => 0 });
     if (expected === null) expect(filesOf(settings)).toEqual(before);
     expect(filesOf(settings)).toEqual(filesOf(settingsIn(untouched)));
     expect(await recovered(settings)).toEqual(expected);
