@@ -15,6 +15,14 @@ const forms: readonly (readonly [name: string, pattern: RegExp])[] = [
   ['password', /\bdigest:[^\s:]{1,200}:([\w+/]{27,}=*|…)/dg],
   // The login of ZooKeeper's clients, and that of Kafka's schema registry.
   ['password', /\b(?:digest|user.?info)["']? ?[=:] ?["']?(?!sha|md5)[\w.@-]{1,100}:([^\s"',]+)/dgi],
+  // ShardingSphere's users that may connect from any host.
+  ['password', /(?<![\w.-])[\w.-]{1,100}@(?:[\d.]{0,15}%)?:([^\s"',]+)/dg],
+  // Command lines.
+  ['password', /\b(?:redis-cli\b[^\r\n]{0,200}? -a|sshpass -p) ['"]?([^\s"'\\]+)/dg],
+  ['password', /\bmysql\w{0,10} [^\r\n]{0,200}?(?<= )-p['"]?([^\s"'\\]+)/dg],
+  ['password', /\bcurl\b[^\r\n]{0,200}? (?:-u|--user) ['"]?[^\s:]{1,100}:([^\s"'\\]+)/dg],
+  // A note such as `账号 admin 密码 x`.
+  ['password', /(?:密码|口令)(?: |是 ?|为 ?)([^\s\p{Script=Han}，。；]{4,}|…)/dgu],
   ['token', /\bBearer ((?=[a-z]{0,200}[\d._-])[\w.~+/=-]{8,}|…)/dgi],
   ['token', /(?<![\w-])(eyJ[\w-]{8,}\.eyJ[\w-]{8,}\.[\w-]*)/dg],
   // Anyone who knows the address of a chat's webhook can post to it.
@@ -26,6 +34,10 @@ const forms: readonly (readonly [name: string, pattern: RegExp])[] = [
 
 /** A server's JAAS entry lists its users with their passwords. */
 const jaasUser = /(?<=\s)(user_[^\s=]{1,200}) ?= ?\\?"([^"\r\n]*?)\\?"/dg;
+
+/** ShardingSphere's other users look like an address of SSH, so they count only in a list with that name. */
+const userList = /\busers:|!AUTHORITY/;
+const listedUser = /(?<=- ['"]?|[[,] ?['"]?)[\w.-]{1,100}@[\w.-]{1,200}:([^\s"',\]]+)/dg;
 
 const urlEnd = /[\s"<>]|:\/\//g;
 const user = /^[^:/?#;[]*:/;
@@ -69,6 +81,8 @@ export function findByForm(scan: Scan): void {
       scan.add(name, { from: indices![1]![0], to: indices![1]![1] });
   for (const { 1: name, indices } of text.includes('LoginModule') ? text.matchAll(jaasUser) : [])
     scan.add(name!, { from: indices![2]![0], to: indices![2]![1] });
+  for (const { indices } of userList.test(text) ? text.matchAll(listedUser) : [])
+    scan.add('password', { from: indices![1]![0], to: indices![1]![1] });
   if (!encodedSeparator.test(text)) return;
   // Dubbo's names are encoded URLs, and a link to such a znode encodes them again.
   for (const { 0: run, index } of text.matchAll(encodedRun))

@@ -35,7 +35,7 @@ export class SecretMarks {
   }
 }
 
-/** Returns the names of the first fields whose secrets differ. */
+/** Returns the names of the first fields whose secrets differ, and then the placeholder if there are more. */
 export function changedSecrets(before: string, after: string, path: string): string[] {
   const byName = (text: string): Map<string, string> => {
     const found = new Map<string, string>();
@@ -46,5 +46,8 @@ export function changedSecrets(before: string, after: string, path: string): str
   const old = byName(before);
   const now = byName(after);
   const names = [...new Set([...now.keys(), ...old.keys()])];
-  return names.filter((name) => name !== '' && old.get(name) !== now.get(name)).slice(0, namesMax);
+  const changed = names.filter((name) => old.get(name) !== now.get(name));
+  // A name that was found in broken text can contain markup.
+  const shown = [...new Set(changed.flatMap((name) => name.match(/[\p{L}\p{N}_.[\]-]+/gu)?.at(-1) ?? []))];
+  return shown.length > namesMax ? [...shown.slice(0, namesMax), placeholder] : shown;
 }

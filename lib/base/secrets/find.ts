@@ -48,7 +48,7 @@ function namedByEntries(spans: readonly SecretSpan[], entries: readonly SecretSp
   return spans.map((span) => {
     while (at < entries.length && entries[at]!.to <= span.from) at += 1;
     const entry = entries[at];
-    return entry === undefined || entry.from > span.from
+    return entry === undefined || entry.from > span.from || entry.name === span.name
       ? span
       : { ...span, name: `${entry.name}.${span.name}` };
   });

@@ -71,7 +71,8 @@ class LineReader {
     const isComment = /[#!;/]/.test(line.lead);
     const title = line.lead === '' ? section.exec(body)?.[1] : undefined;
     if (title !== undefined) {
-      this.blocks = [{ indent: -1, scope: within(scan.scope, title) }];
+      // Shiro and Subversion list users with their passwords.
+      this.blocks = [{ indent: -1, scope: within(scan.scope, title === 'users' ? 'passwords' : title) }];
       return;
     }
     const block = isComment ? { indent: -1, scope: scan.scope } : this.blockOf(line);

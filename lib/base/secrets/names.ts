@@ -20,7 +20,7 @@ const nameLengthMax = 200;
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 
 const password =
-  /(?:password|passwd|passphrase|passcode|pwd|secret|credential|密码|密碼|口令|密钥|秘钥|私钥|金鑰|密鑰|凭据)(?:hash)?$/;
+  /(?:password|passwd|passphrase|passcode|pwd|mima|secret|credential|授权码|密码|密碼|口令|密钥|秘钥|私钥|金鑰|密鑰|凭据)(?:hash)?$/;
 const store = /(?:password|secret|credential)s$|^creds$/;
 const token = /(?:token|令牌|凭证)$/;
 const gluedKey = /(?:api|access|secret|private|app|auth|sign|encrypt|aes)keys?$/;
@@ -29,7 +29,8 @@ const gluedPass = /^(?:db|store|key|admin|root|user|mysql|redis|smtp|mail|ftp|ss
 const otherSecrets = setOf('pass pw psw pswd requirepass masterauth auth authorization ak sk salt psk');
 const keyKinds = setOf(`
   api access secret private priv app auth sign signing signature encrypt encryption decrypt decryption crypto cipher aes des
-  rsa sm hmac jwt master license account client server stored shared session ssl tls ssh keystore mch merchant subscription v`);
+  rsa sm hmac jwt master license account client server stored shared session ssl tls ssh keystore mch merchant subscription v
+  pay alipay partner md wx wechat weixin amap sms`);
 /** A word before `token` or `pass` that gives it another meaning. */
 const otherMeanings = setOf(`
   max min num total input output prompt completion per initial fencing page proxy first second single multi`);
@@ -65,6 +66,7 @@ function wordsOf(part: string): string[] {
 function parentKindOf(word: string, previous: string): Scope['parent'] | null {
   if (store.test(word)) return 'store';
   if (password.test(word)) return 'password';
+  if (word === 'code' && /^auth(?:orization)?$/.test(previous)) return 'none';
   if (gluedKey.test(word) || (/^keys?$/.test(word) && keyKinds.has(previous)))
     return word.endsWith('s') ? 'store' : 'token';
   if (otherMeanings.has(previous) && /^(?:tokens?|pass)$/.test(word)) return null;
@@ -100,6 +102,8 @@ const unescaped = (name: string): string =>
 /** Returns the scope of a field or a path inside another one. */
 export function within(outer: Scope, name: string): Scope {
   const { lastWord, secrecy, parent } = unescaped(name)
+    // The login of Kafka's schema registry. Other `userInfo` is no secret.
+    .replace(/auth\.user\.info$/, 'password')
     .split(/[./[\]]/)
     .reduce(withPart, outer);
   const joined = outer.name === '' ? name : `${outer.name}.${name}`;

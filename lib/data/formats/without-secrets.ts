@@ -25,6 +25,8 @@ export function previewWithoutSecrets(before: Value, after: Value, path: string)
   const marks = new SecretMarks(path);
   const preview = marks.hide(textPreview(old && marks.mark(old), now && marks.mark(now)));
   const hasOthers = (preview.more ?? preview.moreInText) !== undefined;
-  const secrets = hasOthers ? changedSecrets(old ?? '', now ?? '', path) : [];
+  // A whole value that is shown on both sides does not say whether its hidden part has changed.
+  const hidesChange = old !== undefined && now !== undefined && preview.after !== placeholder;
+  const secrets = hasOthers || hidesChange ? changedSecrets(old ?? '', now ?? '', path) : [];
   return { ...preview, ...(secrets.length > 0 && { secrets }) };
 }

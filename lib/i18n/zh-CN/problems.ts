@@ -8,7 +8,7 @@ const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 
 const unknownAuthority =
   'TLS 证书的签发机构不受信任；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该机构的证书文件';
-const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {TLS 证书是自签名证书；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该证书文件} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {TLS 证书已过期} CERT_NOT_YET_VALID {TLS 证书尚未生效} ERR_TLS_CERT_ALTNAME_INVALID {TLS 证书与主机名不匹配} other {TLS 连接失败（{code}）}}`;
+const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {TLS 证书是自签名证书；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该证书文件} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {TLS 证书已过期} CERT_NOT_YET_VALID {TLS 证书尚未生效} ERR_TLS_CERT_ALTNAME_INVALID {TLS 证书与主机名不匹配} ETLS {邮件服务器未启用 TLS；如需不加密发送，请设置 requireTls: false} other {TLS 连接失败（{code}）}}`;
 export const targetFailure = `{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {${tlsFailure}} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}`;
 
 const beforeStart =

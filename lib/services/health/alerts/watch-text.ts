@@ -44,9 +44,10 @@ function valuesOf({ kind, preview }: ZnodeDifference): string | null {
   if (omitted !== undefined) return omissions[omitted];
   if (unknown === 'both') return 'value unknown';
   const text = changeText(unknown === 'old' ? { ...preview, before: '(unknown)' } : preview);
-  if (more + moreInText === 0) return text;
+  const changed = secrets === undefined ? '' : ` (changed secrets: ${secrets.join(', ')})`;
+  if (more + moreInText === 0) return text + changed;
   const others = counted(more + moreInText, moreInText > 0 ? 'other difference' : 'other field');
-  return `${text} and ${others}${secrets === undefined ? '' : ` (changed secrets: ${secrets.join(', ')})`}`;
+  return `${text} and ${others}${changed}`;
 }
 
 function znodeLine(change: ZnodeDifference): string {

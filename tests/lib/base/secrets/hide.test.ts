@@ -77,6 +77,10 @@ test('a preview shows that a secret changed, and no part of it', () => {
   });
   expect(preview('n=1\npassword=a', 'n=2\npassword=a')).toEqual({ field: 'n', before: '1', after: '2' });
   expect(preview('n=1\npassword=a', 'n=2\npassword=b')).toMatchObject({ field: 'n', secrets: ['password'] });
+  expect(preview('redis://:a@r1', 'redis://:b@r2').secrets).toEqual(['password']);
+  expect(preview('redis://:a@r1', 'redis://:a@r2').secrets).toBeUndefined();
+  const many = (value: string) => ['a', 'b', 'c', 'd'].map((name) => `${name}.pwd=${value}`).join('\n');
+  expect(preview(many('x'), many('y')).secrets).toEqual(['a.pwd', 'b.pwd', 'c.pwd', '…']);
   expect(preview('\0\0password=a', '\0\0password=b')).toEqual({ before: '…', after: '…' });
   const random = new Random(1);
   const secret = (): string =>

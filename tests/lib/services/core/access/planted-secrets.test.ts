@@ -47,7 +47,11 @@ async function useFeatures(world: World): Promise<void> {
       });
     const files = await until('each schedule has a backup', async () => {
       const { schedules } = await world.json('op', 'GET ./backups', { params: { cluster } });
-      const made = schedules.map((one: any) => ({ cluster, id: one.id, name: one.files[0]?.name }));
+      const made = schedules.map((one: { id: string; files: { name: string }[] }) => ({
+        cluster,
+        id: one.id,
+        name: one.files[0]?.name,
+      }));
       return made.every(({ name }: { name?: string }) => name !== undefined) ? made : undefined;
     });
     (world.ids['backups'] ??= []).push(...files);

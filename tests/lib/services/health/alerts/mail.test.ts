@@ -66,12 +66,15 @@ async function mail(scheme: 'smtp' | 'smtps', settings: Partial<MailTarget>) {
 test.each([
   ['smtp', {}],
   ['smtp', login],
-] as const)('with requireTls: false, %s sends encrypted to an unverified relay (%#)', async (scheme, more) => {
-  expect(await mail(scheme, more)).toEqual({
-    failure: null,
-    received: expect.stringContaining('Subject: No leader'),
-  });
-});
+] as const)(
+  'with requireTls: false, %s sends encrypted to an unverified relay (%#)',
+  async (scheme, more) => {
+    expect(await mail(scheme, more)).toEqual({
+      failure: null,
+      received: expect.stringContaining('Subject: No leader'),
+    });
+  },
+);
 
 test.each([
   ['smtp', { requireTls: null }],
@@ -90,6 +93,7 @@ test.each([
 test.each([
   ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', /unknown authority.*NODE_EXTRA_CA_CERTS/],
   ['DEPTH_ZERO_SELF_SIGNED_CERT', /self-signed.*NODE_EXTRA_CA_CERTS/],
+  ['ETLS', /does not start TLS.*requireTls: false/],
   ['CERT_HAS_EXPIRED', /has expired$/],
   ['ERR_TLS_CERT_ALTNAME_INVALID', /another host name$/],
   ['ERR_SSL_WRONG_VERSION_NUMBER', /fails \(ERR_SSL_WRONG_VERSION_NUMBER\)$/],

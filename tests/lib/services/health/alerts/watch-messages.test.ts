@@ -114,7 +114,7 @@ test('a message says which secrets changed, and no field of a webhook has one', 
   expect(alert!.text.replace(/ http\S+$/, '').split('\n')).toEqual([
     '4 changes in the watch of /config',
     '/config/base64 changed: token: … → …',
-    '/config/cache changed: redis://:…@cache:6379/0 → redis://:…@cache:6379/0',
+    '/config/cache changed: redis://:…@cache:6379/0 → redis://:…@cache:6379/0 (changed secrets: password)',
     '/config/db changed: pool: 20 → 50 and 1 other field (changed secrets: password)',
     '/config/db.pwd changed: … → …',
   ]);

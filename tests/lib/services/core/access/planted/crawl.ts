@@ -11,12 +11,17 @@ export interface Operation {
   readonly example: unknown;
 }
 
+interface Described {
+  readonly parameters: readonly (Operation['query'][number] & { in: string })[];
+  readonly requestBody?: { content: { 'application/json': { example: unknown } } };
+}
+
 export async function operationsOf(world: World): Promise<Operation[]> {
   const { paths } = await world.json('op', 'GET openapi.json');
-  return Object.entries<Record<string, any>>(paths).flatMap(([path, methods]) =>
+  return Object.entries<Record<string, Described>>(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, { parameters, requestBody }]) => ({
       id: `${method.toUpperCase()} ${path.slice('/api/'.length).replaceAll('{', '[').replaceAll('}', ']')}`,
-      query: parameters.filter((one: { in: string }) => one.in === 'query'),
+      query: parameters.filter((one) => one.in === 'query'),
       example: requestBody?.content['application/json'].example,
     })),
   );
