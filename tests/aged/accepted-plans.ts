@@ -18,6 +18,8 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     'It runs during a restore, before the console starts.',
     ['idToken = NULL WHERE ended IS NULL', 'SCAN logins'],
     ["json_insert(facts, '$.archivedAt'", 'SCAN jobs'],
+    ['max(seq) AS seq FROM ⟦schema⟧.audit', 'cannot be explained'],
+    ['FROM ⟦this.schema⟧.', 'cannot be explained'],
   ),
   ...accept(
     'The caller passes a range with a limited number of rows.',
