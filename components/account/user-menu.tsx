@@ -2,9 +2,10 @@
 
 import { CircleUser, KeyRound, Lock, LogOut, ShieldCheck } from 'lucide-react';
 import { useRouter } from 'next/navigation';
+import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
+import { Menu, MenuItem, MenuSeparator, preloadMenus } from '@/components/ui/menu';
 import { pagePaths } from '@/lib/queries/paths';
 import { signOut } from './login-boundary';
 import { useDraftCount, useVisitor } from './visitor';
@@ -16,6 +17,11 @@ export function UserMenu() {
   const { person } = useVisitor();
   const editing = useTranslations('editing.drafts');
   const count = useDraftCount();
+  const isLoggedIn = person !== null;
+  // Without its menu, a user could not learn that the logout fails.
+  useEffect(() => {
+    if (isLoggedIn) preloadMenus();
+  }, [isLoggedIn]);
   if (person === null) return null;
   const isByProxy = person.way === 'proxy';
   return (

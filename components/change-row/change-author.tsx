@@ -34,9 +34,10 @@ export function ChangeAuthor({ cluster, change }: ChangeAuthorProps) {
   // The details of the change say why a client has no name.
   if (!isByConsole(change))
     return change.session ? <RecordedClient cluster={cluster} change={change} /> : null;
-  const { name, address } = change;
+  const { name, address, resumedBy } = change;
   const reason = reasonText(change.reason);
-  const who = name ?? t('console');
+  const first = name ?? t('console');
+  const who = resumedBy === undefined ? first : t('resumed', { who: first, other: resumedBy });
   const purpose = purposeOf(change);
   const text = purpose === null ? who : t(purpose, { who });
   return (

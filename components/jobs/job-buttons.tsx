@@ -77,7 +77,7 @@ export function useJobButtons(
   };
   const actions = (
     <>
-      {hasEnded &&
+      {(hasEnded || state === 'interrupted') &&
         view.done + view.unanswered > 0 &&
         view.mayUndo &&
         !view.isUndone &&

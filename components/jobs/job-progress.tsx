@@ -6,7 +6,7 @@ import { PathList } from '@/components/review/path-list';
 import { useDisplay } from '@/components/ui/display';
 import { Skeleton } from '@/components/ui/panel';
 import { SpeedNote } from '@/components/ui/speed-note';
-import { formatAbsolute, formatNumber } from '@/lib/base/format';
+import { formatClock, formatNumber } from '@/lib/base/format';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
@@ -31,9 +31,9 @@ export function JobProgress({ view }: { readonly view: JobView }) {
   const least = view.archivedAt === undefined ? counts : { ...counts, done: t('archived.atLeast', counts) };
   const status = {
     running: t('running', counts),
-    cancelled: t('stopped', least),
+    cancelled: t(view.isUndone ? 'stoppedUndone' : 'stopped', least),
     interrupted: t('interrupted', least),
-    failed: view.items === 0 ? '' : t(isUnchanged(view) ? 'failed' : 'failedUnsure'),
+    failed: view.faultCount === 0 ? '' : t(isUnchanged(view) ? 'failed' : 'failedUnsure'),
     done: t('finished', counts),
     planning: '',
     planned: '',
@@ -41,13 +41,14 @@ export function JobProgress({ view }: { readonly view: JobView }) {
     refused: '',
   }[view.state];
   const errorText = ({ code, storable, lost }: NonNullable<JobView['error']>): string => {
+    if (lost === 'reveal' && view.state === 'failed') return t('lostAccess.plan');
     if (lost !== undefined) return t(`lostAccess.${lost}`);
     return storable === true ? t('storable') : (codeText(code) ?? t('unfinished'));
   };
   const notAttempted = view.state === 'failed' && view.done > 0 ? notAttemptedOf(view) : 0;
   return (
     <div className="flex flex-col gap-2">
-      {view.error !== null && (
+      {view.error !== null && !view.isUndone && (
         <Note role="alert" tone="danger" text={errorText(view.error)}>
           <ServerMessage
             text={view.error.message}
@@ -56,11 +57,11 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           />
         </Note>
       )}
-      {isPartialCopy(view) && !view.isUndone && (
+      {isPartialCopy(view) && !view.isUndone && view.isAbandoned !== true && (
         <Note text={t(view.resumable && view.move === undefined ? 'resumableCopy' : 'partialCopy')} />
       )}
       {view.abandonAt !== undefined && !view.isUndone && (
-        <Note text={t('finish.aclsStay', { at: formatAbsolute(view.abandonAt, locale, zone) })} />
+        <Note text={t('finish.aclsStay', { at: formatClock(view.abandonAt, locale, zone, 'days') })} />
       )}
       {view.isAbandoned === true && !view.isUndone && <Note text={t('finish.abandoned')} />}
       {view.items > 0 && (

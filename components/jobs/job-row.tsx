@@ -80,13 +80,14 @@ function useDetail(view: JobView): string {
     .join(' · ');
 }
 
-function Who({ view: { by, approval } }: { readonly view: JobView }) {
+function Who({ view: { by, begunBy, approval } }: { readonly view: JobView }) {
   const t = useTranslations('jobs.list.decided');
   const author = useTranslations('changes.author');
   const decided = approval?.decided ?? null;
+  const who = by.name ?? author('console');
   return (
     <span title={by.address ?? undefined}>
-      {by.name ?? author('console')}
+      {begunBy === undefined || begunBy === by.name ? who : author('resumed', { who: begunBy, other: who })}
       {decided !== null && (
         <span className="text-ink-3"> · {t(decided.how, { name: decided.name ?? '?' })}</span>
       )}

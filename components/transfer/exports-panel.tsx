@@ -44,7 +44,9 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
   const { data: view, error } = query;
   const restart = useStartExport();
   const path = view?.path ?? item.paths[0] ?? '/';
-  const state = error === null ? (view?.state ?? 'waiting') : 'failed';
+  const known = view?.state ?? 'waiting';
+  // A restarted console has forgotten the export, whose file may well be complete.
+  const state = error !== null && (known === 'waiting' || known === 'running') ? 'unknown' : known;
   const isComplete = state === 'done' && view?.complete === true && view.leftOut.count === 0;
   useEffect(() => {
     if (!isComplete) return;
@@ -70,7 +72,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
         {state === 'done' && view !== undefined && <HiddenAcls view={view} />}
         {isOver && state !== 'done' && (
           <>
-            <p className="text-xs text-ink-2">{t('incomplete')}</p>
+            <p className="text-xs text-ink-2">{t(state === 'unknown' ? 'unknown' : 'incomplete')}</p>
             <p className="font-mono text-xs break-words text-ink-3">
               <ErrorLine error={view?.error ?? error} />
             </p>
@@ -99,9 +101,9 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
   );
 }
 
-function StateIcon({ state }: { readonly state: ExportView['state'] | 'incomplete' }): ReactNode {
+function StateIcon({ state }: { readonly state: ExportView['state'] | 'incomplete' | 'unknown' }): ReactNode {
   const base = 'mt-0.5 shrink-0';
-  if (state === 'incomplete')
+  if (state === 'incomplete' || state === 'unknown')
     return <TriangleAlert aria-hidden size={16} className={`${base} text-warn-text`} />;
   if (state === 'done') return <CircleCheck aria-hidden size={16} className={`${base} text-good-text`} />;
   if (state === 'stopped' || state === 'failed')

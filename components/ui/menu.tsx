@@ -6,6 +6,9 @@ import type { MenuProps, MenuItemProps, MenuChoiceProps, MenuToggleProps, Submen
 
 const menus = onDemand(() => import('./menu-impl'));
 
+/** For a menu that must open when the console no longer answers. */
+export const preloadMenus = menus.preload;
+
 export function Menu(props: MenuProps) {
   const [wanted, setWanted] = useState(false);
   const impl = useOnDemand(menus, wanted);

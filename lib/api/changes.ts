@@ -104,6 +104,8 @@ export const changeRow = z.object({
   undoneBy: z.int().nullable(),
   /** With `by`, and in the details of a change: when it was undone, and by whom. */
   undone: z.object({ at: epochMs, name: z.string().nullable(), address: z.string().nullable() }).optional(),
+  /** With `by`, and in the details: on the summary row of a job, another user who resumed it. */
+  resumedBy: z.string().optional(),
   /** With `by`, and in the details of a change: the kind of the job, on the row of one of its znodes. */
   jobKind: z.enum(changeKinds).optional(),
   /** With `by`, and in the details: on the row of a planned change of one znode, the kind of that change. */

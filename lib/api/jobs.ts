@@ -247,6 +247,9 @@ export const jobView = z.object({
     .optional(),
   /** The first parents with a `finalAcl` step. `opensToAnyone`: the console has no identity that an ACL can name. */
   temporaryAcls: z.object({ listed: z.array(z.string()), opensToAnyone: z.boolean() }).optional(),
+  /** For a resumed job: the changes of its earlier runs, and the user of the first one. */
+  doneBefore: z.int().optional(),
+  begunBy: z.string().optional(),
   /** When the console removes the temporary ACL entries of this stopped job, unless it is resumed or discarded before. */
   abandonAt: z.number().optional(),
   /** The entries are removed, so the job cannot be resumed. */
@@ -344,7 +347,7 @@ export const jobView = z.object({
       message: z.string(),
       /** The file was rejected because znodes cannot represent all of it. It can be imported as a single znode. */
       storable: z.literal(true).optional(),
-      /** What the user of a running job has lost. Somebody who has the permission can resume or undo it. */
+      /** What the job's user lacks. If the job was running, somebody who has the permission can resume or undo it. */
       lost: z.enum(['account', 'permission', 'reveal']).optional(),
     })
     .nullable(),

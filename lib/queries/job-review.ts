@@ -38,8 +38,12 @@ export async function reviewOf(
   origin = plan,
 ): Promise<Review> {
   const { cluster, id } = plan;
-  const readEffects = () =>
-    api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: { ifCheap: 'true' } });
+  const readEffects = async () => {
+    const grants = (await client.ensureQueryData(clusterQuery(cluster))).clusters[0]?.grants;
+    // The audit log would have the refusal as an attempt of the user's.
+    if (grants?.every(({ can }) => !can.includes('clients')) === true) return undefined;
+    return api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id, query: { ifCheap: 'true' } });
+  };
   try {
     const [rules, advice, effects] = await Promise.all([
       rulesOf(client, [cluster, sourceClusterOf(origin)]),

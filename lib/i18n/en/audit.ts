@@ -72,6 +72,7 @@ export const audit = {
     logout: 'Logged out',
     request: 'Sent a request',
     reveal: 'Revealed value',
+    discardJob: 'Discarded the rest of a job',
     unmask: 'Confirmed a copy out of a mask',
     download: 'Downloaded',
     recoveryBuild: 'Built data folders',

@@ -6,6 +6,7 @@ export const changes = {
     undo: '{who} (undo)',
     restore: '{who} (restore)',
     job: '{who} (job)',
+    resumed: '{who}, resumed by {other}',
     other: 'Another client',
     otherHint: 'A watch does not report which client made a change.',
     unknown: 'Unknown client',

@@ -262,9 +262,9 @@ export const jobs = {
       'Until then, anyone may create children there and change the ACL. Give the console credentials for this cluster to prevent that.',
     aclsNext: 'Undo cannot delete children where the ACL forbids it.',
     aclsStay:
-      'New parents may still have a temporary ACL entry, which the job needs to go on. Resume the job, or discard it to remove the entry. Otherwise the console discards it after {at}.',
+      'New parents may still have a temporary ACL entry, without which the console cannot add or delete their children. Resume the job to finish it. Discarding it removes the entry for good, and the console does so itself after {at}.',
     abandoned:
-      'The job was discarded, and the console has set the final ACLs of the new parents where it could. The job cannot be resumed.',
+      'The job was discarded, and its temporary ACL entries are removed, apart from any failure below. To complete or delete the new znodes, use credentials that their ACLs allow.',
   },
   busy: 'An application writes {count, plural, one {# of these znodes} other {# of these znodes}} constantly:',
   busyNext: 'It will probably overwrite what you restore. Stop the application first.',
@@ -285,6 +285,7 @@ export const jobs = {
   lockoutConfirm: 'Apply the ACL anyway',
   unmaskingConfirm: 'Write the masked values to a path without a mask',
   lostAccess: {
+    plan: 'This would make masked values readable at their new paths, which needs the reveal permission. Nothing was changed.',
     account:
       'The job stopped, because its user or token was removed or disabled, or has expired. A user with the permission can resume or undo it.',
     permission:
@@ -397,6 +398,7 @@ export const jobs = {
   stop: 'Stop',
   running: '{done} of {items} done',
   stopped: 'Stopped after {done} of {items} changes. They were not rolled back.',
+  stoppedUndone: 'Stopped after {done} of {items} changes, and undone later.',
   interrupted: 'Interrupted after {done} of {items} changes. You can resume the job.',
   failed: 'Nothing was changed, because these changes failed:',
   finished: '{done} of {items} done',

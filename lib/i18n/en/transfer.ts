@@ -55,6 +55,7 @@ export const transfer = {
       incomplete: 'The export of <path></path> is incomplete',
       stopped: 'The export of <path></path> was stopped',
       failed: 'The export of <path></path> failed',
+      unknown: 'The result of the export of <path></path> is unknown',
     },
     amount: '{count, plural, one {{nodes} znode} other {{nodes} znodes}}, {bytes} of values',
     hiddenAcls:
@@ -68,6 +69,7 @@ export const transfer = {
       noValue: 'no value (null)',
     },
     incomplete: 'The saved file is incomplete and cannot be imported. Delete it.',
+    unknown: 'If your browser does not list the download as finished, export again.',
     again: 'Export again',
     stop: 'Stop',
     hide: 'Continue in background',

@@ -71,6 +71,7 @@ export const audit = {
     logout: '退出登录',
     request: '发送请求',
     reveal: '查看明文',
+    discardJob: '放弃任务的剩余部分',
     unmask: '确认将脱敏数据复制到未脱敏路径',
     download: '下载',
     settings: '修改设置',

@@ -9,6 +9,7 @@ export const changes: Translation<typeof source> = {
     undo: '{who}（撤销）',
     restore: '{who}（恢复）',
     job: '{who}（任务）',
+    resumed: '{who}（由 {other} 继续执行）',
     other: '其他客户端',
     otherHint: '通过监听无法得知变更来自哪个客户端。',
     unknown: '未知客户端',

@@ -246,8 +246,9 @@ export const jobs: Translation<typeof source> = {
     aclsOpen: '在此之前，任何人都能在这些节点下新建子节点、修改 ACL。为集群添加认证信息即可避免。',
     aclsNext: 'ACL 禁止删除的子节点，撤销时也无法删除。',
     aclsStay:
-      '新建的父节点可能还带着临时 ACL 条目，继续执行时需要它。可以继续执行，或放弃任务以移除该条目；否则控制台会在 {at} 之后自动放弃。',
-    abandoned: '任务已放弃，控制台已尽可能为新建的父节点设置最终的 ACL。该任务无法继续执行。',
+      '新建的父节点可能还带着临时 ACL 条目；没有它，控制台就无法在其下新建或删除子节点。继续执行即可完成任务；放弃任务会永久移除该条目，{at} 之后控制台也会自动放弃。',
+    abandoned:
+      '任务已放弃，临时 ACL 条目已移除（下方列出的失败项除外）。如需补全或删除这些新节点，请使用其 ACL 允许的认证信息。',
   },
   busy: '有应用在持续写入其中 {count, number} 个节点：',
   busyNext: '恢复的内容很可能被覆盖，请先停止该应用。',
@@ -265,6 +266,7 @@ export const jobs: Translation<typeof source> = {
   lockoutConfirm: '仍然应用该 ACL',
   unmaskingConfirm: '仍然将脱敏数据写入未脱敏的路径',
   lostAccess: {
+    plan: '此操作会让脱敏数据在新路径下可见，需要 reveal 权限。未做任何修改。',
     account: '任务已停止：执行它的用户或令牌已被删除、停用或已过期。有权限的用户可以继续执行或撤销。',
     permission: '任务已停止：执行它的用户失去了所需的权限。有此权限的用户可以继续执行或撤销。',
     reveal:
@@ -374,6 +376,7 @@ export const jobs: Translation<typeof source> = {
   stop: '停止',
   running: '已完成 {done} / {items}',
   stopped: '已停止。已完成的 {done} / {items} 条变更未回滚。',
+  stoppedUndone: '完成 {done} / {items} 条变更后停止，随后已撤销。',
   interrupted: '已中断。已完成 {done} / {items} 条变更，可继续执行。',
   failed: '以下变更失败，因此未做任何修改：',
   finished: '已完成 {done} / {items}',

@@ -475,13 +475,13 @@ export const settings: Translation<typeof source> = {
     disabled: '已停用',
     disable: {
       title: '停用 {name}？',
-      text: '用户将退出登录且无法再登录，未保存的草稿会被清除。名下的{tokens, plural, =0 {} other { # 个令牌和}}监听将暂停，重新启用后恢复。',
+      text: '用户将退出登录且无法再登录，未保存的草稿会被清除。名下的{tokens, plural, =0 {} other { # 个令牌及}}所有监听将暂停，重新启用后恢复。',
       confirm: '停用用户',
       done: '已停用 {name}',
     },
     enable: {
       title: '启用 {name}？',
-      text: '用户可以继续使用密码登录，名下的{tokens, plural, =0 {} other { # 个令牌和}}监听随之恢复。',
+      text: '用户可以继续使用密码登录，名下的{tokens, plural, =0 {} other { # 个令牌及}}所有监听随之恢复。',
       confirm: '启用用户',
       done: '已启用 {name}',
     },

@@ -56,6 +56,7 @@ export const transfer: Translation<typeof source> = {
       incomplete: '<path></path> 导出不完整',
       stopped: '已停止导出 <path></path>',
       failed: '<path></path> 导出失败',
+      unknown: '无法确定 <path></path> 的导出结果',
     },
     amount: '{count, plural, other {{nodes} 个节点}}，数据共 {bytes}',
     hiddenAcls:
@@ -69,6 +70,7 @@ export const transfer: Translation<typeof source> = {
       noValue: '无数据（null）',
     },
     incomplete: '已保存的文件不完整，无法导入，请删除。',
+    unknown: '如果浏览器没有显示下载已完成，请重新导出。',
     again: '重新导出',
     stop: '停止',
     hide: '后台运行',

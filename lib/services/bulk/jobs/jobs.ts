@@ -23,7 +23,7 @@ import {
   type PlanAccess,
 } from './checks/plan-access';
 import { discard, saveJob } from './lifecycle/job-end';
-import { beginRun } from './store/job-head';
+import { auditDiscard, beginRun } from './store/job-head';
 import type { JobRecord } from './store/job-store';
 import { jobErrorOf, work } from './lifecycle/job-work';
 import { pairsOf } from './store/job-pairs';
@@ -298,8 +298,13 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor, access: P
   // After an approval, the request is the approver's and the work is the requester's.
   const head = asActor(actor, () => beginRun(store, job, actor));
   // A resumed job keeps the count of an earlier run that has no such values left.
-  const facts = { ...job.facts, ...((job.head === null || access?.seqs.size) && access?.unmasked) };
-  const running: JobRecord = { ...withoutDeadline(job), facts, state: 'running', actor, head, error: null };
+  const unmasked = (job.head === null || access?.seqs.size) && access?.unmasked;
+  const earlier = job.head !== null && {
+    doneBefore: store.counts(id).done,
+    begunBy: job.facts.begunBy ?? job.actor?.name ?? undefined,
+  };
+  const facts = { ...withoutDeadline(job).facts, ...unmasked, ...earlier };
+  const running: JobRecord = { ...job, facts, state: 'running', actor, head, error: null };
   access?.begin(actor);
   store.put(running);
   jobs().busy.set(id, active);
@@ -321,6 +326,8 @@ export async function stopJob(cluster: ClusterSettings, id: string): Promise<Job
   if (!busy.has(id)) await trySettlingJob(id);
   const job = findJob(cluster, id);
   const active = busy.get(id);
+  if (active === undefined && (job.state === 'interrupted' || job.facts.abandonAt !== undefined))
+    auditDiscard(job);
   if (active !== undefined) active.isStopRequested = true;
   else if (job.state === 'interrupted' && store.cleanupOf(id).progress.partial !== null) {
     requireChanges(job, currentActor());

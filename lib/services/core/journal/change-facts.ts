@@ -35,12 +35,13 @@ export function isOfEphemeral(id: number): boolean {
   return isEphemeral(BigInt(row?.owner ?? '0x0'));
 }
 
-/** Whether a job's last entry has another author than its first, because somebody else resumed it. */
-export function hasOtherAuthor(job: string): boolean {
+/** Returns the author of a job's last entry if its first has another one, because somebody else resumed it. */
+export function otherAuthorOf(job: string): string | null | undefined {
   const last = 'SELECT name FROM changes WHERE job = ? ORDER BY id DESC LIMIT 1';
   const first = 'SELECT name FROM changes WHERE job = ? ORDER BY id LIMIT 1';
   const nameIn = (sql: string) => journalDatabase().prepare<{ name: string | null }>(sql).get(job)?.name;
-  return nameIn(last) !== nameIn(first);
+  const name = nameIn(last);
+  return name === nameIn(first) ? undefined : name;
 }
 
 export interface SmallEntry extends Pick<ChangeRow, 'id' | 'session' | 'zxid'> {

@@ -7,7 +7,7 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
-import { hasOtherAuthor, soleChangeOf } from '@/lib/services/core/journal/change-facts';
+import { otherAuthorOf, soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
   ownChangesBetween,
@@ -234,7 +234,7 @@ export class OwnRows {
     const isOfOther = this.listsItems && row?.name !== item.name;
     const isListed = row !== null && !isOfOther && this.isListed(row) && this.isFound(row);
     this.jobs.set(key, isListed);
-    if (isListed && !hasOtherAuthor(item.job!)) this.listedJobs.push(item.job!);
+    if (isListed && otherAuthorOf(item.job!) === undefined) this.listedJobs.push(item.job!);
     return isListed;
   }
 

@@ -6,6 +6,7 @@ import {
   coveringUndo,
   isCopyOfMove,
   journalRow,
+  otherAuthorOf,
   soleChangeOf,
   summaryOfJob,
   undoneDeletionOf,
@@ -29,8 +30,10 @@ export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
   const job = row.job !== null && row.items === null ? summaryOfJob(row.job) : null;
   const item = soleChangeOf(row);
   const undoneDeletion = undoneDeletionOf(cluster, row);
+  const resumedBy = row.job !== null && row.items !== null ? otherAuthorOf(row.job) : undefined;
   return {
     ...row,
+    ...(typeof resumedBy === 'string' && { resumedBy }),
     ...(undoneDeletion !== undefined && { undoneDeletion }),
     ...(item !== null && { itemKind: item.kind }),
     ...(seen !== null && {

@@ -6,6 +6,7 @@ import { consoleHost, onStop } from '@/lib/config/host';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { every } from '@/lib/services/core/periodic/every';
 import { FinishRun } from '../running/finish-run';
+import { auditDiscard } from '../store/job-head';
 import type { JobRecord } from '../store/job-store';
 import { endJob, saveJob } from './job-end';
 import { isUndone, jobs, mayHaveChanged } from './registry';
@@ -84,7 +85,9 @@ export async function abandonOverdueJobs(): Promise<void> {
     if (job !== stored) saveJob(store, job);
     // A running undo needs the entries too.
     if (store.countInProgress(job.cluster).running > 0) continue;
-    if (isUndone(job) || (job.facts.abandonAt ?? Infinity) <= clock.now()) await abandonJob(id);
+    if (!isUndone(job) && (job.facts.abandonAt ?? Infinity) > clock.now()) continue;
+    await abandonJob(id);
+    if (!isUndone(job) && store.get(id)?.facts.isAbandoned === true) auditDiscard(job);
   }
 }
 

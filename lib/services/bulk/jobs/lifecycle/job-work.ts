@@ -31,7 +31,12 @@ export function jobErrorOf(
   const known = asApiError(error, clusterSession(cluster), job.path);
   if (isApiError(known)) {
     const { code, message, details } = known;
-    return { code, message, ...(details['storable'] === true && { storable: true }) };
+    return {
+      code,
+      message,
+      ...(details['storable'] === true && { storable: true }),
+      ...(code === 'FORBIDDEN' && details['right'] === 'reveal' && { lost: 'reveal' }),
+    };
   }
   consoleHost().log.error(
     { event: 'jobFailed', cluster: cluster.id, job: job.id, err: error },

@@ -1,9 +1,11 @@
 import 'server-only';
 import type { AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
+import { accounts } from '@/lib/services/core/access/accounts';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
+import { journalRow } from '@/lib/services/core/journal/change-facts';
 import type { Settlement } from '@/lib/services/core/journal/entry-writer';
 import { plannedIfPartial, progressText } from '@/lib/services/core/journal/job-progress';
 import { journalFirst, journalOutcome } from '@/lib/services/core/journal/journal';
@@ -50,7 +52,8 @@ function auditRun(store: JobStore, job: JobRecord, result: AuditResult, facts: R
 /** Begins a run, and returns the id of the job's entry. A resumed job keeps the entry of its first run. */
 export function beginRun(store: JobStore, job: JobRecord, actor: Actor): number {
   const head = job.head ?? openHead(store, job, actor);
-  auditRun(store, { ...job, head, actor }, 'started', { items: store.counts(job.id).items });
+  const { items, done } = store.counts(job.id);
+  auditRun(store, { ...job, head, actor }, 'started', { items: items - done });
   return head;
 }
 
@@ -75,6 +78,14 @@ function openHead(store: JobStore, job: JobRecord, actor: Actor): number {
   });
 }
 
+/** A discard or an undo settles a job again, long after its user's run has ended. */
+const isRunUnreported = ({ id, cluster, head }: JobRecord): boolean =>
+  journalRow(cluster, head!)?.outcome === 'unknown' ||
+  accounts()
+    .audit.znodes.runsIn(cluster)
+    .some(({ job }) => job === id);
+
+/** `sent` is given at the end of a run. */
 export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrite): void {
   const { id, head, state } = job;
   if (head === null) return;
@@ -98,12 +109,25 @@ export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrit
             : 'CHILDREN_SKIPPED',
     message: isDone && applied === total ? null : progressText(applied, total, state) + skips,
   };
+  const endsRun = sent !== undefined || isRunUnreported(job);
   journalOutcome((journal) => journal.settle(head, { ...result, items: applied, sent }));
+  if (!endsRun) return;
   const planned = plannedIfPartial({
     outcome: result.outcome,
     message: result.message ?? null,
     items: applied,
   });
-  const facts = { code: result.code ?? undefined, items: applied, planned };
+  // The earlier runs have their own lines, perhaps with another name.
+  const { doneBefore = 0 } = job.facts;
+  const facts = {
+    code: result.code ?? undefined,
+    items: applied - doneBefore,
+    planned: planned && planned - doneBefore,
+  };
   auditRun(store, job, planned === undefined ? result.outcome : 'partial', facts);
+}
+
+/** Names whoever gives up a job that has run: a user, or the console after its deadline. */
+export function auditDiscard({ id, cluster, path }: JobRecord): void {
+  recordAuditEvent({ act: 'discardJob', cluster, paths: [path], details: { job: id } });
 }

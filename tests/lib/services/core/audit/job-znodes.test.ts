@@ -5,6 +5,7 @@ import { moreHeader, type AuditLineView } from '@/lib/api/audit';
 import { keptJobBytesMax } from '@/lib/api/changes';
 import { csvRecords } from '@/lib/base/csv';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { jobs } from '@/lib/services/bulk/jobs/lifecycle/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { journal } from '@/lib/services/core/journal/journal';
@@ -89,6 +90,12 @@ test('a job that one user stops and another resumes has each znode under the nam
   expect([await authorsOf(early), await authorsOf(late)]).toEqual([['user:ann'], ['user:bob']]);
   expect([await namesIn(early), await namesIn(late)]).toEqual([['ann'], ['bob']]);
 
+  const counts = (await ann.audit({ path: '/big' })).flatMap(({ who, result, details }) =>
+    result === 'started' ? [] : `${who} ${String(details?.['items'])}`,
+  );
+  expect(counts).toEqual([`user:ann ${stopped.done}`, `user:bob ${left.size + 1}`]);
+  expect((await ann.changes({ by: 'all' }))[0]).toMatchObject({ name: 'ann', resumedBy: 'bob' });
+
   const csv = await (await ann.auditReply({ format: 'csv' })).text();
   const written = rowsOf(csv).flatMap(([, who, , , , , , , details]) => {
     expect(details!.length).toBeLessThan(32_767);
@@ -103,6 +110,20 @@ test('a job that one user stops and another resumes has each znode under the nam
   expect(await namesIn(late)).toEqual([]);
   expect(await authorsOf(late)).toEqual(['user:bob']);
   expect(accounts().audit.check().fault).toBeNull();
+});
+
+test('discarding an interrupted job is logged as that, and not as another deletion by its user', async () => {
+  await plantChildren('/big', 3_000);
+  const planned = await ann.plan({ kind: 'deleteTree', paths: ['/big'] });
+  duringJob(() => ann.stop(planned.id));
+  await ann.run(planned);
+  jobs().store.put({ ...jobs().store.get(planned.id)!, state: 'interrupted' });
+  const before = await ann.audit({ path: '/big' });
+  await bob.stop(planned.id);
+  expect(await ann.audit({ path: '/big' })).toEqual([
+    ...before,
+    expect.objectContaining({ who: 'user:bob', act: 'discardJob' }),
+  ]);
 });
 
 test('a write during a job follows the job in the log', async () => {
