@@ -56,7 +56,7 @@ export const paceDefault = 8_000;
 
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 30_000;
-/** Whoever interrupts a command does not want to wait long for a lost connection. */
+/** A user who interrupts a command does not want to wait long for a lost connection. */
 const haltedSilenceMsMax = 5_000;
 
 /** Parses `scheme:auth`. Returns null if the text is invalid. */

@@ -127,7 +127,7 @@ export function settleHead(store: JobStore, job: JobRecord, sent?: JournaledWrit
   auditRun(store, job, planned === undefined ? result.outcome : 'partial', facts);
 }
 
-/** Names whoever gives up a job that has run: a user, or the console after its deadline. */
+/** Records that a user has given up a job that has run, or that the console has after its deadline. */
 export function auditDiscard({ id, cluster, path }: JobRecord): void {
   recordAuditEvent({ act: 'discardJob', cluster, paths: [path], details: { job: id } });
 }
