@@ -20,7 +20,7 @@ export interface Image {
 const buildMsMax = 1_800_000;
 const certificates = '/etc/ssl/certs/ca-certificates.crt';
 const debian =
-  'base-files,base-passwd,bash,coreutils,dash,findutils,grep,libatomic1,libc-bin,libstdc++6,sed,util-linux';
+  'base-files,base-passwd,bash,coreutils,dash,findutils,grep,libatomic1,libc-bin,libstdc++6,mawk,sed,util-linux';
 
 /** Builds images in its own storage below `home`. */
 export class ImageBuilder {
@@ -51,6 +51,8 @@ export class ImageBuilder {
       'bookworm',
       files,
     ]);
+    // Extracting a package runs none of its scripts, one of which makes this link.
+    symlinkSync('mawk', path.join(files, 'usr/bin/awk'));
     const local = path.join(files, 'usr/local');
     for (const folder of ['bin', 'lib/node_modules'])
       mkdirSync(path.join(local, folder), { recursive: true });
