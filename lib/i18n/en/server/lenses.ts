@@ -3,6 +3,8 @@ export const lenses = {
   uncheckedNext: 'It may have ended. Check that with the application’s own tools.',
   hasProblem: 'has a problem',
   verdict: '{name} {verdict}',
+  masked: 'A problem was found in partly masked znodes',
+  maskedNext: 'A mask covers some of its znodes, so the details are hidden.',
   withheldNext: 'Your role covers only a part of its znodes. Applications shows the findings for that part.',
   atLeast: '≥ {count}',
   noneRead: 'none in the part that was read',

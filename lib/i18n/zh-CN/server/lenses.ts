@@ -6,6 +6,8 @@ export const lenses: Translation<typeof source> = {
   uncheckedNext: '问题可能已经消失。请用中间件自带的工具确认。',
   hasProblem: '存在问题',
   verdict: '{name} {verdict}',
+  masked: '在含有脱敏数据的节点中发现过问题',
+  maskedNext: '它的部分节点已脱敏，具体内容因此被隐藏。',
   withheldNext: '您的角色只能查看它的部分节点。这部分的问题见“中间件”页面。',
   atLeast: '≥ {count}',
   noneRead: '已读取部分中没有',

@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { problemsOf } from '../diagnosis/diagnosis';
-import { problemWithinMasks } from '../checks/masked-quotes';
+import { problemWithinMasks } from '../diagnosis/masked-problems';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { withBurstsCut } from '../periods/bursts';
 import { periodsMax, PeriodStore } from '../periods/period-store';

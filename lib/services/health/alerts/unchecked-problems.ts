@@ -4,7 +4,7 @@ import { subjectOf } from '@/lib/api/problem-kinds';
 import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { problemWithinMasks } from '../checks/masked-quotes';
+import { problemWithinMasks } from '../diagnosis/masked-problems';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { PeriodStore } from '../periods/period-store';
 import { keyOf } from './notices';

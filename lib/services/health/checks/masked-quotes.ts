@@ -1,6 +1,5 @@
 import 'server-only';
 import { appliesToCluster } from '@/lib/access/roles';
-import type { Problem } from '@/lib/api/problems';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { placeholder } from '@/lib/base/secrets/hide';
 import { consoleHost } from '@/lib/config/host';
@@ -24,16 +23,6 @@ export function verdictWithinMasks<Verdict extends CheckVerdict>(cluster: string
     .entries()
     .map(([path, is]) => [path, shownText(cluster, path, is)] as const);
   return { ...verdict, findings: verdict.findings.map(shown), failures: new Map(failures) };
-}
-
-/** Takes a stored problem. Earlier releases had one for all znodes of a check with `*`, so its znode is not known. */
-export function problemWithinMasks(cluster: string, problem: Problem): Problem {
-  const { kind, words, origin, against } = problem;
-  if (kind !== 'check' || words === undefined) return problem;
-  const path = words['znode'] ?? (against === null ? origin?.place?.path : undefined);
-  if (!mayBeMasked(cluster, path)) return problem;
-  const { en = '', zh = '' } = words;
-  return { ...problem, words: { ...words, en: withoutQuotes(en), zh: withoutQuotes(zh) } };
 }
 
 /** An unknown znode counts as masked if the cluster has any mask. */

@@ -25,7 +25,7 @@ import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
-import { problemWithinMasks } from '../checks/masked-quotes';
+import { problemWithinMasks } from '../diagnosis/masked-problems';
 import { periodsMax, PeriodStore } from '../periods/period-store';
 import { electionsOf } from './elections';
 import { outageEntriesOf } from './outage-entries';
