@@ -64,7 +64,7 @@ const phases = {
 };
 
 const setup = (...names: string[]): string[] =>
-  ['property-settings', ...names].map((name) => `tests/support/${name}.ts`);
+  ['fail-on-warnings', 'property-settings', ...names].map((name) => `tests/support/${name}.ts`);
 
 /** A unit test that fails or hangs ends within a minute. Its waits end earlier, because they say what was missing. */
 const unitLimits = {

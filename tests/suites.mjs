@@ -39,7 +39,7 @@ export const suites = {
         children-table company-* find imports backups compare history approval terminal forms
         first-minute chinese clicks no-provider failed-loads`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery replay',
-      process: 'durability releases commands/table',
+      process: 'durability node-warnings releases commands/table',
       install: 'installed',
     },
   },

@@ -33,6 +33,7 @@ test('keeps a value in memory if it exceeds the storage quota, until a later wri
 });
 
 test('keeps values in memory if storage is unavailable', () => {
+  vi.stubGlobal('localStorage', undefined);
   const page = browserStore('test', (text) => ({ text }));
   expect(page.read('c')).toEqual({ text: null });
   page.write('c', 'text');

@@ -187,6 +187,7 @@ class ClusterProbe {
     traffic: 'writes' | 'reads' | 'unknown',
     isEarly: boolean,
   ): Promise<void> {
+    if (targets.length === 0) return;
     // The last member's write must begin well before the next sample.
     const stepMs = Math.min(stepWaitMs, turn.everyMs / (2 * targets.length + 2));
     const closed = targets.filter(({ connection }) => connection === null);
