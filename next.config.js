@@ -1,14 +1,14 @@
-import { builtBasePath } from './lib/launch/built-base-path.mjs';
+import { builtBasePath } from './lib/launch/built-base-path.ts';
 
 // A development build is not rewritten, so it is built for its actual base path (lib/launch/console-server.ts).
 const basePath = process.env.ZOODECK_DEV_BASE_PATH ?? builtBasePath;
 const isDevelopment = process.env.ZOODECK_DEV_BASE_PATH !== undefined;
-// The package's inventory reads the build's inputs from source maps (lib/launch/build-inputs.mjs).
+// The package's inventory reads the build's inputs from source maps (lib/launch/build-inputs.ts).
 const listsInputs = process.env.ZOODECK_BUILD_SOURCE_MAPS !== undefined;
 
 /** @type {import('next').NextConfig} */
 const config = {
-  // Collects the files of node_modules that the server needs, for the npm package (lib/launch/package/console.mjs).
+  // Collects the files of node_modules that the server needs, for the npm package (lib/launch/package/console.ts).
   output: 'standalone',
   // The trace matches computed paths, such as `${folder}/watches`, against the project's files, though the console reads none
   // of them. These patterns apply at any depth, so `lib` or `server` would also exclude parts of packages and of the build.

@@ -3,9 +3,9 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { canUnshare, ownNetworkPool } from './tests/runner/own-network.ts';
-import { projectFiles, root } from './tests/support/project-files.mjs';
+import { projectFiles, root } from './tests/support/project-files.ts';
 
-// A project says how its files run. tests/suites.mjs says which command runs them.
+// A project says how its files run. tests/suites.ts says which command runs them.
 
 const alias = { '@': root, 'server-only': `${root}/tests/support/server-only.ts` };
 
@@ -149,7 +149,7 @@ const hangMs = 900_000;
 export default defineConfig({
   test: {
     sequence: { sequencer: LongestFirst },
-    globalSetup: 'tests/support/build-bundles.mjs',
+    globalSetup: 'tests/support/build-bundles.ts',
     projects: projects.map((own) => ({
       resolve: { alias },
       test: {

@@ -2,7 +2,7 @@ import { consoleHost } from './host';
 
 /**
  * The services' only source of the time of day and of periodic timers. Tests install a clock that they advance
- * (tests/support/test-clock.mjs). Timeouts of requests do not use it: they measure real waiting with `performance.now()`.
+ * (tests/support/test-clock.ts). Timeouts of requests do not use it: they measure real waiting with `performance.now()`.
  */
 export interface Clock {
   /** Milliseconds since 1970. */

@@ -1,4 +1,4 @@
-// Replaces build.mjs in an installed package, where everything is already built (lib/launch/package/pack.mjs).
+// Replaces build.ts in an installed package, where everything is already built (lib/launch/package/pack.ts).
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 

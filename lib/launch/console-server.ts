@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { encodingHeader, pageHeader, subPathHeader, type ConsoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { isApiUrl, resolveAddress } from './addresses';
-import { builtBasePath } from './built-base-path.mjs';
+import { builtBasePath } from './built-base-path.ts';
 import {
   applyForwardedHeaders,
   normalizeRequestTarget,

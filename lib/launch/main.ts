@@ -42,7 +42,7 @@ import { tryWrite } from '@/lib/store/sqlite/disk-failure';
  * starts the bundled servers if needed, and serves the console until a signal arrives.
  */
 
-/** build.mjs in a checkout, built.mjs in an installed package. */
+/** build.ts in a checkout, built.mjs in an installed package. */
 export interface Builder extends Installation {
   readonly root: string;
   /** The folder that Next runs in. */

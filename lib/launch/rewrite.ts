@@ -1,8 +1,8 @@
 import type { OutgoingHttpHeader, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
-import { builtBasePath } from './built-base-path.mjs';
-import { bytesWithPrefix, withPrefix } from './with-prefix.mjs';
+import { builtBasePath } from './built-base-path.ts';
+import { bytesWithPrefix, withPrefix } from './with-prefix.ts';
 
 /**
  * Replaces the placeholder base path in Next's responses with the request's actual one. Pages and their assets are small,

@@ -3,7 +3,7 @@ import { createServer, request, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { duplexPair } from 'node:stream';
 import { installedServices, pageHeader, type Services } from '@/lib/config/host';
-import { builtBasePath } from './built-base-path.mjs';
+import { builtBasePath } from './built-base-path.ts';
 import type { NextApp } from './next-app';
 
 /** This route installs the services when it is loaded. */

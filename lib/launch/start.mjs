@@ -16,11 +16,11 @@ function fail(message) {
 }
 
 /**
- * An installed package is prebuilt, and has no build.mjs.
+ * An installed package is prebuilt, and has no build.ts.
  * @returns {Promise<Builder & { launcherUrl: string, buildBundles(): Promise<void> }>}
  */
 function installation() {
-  return existsSync(new URL('./build.mjs', import.meta.url)) ? import('./build.mjs') : import('./built.mjs');
+  return existsSync(new URL('./build.ts', import.meta.url)) ? import('./build.ts') : import('./built.mjs');
 }
 
 // libsql's binary for Windows needs vcruntime140.dll. A new Windows lacks it, but a JDK has a copy.

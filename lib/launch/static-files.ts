@@ -5,12 +5,12 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliDecompress } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
-import { builtBasePath } from './built-base-path.mjs';
+import { builtBasePath } from './built-base-path.ts';
 import { compress, encodingOf, varyHeader, type Encoding } from './rewrite';
-import { bytesWithPrefix } from './with-prefix.mjs';
+import { bytesWithPrefix } from './with-prefix.ts';
 
 /**
- * Serves the build's scripts and styles. The build has compressed most of them (build-static.mjs). For a base
+ * Serves the build's scripts and styles. The build has compressed most of them (build-static.ts). For a base
  * path or another encoding, a file is converted once and cached in memory. Their URLs contain a content hash, so
  * browsers may cache them forever.
  */

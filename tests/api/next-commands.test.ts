@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
+import { builtBasePath } from '@/lib/launch/built-base-path';
 import { startChild } from '../support/child';
 import { startConsole } from '../support/console';
 import { consoleEnv } from '../support/console-env';

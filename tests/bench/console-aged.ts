@@ -128,7 +128,7 @@ async function onConsole(
   aheadMs: number,
   measure: (running: RunningConsole) => Promise<Line[]>,
 ): Promise<Line[]> {
-  const imports = ['bench/stall-probe.mjs', 'support/shifted-date.mjs'].map((name) =>
+  const imports = ['bench/stall-probe.ts', 'support/shifted-date.ts'].map((name) =>
     pathToFileURL(path.join(root, 'tests', name)),
   );
   const shiftMs = aged.now + aheadMs - Date.now();

@@ -80,7 +80,7 @@ export async function benchAnswers(
   const watched = Array.from({ length: watchesEach - 1 }, (_, index) => {
     return `/burst/n${String(index).padStart(pathDigits, '0')}`;
   });
-  const script = path.join(root, 'tests/bench/many-browsers.mjs');
+  const script = path.join(root, 'tests/bench/many-browsers.ts');
   const each = ['/burst/*', ...watched].join(',');
   const many = startChild(process.execPath, [
     script,

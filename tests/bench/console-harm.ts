@@ -176,7 +176,7 @@ async function withConsole(
   const console = await startConsole({
     config: `clusters:\n  - id: ${cluster}\n    connect: ${ensemble.address}\n`,
   });
-  const script = path.join(root, 'tests/bench/many-browsers.mjs');
+  const script = path.join(root, 'tests/bench/many-browsers.ts');
   // Each browser watches a different znode, and the load writes to all of them.
   const paths = mixWritten(count - realBrowsers);
   const many = startChild(process.execPath, [script, console.url, cluster, ...paths]);

@@ -33,7 +33,7 @@ async function measure(browser: Browser, company: Company, checkout: string): Pr
       await loadMs(page, url + pagePaths.overview(cluster), overviewSign);
       return performance.now() - began;
     });
-    const probe = startChild(process.execPath, [`${root}/tests/bench/health-probe.mjs`, `${url}/api/health`]);
+    const probe = startChild(process.execPath, [`${root}/tests/bench/health-probe.ts`, `${url}/api/health`]);
     try {
       const openCharts = () => inPage(browser, (page) => menu(page, url, 'Metrics, with its lines'));
       const firstMs = await openCharts();

@@ -27,6 +27,6 @@ export async function startAlertSink(): Promise<{ readonly url: string; stop(): 
 
 /** Its CPU time is the baseline for the machine's speed. */
 export function startOnlyAsking({ ensembles }: StandIns): Child {
-  const script = path.join(root, 'tests/bench/only-asks.mjs');
+  const script = path.join(root, 'tests/bench/only-asks.ts');
   return startChild(process.execPath, [script, ...ensembles.flat().map(String)]);
 }

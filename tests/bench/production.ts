@@ -75,7 +75,7 @@ async function measure(
   const { url, child } = shown.running;
   const withinMs = options.waitSeconds * 1_000;
   const probe = startChild(process.execPath, [
-    path.join(root, 'tests/bench/health-probe.mjs'),
+    path.join(root, 'tests/bench/health-probe.ts'),
     `${url}/api/health`,
   ]);
   const lines: Line[] = [];

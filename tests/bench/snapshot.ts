@@ -111,7 +111,7 @@ export async function benchSnapshot(
   results: Results,
   options: { readonly rounds: number; readonly kinds: readonly MemberKind[]; readonly nodes: number },
 ): Promise<void> {
-  const monitor = pathToFileURL(path.join(root, 'tests/bench/loop-delay.mjs')).href;
+  const monitor = pathToFileURL(path.join(root, 'tests/bench/loop-delay.ts')).href;
   for (let round = 1; round <= options.rounds; round += 1)
     for (const kind of options.kinds) {
       const flags = kind === 'zoodeck' ? [`--import=${monitor}`] : [];

@@ -57,7 +57,7 @@ const entries = clusters.map(({ id, members }) => ({
   adminServer: false,
   metricsProvider: false,
 }));
-const probe = pathToFileURL(path.join(root, 'tests/churn/memory-probe.mjs'));
+const probe = pathToFileURL(path.join(root, 'tests/churn/memory-probe.ts'));
 const running = await startConsole({
   config: JSON.stringify({ clusters: entries, alerts: [{ type: 'webhook', url: sink.url }] }),
   env: { NODE_OPTIONS: `--import=${probe.href}`, ZOODECK_PROBE_FOLDER: probes },

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { cpuMs } from '../bench/proc';
 
-/** Reads the memory of the processes that loaded memory-probe.mjs. */
+/** Reads the memory of the processes that loaded memory-probe.ts. */
 
 interface Report {
   readonly name: string;

@@ -8,7 +8,7 @@ import { evidence } from '@/lib/i18n/en/server/evidence';
 import { noCluster } from '@/lib/services/health/alerts/notices';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
 import type { Cause } from '@/lib/services/health/diagnosis/evidence/candidates';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { causeTitles } from './problems/cause-titles';
 import { dataAndConsoleProblems } from './problems/data-and-console';
 import {

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openPage, sharedBrowser } from '../support/browser';
 import { runToEnd } from '../support/child';
 import { startConsole } from '../support/console';
-import { projectFiles, root } from '../support/project-files.mjs';
+import { projectFiles, root } from '../support/project-files.ts';
 import { removeDir, tempDir } from '../support/temp';
 
 /** `npm run dev`, in a copy of the checkout whose sources the test edits. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { formatConnectionString } from '@/lib/base/connection-string';
 import { resolveConfig } from '@/lib/config/resolve';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 
 /** Tests connection strings that users copy from other programs into `--connect`. */
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { cluster } from '../support/console-host';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 import { plan, run, upload } from '../support/import-jobs';
 import { serviceScene } from '../support/service-scene';
 

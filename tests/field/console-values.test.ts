@@ -8,7 +8,7 @@ import type { LocksResponse } from '@/lib/api/locks';
 import { sharedPage } from '../e2e/navigation';
 import { pageUrl, valueText } from '../e2e/pages';
 import { openPage } from '../support/browser';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 import { ask, browser, cluster, create, found, inTree, running, slow } from './values-scene';
 
 /** Values and names that other programs write: read in the browser, and found by the search. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { SecureVersion, TLSSocket } from 'node:tls';
 import { expect, test } from 'vitest';
 import { startChild } from '../support/child';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 import { root } from '../support/member';
 import { freePort } from '../support/ports';
 import { RawConnection } from '../support/raw-connection';

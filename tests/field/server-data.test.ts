@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { runToEnd } from '../support/child';
 import { MixedEnsemble, type EnsembleOptions } from '../support/ensemble-members';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 import { fourLetter } from '../support/four-letter';
 import { startMember, type Member, type MemberKind } from '../support/member';
 import { createChildren } from '../support/other-client';

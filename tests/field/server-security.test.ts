@@ -3,7 +3,7 @@ import path from 'node:path';
 import tls from 'node:tls';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runToEnd, type Child } from '../support/child';
-import { fieldCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.ts';
 import { copyCase, startServer } from '../support/field-server';
 import { fourLetter } from '../support/four-letter';
 import { root } from '../support/member';

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { gitUrlCommit, workTreeCommit } from '@/lib/launch/build-commit.mjs';
+import { gitUrlCommit, workTreeCommit } from '@/lib/launch/build-commit';
 import { runToEnd } from '../support/child';
 import { removeDir, tempDir } from '../support/temp';
 

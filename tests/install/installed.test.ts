@@ -3,7 +3,7 @@ import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { ConsoleResponse } from '@/lib/api/console';
-import { workTreeCommit } from '@/lib/launch/build-commit.mjs';
+import { workTreeCommit } from '@/lib/launch/build-commit';
 import lock from '@/package-lock.json';
 import { navigate } from '../e2e/navigation';
 import { pageNames, pageUrl } from '../e2e/pages';
@@ -211,7 +211,7 @@ describe('the SBOM', () => {
   });
 
   test('has the same bytes when it is written again, and names no local folder', async () => {
-    await runToEnd(process.execPath, ['lib/launch/package/pack.mjs'], { cwd: root });
+    await runToEnd(process.execPath, ['lib/launch/package/pack.ts'], { cwd: root });
     expect(await readFile(path.join(root, 'dist/sbom.cdx.json'), 'utf8')).toBe(text);
     expect(text).not.toContain(root);
   });

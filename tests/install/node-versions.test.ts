@@ -3,7 +3,7 @@ import { oldestNode } from '@/lib/launch/node-version.mjs';
 import { pageUrl } from '../e2e/pages';
 import { type Child, runToEnd, startChild } from '../support/child';
 import { root } from '../support/member';
-import { nodeOfVersion } from '../support/node-versions.mjs';
+import { nodeOfVersion } from '../support/node-versions.ts';
 import { userEnv } from '../support/packed';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';

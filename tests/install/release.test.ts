@@ -36,7 +36,7 @@ test('refuses an earlier version and uncommitted changes, and changes nothing if
   await writeFile(path.join(folder, 'next.config.js'), 'not JavaScript');
   await expect(release('99.0.0')).rejects.toThrow('next.config.js');
   await run('git', 'commit', '--quiet', '--all', '--message=Break');
-  await expect(release('99.0.0')).rejects.toThrow('build.mjs');
+  await expect(release('99.0.0')).rejects.toThrow('build.ts');
   expect([await run('git', 'status', '--porcelain'), await run('git', 'tag', '--list', 'v99*')]).toEqual([
     '',
     '',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import manifest from '@/package.json';
 import { runToEnd } from '../support/child';
 import { root } from '../support/member';
-import { cacheFolder } from '../support/releases.mjs';
+import { cacheFolder } from '../support/releases.ts';
 
 const folder = path.join(root, '.github/workflows');
 const files = readdirSync(folder).map((name) => path.join(folder, name));

@@ -9,7 +9,7 @@ import { readWatches } from '@/lib/services/ensemble/sessions/watches';
 import { cluster, startServices } from '../support/console-host';
 import { startMember, type Member, useNewestApache } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
-import { releases } from '../support/releases.mjs';
+import { releases } from '../support/releases.ts';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 

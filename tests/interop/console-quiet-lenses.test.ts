@@ -11,7 +11,7 @@ import { connectTo } from '../support/connect';
 import { cluster, startServices } from '../support/console-host';
 import { startMember } from '../support/member';
 import { plant } from '../support/plant';
-import { installTestClock } from '../support/test-clock.mjs';
+import { installTestClock } from '../support/test-clock.ts';
 
 /** Counts the requests of lenses on a member without `multiRead`, while an application writes and the clock is advanced. */
 

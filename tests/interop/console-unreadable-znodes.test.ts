@@ -11,7 +11,7 @@ import { held, merged, times } from '../support/lens-trees/generated/parts';
 import { dubboPath } from '../support/lens-trees/generated/services';
 import { startMember } from '../support/member';
 import { plant } from '../support/plant';
-import { installTestClock } from '../support/test-clock.mjs';
+import { installTestClock } from '../support/test-clock.ts';
 
 /** These members send no event about a znode to a session that may not read it. */
 

@@ -16,7 +16,7 @@ import { startFakeMember } from '../support/fake-member';
 import { fourLetter } from '../support/four-letter';
 import { Browser } from '../support/live-browser';
 import { startMember, type Member } from '../support/member';
-import { installTestClock } from '../support/test-clock.mjs';
+import { installTestClock } from '../support/test-clock.ts';
 import { until } from '../support/wait';
 
 /** A new cluster's first minute, with Apache's members and the console's default interval. */

@@ -22,7 +22,7 @@ import { startMember, type Member, type ServerKind } from '../support/member';
 import { plant } from '../support/plant';
 import { makeQueue, nextNumber, worldAcl } from '../support/queue-trees';
 import { startRelay } from '../support/relay';
-import { releases } from '../support/releases.mjs';
+import { releases } from '../support/releases.ts';
 import { zkDataWrites } from '../support/restore-methods';
 import { startTcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';

@@ -8,7 +8,7 @@ import { fullName, schemaErrors, type SbomComponent } from '../install/package-c
 import { launchBrowser } from '../support/browser';
 import { runToEnd, startChild, type Child, type ChildOptions } from '../support/child';
 import { root, startMember } from '../support/member';
-import { imageNode, nodeOfVersion } from '../support/node-versions.mjs';
+import { imageNode, nodeOfVersion } from '../support/node-versions.ts';
 import { userOf } from '../support/packed';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';

@@ -12,7 +12,7 @@ import { untilServing, type Outcome } from '../support/local-ensemble';
 import { root, startMember } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
-import { windowsNode } from '../support/windows-programs.mjs';
+import { windowsNode } from '../support/windows-programs.ts';
 import { recordOpenedPages } from './opened-pages';
 import { packPortable } from './pack';
 import { Wine, type Terminal } from './wine';
@@ -240,7 +240,7 @@ test('the launcher says what is missing: the rest of the zip file, or the runtim
 });
 
 test('the short start test of the workflows passes', async () => {
-  const words = [windowsNode, path.join(root, 'tests/portable/start.mjs'), path.join(folder, 'out')];
+  const words = [windowsNode, path.join(root, 'tests/portable/start.ts'), path.join(folder, 'out')];
   const line = words.map((word) => wine.pathOf(word)).join(' ');
   expect(await succeeded(wine.cmd(line))).toContain('The portable build starts.');
 });

@@ -7,7 +7,7 @@ import { shellLine } from '@/lib/base/shell-line';
 import { runToEnd, startChild, type Child } from '../support/child';
 import type { Outcome } from '../support/local-ensemble';
 import { userEnv } from '../support/packed';
-import { windowsPowerShell } from '../support/windows-programs.mjs';
+import { windowsPowerShell } from '../support/windows-programs.ts';
 
 /**
  * A new Windows under Wine, whose user has a Chinese name with a space. The workarounds here are for Wine 8 itself:

@@ -32,7 +32,7 @@ import { startInProcess, type InProcessServer } from '../support/in-process';
 import { asUser, loginWith } from '../support/people';
 import { mountSmallDisk } from '../support/small-disk';
 import { removeDir, tempDir } from '../support/temp';
-import { installTestClock, type TestClock } from '../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../support/test-clock.ts';
 import { until } from '../support/wait';
 import { startWebhook, type ReceivedAlert, type Webhook } from '../support/webhook';
 

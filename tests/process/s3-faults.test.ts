@@ -15,7 +15,7 @@ import { roleArns, startTokenIssuer, type TokenIssuer } from '../support/s3-iden
 import { refuse, stalls, startS3Proxy, transientFaults, type Fault, type S3Proxy } from '../support/s3-proxy';
 import { startSeaweedFs, type S3Server } from '../support/seaweedfs';
 import { removeDir, tempDir } from '../support/temp';
-import { installTestClock } from '../support/test-clock.mjs';
+import { installTestClock } from '../support/test-clock.ts';
 import { caPem } from '../support/tls-certificates';
 
 /** The S3 store with a web identity, behind a proxy that injects faults. S3 and STS are those of SeaweedFS. */

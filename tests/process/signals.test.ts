@@ -23,7 +23,7 @@ let data: string;
 let ports: [console: number, server: number];
 let running: Processes | null = null;
 beforeAll(async () => {
-  await runToEnd(process.execPath, [path.join(root, 'lib/launch/build.mjs')], { timeoutMs: 290_000 });
+  await runToEnd(process.execPath, [path.join(root, 'lib/launch/build.ts')], { timeoutMs: 290_000 });
   home = await tempDir('signals');
   data = path.join(home, 'data');
   ports = (await freePorts(2)) as [number, number];

@@ -25,7 +25,7 @@ let home: string;
 
 beforeAll(async () => {
   home = await tempDir('start');
-  const build = spawnSync(process.execPath, [path.join(root, 'lib/launch/build.mjs')], {
+  const build = spawnSync(process.execPath, [path.join(root, 'lib/launch/build.ts')], {
     cwd: root,
     env: { ...process.env, NODE_ENV: 'production' },
     encoding: 'utf8',
@@ -297,12 +297,12 @@ describe('startup errors are one line each, with exit code 1', () => {
     await mkdir(path.join(bare, 'lib/launch'), { recursive: true });
     for (const name of [
       'start.mjs',
-      'build.mjs',
-      'build-commit.mjs',
-      'build-fingerprint.mjs',
-      'build-inputs.mjs',
-      'build-lock.mjs',
-      'keep-constants.mjs',
+      'build.ts',
+      'build-commit.ts',
+      'build-fingerprint.ts',
+      'build-inputs.ts',
+      'build-lock.ts',
+      'keep-constants.ts',
       'node-version.mjs',
     ]) {
       await writeFile(

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { runToEnd } from '../support/child';
 import { root } from '../support/member';
-import { cacheFolder } from '../support/releases.mjs';
+import { cacheFolder } from '../support/releases.ts';
 import { removeDir } from '../support/temp';
 
 /** Returns a built checkout of an earlier commit. It is kept in the user's cache folder, because building takes minutes. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { upgradeRows } from './changelog';
 
 /** The intended differences from the last release (docs/develop/testing.md). */

@@ -44,7 +44,7 @@ function replaceSurface(previous: string): void {
 
 /** Fails for a difference without a reason. */
 function replaceAnswers(previous: string, version: string): void {
-  node('tests/releases/replay/record.mjs', root);
+  node('tests/releases/replay/run-record.ts', root);
   const found = recordedScripts(previous).flatMap((name) =>
     failures(name, storedAnswers(previous, name) ?? {}, storedAnswers(version, name)!, storedReasons()),
   );
@@ -79,11 +79,11 @@ function commitRelease(version: string): void {
     writeFileSync(path.join(root, 'CHANGELOG.md'), changelog);
     for (const [file, place] of Object.entries(versionPlaces))
       writeFileSync(path.join(root, file), withVersion(read(file), place, version));
-    node('lib/launch/build.mjs');
+    node('lib/launch/build.ts');
     replaceSurface(current);
     replaceAnswers(current, version);
     writeFileSync(path.join(root, reasonsFile), '[]\n');
-    node('tests/releases/write.mjs', version, root);
+    node('tests/releases/run-write.ts', version, root);
     git('add', ...changed, ...fixture);
     git('commit', '--message', `Release ${version}`);
   } catch (error) {

@@ -225,7 +225,7 @@ export function testDataOf(release: string): void {
       ensemble: has('recorder'),
       config: has('tokens') ? loginConfig : undefined,
       env: {
-        NODE_OPTIONS: `${consoleEnv.NODE_OPTIONS ?? ''} --import=${pathToFileURL(path.join(root, 'tests/support/shifted-date.mjs')).href}`,
+        NODE_OPTIONS: `${consoleEnv.NODE_OPTIONS ?? ''} --import=${pathToFileURL(path.join(root, 'tests/support/shifted-date.ts')).href}`,
         ZOODECK_TEST_DATE_SHIFT_MS: String(fixture.at + 60_000 - Date.now()),
       },
     });

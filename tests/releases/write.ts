@@ -40,7 +40,7 @@ async function writeData(checkout: string, home: string, dataDir: string): Promi
 }
 
 const [commit, built] = process.argv.slice(2);
-if (commit === undefined) throw new Error('Usage: node tests/releases/write.mjs RELEASE [BUILT_CHECKOUT]');
+if (commit === undefined) throw new Error('Usage: node tests/releases/run-write.ts RELEASE [BUILT_CHECKOUT]');
 const home = await tempDir('release');
 try {
   const dataDir = path.join(home, 'data');

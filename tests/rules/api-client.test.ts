@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { projectFiles } from '../support/project-files.mjs';
+import { projectFiles } from '../support/project-files.ts';
 
 const files = projectFiles().filter((file) => /^(app|components|lib)\/.*\.tsx?$/.test(file));
 const browserFiles = files.filter((file) => /^(app\/(?!api\/)|components\/|lib\/queries\/)/.test(file));

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { zookeeperVersion } from '@/server/admin/version';
-import { releases } from '../support/releases.mjs';
+import { releases } from '../support/releases.ts';
 
 /** The docs name the releases that the tests run. */
 

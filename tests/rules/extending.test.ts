@@ -1,7 +1,7 @@
 import path from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { longTest } from '../support/wait';
 
 // docs/develop/extending.md promises that the type check names each table that a new column, chart or value format needs.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectFiles } from '../support/project-files.mjs';
+import { projectFiles } from '../support/project-files.ts';
 import { sources } from '../support/sources';
 
 /** The tables of features in ARCHITECTURE.md use short paths, which the rule for all docs does not recognize. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { homeOf, layerOf, mayImport } from '../support/layers.mjs';
-import { projectFiles } from '../support/project-files.mjs';
+import { projectFiles } from '../support/project-files.ts';
 
 // Imports between folders must follow the direction in ARCHITECTURE.md. A text search is enough, because the project
 // has no computed imports.

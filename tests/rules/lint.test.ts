@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { removeDir, tempDir } from '../support/temp';
 
 /** A mistake in a file pattern of .oxlintrc.json would silently turn a rule off. */

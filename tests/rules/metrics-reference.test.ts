@@ -14,7 +14,7 @@ import { applyBudget } from '@/lib/services/health/storage/budget';
 import { metricsReference } from '../docs/metrics-reference';
 import { resolvedConsole } from '../releases/surface/settings';
 import { cluster, startServices } from '../support/console-host';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 
 // A scrape omits the metrics that have no value. The calls of `family` have them all.
 vi.mock('@/lib/services/health/self-monitoring/text-format', { spy: true });

@@ -3,7 +3,7 @@ import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import formatting from '@/.oxfmtrc.json';
 import { problemReference } from '../docs/problem-reference';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 
 test('docs/reference/problems.md is up to date (npm run docs:settings)', async () => {
   const filepath = path.join(root, 'docs/reference/problems.md');

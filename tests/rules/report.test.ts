@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createVitest } from 'vitest/node';
-import { excerpt, Report } from '../runner/report.mjs';
+import { excerpt, Report } from '../runner/report.ts';
 
 // The counts and the failures that `npm test` prints at the end.
 

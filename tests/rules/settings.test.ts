@@ -10,7 +10,7 @@ import { parseOptions } from '@/lib/launch/options';
 import { descriptions, startOptions } from '../docs/settings-descriptions';
 import { settingsReference } from '../docs/settings-reference';
 import { settingsOf, settingsSchema, withQuotedValues } from '../docs/settings-schema';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { sources } from '../support/sources';
 
 /** The settings reference and the JSON Schema match the console. `npm run docs:settings` runs this file with `--update` to write both. */

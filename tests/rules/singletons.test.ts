@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { projectFiles, root } from '../support/project-files.mjs';
+import { projectFiles, root } from '../support/project-files.ts';
 
 /** Two declarations of one name would share an instance, although each has its own type. */
 

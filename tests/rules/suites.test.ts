@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { createVitest } from 'vitest/node';
-import { type Need, needs } from '../runner/needs.mjs';
+import { type Need, needs } from '../runner/needs.ts';
 import {
   hasExtendedTests,
   inNoSuite,
@@ -12,10 +12,10 @@ import {
   shareCount,
   shareFor,
   testFiles as allFiles,
-} from '../runner/selection.mjs';
-import { suites } from '../suites.mjs';
-import { imageNode } from '../support/node-versions.mjs';
-import { root } from '../support/project-files.mjs';
+} from '../runner/selection.ts';
+import { suites } from '../suites.ts';
+import { imageNode } from '../support/node-versions.ts';
+import { root } from '../support/project-files.ts';
 import { sources } from '../support/sources';
 
 const own = 'tests/rules/suites.test.ts';
@@ -101,14 +101,14 @@ test('only the suites that CI always runs use the tag `extended`, and only throu
   );
 });
 
-/** A test file and the modules below tests/ that it imports, as texts. Imports of types and releases.mjs start nothing. */
+/** A test file and the modules below tests/ that it imports, as texts. Imports of types and releases.ts start nothing. */
 function withImports(file: string, found = new Map<string, string>()): Map<string, string> {
   if (found.has(file)) return found;
   found.set(file, read(file));
   for (const [, name] of read(file).matchAll(/^import (?!type )[^;]*?'((?:\.|@\/tests\/)[^']*)';/gm)) {
     const base = name!.startsWith('@/') ? name!.slice(2) : path.join(path.dirname(file), name!);
     const imported = [`${base}.ts`, `${base}.tsx`, base].find((one) => existsSync(path.join(root, one)));
-    if (imported?.startsWith('tests/') && imported !== 'tests/support/releases.mjs')
+    if (imported?.startsWith('tests/') && imported !== 'tests/support/releases.ts')
       withImports(imported, found);
   }
   return found;
@@ -150,15 +150,15 @@ test('the tests that need only Node use no other program, and no file of Linux',
 test('only the subject `samples` reads ../shared', () => {
   const outside = /\.\.\/shared\b(?![-.])|shared\/cases/;
   const naming = sources(/\.([cm]?js|tsx?|py|sh|json)$/).filter(({ text }) => outside.test(text));
-  expect(naming.map(({ file }) => file)).toEqual([own, 'tests/support/field-cases.mjs']);
+  expect(naming.map(({ file }) => file)).toEqual([own, 'tests/support/field-cases.ts']);
   const readers = testFiles.filter(
-    ({ file }) => file !== own && withImports(file).has('tests/support/field-cases.mjs'),
+    ({ file }) => file !== own && withImports(file).has('tests/support/field-cases.ts'),
   );
   expect(readers).toEqual(testFiles.filter(({ suite }) => suite === 'samples'));
   // Programs belong in tests/field/programs, where every checkout has them.
   const program = /python3|execPath|\.(py|c|java|[cm]?js)['`]/;
   const running = sources(/^tests\/.*\.tsx?$/)
-    .filter(({ text }) => /^import .*\/field-cases\.mjs';$/m.test(text))
+    .filter(({ text }) => /^import .*\/field-cases\.ts';$/m.test(text))
     .filter(({ text }) => program.test(text.replace(/^import [^;]*;$/gm, '')));
   expect(running.map(({ file }) => file)).toEqual([]);
 });

@@ -18,7 +18,7 @@ import type { OpenApi } from '../releases/surface/surface';
 import { sampleView } from '../server/admin/view';
 import { startServices } from '../support/console-host';
 import { chart } from '../support/helm';
-import { root } from '../support/project-files.mjs';
+import { root } from '../support/project-files.ts';
 import { routes } from '../support/routes';
 
 // A scrape omits the metrics that have no value. The calls of `family` have them all.

@@ -12,7 +12,7 @@ import type { node } from '@/lib/i18n/en/node';
 import { nodeFault } from '@/lib/launch/node-version.mjs';
 import type * as http from '@/lib/services/http';
 import type * as host from '../support/console-host';
-import { projectFiles, root } from '../support/project-files.mjs';
+import { projectFiles, root } from '../support/project-files.ts';
 
 // `npm run typecheck` fails if a marked line compiles. The functions around those lines are never called.
 
@@ -64,6 +64,6 @@ test('the type checker covers the JavaScript source and the test runner', () => 
   const { options, fileNames } = ts.parseJsonConfigFileContent(config, ts.sys, root);
   expect(options.checkJs).toBe(true);
   const scripts = projectFiles().filter((file) => /^(?!tests\/.*\/).*\.[cm]?js$/.test(file));
-  expect(scripts).toContain('lib/launch/build.mjs');
+  expect(scripts).toContain('lib/launch/start.mjs');
   expect(scripts.filter((file) => !fileNames.includes(path.join(root, file)))).toEqual([]);
 });

@@ -13,12 +13,12 @@ async function run(args: readonly string[]): Promise<Simulated> {
 
 /** Runs `npm run sim` on one thread, because other test files use the other cores. */
 export const simulate = (args: readonly string[]): Promise<Simulated> =>
-  run(['tests/sim/run.mjs', '--jobs', '1', ...args]);
+  run(['tests/sim/run.ts', '--jobs', '1', ...args]);
 
 /** Runs `npm run sim:clients`. */
 export const simulateClients = (args: readonly string[]): Promise<Simulated> =>
-  run(['tests/sim/clients/run.mjs', ...args]);
+  run(['tests/sim/clients/run.ts', ...args]);
 
 /** Runs `npm run sim:advice`. */
 export const simulateAdvice = (args: readonly string[]): Promise<Simulated> =>
-  run(['tests/sim/advice/run.mjs', ...args]);
+  run(['tests/sim/advice/run.ts', ...args]);

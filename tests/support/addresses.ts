@@ -1,5 +1,5 @@
 import { get } from 'node:http';
-import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
+import { builtBasePath } from '@/lib/launch/built-base-path';
 
 /**
  * Requests a path exactly as written, which fetch would normalize. Throws if the response contains the build's base

@@ -1,4 +1,4 @@
-/** Only the runs of `npm test` and `npm run test:all` have such a folder (tests/runner/steps.mjs). */
+/** Only the runs of `npm test` and `npm run test:all` have such a folder (tests/runner/steps.ts). */
 const runFolder = process.env.TEST_RUN_FOLDER;
 
 /** Without it, each console compiles 25 MB of Next and its build. */

@@ -71,7 +71,7 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
   const url = `http://127.0.0.1:${port}`;
   const launch = async () => {
     const program = [
-      ...(options.isDev ? [] : ['--import=./tests/support/test-clock-server.mjs']),
+      ...(options.isDev ? [] : ['--import=./tests/support/test-clock-server.ts']),
       path.join(options.checkout ?? root, 'lib/launch/start.mjs'),
     ];
     const env = { ...consoleEnv, ...options.env };

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { startChild, type Child } from './child';
-import { fieldCases } from './field-cases.mjs';
+import { fieldCases } from './field-cases.ts';
 import { root } from './member';
 import { freePorts } from './ports';
 import { until } from './wait';

@@ -23,14 +23,10 @@ export async function startHeldBuild(env: Record<string, string> = {}, port?: nu
   const [freePort, serverPort] = (await freePorts(2)) as [number, number];
   port ??= freePort;
   const args = ['--single', '--port', String(port), '--server-port', String(serverPort), '--data', data];
-  const child = startChild(
-    process.execPath,
-    [path.join(root, 'tests/support/held-build-main.mjs'), ...args],
-    {
-      cwd: root,
-      env: { ...consoleEnv, ...env },
-    },
-  );
+  const child = startChild(process.execPath, [path.join(root, 'tests/support/held-build-main.ts'), ...args], {
+    cwd: root,
+    env: { ...consoleEnv, ...env },
+  });
   onTestFinished(async () => {
     await child.stop(20_000);
     await removeDir(data);

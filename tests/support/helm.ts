@@ -5,7 +5,7 @@ import { parse, stringify } from 'yaml';
 import { runToEnd } from './child';
 import { type Manifest, parseManifests } from './kubernetes';
 import { root } from './member';
-import { cacheFolder } from './releases.mjs';
+import { cacheFolder } from './releases.ts';
 
 export const chart = path.join(root, 'server/deploy/helm/zoodeck');
 

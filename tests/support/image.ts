@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdirSync, realpathSync, rmSync, symlinkSync, wri
 import path from 'node:path';
 import { runToEnd } from './child';
 import { root } from './member';
-import { imageNode, nodeOfVersion } from './node-versions.mjs';
+import { imageNode, nodeOfVersion } from './node-versions.ts';
 
 /** The Dockerfile's image, built with buildah, which needs no daemon and no privileges beyond root's. */
 export interface Image {

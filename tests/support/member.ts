@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { startChild, type Child } from './child';
 import { fourLetter } from './four-letter';
 import { freePorts } from './ports';
-import { releaseFolder, releases } from './releases.mjs';
+import { releaseFolder, releases } from './releases.ts';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
@@ -16,7 +16,7 @@ import { until } from './wait';
 export type MemberKind = 'apache' | 'zoodeck';
 export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
 /**
- * A specific Apache release, regardless of `APACHE_RELEASE`: the newest of each release line (releases.mjs), and
+ * A specific Apache release, regardless of `APACHE_RELEASE`: the newest of each release line (releases.ts), and
  * Debian's 3.8.0.
  */
 export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;

@@ -59,7 +59,7 @@ async function settingsOf(options: OidcProviderOptions) {
  */
 export async function startOidcProviders(all: readonly OidcProviderOptions[]): Promise<OidcProvider[]> {
   const settings = await Promise.all(all.map(settingsOf));
-  const main = path.join(root, 'tests/support/oidc-provider-main.mjs');
+  const main = path.join(root, 'tests/support/oidc-provider-main.ts');
   const child = startChild(process.execPath, [main, JSON.stringify(settings)]);
   const issuers = settings.map(({ port }) => `http://127.0.0.1:${port}`);
   await until('the providers answer', async () => {

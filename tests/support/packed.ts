@@ -1,6 +1,6 @@
 import { chown, mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { alone } from '@/lib/launch/build-lock.mjs';
+import { alone } from '@/lib/launch/build-lock';
 import manifest from '@/package.json';
 import { type ChildOptions, runToEnd } from './child';
 import { root } from './member';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { root } from './member';
 import { runToEnd } from './child';
-import { releaseFolder } from './releases.mjs';
+import { releaseFolder } from './releases.ts';
 
 /** Runs a script in tests/interop/kazoo with the newest kazoo, and returns its output on success. */
 export function runKazoo(

@@ -4,7 +4,7 @@ import { S3mini } from 's3mini';
 import { fetch } from 'undici';
 import { startChild, type Child } from './child';
 import { freePorts } from './ports';
-import { cacheFolder } from './releases.mjs';
+import { cacheFolder } from './releases.ts';
 import { removeDir, tempDir } from './temp';
 import { memberKey, memberPem } from './tls-certificates';
 import { until } from './wait';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { projectFiles, root } from './project-files.mjs';
+import { projectFiles, root } from './project-files.ts';
 
 /** One file of the project's own code, as the rule tests read it. */
 export interface Source {

@@ -186,7 +186,7 @@ export class StormScene {
     this.survivors = survivors;
     this.bystanders = await this.openSpread(bystandersPerMember * survivors.length, survivors);
     const workerData = survivors.map(({ port }) => port);
-    this.probe = new Worker(path.join(root, 'tests/bench/storms/ruok-probe.mjs'), { workerData });
+    this.probe = new Worker(path.join(root, 'tests/bench/storms/ruok-probe.ts'), { workerData });
     await this.slowestRuokMs();
     this.lag.enable();
   }

@@ -1,5 +1,5 @@
 import type { MemberKind } from '../../support/member';
-import { releases } from '../../support/releases.mjs';
+import { releases } from '../../support/releases.ts';
 import { median } from '../median';
 import { purge, removalMs, returning } from './disk';
 import { expiry } from './expiry';

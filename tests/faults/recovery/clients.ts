@@ -2,7 +2,7 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { startChild, type Child } from '../../support/child';
 import { curatorClassPath, root, shortLived } from '../../support/member';
-import { releaseFolder } from '../../support/releases.mjs';
+import { releaseFolder } from '../../support/releases.ts';
 import { until } from '../../support/wait';
 
 /** Far longer than any wait, so that a client can learn of an expiry only from a member. */

@@ -1,4 +1,4 @@
-import { releases } from '../../support/releases.mjs';
+import { releases } from '../../support/releases.ts';
 
 /** The installations that the everyday tasks run against, and what the console can do on each. docs/reference/members.md has the same table. */
 

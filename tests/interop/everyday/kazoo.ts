@@ -3,7 +3,7 @@ import { PassThrough } from 'node:stream';
 import type { Acl } from '@/lib/protocol/data';
 import { startChild } from '../../support/child';
 import { root } from '../../support/member';
-import { releaseFolder } from '../../support/releases.mjs';
+import { releaseFolder } from '../../support/releases.ts';
 import { until } from '../../support/wait';
 
 /** The calls of tests/interop/kazoo/remote.py. Those that read sync first. */

@@ -5,7 +5,7 @@ import { cluster, startServices, type ServicesHost } from '../../support/console
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, type Line } from '../../support/first-lines';
 import { HostClient, loop } from '../../support/host-client';
-import { installTestClock } from '../../support/test-clock.mjs';
+import { installTestClock } from '../../support/test-clock.ts';
 import { until } from '../../support/wait';
 
 /**

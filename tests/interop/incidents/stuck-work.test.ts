@@ -11,7 +11,7 @@ import { connectTo } from '../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, type Line } from '../../support/first-lines';
-import { installTestClock } from '../../support/test-clock.mjs';
+import { installTestClock } from '../../support/test-clock.ts';
 import { until } from '../../support/wait';
 
 /**

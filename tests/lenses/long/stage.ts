@@ -11,7 +11,7 @@ import { linesOf, recordTree, type Health } from '../../support/lens-trees/recor
 import { plantedTree } from '../../support/planted-tree';
 import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
-import { classPathOf } from './archives.mjs';
+import { classPathOf } from './archives.ts';
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { fingerprintOf } from '@/lib/launch/build-fingerprint.mjs';
+import { fingerprintOf } from '@/lib/launch/build-fingerprint';
 import { removeDir, tempDir } from '../../support/temp';
 
 let root: string;

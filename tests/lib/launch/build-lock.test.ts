@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { alone } from '@/lib/launch/build-lock.mjs';
+import { alone } from '@/lib/launch/build-lock';
 import { removeDir, tempDir } from '../../support/temp';
 
 let folder: string;

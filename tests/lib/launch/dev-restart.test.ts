@@ -4,7 +4,7 @@ import { build } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
 import { runAndRestart } from '@/lib/launch/dev-restart';
 import { changedSources, needsRestart, sourceVersions } from '@/lib/launch/dev-sources';
-import { projectFiles, root } from '../../support/project-files.mjs';
+import { projectFiles, root } from '../../support/project-files.ts';
 import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 

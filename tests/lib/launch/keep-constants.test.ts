@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { keepConstants } from '@/lib/launch/keep-constants.mjs';
+import { keepConstants } from '@/lib/launch/keep-constants';
 
 test('a value that is never assigned again becomes a constant, at the same column', async () => {
   const shadow = 'function other(size) {\n  var inner = size = 2;\n}';

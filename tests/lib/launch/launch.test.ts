@@ -28,12 +28,16 @@ describe('the version of Node', () => {
     expect(fault).not.toContain('\n');
   });
 
-  test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs', 'tests/run-alone.mjs'])(
-    '%s exits with the message on an old version',
-    (file) => {
+  test.each(['start', 'build', 'preprepare', 'prepack', 'test', 'test:all', 'test:alone', 'check'])(
+    'the script %s exits with the message on an old version',
+    (name) => {
+      const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+        scripts: Record<string, string>;
+      };
+      const args = ['--no-strip-types', ...scripts[name]!.split(' ').slice(1)];
       const older = { ...process.versions, node: '18.20.4' };
       const asOlder = `Object.defineProperty(process, 'versions', { value: ${JSON.stringify(older)} })`;
-      const child = spawnSync(process.execPath, [`--import=data:text/javascript,${asOlder}`, file]);
+      const child = spawnSync(process.execPath, [`--import=data:text/javascript,${asOlder}`, ...args]);
       expect(child.stderr.toString()).toBe(`${nodeFault('18.20.4')!}\n`);
       expect(child.stdout.toString()).toBe('');
       expect(child.status).toBe(1);

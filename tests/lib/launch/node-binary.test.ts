@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { describeNode } from '@/lib/launch/portable/node-binary.mjs';
+import { describeNode } from '@/lib/launch/portable/node-binary';
 
 /** tests/portable packs real binaries for Windows and Linux. These are the headers of the others. */
 

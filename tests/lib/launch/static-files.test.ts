@@ -3,8 +3,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { compressStaticFiles } from '@/lib/launch/build-static.mjs';
-import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
+import { compressStaticFiles } from '@/lib/launch/build-static';
+import { builtBasePath } from '@/lib/launch/built-base-path';
 import { StaticFiles } from '@/lib/launch/static-files';
 import { removeDir, tempDir } from '../../support/temp';
 

@@ -4,10 +4,10 @@ import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { parseBasePath } from '@/lib/config/base-path';
 import { remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
-import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
+import { builtBasePath } from '@/lib/launch/built-base-path';
 import { applyForwardedHeaders, trustedAddresses, withoutPrefix } from '@/lib/launch/forwarded';
 import { encodingOf, rewriteResponse } from '@/lib/launch/rewrite';
-import { withPrefix } from '@/lib/launch/with-prefix.mjs';
+import { withPrefix } from '@/lib/launch/with-prefix';
 
 describe('a sub-path', () => {
   test('is parsed with or without a trailing slash', () => {

@@ -4,7 +4,7 @@ import { onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { startServices } from '../../support/console-host';
 import { resetServices } from '../../support/singletons';
-import { installTestClock } from '../../support/test-clock.mjs';
+import { installTestClock } from '../../support/test-clock.ts';
 
 test('a reset stops services that a file has left running, and drops their state and clock', async ({
   onTestFinished,

@@ -6,7 +6,7 @@ import { parseOptions } from '@/lib/launch/options';
 import { helpText } from '@/server/tools/cli/shell';
 import { zkDataCommands } from '@/server/tools/data/commands';
 import type { Schema } from '../../docs/settings-schema';
-import { root } from '../../support/project-files.mjs';
+import { root } from '../../support/project-files.ts';
 import { sources } from '../../support/sources';
 
 /** Describes each command line as a schema, with a property for each flag and argument. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig } from '@/lib/config/resolve';
 import { tlsKeys } from '@/server/config/tls-keys';
-import { root } from '../../support/project-files.mjs';
+import { root } from '../../support/project-files.ts';
 
 /** The settings and defaults that no schema has. */
 

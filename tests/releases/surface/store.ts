@@ -3,7 +3,7 @@ import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import manifest from '@/package.json';
-import { root } from '../../support/project-files.mjs';
+import { root } from '../../support/project-files.ts';
 import { storedReasons } from '../reasons';
 import { surfaceBreaks, type Surface } from './surface';
 

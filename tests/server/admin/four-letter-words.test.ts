@@ -5,7 +5,7 @@ import { javaDate, javaDouble } from '@/lib/base/java-text';
 import type { ServerView } from '@/server/admin/server-view';
 import { versionText, zoodeckVersion } from '@/server/admin/version';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
-import { releases } from '../../support/releases.mjs';
+import { releases } from '../../support/releases.ts';
 import { expectLinear } from '../../support/work';
 import { sampleView } from './view';
 

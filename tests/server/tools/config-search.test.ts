@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { beginSearch, resumeSearch, type Caller, type Pause } from '@/server/tools/launch/config-search';
 import { nodeCommand } from '@/server/tools/launch/node-command';
 import { runToEnd } from '../../support/child';
-import { root } from '../../support/project-files.mjs';
+import { root } from '../../support/project-files.ts';
 import { removeDir, tempDir } from '../../support/temp';
 
 let home: string;

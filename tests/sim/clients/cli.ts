@@ -16,7 +16,7 @@ const options = new Command('sim:clients')
   ] as const)
   .addOption(new Option('--story <name>', 'one story for all seeds').choices(storyNames))
   .option('--first', 'stop after the first failure', false)
-  .addHelpText('after', '  --bug <name>         a bug to put in, to see that it is found (bugs.mjs)')
+  .addHelpText('after', '  --bug <name>         a bug to put in, to see that it is found (bugs.ts)')
   .parse()
   .opts<{ seeds: readonly [number, number]; first: boolean; story?: string }>();
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testMatrix } from '../../support/extended';
 import { simulateClients } from '../simulate';
-import { bugs } from './bugs.mjs';
+import { bugs } from './bugs.ts';
 import { longTest } from '../../support/wait';
 
 /**

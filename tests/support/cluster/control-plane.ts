@@ -7,7 +7,7 @@ import { expect, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { type Child, startChild } from '../child';
 import { freePorts } from '../ports';
-import { cacheFolder } from '../releases.mjs';
+import { cacheFolder } from '../releases.ts';
 
 /** The real etcd, API server and StatefulSet controller, on loopback. `home/kubeconfig` leads Helm to them. */
 export class ControlPlane {

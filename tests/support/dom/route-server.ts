@@ -7,7 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { clock } from '@/lib/config/clock';
 import { encodingHeader } from '@/lib/config/host';
 import type { RouteHandler } from '@/lib/services/http';
-import { root } from '../project-files.mjs';
+import { root } from '../project-files.ts';
 
 /** Serves the routes of `app/api` from this process, without a build. */
 

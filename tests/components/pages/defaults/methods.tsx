@@ -16,7 +16,7 @@ import { startChild } from '../../../support/child';
 import { compare, tree } from '../../../support/comparisons';
 import type { PageScene } from '../../../support/dom/page-scene';
 import { plan, run, upload } from '../../../support/import-jobs';
-import { root } from '../../../support/project-files.mjs';
+import { root } from '../../../support/project-files.ts';
 import { until } from '../../../support/wait';
 import type { Pair, Refusal } from './oracle';
 import { loginOf } from './trees';

@@ -8,7 +8,7 @@ import type { Call, Step } from '../../../support/lens-trees/dubbo-calls';
 import { linesOf } from '../../../support/lens-trees/recorded';
 import { plantedTree } from '../../../support/planted-tree';
 import { until } from '../../../support/wait';
-import { classPathOf } from '../archives.mjs';
+import { classPathOf } from '../archives.ts';
 import { printed, properties, Stage } from '../stage';
 import {
   archiveOf,

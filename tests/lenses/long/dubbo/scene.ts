@@ -1,7 +1,7 @@
 import type { Cause, Step } from '../../../support/lens-trees/dubbo-calls';
 import type { Settings } from '../stage';
 
-/** The name of each release in archives.mjs. */
+/** The name of each release in archives.ts. */
 export const archiveOf = {
   '2.7.7': 'dubbo-2.7.7',
   '2.7.23': 'dubbo-2.7',

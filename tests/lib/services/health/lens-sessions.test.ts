@@ -8,7 +8,7 @@ import { connectTo } from '../../../support/connect';
 import { cluster } from '../../../support/console-host';
 import { serviceScene } from '../../../support/service-scene';
 import { startTcpProxy } from '../../../support/tcp-proxy';
-import { installTestClock } from '../../../support/test-clock.mjs';
+import { installTestClock } from '../../../support/test-clock.ts';
 
 const clock = installTestClock();
 const scene = serviceScene('lens-sessions', (port) => [cluster('main', [port])]);

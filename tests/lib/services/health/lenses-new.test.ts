@@ -10,7 +10,7 @@ import { startInProcess, type InProcessServer } from '../../../support/in-proces
 import { instanceOf } from '../../../support/lens-trees/generated/services';
 import { plant } from '../../../support/plant';
 import { removeDir, tempDir } from '../../../support/temp';
-import { installTestClock } from '../../../support/test-clock.mjs';
+import { installTestClock } from '../../../support/test-clock.ts';
 
 const clock = installTestClock();
 let dir: string;

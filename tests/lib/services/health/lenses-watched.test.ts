@@ -11,7 +11,7 @@ import { asUser, loginWith } from '../../../support/people';
 import { plant } from '../../../support/plant';
 import { askRoute, routes } from '../../../support/routes';
 import { serviceScenePerTest } from '../../../support/service-scene';
-import { installTestClock } from '../../../support/test-clock.mjs';
+import { installTestClock } from '../../../support/test-clock.ts';
 import { longTest } from '../../../support/wait';
 
 // A registry that is too large to read in each round, on a real server.

@@ -13,7 +13,7 @@ import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { replaceConsole } from '../../../../support/replacement';
 import { serviceScenePerTest } from '../../../../support/service-scene';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 import { nextSecond, until } from '../../../../support/wait';
 import { startWebhook } from '../../../../support/webhook';
 

@@ -21,7 +21,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { exported, upload } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 import { until } from '../../../../support/wait';
 
 /**

@@ -12,7 +12,7 @@ import { treeTools } from '@/lib/services/entry/assistants/tree-tools';
 import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScenePerTest } from '../../../../support/service-scene';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 import { until } from '../../../../support/wait';
 
 let clock: ReturnType<typeof installTestClock>;

@@ -6,7 +6,7 @@ import { sendWatchMessages } from '@/lib/services/health/alerts/watch-messages';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { Random } from '../../../../sim/random';
 import { watchesOf } from '../../../../support/saved-watches';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 import { until } from '../../../../support/wait';
 import { crawlReads, crawlTools, crawlWrites, operationsOf } from './planted/crawl';
 import { Moves } from './planted/moves';

@@ -13,7 +13,7 @@ import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { callRoute, cluster, startServices } from '../../../../support/console-host';
 import { startFakeMember } from '../../../../support/fake-member';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 
 // A real member would have to write gigabytes. tests/interop/folder-sizes.test.ts reads real ones.
 const clock = installTestClock();

@@ -10,7 +10,7 @@ import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { sampledAt, startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { cluster, startServices } from '../../../../support/console-host';
 import { startFakeMember } from '../../../../support/fake-member';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 
 const clock = installTestClock();
 const mntr = readFileSync(

@@ -28,7 +28,7 @@ import { asUser, loginWith } from '../../../../support/people';
 import { freePorts } from '../../../../support/ports';
 import { replaceConsole } from '../../../../support/replacement';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 import { startWebhook, webhookSecret, type Webhook } from '../../../../support/webhook';
 
 const access = {

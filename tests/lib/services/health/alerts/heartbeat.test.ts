@@ -16,7 +16,7 @@ import { startHeartbeat } from '@/lib/services/health/alerts/heartbeat';
 import { callRoute, cluster, startServices } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { freePorts } from '../../../../support/ports';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 
 const secret = 'hunter2';
 const access = loginWith([

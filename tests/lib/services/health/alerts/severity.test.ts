@@ -11,7 +11,7 @@ import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 import { startWebhook, type Webhook } from '../../../../support/webhook';
 
 /** The alerts about a missing member, from the members' replies to the webhook and to Slack. */

@@ -17,7 +17,7 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../../../.
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { asUser, loginWith, rulesWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 import { startWebhook, type ReceivedAlert, type Webhook } from '../../../../support/webhook';
 
 const roles = [

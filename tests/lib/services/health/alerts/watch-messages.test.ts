@@ -12,7 +12,7 @@ import { plant } from '../../../../support/plant';
 import { replaceConsole } from '../../../../support/replacement';
 import { watchesOf } from '../../../../support/saved-watches';
 import { serviceScenePerTest } from '../../../../support/service-scene';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 import { startWebhook, type Webhook } from '../../../../support/webhook';
 
 const reader = { name: 'readers', who: ['user:rita', 'user:admin'], can: ['read'] };

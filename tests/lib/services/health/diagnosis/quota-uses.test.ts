@@ -11,7 +11,7 @@ import {
 import { cluster } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 
 const clock = installTestClock();
 const scene = serviceScene('quota-uses', (port) =>

@@ -5,7 +5,7 @@ import { readingEveryMs } from '@/lib/base/readings';
 import { readReaders } from '@/lib/services/history/recorder/readers';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 
 // A real member cannot reject a four-letter word only temporarily. tests/interop/console-recorder.test.ts uses real
 // members.

@@ -8,7 +8,7 @@ import { callRoute, cluster, invalid } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { watchesOf } from '../../../../support/saved-watches';
 import { serviceScenePerTest } from '../../../../support/service-scene';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock } from '../../../../support/test-clock.ts';
 import { longTest } from '../../../../support/wait';
 
 const scene = serviceScenePerTest('change-stream', (port) => [cluster('main', [port])]);

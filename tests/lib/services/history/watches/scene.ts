@@ -14,7 +14,7 @@ import { plant } from '../../../../support/plant';
 import { watchesOf } from '../../../../support/saved-watches';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
-import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.ts';
 
 export let dir: string;
 export let server: InProcessServer;

@@ -13,11 +13,11 @@ import { until } from '../../../../../support/wait';
 import { type Answer, decisiveLines, type Recording, type SceneName, type Word, words } from './recording';
 
 /**
- * `node record.mjs 'apache 3.9'` runs each scene on three voters and an observer, and writes their responses to
+ * `node run-record.ts 'apache 3.9'` runs each scene on three voters and an observer, and writes their responses to
  * recordings/. It needs root for network namespaces and a small disk. Member 3 leads, and member 1 has the fault.
  * `SCENES=paused,cutOff` records only these scenes again.
  *
- * To renew all recordings, pass both releases: `node record.mjs 'apache 3.8.0' 'apache 3.9'`.
+ * To renew all recordings, pass both releases: `node run-record.ts 'apache 3.8.0' 'apache 3.9'`.
  */
 
 const tickMs = 500;

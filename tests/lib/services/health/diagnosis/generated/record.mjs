@@ -1,4 +1,0 @@
-// Records the answers of real members: see record.ts.
-import { runBundled } from '../../../../../support/run-bundled.mjs';
-
-await runBundled('tests/lib/services/health/diagnosis/generated/record.ts');

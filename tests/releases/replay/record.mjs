@@ -1,4 +1,0 @@
-// `npm run replay:record -- COMMIT`: stores a release's answers to the users' scripts (docs/develop/testing.md).
-import { runBundled } from '../../support/run-bundled.mjs';
-
-await runBundled('tests/releases/replay/record.ts');

@@ -1,4 +1,0 @@
-// `node tests/releases/write.mjs RELEASE [BUILT_CHECKOUT]`: stores the data folder of a release as a fixture (docs/develop/testing.md).
-import { runBundled } from '../support/run-bundled.mjs';
-
-await runBundled('tests/releases/write.ts');

@@ -1,6 +1,0 @@
-// `npm run stage`: see cli.ts for its options and actions.
-import { runBundled } from '../support/run-bundled.mjs';
-
-await runBundled('tests/stage/cli.ts');
-// Ctrl-C reaches the stage too. This process waits until the stage has cleaned up.
-process.on('SIGINT', () => undefined);

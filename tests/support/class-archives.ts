@@ -1,0 +1,3 @@
+import { runBundled } from './run-bundled.ts';
+
+await runBundled('tests/support/class-archives-main.ts');

@@ -1,0 +1,15 @@
+// `npm start` with a build that lasts until SIGUSR2. The console that it then serves is the one that is already built.
+import * as build from '../../lib/launch/build.ts';
+
+function buildConsole(stop) {
+  return new Promise((resolve, reject) => {
+    stop.addEventListener('abort', () => reject(new Error('Stopped while building.')));
+    process.once('SIGUSR2', () =>
+      process.env.BUILD_FAILS ? reject(new Error('The build failed.')) : resolve(),
+    );
+    console.log('The build is held.');
+  });
+}
+
+const { main } = await import(build.launcherUrl);
+await main(process.argv.slice(2), { ...build, isConsoleBuilt: () => false, buildConsole });
