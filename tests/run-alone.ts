@@ -1,8 +1,7 @@
 // `npm run test:alone`: runs each unit test without the other tests of its file, as `vitest -t` does (docs/develop/testing.md).
 import { createVitest } from 'vitest/node';
 import { readCommandLine, refuse } from './runner/command-line.ts';
-
-/** @import { TestCase } from 'vitest/node' */
+import type { TestCase } from 'vitest/node';
 
 const { filters } = readCommandLine(`Usage: npm run test:alone -- [PART OF A PATH...]
 
@@ -19,11 +18,7 @@ if (testModules.length === 0) refuse(`No unit test matches ${filters.join(' ')}.
 
 let passed = 0;
 let failed = 0;
-/**
- * @param {string} name
- * @param {readonly { message: string }[]} errors
- */
-function fail(name, errors) {
+function fail(name: string, errors: readonly { message: string }[]) {
   failed += 1;
   console.log(`Failed: ${name}\n    ${errors.map(({ message }) => message.split('\n')[0]).join('\n    ')}`);
 }
@@ -46,7 +41,7 @@ for (let round = 0; files.some(({ ids }) => round < ids.length); round += 1) {
     chosen.map(({ module, id }) => module.project.createSpecification(module.moduleId, { testIds: [id] })),
   );
   for (const { module, id } of chosen) {
-    const test = /** @type {TestCase} */ (vitest.state.getReportedEntityById(id));
+    const test = vitest.state.getReportedEntityById(id) as TestCase;
     const { state, errors = [] } = test.result();
     if (state === 'passed' && test.module.ok()) passed += 1;
     else fail(`${module.relativeModuleId} > ${test.fullName}`, [...errors, ...test.module.errors()]);

@@ -5,8 +5,7 @@ import { Report } from './runner/report.ts';
 import { checks, currentShare, select, shareCount, subjects } from './runner/selection.ts';
 import { runCommands, runFiles } from './runner/steps.ts';
 import { suiteNamed, suites } from './suites.ts';
-
-/** @import { Selection, TestFile } from './runner/selection.ts' */
+import type { Selection, TestFile } from './runner/selection.ts';
 
 const suiteLines = Object.entries(suites).map(
   ([name, { about, share }]) => `    ${name.padEnd(13)}${(share ? `share-${share}` : '').padEnd(9)}${about}`,
@@ -41,37 +40,25 @@ function choose() {
   }
 }
 
-/**
- * The suite for whose sake a file runs.
- * @param {TestFile} testFile
- */
-const suiteFor = ({ suite, tags }) => (tags === 'extended' ? 'extended' : suite);
-/** @param {Selection} chosen */
-const suitesUsedBy = (chosen) => [
+/** The suite for whose sake a file runs. */
+const suiteFor = ({ suite, tags }: TestFile) => (tags === 'extended' ? 'extended' : suite);
+const suitesUsedBy = (chosen: Selection) => [
   ...new Set([...chosen.suites, ...chosen.files.flatMap((one) => suiteFor(one) ?? [])]),
 ];
-/** @param {string | undefined} suite */
-const isSystem = (suite) => suite !== undefined && !suiteNamed(suite).isNodeOnly;
+const isSystem = (suite: string | undefined) => suite !== undefined && !suiteNamed(suite).isNodeOnly;
 
-/**
- * What the end of a run says about the tests that did not run.
- * @type {string[]}
- */
-const notes = [];
+/** What the end of a run says about the tests that did not run. */
+const notes: string[] = [];
 
-/** @param {Selection} chosen */
-function noteOtherShares(chosen) {
+function noteOtherShares(chosen: Selection) {
   if (filters.includes('share')) notes.push(`This checkout has ${currentShare()}.`);
   const others = subjects.filter((name) => !chosen.suites.includes(name));
   if (others.length > 0 && filters.some((filter) => /^share(-\d+)?$/.test(filter)))
     notes.push(`Left out, because they are in other shares: ${others.join(', ')}.`);
 }
 
-/**
- * Leaves out the suites that cannot run here. Ends the process if one of them must run, or if nothing is left.
- * @param {Selection} chosen
- */
-function available(chosen) {
+/** Leaves out the suites that cannot run here. Ends the process if one of them must run, or if nothing is left. */
+function available(chosen: Selection) {
   const unmet = suitesUsedBy(chosen).filter((name) => missingFor(name).length > 0);
   for (const name of unmet) console.log(`For ${name}, this machine lacks: ${missingFor(name).join(', ')}.`);
   // Most checkouts have no sample files beside them.
@@ -98,18 +85,13 @@ function available(chosen) {
   return rest;
 }
 
-/** @param {Selection} chosen */
-function list(chosen) {
+function list(chosen: Selection) {
   for (const name of chosen.checks) console.log(name);
   for (const one of chosen.files) console.log(`${one.file}: ${suiteFor(one)}`);
   for (const note of notes) console.log(note);
 }
 
-/**
- * @param {Selection} wanted
- * @param {Report} report
- */
-async function run(wanted, report) {
+async function run(wanted: Selection, report: Report) {
   const needsBuild =
     suitesUsedBy(wanted).some(isSystem) || wanted.files.some(({ file }) => file.startsWith('tests/api/'));
   const [, isBuilt] = await Promise.all([

@@ -2,19 +2,19 @@
 //
 // `files` maps a folder of `tests` to the names of its files, without `.test.ts`. A name that ends in `*` is a prefix. If several
 // names match a file, the longest wins. `needs` has keys of tests/runner/needs.ts; every system test may also use its `basics`.
+import type { needs } from './runner/needs.ts';
 import { slowFiles } from './slow-files.ts';
 
-/**
- * @typedef {object} Suite
- * @property {string} about
- * @property {Record<string, string>} [files]
- * @property {boolean} [isNodeOnly]
- * @property {(keyof typeof import('./runner/needs.ts').needs)[]} [needs]
- * @property {number} [share] only a subject has one
- */
+export interface Suite {
+  about: string;
+  files?: Record<string, string>;
+  isNodeOnly?: boolean;
+  needs?: (keyof typeof needs)[];
+  /** Only a subject has one. */
+  share?: number;
+}
 
-/** @type {Record<string, Suite>} */
-export const suites = {
+export const suites: Record<string, Suite> = {
   fast: {
     about: 'The cheap tests that need only Node',
     isNodeOnly: true,
@@ -292,8 +292,7 @@ export const suites = {
   },
 };
 
-/** @param {string} name */
-export function suiteNamed(name) {
+export function suiteNamed(name: string) {
   const suite = suites[name];
   if (suite === undefined) throw new RangeError(`The suite ${name} is not in tests/suites.ts.`);
   return suite;

@@ -2,17 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-
-/** @import { BuildCommit } from '@/lib/config/host' */
+import type { BuildCommit } from '@/lib/config/host';
 
 const commitId = '([0-9a-f]{40}|[0-9a-f]{64})';
 
-/**
- * Returns the commit of a git work tree. Changed and untracked files mark it as modified.
- * @param {string} root
- * @returns {BuildCommit | null}
- */
-export function workTreeCommit(root, env = process.env) {
+/** Returns the commit of a git work tree. Changed and untracked files mark it as modified. */
+export function workTreeCommit(root: string, env = process.env): BuildCommit | null {
   // For unpacked sources inside another repository, git would report the commit of that repository.
   if (!existsSync(path.join(root, '.git'))) return null;
   const args = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '--no-ahead-behind'];
@@ -35,10 +30,8 @@ export function workTreeCommit(root, env = process.env) {
 /**
  * Returns the commit of the git URL that npm is preparing, from npm's list of such URLs. Its folder cannot answer: npm
  * downloads from some hosts without git, and may rewrite the lock file before the build.
- * @param {string} urls
- * @returns {BuildCommit | null}
  */
-export function gitUrlCommit(urls) {
+export function gitUrlCommit(urls: string): BuildCommit | null {
   const id = new RegExp(`#${commitId}$`).exec(urls)?.[1];
   return id === undefined ? null : { id, isModified: false };
 }

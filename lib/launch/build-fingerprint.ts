@@ -6,29 +6,20 @@ import path from 'node:path';
 /** Some file systems round times to two seconds, so a file this new can change again and keep its stats. */
 const settledAfterMs = 3_000;
 
-/** @param {string} folder */
-export function filesBelow(folder) {
+export function filesBelow(folder: string) {
   if (!existsSync(folder)) return [];
   const entries = readdirSync(folder, { withFileTypes: true, recursive: true });
   return entries.filter((entry) => entry.isFile()).map((entry) => entry.parentPath + path.sep + entry.name);
 }
 
-/**
- * @param {string} root
- * @param {string} source
- */
-function filesOf(root, source) {
+function filesOf(root: string, source: string) {
   const full = path.join(root, source);
   if (!/\.[a-z]+$/.test(source)) return filesBelow(full).sort();
   return existsSync(full) ? [full] : [];
 }
 
-/**
- * Returns a hash of the files' stats, or null if one is too new.
- * @param {readonly string[]} files
- * @param {number} now
- */
-function statsHash(files, now) {
+/** Returns a hash of the files' stats, or null if one is too new. */
+function statsHash(files: readonly string[], now: number) {
   const lines = [];
   for (const file of files) {
     const { ino, size, mtimeMs, ctimeMs } = statSync(file);
@@ -40,11 +31,9 @@ function statsHash(files, now) {
 
 /**
  * Hashes the sources' names and contents. Omits the Node version, because a build runs on all supported ones.
- * @param {string} root
- * @param {readonly string[]} sources
- * @param {string} cacheFile keeps the last result, with the stats for which it holds
+ * @param cacheFile keeps the last result, with the stats for which it holds
  */
-export function fingerprintOf(root, sources, cacheFile, now = Date.now()) {
+export function fingerprintOf(root: string, sources: readonly string[], cacheFile: string, now = Date.now()) {
   const files = sources.flatMap((source) => filesOf(root, source));
   const stats = statsHash(files, now);
   const cached = existsSync(cacheFile) ? /^(\w+) (\w{64})$/.exec(readFileSync(cacheFile, 'utf8')) : null;

@@ -2,8 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** @param {string} file */
-function readOrEmpty(file) {
+function readOrEmpty(file: string) {
   try {
     return readFileSync(file, 'utf8');
   } catch {
@@ -14,30 +13,23 @@ function readOrEmpty(file) {
 /**
  * Identifies a process by its pid and, on Linux, its start time. A pid alone is ambiguous, because a container that was
  * killed during a build reuses the same pids.
- * @param {number} pid
  */
-function identityOf(pid) {
+function identityOf(pid: number) {
   const stat = readOrEmpty(`/proc/${pid}/stat`);
   // The program's name is in parentheses and may contain spaces.
   return `${pid} ${stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? ''}`;
 }
 
-/** @param {number} pid */
-function isAlive(pid) {
+function isAlive(pid: number) {
   try {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM';
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
 
-/**
- * @template Result
- * @param {string} folder
- * @param {() => Promise<Result>} work
- */
-export async function alone(folder, work) {
+export async function alone<Result>(folder: string, work: () => Promise<Result>) {
   mkdirSync(folder, { recursive: true });
   const lock = path.join(folder, 'build.lock');
   let isAnnounced = false;
@@ -46,7 +38,7 @@ export async function alone(folder, work) {
       writeFileSync(lock, identityOf(process.pid), { flag: 'wx' });
       break;
     } catch (error) {
-      if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error;
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
     const holder = readOrEmpty(lock);
     const pid = parseInt(holder, 10);

@@ -9,14 +9,13 @@ import { bytesWithPrefix } from './with-prefix.ts';
 /** As for the files that rewrite.ts compresses once. */
 const params = { [constants.BROTLI_PARAM_QUALITY]: 10 };
 
-/** @param {string} file */
-export const isScriptOrStyle = (file) => /\.(js|css)$/.test(file);
+export const isScriptOrStyle = (file: string) => /\.(js|css)$/.test(file);
 
 /**
  * Writes each file of `static` to `compressed`, as a browser gets it without a base path.
- * @param {string} build the folder `.next`
+ * @param build the folder `.next`
  */
-export async function compressStaticFiles(build) {
+export async function compressStaticFiles(build: string) {
   const folder = path.join(build, 'static');
   const waiting = filesBelow(folder).filter(isScriptOrStyle);
   const work = async () => {

@@ -10,8 +10,7 @@ import { filesBelow, fingerprintOf } from './build-fingerprint.ts';
 import { takeConsoleInputs } from './build-inputs.ts';
 import { alone } from './build-lock.ts';
 import { keepConstants } from './keep-constants.ts';
-
-/** @import { BuildFailure, BuildOptions, Metafile } from 'esbuild' */
+import type { BuildFailure, BuildOptions, Metafile } from 'esbuild';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The folder that Next runs in. In a checkout, this is the project root. */
@@ -58,9 +57,8 @@ const lateBundles = {
 /**
  * Bundles include their dependencies, so an installed Zoodeck needs only libsql, which has native code. The banner
  * defines `require` for CommonJS packages.
- * @type {BuildOptions}
  */
-const bundling = {
+const bundling: BuildOptions = {
   bundle: true,
   platform: 'node',
   format: 'esm',
@@ -106,29 +104,18 @@ const consoleOutputs = [
 
 /** An expected failure, whose message is complete advice. */
 class BuildError extends Error {
-  /** @override */
-  name = 'BuildError';
+  override name = 'BuildError';
 }
 
-/**
- * @param {string} name
- * @param {readonly string[]} sources
- */
-function fingerprint(name, sources) {
+function fingerprint(name: string, sources: readonly string[]) {
   return fingerprintOf(root, sources, stampFile(`${name}.stats`));
 }
 
-/** @param {string} name */
-function stampFile(name) {
+function stampFile(name: string) {
   return path.join(dist, `${name}.fingerprint`);
 }
 
-/**
- * @param {string} name
- * @param {string} print
- * @param {readonly string[]} outputs
- */
-function isFresh(name, print, outputs) {
+function isFresh(name: string, print: string, outputs: readonly string[]) {
   return (
     outputs.every((output) => existsSync(output)) &&
     existsSync(stampFile(name)) &&
@@ -136,31 +123,23 @@ function isFresh(name, print, outputs) {
   );
 }
 
-/**
- * Called before building, so that an interrupted build is not mistaken for a complete one.
- * @param {string} name
- */
-function unstamp(name) {
+/** Called before building, so that an interrupted build is not mistaken for a complete one. */
+function unstamp(name: string) {
   rmSync(stampFile(name), { force: true });
 }
 
-/**
- * @param {string} name
- * @param {string} print
- */
-function stamp(name, print) {
+function stamp(name: string, print: string) {
   mkdirSync(dist, { recursive: true });
   writeFileSync(stampFile(name), print);
 }
 
-/**
- * Runs `work` unless its outputs exist and its sources are unchanged.
- * @param {string} name
- * @param {readonly string[]} sources
- * @param {readonly string[]} outputs
- * @param {() => Promise<void>} work
- */
-export async function whenStale(name, sources, outputs, work) {
+/** Runs `work` unless its outputs exist and its sources are unchanged. */
+export async function whenStale(
+  name: string,
+  sources: readonly string[],
+  outputs: readonly string[],
+  work: () => Promise<void>,
+) {
   const print = fingerprint(name, sources);
   if (isFresh(name, print, outputs)) return;
   await alone(dist, async () => {
@@ -198,7 +177,7 @@ export async function buildBundles() {
       ]);
       const server = path.join(dist, 'server/main.js');
       writeFileSync(server, await keepConstants(readFileSync(server, 'utf8')));
-      const written = Object.assign({}, ...results);
+      const written = Object.fromEntries(results.flatMap((result) => Object.entries(result)));
       for (const file of filesBelow(path.join(dist, 'shared')))
         if (written[`dist/shared/${path.basename(file)}`] === undefined) rmSync(file);
       writeFileSync(bundleInputsFile, JSON.stringify(written));
@@ -206,12 +185,8 @@ export async function buildBundles() {
   );
 }
 
-/**
- * Bundles each source below dist/ under its key. Returns the files that have code in each output.
- * @param {Record<string, string>} sources
- * @param {BuildOptions} options
- */
-export async function bundle(sources, options = {}) {
+/** Bundles each source below dist/ under its key. Returns the files that have code in each output. */
+export async function bundle(sources: Record<string, string>, options: BuildOptions = {}) {
   const result = await build({
     absWorkingDir: root,
     entryPoints: Object.entries(sources).map(([out, source]) => ({ in: source, out })),
@@ -219,10 +194,10 @@ export async function bundle(sources, options = {}) {
     ...bundling,
     ...options,
     metafile: true,
-  }).catch((/** @type {BuildFailure} */ error) => error);
+  }).catch((error: BuildFailure) => error);
   if (!(result instanceof Error)) {
-    /** @param {Metafile['outputs'][string]['inputs']} inputs */
-    const used = (inputs) => Object.keys(inputs).filter((file) => inputs[file]?.bytesInOutput !== 0);
+    const used = (inputs: Metafile['outputs'][string]['inputs']) =>
+      Object.keys(inputs).filter((file) => inputs[file]?.bytesInOutput !== 0);
     const outputs = Object.entries(result.metafile.outputs);
     return Object.fromEntries(outputs.map(([file, { inputs }]) => [file, used(inputs)]));
   }
@@ -232,12 +207,8 @@ export async function bundle(sources, options = {}) {
   throw new BuildError(`The build failed.\n${lines.join('\n') || result.message}`);
 }
 
-/**
- * Shows the elapsed time: in place on a terminal, and otherwise as one line every ten seconds.
- * @param {string} label
- * @returns {(ending: string) => void}
- */
-function showProgress(label) {
+/** Shows the elapsed time: in place on a terminal, and otherwise as one line every ten seconds. */
+function showProgress(label: string): (ending: string) => void {
   const startedAt = Date.now();
   const seconds = () => Math.round((Date.now() - startedAt) / 1000);
   const onTerminal = process.stdout.isTTY === true;
@@ -256,22 +227,16 @@ export function isConsoleBuilt() {
   return isFresh('console', fingerprint('console', consoleSources), consoleOutputs);
 }
 
-/**
- * Builds the console with Next, when stale. `stop` aborts it.
- * @param {AbortSignal} [stop]
- */
-export async function buildConsole(stop) {
+/** Builds the console with Next, when stale. `stop` aborts it. */
+export async function buildConsole(stop?: AbortSignal) {
   await whenStale('console', consoleSources, consoleOutputs, async () => {
     await buildWithNext(stop);
     await finishConsole();
   });
 }
 
-/**
- * Also lists the build's inputs, which takes too long for a start. A build without the list is stale if `isRequired`.
- * @param {{ isRequired: boolean }} options
- */
-export async function buildConsoleWithInputs({ isRequired }) {
+/** Also lists the build's inputs, which takes too long for a start. A build without the list is stale if `isRequired`. */
+export async function buildConsoleWithInputs({ isRequired }: { isRequired: boolean }) {
   const outputs = isRequired ? [...consoleOutputs, consoleInputsFile] : consoleOutputs;
   await whenStale('console', consoleSources, outputs, async () => {
     await buildWithNext(undefined, { ZOODECK_BUILD_SOURCE_MAPS: '1' });
@@ -286,11 +251,7 @@ async function finishConsole() {
   await compressStaticFiles(path.join(root, '.next'));
 }
 
-/**
- * @param {AbortSignal | undefined} stop
- * @param {Record<string, string>} env
- */
-async function buildWithNext(stop, env = {}) {
+async function buildWithNext(stop: AbortSignal | undefined, env: Record<string, string> = {}) {
   const done = showProgress('Building the console (first start, or after an update) …');
   const next = path.join(root, 'node_modules', 'next', 'dist', 'bin', 'next');
   const child = spawn(process.execPath, [next, 'build'], {
@@ -301,12 +262,12 @@ async function buildWithNext(stop, env = {}) {
   });
   let output = '';
   let warnings = '';
-  child.stdout.setEncoding('utf8').on('data', (text) => (output += text));
-  child.stderr.setEncoding('utf8').on('data', (text) => {
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
     output += text;
     warnings += text;
   });
-  const code = await new Promise((resolve) => {
+  const code = await new Promise<number>((resolve) => {
     child.once('error', () => resolve(-1));
     child.once('close', (exitCode) => resolve(exitCode ?? -1));
   });
@@ -321,9 +282,7 @@ if (import.meta.main) {
     await buildBundles();
     await buildConsoleWithInputs({ isRequired: process.argv.includes('--with-inputs') });
   } catch (error) {
-    process.stderr.write(
-      `${error instanceof BuildError ? error.message : /** @type {Error} */ (error).stack}\n`,
-    );
+    process.stderr.write(`${error instanceof BuildError ? error.message : (error as Error).stack}\n`);
     process.exitCode = 1;
   }
 }

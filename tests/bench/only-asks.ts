@@ -5,7 +5,7 @@ const everyMs = 10_000;
 const askedTogether = 3;
 const ports = process.argv.slice(2).map(Number);
 
-function ask(port, word) {
+function ask(port: number, word: string) {
   const socket = connect(port, '127.0.0.1', () => socket.write(word));
   socket.on('data', () => undefined);
   socket.once('end', () => socket.destroy());

@@ -7,20 +7,22 @@ const everyMs = 5;
 const reportedMs = 20;
 
 function times() {
-  const [ranNs, waitedNs] = readFileSync('/proc/thread-self/schedstat', 'latin1').split(' ').map(Number);
+  const [ranNs = 0, waitedNs = 0] = readFileSync('/proc/thread-self/schedstat', 'latin1')
+    .split(' ')
+    .map(Number);
   return { ms: performance.now() - waitedNs / 1e6, cpuMs: ranNs / 1e6 };
 }
 
 let before = times();
 // Child processes inherit the option, but block no request.
-if (isMainThread && process.argv[1].endsWith('start.mjs'))
+if (isMainThread && process.argv[1]!.endsWith('start.mjs'))
   setInterval(() => {
     const now = times();
     const stall = [
       performance.timeOrigin + performance.now(),
       now.ms - before.ms - everyMs,
       now.cpuMs - before.cpuMs,
-    ];
-    if (stall[1] >= reportedMs) appendFileSync(process.env.ZOODECK_STALLS_FILE, `${stall.join(' ')}\n`);
+    ] as const;
+    if (stall[1] >= reportedMs) appendFileSync(process.env.ZOODECK_STALLS_FILE!, `${stall.join(' ')}\n`);
     before = now;
   }, everyMs).unref();

@@ -9,7 +9,7 @@ import { isMainThread } from 'node:worker_threads';
 
 async function collect() {
   setFlagsFromString('--expose-gc');
-  const gc = runInNewContext('gc');
+  const gc = runInNewContext('gc') as () => void;
   // Native objects are released in a later turn, and what they held by the next collection.
   for (let round = 0; round < 3; round += 1) {
     gc();
@@ -17,15 +17,15 @@ async function collect() {
   }
 }
 
-async function report(address) {
+async function report(address: string | undefined) {
   if (address === '/collect') await collect();
   const { heapUsed, heapTotal, external, arrayBuffers } = process.memoryUsage();
   const handles = process.getActiveResourcesInfo().length;
-  const name = path.basename(path.dirname(process.argv[1]));
+  const name = path.basename(path.dirname(process.argv[1]!));
   return JSON.stringify({ name, heapUsed, heapTotal, external, arrayBuffers, handles });
 }
 
 if (isMainThread)
   createServer((request, response) => void report(request.url).then((text) => response.end(text)))
-    .listen(path.join(process.env.ZOODECK_PROBE_FOLDER, String(process.pid)))
+    .listen(path.join(process.env.ZOODECK_PROBE_FOLDER!, String(process.pid)))
     .unref();

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import { get } from 'node:http';
-import { createServer } from 'node:net';
+import { get, type IncomingMessage } from 'node:http';
+import { createServer, type AddressInfo } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -29,42 +29,45 @@ async function unpack() {
   }
 }
 
-async function freePorts(count) {
+async function freePorts(count: number) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => String(server.address().port));
+  const ports = servers.map((server) => String((server.address() as AddressInfo).port));
   await Promise.all(servers.map((server) => once(server.close(), 'close')));
   return ports;
 }
 
 /** The arguments for `spawn`. Node starts a batch file only through cmd.exe. */
-function commandOf(file, args) {
+function commandOf(file: string, args: string[]): [string, string[], { cwd: string; shell?: boolean }] {
   const program = path.join(home, 'zoodeck', file);
   if (!isWindows) return [program, args, { cwd: home }];
   return [`"${program}.cmd" ${args.join(' ')}`, [], { cwd: home, shell: true }];
 }
 
-async function run(name, ...args) {
+async function run(name: string, ...args: string[]) {
   const { stdout } = await promisify(execFile)(...commandOf(`server/bin/${name}`, args));
   return stdout;
 }
 
 /** `fetch` sets the interval of TCP keep-alive, which Wine 8 lacks. */
-async function pageAt(port, address) {
-  const [response] = await once(get(`http://127.0.0.1:${port}${address}`, { agent: false }), 'response');
+async function pageAt(port: string, address: string) {
+  const [response] = (await once(
+    get(`http://127.0.0.1:${port}${address}`, { agent: false }),
+    'response',
+  )) as [IncomingMessage];
   assert.equal(response.statusCode, 200);
   return text(response);
 }
 
-async function tryConsole(port, serverPort) {
+async function tryConsole(port: string, serverPort: string) {
   const options = ['--no-browser', '--single', '--data', 'data', '--port', port, '--server-port', serverPort];
   const zoodeck = spawn(...commandOf('zoodeck', options));
   const closed = once(zoodeck, 'close');
   let output = '';
-  await new Promise((resolve, reject) => {
+  await new Promise<void>((resolve, reject) => {
     for (const stream of [zoodeck.stdout, zoodeck.stderr])
-      stream.on('data', (bytes) => {
-        output += bytes;
+      stream.setEncoding('utf8').on('data', (part: string) => {
+        output += part;
         if (output.includes('Press Ctrl-C to stop.')) resolve();
       });
     zoodeck.once('close', () => reject(new Error(`The console did not start:\n${output}`)));
@@ -79,7 +82,7 @@ async function tryConsole(port, serverPort) {
   }
 }
 
-async function tryServer(port) {
+async function tryServer(port: string) {
   const settings = ['dataDir=server', `clientPort=${port}`, 'clientPortAddress=127.0.0.1'];
   fs.writeFileSync(path.join(home, 'one.cfg'), [...settings, 'admin.enableServer=false'].join(os.EOL));
   assert.match(await run('zkServer', 'start', 'one.cfg'), /STARTED/);
@@ -95,7 +98,7 @@ async function tryServer(port) {
 setTimeout(() => assert.fail(`The test did not end within ${hangMs / 1000} s.`), hangMs).unref();
 await unpack();
 const [consolePort, bundledPort, ownPort] = await freePorts(3);
-await tryConsole(consolePort, bundledPort);
-await tryServer(ownPort);
+await tryConsole(consolePort!, bundledPort!);
+await tryServer(ownPort!);
 fs.rmSync(home, { recursive: true, force: true, maxRetries: 10 });
 console.log('The portable build starts.');

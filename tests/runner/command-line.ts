@@ -3,22 +3,16 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { root } from '../support/project-files.ts';
 
-/**
- * @param {string} message
- * @returns {never}
- */
-export function refuse(message, code = 1) {
+export function refuse(message: string, code = 1): never {
   console.error(message);
   process.exit(code);
 }
 
-/**
- * Returns the flags that are set, and the filters.
- * @param {string} usage
- * @param {readonly string[]} flags
- * @returns {{ flags: Record<string, unknown>, filters: string[] }}
- */
-export function readCommandLine(usage, flags = []) {
+/** Returns the flags that are set, and the filters. */
+export function readCommandLine(
+  usage: string,
+  flags: readonly string[] = [],
+): { flags: Record<string, unknown>; filters: string[] } {
   const options = Object.fromEntries(flags.map((name) => [name, { type: 'boolean' }]));
   let parsed;
   try {
@@ -28,7 +22,7 @@ export function readCommandLine(usage, flags = []) {
     });
   } catch (error) {
     const vitest = "For Vitest's own options, run: npx vitest run FILE -t NAME";
-    refuse(`${/** @type {Error} */ (error).message.split('. ')[0]}. See --help. ${vitest}`, 2);
+    refuse(`${(error as Error).message.split('. ')[0]}. See --help. ${vitest}`, 2);
   }
   if (parsed.values.help) {
     console.log(usage);

@@ -8,24 +8,22 @@ import { hasNode, imageNode, nodeOfVersion } from '../support/node-versions.ts';
 import { cacheFolder, fetchReleases, hasReleases } from '../support/releases.ts';
 import { fetchWindowsPrograms, hasWindowsPrograms } from '../support/windows-programs.ts';
 import { execute } from './steps.ts';
+import type { Command } from './steps.ts';
 
-/** @import { Command } from './steps.ts' */
+export interface Need {
+  /** Maps a package to a file that shows that it is installed. */
+  debian?: Record<string, string>;
+  /** The same for conda-forge. Each package gets the folder above the file's `bin`. */
+  conda?: Record<string, string>;
+  download?: { name: string; isDone(): boolean; run(): Promise<unknown> };
+  /** Something that cannot be installed. */
+  condition?: { name: string; isMet(): boolean };
+}
 
-/**
- * @typedef {object} Need
- * @property {Record<string, string>} [debian] maps a package to a file that shows that it is installed
- * @property {Record<string, string>} [conda] the same for conda-forge. Each package gets the folder above the file's `bin`
- * @property {{ name: string, isDone(): boolean, run(): Promise<unknown> }} [download]
- * @property {{ name: string, isMet(): boolean }} [condition] something that cannot be installed
- */
-
-/** @param {string} name */
-const python = (name) => `/usr/lib/python3/dist-packages/${name}/__init__.py`;
-/** @param {string} file */
-const cached = (file) => path.join(cacheFolder, file);
+const python = (name: string) => `/usr/lib/python3/dist-packages/${name}/__init__.py`;
+const cached = (file: string) => path.join(cacheFolder, file);
 const isRoot = () => process.getuid?.() === 0;
 
-/** @satisfies {Record<string, Need>} */
 export const needs = {
   basics: {
     debian: {
@@ -136,24 +134,17 @@ export const needs = {
   },
   root: { condition: { name: 'root', isMet: isRoot } },
   samples: { condition: { name: `the sample files in ${fieldCases}`, isMet: () => existsSync(fieldCases) } },
-};
+} satisfies Record<string, Need>;
 
-/**
- * @param {string} suite
- * @returns {Need[]}
- */
-const needsFor = (suite) =>
+const needsFor = (suite: string): Need[] =>
   suiteNamed(suite).isNodeOnly
     ? []
     : [needs.basics, ...(suiteNamed(suite).needs ?? []).map((name) => needs[name])];
-/** @param {Record<string, string>} packages */
-const absent = (packages = {}) => Object.entries(packages).filter(([, file]) => !existsSync(file));
+const absent = (packages: Record<string, string> = {}) =>
+  Object.entries(packages).filter(([, file]) => !existsSync(file));
 
-/**
- * What this machine lacks for a suite, in words.
- * @param {string} suite
- */
-export const missingFor = (suite) =>
+/** What this machine lacks for a suite, in words. */
+export const missingFor = (suite: string) =>
   needsFor(suite).flatMap(({ debian, conda, download, condition }) => [
     ...absent(debian).map(([name]) => name),
     ...absent(conda).map(([name]) => `${name} (conda-forge)`),
@@ -161,29 +152,21 @@ export const missingFor = (suite) =>
     ...(condition?.isMet() === false ? [condition.name] : []),
   ]);
 
-/**
- * @param {readonly Need[]} wanted
- * @returns {Command[]}
- */
-function installCommands(wanted) {
+function installCommands(wanted: readonly Need[]): Command[] {
   const debian = wanted.flatMap((need) => absent(need.debian).map(([name]) => name));
-  /** @type {Command} */
-  const apt = ['apt-get', '-qq', '-o', 'Dpkg::Use-Pty=0'];
+  const apt: Command = ['apt-get', '-qq', '-o', 'Dpkg::Use-Pty=0'];
   const conda = wanted.flatMap((need) =>
     absent(need.conda).map(([name, file]) => {
       const folder = path.resolve(file, '../..');
-      return /** @type {Command} */ (['micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', name]);
+      return ['micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', name] as Command;
     }),
   );
   if (debian.length === 0) return conda;
   return [[...apt, 'update'], [...apt, 'install', '-y', '--no-install-recommends', ...debian], ...conda];
 }
 
-/**
- * Installs what these suites need, and prints each failure. Packages need root, and downloads do not.
- * @param {readonly string[]} names
- */
-export async function install(names) {
+/** Installs what these suites need, and prints each failure. Packages need root, and downloads do not. */
+export async function install(names: readonly string[]) {
   const wanted = [...new Set(names.flatMap(needsFor))];
   // RUNLEVEL 1: services that come with a package are not started.
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' };
@@ -195,6 +178,6 @@ export async function install(names) {
   for (const { download } of wanted) {
     if (download === undefined || download.isDone()) continue;
     console.log(`Downloading ${download.name}`);
-    await download.run().catch((error) => console.log(error.message));
+    await download.run().catch((error: Error) => console.log(error.message));
   }
 }

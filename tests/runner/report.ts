@@ -2,20 +2,16 @@
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../support/project-files.ts';
-
-/** @import { TestError } from 'vitest' */
-/** @import { Reporter, TestModule } from 'vitest/node' */
+import type { TestError } from 'vitest';
+import type { Reporter, TestModule } from 'vitest/node';
 
 const firstMax = 4;
 const lastMax = 6;
 const charsMax = 300;
 const slowestShown = 10;
 
-/**
- * The first lines of a text, and its last where it is long: a program that was run says there what went wrong.
- * @param {string} text
- */
-export function excerpt(text) {
+/** The first lines of a text, and its last where it is long: a program that was run says there what went wrong. */
+export function excerpt(text: string) {
   const lines = stripVTControlCharacters(text)
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -24,58 +20,36 @@ export function excerpt(text) {
   return [...lines.slice(0, firstMax), '…', ...lines.slice(-lastMax)];
 }
 
-/** @param {TestError} error */
-const summarize = ({ name, message }) => `${name}: ${message}`;
-/** @param {TestError} error */
-const detail = (error) =>
+const summarize = ({ name, message }: TestError) => `${name}: ${message}`;
+const detail = (error: TestError) =>
   `${(error.stack ?? error.message).replace(/\n +at .*node_modules\/@?vitest.*/g, '')}\n${error.diff ?? ''}`;
 
 export class Report {
+  readonly print: (text: string) => void;
   passed = 0;
-  /** @type {{ name: string, lines: string[] }[]} */
-  failures = [];
-  /** @type {{ name: string, ms: number }[]} */
-  #times = [];
+  failures: { name: string; lines: string[] }[] = [];
+  #times: { name: string; ms: number }[] = [];
 
-  /** @param {(text: string) => void} print */
-  constructor(print = console.log) {
+  constructor(print: (text: string) => void = console.log) {
     this.print = print;
   }
 
-  /**
-   * @param {string} name
-   * @param {boolean} isPassed
-   * @param {number} ms
-   */
-  printResult(name, isPassed, ms, progress = '') {
+  printResult(name: string, isPassed: boolean, ms: number, progress = '') {
     this.#times.push({ name, ms });
     this.print(`${isPassed ? 'ok    ' : 'FAILED'} ${progress}${name} (${(ms / 1000).toFixed(1)} s)`);
   }
 
-  /**
-   * @param {string} name
-   * @param {string} summary
-   */
-  fail(name, summary, details = summary) {
+  fail(name: string, summary: string, details = summary) {
     this.print(`\n${name}\n${details}`);
     this.failures.push({ name, lines: excerpt(summary) });
   }
 
-  /**
-   * @param {string} name
-   * @param {readonly TestError[]} errors
-   */
-  #failWith(name, errors) {
+  #failWith(name: string, errors: readonly TestError[]) {
     this.fail(name, errors.map(summarize).join('\n'), errors.map(detail).join('\n'));
   }
 
-  /**
-   * A skipped test counts as failed, unless the file's filter of tags left it out.
-   * @param {string} file
-   * @param {TestModule} module
-   * @param {string | undefined} tags
-   */
-  #count(file, module, tags) {
+  /** A skipped test counts as failed, unless the file's filter of tags left it out. */
+  #count(file: string, module: TestModule, tags: string | undefined) {
     for (const suite of [module, ...module.children.allSuites()])
       if (suite.errors().length > 0)
         this.#failWith(suite.type === 'module' ? file : `${file} > ${suite.fullName}`, suite.errors());
@@ -89,12 +63,8 @@ export class Report {
     }
   }
 
-  /**
-   * A reporter for Vitest. `tagFilters` has the path of each file of the run, with its filter of tags.
-   * @param {ReadonlyMap<string, string | undefined>} tagFilters
-   * @returns {Reporter}
-   */
-  reporter(tagFilters) {
+  /** A reporter for Vitest. `tagFilters` has the path of each file of the run, with its filter of tags. */
+  reporter(tagFilters: ReadonlyMap<string, string | undefined>): Reporter {
     const waiting = new Set(tagFilters.keys());
     return {
       onUserConsoleLog: ({ content }) => this.print(content.trimEnd()),
@@ -115,11 +85,8 @@ export class Report {
     };
   }
 
-  /**
-   * Prints the slowest files, each failure again, the notes, and `N passed, N failed` as the last line.
-   * @param {readonly string[]} notes
-   */
-  finish(notes) {
+  /** Prints the slowest files, each failure again, the notes, and `N passed, N failed` as the last line. */
+  finish(notes: readonly string[]) {
     const slowest = this.#times.toSorted((one, other) => other.ms - one.ms);
     if (slowest.length > slowestShown) {
       this.print('\nSlowest:');

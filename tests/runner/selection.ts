@@ -4,19 +4,20 @@ import path from 'node:path';
 import { suiteNamed, suites } from '../suites.ts';
 import { projectFiles, root } from '../support/project-files.ts';
 
-/**
- * @typedef {object} TestFile
- * @property {string} file relative to the root
- * @property {string | undefined} suite
- * @property {'extended' | '!extended'} [tags] Vitest's filter of tags. Without one, the whole file runs
- */
+export interface TestFile {
+  /** Relative to the root. */
+  file: string;
+  suite: string | undefined;
+  /** Vitest's filter of tags. Without one, the whole file runs. */
+  tags?: 'extended' | '!extended';
+}
 
-/**
- * @typedef {object} Selection
- * @property {string[]} checks
- * @property {string[]} suites those that were named, by themselves or by their share
- * @property {TestFile[]} files
- */
+export interface Selection {
+  checks: string[];
+  /** Those that were named, by themselves or by their share. */
+  suites: string[];
+  files: TestFile[];
+}
 
 export const checks = ['typecheck', 'lint', 'format', 'deadcode'];
 export const subjects = Object.keys(suites).filter((name) => suiteNamed(name).share !== undefined);
@@ -31,11 +32,8 @@ export const patterns = Object.entries(suites).flatMap(([suite, { files = {} }])
   ),
 );
 
-/**
- * The pattern that decides a test file's suite, if there is one.
- * @param {string} file
- */
-export function patternFor(file) {
+/** The pattern that decides a test file's suite, if there is one. */
+export function patternFor(file: string) {
   const name = /^(.*)\.test\.tsx?$/.exec(file)?.[1];
   if (name === undefined) return undefined;
   return (
@@ -46,26 +44,23 @@ export function patternFor(file) {
   );
 }
 
-/** @type {TestFile[]} */
-export const testFiles = projectFiles()
+export const testFiles: TestFile[] = projectFiles()
   .filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file))
   .map((file) => ({ file, suite: patternFor(file)?.suite }));
 
-/** @param {string} file */
-export const inNoSuite = (file) =>
+export const inNoSuite = (file: string) =>
   /^tests\/.*\.test\.tsx?$/.test(file)
     ? `${file} is in no suite. Add it to tests/suites.ts.`
     : `${file} is in no suite. A test must be below tests/, and end in .test.ts or .test.tsx.`;
 
-/** @param {string} file */
-export const hasExtendedTests = (file) =>
+export const hasExtendedTests = (file: string) =>
   /^import .*\/support\/extended';$/m.test(readFileSync(path.join(root, file), 'utf8'));
 
 /**
  * The share that a counter selects: 1 is the first, and after the last it begins again.
- * @param {string} counter the text of `.ci/share`
+ * @param counter the text of `.ci/share`
  */
-export function shareFor(counter) {
+export function shareFor(counter: string) {
   const text = counter.trim();
   if (!/^[1-9]\d{0,8}$/.test(text))
     throw new RangeError(
@@ -76,31 +71,23 @@ export function shareFor(counter) {
 
 export const currentShare = () => shareFor(readFileSync(path.join(root, '.ci/share'), 'utf8'));
 
-/**
- * The checks and suites that a filter names. A part of a path names none.
- * @param {string} filter
- */
-function expand(filter) {
+/** The checks and suites that a filter names. A part of a path names none. */
+function expand(filter: string) {
   if (filter === 'checks') return checks;
   if (checks.includes(filter) || Object.hasOwn(suites, filter)) return [filter];
   const share = filter === 'share' ? currentShare() : filter;
   return subjects.filter((name) => share === `share-${suiteNamed(name).share}`);
 }
 
-/** @param {string} filter */
-const needsMore = (filter, advice = '') =>
+const needsMore = (filter: string, advice = '') =>
   new RangeError(`"${filter}" needs more than Node. Run: npm run test:all -- ${filter}${advice}`);
 
-/**
- * @param {string} filter
- * @param {boolean} isNodeOnly
- */
-function filesMatching(filter, isNodeOnly) {
+function filesMatching(filter: string, isNodeOnly: boolean) {
   // npm runs its scripts in the root, wherever the user is.
   const start = path.resolve(process.env.INIT_CWD ?? '', filter);
   const isPath = /^\.{0,2}\//.test(filter) || /^\.{1,2}$/.test(filter);
-  /** @param {TestFile} testFile */
-  const matches = ({ file }) => (isPath ? path.join(root, file).startsWith(start) : file.includes(filter));
+  const matches = ({ file }: TestFile) =>
+    isPath ? path.join(root, file).startsWith(start) : file.includes(filter);
   const found = filter === '' ? [] : testFiles.filter(matches);
   if (found.length === 0)
     throw new RangeError(`No check, suite or test file matches "${filter}". See --help.`);
@@ -113,13 +100,8 @@ function filesMatching(filter, isNodeOnly) {
   return allowed;
 }
 
-/**
- * Throws a RangeError for a filter that matches nothing.
- *
- * @param {readonly string[]} filters
- * @returns {Selection}
- */
-export function select(filters, { isNodeOnly = false } = {}) {
+/** Throws a RangeError for a filter that matches nothing. */
+export function select(filters: readonly string[], { isNodeOnly = false } = {}): Selection {
   // Many suites are also parts of paths. Running those files instead would pass for the suite.
   const system = filters.find((filter) =>
     expand(filter).some((name) => Object.hasOwn(suites, name) && !suiteNamed(name).isNodeOnly),
@@ -132,8 +114,7 @@ export function select(filters, { isNodeOnly = false } = {}) {
   const byPath = filters
     .filter((filter) => expand(filter).length === 0)
     .flatMap((filter) => filesMatching(filter, isNodeOnly));
-  /** @type {TestFile[]} */
-  const files = testFiles.flatMap((one) => {
+  const files: TestFile[] = testFiles.flatMap((one) => {
     const hasOrdinary = names.some((name) => name === one.suite);
     const hasExtended = names.includes('extended') && hasExtendedTests(one.file);
     if (byPath.includes(one) || (hasOrdinary && hasExtended)) return [one];

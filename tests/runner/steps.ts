@@ -3,42 +3,34 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../support/project-files.ts';
+import type { Report } from './report.ts';
+import type { TestFile } from './selection.ts';
 
-/** @import { Report } from './report.ts' */
-/** @import { TestFile } from './selection.ts' */
-/** @typedef {[program: string, ...args: string[]]} Command */
+export type Command = [program: string, ...args: string[]];
 
 /** What the tests' processes compile. Each run has its own folder, so that nothing in it is out of date. */
 const runFolder = path.join(root, `tests/.tmp/run-${process.pid}`);
 process.env.TEST_RUN_FOLDER = runFolder;
 process.on('exit', () => rmSync(runFolder, { recursive: true, force: true }));
 
-/**
- * @param {string} name
- * @returns {Command}
- */
-const npmScript = (name) => ['npm', 'run', '--silent', name];
-/**
- * The steps that are not the npm script of the same name.
- * @type {Record<string, Command>}
- */
-const commands = {
+const npmScript = (name: string): Command => ['npm', 'run', '--silent', name];
+/** The steps that are not the npm script of the same name. */
+const commands: Record<string, Command> = {
   // `npm start` builds without the list of inputs. Packing would then rebuild the console while other tests use it.
   build: [process.execPath, 'lib/launch/build.ts', '--with-inputs'],
   format: npmScript('format:check'),
   'class archives': [process.execPath, 'tests/support/class-archives.ts'],
 };
 
-/**
- * @param {Command} command
- * @param {{ env?: NodeJS.ProcessEnv }} options
- * @returns {Promise<{ code: number, output: string }>}
- */
-export function execute([command, ...args], options = {}) {
+export function execute(
+  [command, ...args]: Command,
+  options: { env?: NodeJS.ProcessEnv } = {},
+): Promise<{ code: number; output: string }> {
   return new Promise((resolve) => {
     const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], ...options });
     let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
     child.once('error', (error) =>
       resolve({ code: 1, output: `${command} could not run: ${error.message}\n` }),
     );
@@ -46,12 +38,8 @@ export function execute([command, ...args], options = {}) {
   });
 }
 
-/**
- * Each command counts as one test, and prints its output only if it fails. Resolves with whether all passed.
- * @param {readonly string[]} names
- * @param {Report} report
- */
-export async function runCommands(names, report) {
+/** Each command counts as one test, and prints its output only if it fails. Resolves with whether all passed. */
+export async function runCommands(names: readonly string[], report: Report) {
   let isPassed = true;
   for (const name of names) {
     const startedAt = performance.now();
@@ -64,11 +52,7 @@ export async function runCommands(names, report) {
   return isPassed;
 }
 
-/**
- * @param {readonly TestFile[]} files
- * @param {Report} report
- */
-export async function runFiles(files, report) {
+export async function runFiles(files: readonly TestFile[], report: Report) {
   const { createVitest } = await import('vitest/node');
   mkdirSync(runFolder, { recursive: true });
   const tagFilters = new Map(files.map(({ file, tags }) => [path.join(root, file), tags]));

@@ -10,17 +10,13 @@ import { cacheFolder } from './releases.ts';
 export const imageNode = '26';
 
 const thisSystem = `${process.platform}-${process.arch}`;
-/** @param {string} version */
-const folderFor = (version, system = thisSystem) => path.join(cacheFolder, `node-${system}-${version}`);
+const folderFor = (version: string, system = thisSystem) =>
+  path.join(cacheFolder, `node-${system}-${version}`);
 
-/** @param {string} version */
-export const hasNode = (version) => existsSync(folderFor(version));
+export const hasNode = (version: string) => existsSync(folderFor(version));
 
-/**
- * The folder with the binary.
- * @param {string} version
- */
-export async function nodeOfVersion(version, system = thisSystem) {
+/** The folder with the binary. */
+export async function nodeOfVersion(version: string, system = thisSystem) {
   const name = `node-${system}`;
   const folder = folderFor(version, system);
   if (!existsSync(folder)) {
@@ -33,7 +29,7 @@ export async function nodeOfVersion(version, system = thisSystem) {
       cwd: draft,
       env,
     });
-    await rename(draft, folder).catch((error) => {
+    await rename(draft, folder).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOTEMPTY') throw error;
     });
     await rm(draft, { recursive: true, force: true });

@@ -1,22 +1,24 @@
 // Certified OpenID providers whose clock can differ from the console's. tests/support/oidc-provider.ts starts them.
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { generateKeyPairSync } from 'node:crypto';
+import type { ProviderSettings } from './oidc-provider.ts';
 
 const realNow = Date.now;
 let aheadMs = 0;
 Date.now = () => realNow() + aheadMs;
 
 const { default: Provider } = await import('oidc-provider');
-const page = (body) => `<!doctype html><html lang="en"><title>Provider</title><body>${body}</body></html>`;
+const page = (body: string) =>
+  `<!doctype html><html lang="en"><title>Provider</title><body>${body}</body></html>`;
 
 /** Creates a provider with new keys. */
-function made({ port, accounts, client, inIdToken, jwtAccessTokens, endsSessions }) {
+function made({ port, accounts, client, inIdToken, jwtAccessTokens, endsSessions }: ProviderSettings) {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = `http://127.0.0.1:${port}`;
 
   const claimNames = [...new Set(Object.values(accounts).flatMap((claims) => Object.keys(claims)))];
 
-  const provider = new Provider(issuer, {
+  const provider: InstanceType<typeof Provider> = new Provider(issuer, {
     clients: [
       {
         response_types: ['code'],
@@ -79,16 +81,18 @@ function made({ port, accounts, client, inIdToken, jwtAccessTokens, endsSessions
   return provider;
 }
 
-function start(settings) {
+function start(settings: ProviderSettings) {
   const issuer = `http://127.0.0.1:${settings.port}`;
   let provider = made(settings);
   const server = createServer((request, response) => {
-    const { pathname, searchParams } = new URL(request.url, issuer);
+    const { pathname, searchParams } = new URL(request.url!, issuer);
     if (pathname === '/test') {
       aheadMs = Number(searchParams.get('ahead') ?? aheadMs);
       if (searchParams.has('rotate')) provider = made(settings);
       if (searchParams.has('claims'))
-        settings.accounts[searchParams.get('account')] = JSON.parse(searchParams.get('claims'));
+        Object.assign(settings.accounts, {
+          [searchParams.get('account')!]: JSON.parse(searchParams.get('claims')!) as unknown,
+        });
       response.end();
     } else if (pathname.startsWith('/interaction/')) {
       interact(provider, settings.accounts, searchParams.get('as'), request, response);
@@ -97,17 +101,23 @@ function start(settings) {
   server.listen(settings.port, '127.0.0.1');
 }
 
-function interact(provider, accounts, accountId, request, response) {
+function interact(
+  provider: InstanceType<typeof Provider>,
+  accounts: ProviderSettings['accounts'],
+  accountId: string | null,
+  request: IncomingMessage,
+  response: ServerResponse,
+) {
   if (accountId === null) {
     const links = Object.keys(accounts).map((name) => `<p><a href="?as=${name}">Log in as ${name}</a></p>`);
     response.setHeader('content-type', 'text/html');
     response.end(page(links.join('')));
     return;
   }
-  provider.interactionFinished(request, response, { login: { accountId } }).catch((error) => {
+  provider.interactionFinished(request, response, { login: { accountId } }).catch((error: Error) => {
     response.statusCode = 400;
     response.end(error.message);
   });
 }
 
-for (const settings of JSON.parse(process.argv[2])) start(settings);
+for (const settings of JSON.parse(process.argv[2]!) as ProviderSettings[]) start(settings);

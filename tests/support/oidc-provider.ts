@@ -53,6 +53,8 @@ async function settingsOf(options: OidcProviderOptions) {
   };
 }
 
+export type ProviderSettings = Awaited<ReturnType<typeof settingsOf>>;
+
 /**
  * Starts all providers in one process, because loading the package is the slowest part. They share a clock and stop
  * together.

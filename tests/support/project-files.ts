@@ -6,11 +6,7 @@ export const root = path.resolve(fileURLToPath(new URL('../..', import.meta.url)
 
 const folders = ['app', 'components', 'docs', 'lib', 'public', 'server', 'tests'];
 
-/**
- * @param {string} folder
- * @returns {string[]}
- */
-function filesIn(folder) {
+function filesIn(folder: string): string[] {
   return readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const name = path.posix.join(folder, entry.name);
     if (!entry.isDirectory()) return [name];

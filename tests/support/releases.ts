@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-/** @typedef {'3.9' | '3.8' | '3.7' | '3.6' | '3.5' | '3.4.14' | '3.4'} Line */
+export type Line = '3.9' | '3.8' | '3.7' | '3.6' | '3.5' | '3.4.14' | '3.4';
 
 const run = promisify(execFile);
 
@@ -39,11 +39,8 @@ const nettyParts = [
   'transport-native-unix-common',
 ];
 
-/**
- * Jute has had its own archive since 3.5.
- * @param {string} version
- */
-const server = (version) =>
+/** Jute has had its own archive since 3.5. */
+const server = (version: string) =>
   ['zookeeper', ...(version.startsWith('3.4.') ? [] : ['zookeeper-jute'])].map(
     (name) => `org.apache.zookeeper:${name}:${version}`,
   );
@@ -68,14 +65,12 @@ const home = path.join(cacheFolder, [...Object.values(releases), netty].join('_'
 
 export const hasReleases = () => existsSync(home);
 
-/** @param {`zookeeper-${Line}` | 'curator' | 'netty' | 'kazoo'} name */
-export function releaseFolder(name) {
+export function releaseFolder(name: `zookeeper-${Line}` | 'curator' | 'netty' | 'kazoo') {
   if (hasReleases()) return path.join(home, name);
   throw new Error('The releases that the tests run are not here. Add --install to npm run test:all.');
 }
 
-/** @param {string} folder */
-function project(folder) {
+function project(folder: string) {
   const items = Object.entries(archives).flatMap(([name, list]) =>
     list.map((one) => {
       const [group, artifact, version] = one.split(':');
@@ -115,7 +110,7 @@ export async function fetchReleases() {
     if (!hasReleases()) renameSync(own, home);
   } catch (error) {
     // Maven prints its errors to standard output.
-    const { message, stdout = '' } = /** @type {Error & { stdout?: string }} */ (error);
+    const { message, stdout = '' } = error as Error & { stdout?: string };
     throw new Error(`${message}${stdout}`, { cause: error });
   } finally {
     rmSync(own, { recursive: true, force: true });

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, type Plugin, type PluginBuild } from 'esbuild';
 import { buildBundles } from '../../lib/launch/build.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -11,19 +11,21 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The console's services run in these commands as they do in vitest. */
 const serverOnly = {
   name: 'server-only',
-  /** @param {import('esbuild').PluginBuild} bundle */
-  setup: (bundle) =>
+  setup: (bundle: PluginBuild) =>
     bundle.onResolve({ filter: /^server-only$/ }, () => ({
       path: path.join(root, 'tests/support/server-only.ts'),
     })),
 };
 
 /**
- * @param {string} entry relative to the root
- * @param {{ args?: readonly string[], plugins?: import('esbuild').Plugin[] }} options arguments are those of this process where none
+ * @param entry relative to the root
+ * @param options arguments are those of this process where none
  * are given
  */
-export async function runBundled(entry, { args = process.argv.slice(2), plugins = [] } = {}) {
+export async function runBundled(
+  entry: string,
+  { args = process.argv.slice(2), plugins = [] }: { args?: readonly string[]; plugins?: Plugin[] } = {},
+) {
   const name = entry.replaceAll('/', '-');
   // Several of these commands may run at once.
   const own = path.join(root, 'tests/.tmp/bundles', `${name}-${process.pid}.mjs`);
@@ -45,12 +47,7 @@ export async function runBundled(entry, { args = process.argv.slice(2), plugins 
   });
 }
 
-/**
- * @param {string} entry
- * @param {string} outfile
- * @param {import('esbuild').Plugin[]} plugins
- */
-async function bundle(entry, outfile, plugins) {
+async function bundle(entry: string, outfile: string, plugins: Plugin[]) {
   await buildBundles();
   await build({
     absWorkingDir: root,

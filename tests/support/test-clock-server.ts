@@ -6,7 +6,7 @@ import { installTestClock } from './test-clock.ts';
 const clock = installTestClock();
 createServer((request, response) => {
   response.shouldKeepAlive = false;
-  void clock.advance(Number(request.url.slice(1))).then(() => response.end());
+  void clock.advance(Number(request.url!.slice(1))).then(() => response.end());
 })
   .listen(Number(process.env.ZOODECK_TEST_CLOCK_PORT), '127.0.0.1')
   .unref();

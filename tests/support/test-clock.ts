@@ -1,39 +1,29 @@
 // A clock for the console's services (lib/config/clock.ts) that tests can advance. It also keeps running in real time,
-// because the services talk to real members meanwhile. Plain JavaScript, so that a console's process can load it
-// (test-clock-server.ts).
+// because the services talk to real members meanwhile. A console's process loads it unbundled (test-clock-server.ts).
+import type { Clock } from '@/lib/config/clock';
 
-/** @import { Clock } from '@/lib/config/clock' */
-/** @typedef {{ due: number, run: () => unknown, handle?: NodeJS.Timeout }} Timer */
+type Timer = { due: number; run: () => unknown; handle?: NodeJS.Timeout };
 
 const key = Symbol.for('zoodeck.clock');
 
-/** @implements {Clock} */
-export class TestClock {
+export class TestClock implements Clock {
   #aheadMs = 0;
-  /** @type {Set<Timer>} */
-  #timers = new Set();
-  #running = new Set();
+  #timers = new Set<Timer>();
+  #running = new Set<Promise<unknown>>();
 
   now() {
     return Date.now() + this.#aheadMs;
   }
 
-  /**
-   * @param {number} delayMs
-   * @param {Timer['run']} run
-   */
-  after(delayMs, run) {
-    const timer = { due: this.now() + delayMs, run, handle: undefined };
+  after(delayMs: number, run: Timer['run']) {
+    const timer: Timer = { due: this.now() + delayMs, run };
     this.#timers.add(timer);
     this.#arm(timer);
     return () => this.#cancel(timer);
   }
 
-  /**
-   * Jumps from one timer to the next, and waits for each timer's work before it continues.
-   * @param {number} ms
-   */
-  async advance(ms) {
+  /** Jumps from one timer to the next, and waits for each timer's work before it continues. */
+  async advance(ms: number) {
     const end = this.now() + ms;
     for (;;) {
       await Promise.all(this.#running);
@@ -45,30 +35,24 @@ export class TestClock {
     for (const timer of this.#timers) this.#arm(timer);
   }
 
-  /**
-   * Jumps ahead as after a suspended host: each timer that became due runs only once.
-   * @param {number} ms
-   */
-  async skip(ms) {
+  /** Jumps ahead as after a suspended host: each timer that became due runs only once. */
+  async skip(ms: number) {
     await Promise.all(this.#running);
     this.#aheadMs += ms;
     await this.advance(0);
   }
 
-  /** @param {Timer} timer */
-  #arm(timer) {
+  #arm(timer: Timer) {
     clearTimeout(timer.handle);
     timer.handle = setTimeout(() => this.#fire(timer), Math.max(0, timer.due - this.now())).unref();
   }
 
-  /** @param {Timer} timer */
-  #cancel(timer) {
+  #cancel(timer: Timer) {
     clearTimeout(timer.handle);
     this.#timers.delete(timer);
   }
 
-  /** @param {Timer} timer */
-  #fire(timer) {
+  #fire(timer: Timer) {
     this.#cancel(timer);
     const work = Promise.resolve(timer.run()).finally(() => this.#running.delete(work));
     this.#running.add(work);

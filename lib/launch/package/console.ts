@@ -35,11 +35,8 @@ const unused = [
   ...['@mswjs', 'conf', 'tar', 'watchpack'].map((name) => `next/dist/compiled/${name}`),
 ];
 
-/**
- * Each route has a list of traced files, and a folder of manifests that the build has merged.
- * @param {string} file
- */
-function isOnlyForBuild(file) {
+/** Each route has a list of traced files, and a folder of manifests that the build has merged. */
+function isOnlyForBuild(file: string) {
   const folder = path.basename(path.dirname(file));
   const name = path.basename(file);
   if (name.endsWith('.nft.json') || name.endsWith('.map')) return true;
@@ -47,26 +44,18 @@ function isOnlyForBuild(file) {
   return folder === 'page' && name.endsWith('-manifest.json') && name !== 'react-loadable-manifest.json';
 }
 
-/**
- * The console reads the original of a script or style only to insert a base path (lib/launch/static-files.ts).
- * @param {string} file
- */
-function isServedCompressed(file) {
+/** The console reads the original of a script or style only to insert a base path (lib/launch/static-files.ts). */
+function isServedCompressed(file: string) {
   return isScriptOrStyle(file) && !readFileSync(file).includes(builtBasePath);
 }
 
-/**
- * Returns the copied files of other packages, by their paths in the checkout.
- * @param {string} root
- * @param {string} target
- */
-export async function copyConsole(root, target) {
+/** Returns the copied files of other packages, by their paths in the checkout. */
+export async function copyConsole(root: string, target: string) {
   const standalone = path.join(root, '.next', 'standalone');
   const modules = path.join(standalone, 'node_modules');
   const links = path.join(standalone, '.next', 'node_modules');
   const without = new Set([links, ...[...installedByNpm, ...unused].map((name) => path.join(modules, name))]);
-  /** @param {string} file */
-  const filter = (file) => !without.has(file) && !isOnlyForBuild(file);
+  const filter = (file: string) => !without.has(file) && !isOnlyForBuild(file);
   rmSync(target, { recursive: true, force: true });
   for (const name of ['.next', 'node_modules'])
     cpSync(path.join(standalone, name), path.join(target, name), { recursive: true, filter });
@@ -85,12 +74,8 @@ export async function copyConsole(root, target) {
   return copied;
 }
 
-/**
- * Next references each unbundled package through a link whose name ends in a hash.
- * @param {string} links
- * @param {string} target
- */
-function replaceLinks(links, target) {
+/** Next references each unbundled package through a link whose name ends in a hash. */
+function replaceLinks(links: string, target: string) {
   for (const name of existsSync(links) ? readdirSync(links) : []) {
     const original = name.replace(/-[0-9a-f]{16}$/, '');
     const folder = path.join(target, '.next', 'node_modules', name);
@@ -105,14 +90,10 @@ function replaceLinks(links, target) {
   }
 }
 
-/**
- * @param {string} root
- * @param {string} file
- */
-function forgetFolder(root, file) {
+function forgetFolder(root: string, file: string) {
   const folder = root.replace(/[/\\]$/, '');
-  const { config } = JSON.parse(readFileSync(file, 'utf8'), (_, value) =>
+  const { config } = JSON.parse(readFileSync(file, 'utf8'), (_, value: unknown) =>
     typeof value === 'string' && value.startsWith(folder) ? undefined : value,
-  );
+  ) as { config: unknown };
   writeFileSync(file, JSON.stringify({ version: 1, config }));
 }

@@ -6,13 +6,8 @@ import ts from 'typescript';
 /** Declares packages that have no types of their own. */
 const untyped = 'lib/client/node-zookeeper-client.d.ts';
 
-/**
- * Writes the declarations of the entries and their imports to `target`.
- * @param {string} root
- * @param {readonly string[]} entries
- * @param {string} target
- */
-export function writeDeclarations(root, entries, target) {
+/** Writes the declarations of the entries and their imports to `target`. */
+export function writeDeclarations(root: string, entries: readonly string[], target: string) {
   rmSync(target, { recursive: true, force: true });
   const file = path.join(root, 'tsconfig.json');
   const { options } = ts.parseJsonConfigFileContent(
@@ -35,11 +30,7 @@ export function writeDeclarations(root, entries, target) {
     },
   );
   const packages = declaredPackages(readFileSync(path.join(root, untyped), 'utf8'));
-  /**
-   * @param {string} name
-   * @param {string} text
-   */
-  const write = (name, text) => {
+  const write = (name: string, text: string) => {
     mkdirSync(path.dirname(name), { recursive: true });
     writeFileSync(name, withFiles(text, name, target, packages));
   };
@@ -47,39 +38,24 @@ export function writeDeclarations(root, entries, target) {
   for (const [name, text] of packages) write(packageFile(target, name), text);
 }
 
-/**
- * Turns each `declare module` into a module of its own. Global declarations could conflict with an importer's types.
- * @param {string} text
- */
-function declaredPackages(text) {
+/** Turns each `declare module` into a module of its own. Global declarations could conflict with an importer's types. */
+function declaredPackages(text: string) {
   const source = ts.createSourceFile('untyped.d.ts', text, ts.ScriptTarget.Latest, true);
   const modules = source.statements.filter((statement) => ts.isModuleDeclaration(statement));
   return new Map(
     modules.map(({ name, body }) => {
-      const statements = /** @type {ts.ModuleBlock} */ (body).statements.map((statement) =>
-        statement.getFullText(),
-      );
+      const statements = (body as ts.ModuleBlock).statements.map((statement) => statement.getFullText());
       return [name.text, statements.join('').replace(/^( *)const /gm, '$1declare const ')];
     }),
   );
 }
 
-/**
- * @param {string} target
- * @param {string} name
- */
-function packageFile(target, name) {
+function packageFile(target: string, name: string) {
   return path.join(target, 'packages', `${name.replace(/\.js$/, '')}.d.ts`);
 }
 
-/**
- * Rewrites imports to relative file paths, which work in every module resolution mode.
- * @param {string} text
- * @param {string} from
- * @param {string} target
- * @param {ReadonlyMap<string, string>} packages
- */
-function withFiles(text, from, target, packages) {
+/** Rewrites imports to relative file paths, which work in every module resolution mode. */
+function withFiles(text: string, from: string, target: string, packages: ReadonlyMap<string, string>) {
   const { importedFiles } = ts.preProcessFile(text, true, false);
   let result = text;
   for (const { fileName, pos, end } of importedFiles.toReversed()) {
@@ -92,13 +68,7 @@ function withFiles(text, from, target, packages) {
   return result;
 }
 
-/**
- * @param {string} name
- * @param {string} from
- * @param {string} target
- * @param {ReadonlyMap<string, string>} packages
- */
-function fileOf(name, from, target, packages) {
+function fileOf(name: string, from: string, target: string, packages: ReadonlyMap<string, string>) {
   if (name.startsWith('@/')) return path.join(target, `${name.slice(2)}.d.ts`);
   if (packages.has(name)) return packageFile(target, name);
   return /^\.\.?\//.test(name) ? path.join(path.dirname(from), `${name.replace(/\.js$/, '')}.d.ts`) : null;

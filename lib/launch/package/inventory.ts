@@ -2,57 +2,52 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { embeddedInNext, vendoredByNext } from './next-vendors.ts';
+import { readJson, readManifest } from './read-json.ts';
 
-/**
- * @typedef {object} Component
- * @property {string} ref unique among the components
- * @property {string} name
- * @property {string} [version] missing if the package that vendors it does not state it
- * @property {string} [license] an SPDX expression
- * @property {string} [integrity] of its npm package, from the lock file
- * @property {string} [folder] where its manifest and licence files are, relative to the project
- * @property {string[]} [files] its bundled and copied files
- * @property {'bundled' | 'installed' | 'vendored'} delivery
- * @property {string} [parent] the `ref` of the component that contains or installs it
- * @property {boolean} [isOptional] installed only on some platforms
- * @property {string} [purl] for what is not an npm package
- * @property {string} [cpe]
- * @property {string} [copyright] for a component without a folder
- */
+export interface Component {
+  /** Unique among the components. */
+  ref: string;
+  name: string;
+  /** Missing if the package that vendors it does not state it. */
+  version?: string;
+  /** An SPDX expression. */
+  license?: string;
+  /** Of its npm package, from the lock file. */
+  integrity?: string;
+  /** Where its manifest and licence files are, relative to the project. */
+  folder?: string;
+  /** Its bundled and copied files. */
+  files?: string[];
+  delivery: 'bundled' | 'installed' | 'vendored';
+  /** The `ref` of the component that contains or installs it. */
+  parent?: string;
+  /** Installed only on some platforms. */
+  isOptional?: boolean;
+  /** For what is not an npm package. */
+  purl?: string;
+  cpe?: string;
+  /** For a component without a folder. */
+  copyright?: string;
+}
 
-/**
- * @typedef {Component & { license: string }} LicensedComponent
- * @typedef {Component & { folder: string }} LockedComponent
- * @typedef {Partial<Record<'dependencies' | 'optionalDependencies', Record<string, string>>>} Dependencies
- * @typedef {Partial<Record<'name' | 'version' | 'license' | 'integrity', string>> & Dependencies} LockEntry
- * @typedef {{ packages: Record<string, LockEntry> }} LockFile
- */
+export type LicensedComponent = Component & { license: string };
+export type LockedComponent = Component & { folder: string };
+export type Dependencies = Partial<Record<'dependencies' | 'optionalDependencies', Record<string, string>>>;
+export type LockEntry = Partial<Record<'name' | 'version' | 'license' | 'integrity', string>> & Dependencies;
+export type LockFile = { packages: Record<string, LockEntry> };
 
-/**
- * Returns the folder of the innermost package that has this file, or undefined for the project's own files.
- * @param {string} file
- */
-function packageFolder(file) {
+/** Returns the folder of the innermost package that has this file, or undefined for the project's own files. */
+function packageFolder(file: string) {
   return /^(?:\/?node_modules\/(?:@[^/]+\/)?[^/]+)+/.exec(file)?.[0];
 }
 
-/**
- * @param {LockFile} lock
- * @param {string} folder
- */
-function lockEntry(lock, folder) {
+function lockEntry(lock: LockFile, folder: string) {
   const entry = lock.packages[folder];
   if (entry === undefined) throw new Error(`${folder} is not in package-lock.json. Run npm ci.`);
   return entry;
 }
 
-/**
- * @param {LockFile} lock
- * @param {string} folder
- * @param {Component['delivery']} delivery
- * @returns {LockedComponent}
- */
-function locked(lock, folder, delivery) {
+function locked(lock: LockFile, folder: string, delivery: Component['delivery']): LockedComponent {
   const {
     name = folder.replace(/^.*node_modules\//, ''),
     version,
@@ -62,26 +57,15 @@ function locked(lock, folder, delivery) {
   return { ref: `${name}@${version}`, name, version, license, integrity, folder, delivery };
 }
 
-/**
- * @param {string} root
- * @param {LockFile} lock
- * @param {string} folder
- */
-function bundled(root, lock, folder) {
+function bundled(root: string, lock: LockFile, folder: string) {
   const component = locked(lock, folder, 'bundled');
-  const { version } = JSON.parse(readFileSync(path.join(root, folder, 'package.json'), 'utf8'));
+  const { version } = readManifest(root, folder);
   if (version === component.version) return component;
   throw new Error(`${folder} is ${version}, but package-lock.json has ${component.version}. Run npm ci.`);
 }
 
-/**
- * Lists the dependencies that npm installs with the package, for all platforms.
- * @param {LockFile} lock
- * @param {string} folder
- * @param {Component} [parent]
- * @returns {Component[]}
- */
-function installed(lock, folder, parent) {
+/** Lists the dependencies that npm installs with the package, for all platforms. */
+function installed(lock: LockFile, folder: string, parent?: Component): Component[] {
   const { dependencies = {}, optionalDependencies = {} } = lockEntry(lock, folder);
   return Object.keys({ ...dependencies, ...optionalDependencies }).flatMap((name) => {
     const nested = `${folder}/node_modules/${name}`;
@@ -93,12 +77,7 @@ function installed(lock, folder, parent) {
   });
 }
 
-/**
- * @param {Component} libsql
- * @param {string} version
- * @returns {Component}
- */
-function sqliteIn(libsql, version) {
+function sqliteIn(libsql: Component, version: string): Component {
   return {
     ref: `${libsql.ref}/sqlite`,
     name: 'sqlite',
@@ -111,12 +90,8 @@ function sqliteIn(libsql, version) {
   };
 }
 
-/**
- * Tailwind compiles the packages that a style sheet imports into it, so the bundler never sees them.
- * @param {string} root
- * @param {readonly string[]} files
- */
-function importedStyles(root, files) {
+/** Tailwind compiles the packages that a style sheet imports into it, so the bundler never sees them. */
+function importedStyles(root: string, files: readonly string[]) {
   return files
     .filter((file) => file.endsWith('.css'))
     .flatMap((file) => [
@@ -126,17 +101,14 @@ function importedStyles(root, files) {
 }
 
 /**
- * @param {string} root
- * @param {string[]} inputs the bundled and copied files, relative to `root` and with forward slashes
- * @param {string} sqliteVersion
- * @returns {Component[]} sorted by `ref`
+ * @param inputs the bundled and copied files, relative to `root` and with forward slashes
+ * @returns sorted by `ref`
  */
-export function inventory(root, inputs, sqliteVersion) {
-  const lock = JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8'));
+export function inventory(root: string, inputs: string[], sqliteVersion: string): Component[] {
+  const lock = readJson(root, 'package-lock.json') as LockFile;
   const files = [...new Set([...inputs, ...importedStyles(root, inputs)])];
   const folders = [...new Set(files.flatMap((file) => packageFolder(file) ?? []))].sort();
-  /** @param {string} folder */
-  const filesIn = (folder) => files.filter((file) => file.startsWith(`${folder}/`));
+  const filesIn = (folder: string) => files.filter((file) => file.startsWith(`${folder}/`));
   const next = bundled(root, lock, 'node_modules/next');
   const all = [
     ...folders.map((folder) => ({ ...bundled(root, lock, folder), files: filesIn(folder) })),

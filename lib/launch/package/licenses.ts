@@ -1,26 +1,17 @@
 // Collects the licence notices of the package's components (inventory.ts).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-
-/** @import { Component, LicensedComponent } from './inventory.ts' */
+import type { Component, LicensedComponent } from './inventory.ts';
 
 const mitGrant = 'Permission is hereby granted, free of charge';
 
-/**
- * Licences that need no text, because they waive the copyright.
- * @type {Record<string, string>}
- */
-const waivers = {
+/** Licences that need no text, because they waive the copyright. */
+const waivers: Record<string, string> = {
   blessing: 'It is in the public domain.',
   'CC0-1.0': 'It is dedicated to the public domain.',
 };
 
-/**
- * @param {string} root
- * @param {string | undefined} folder
- * @param {RegExp} pattern
- */
-function filesIn(root, folder, pattern) {
+function filesIn(root: string, folder: string | undefined, pattern: RegExp) {
   if (folder === undefined) return [];
   const entries = readdirSync(path.join(root, folder), { withFileTypes: true });
   return entries
@@ -34,33 +25,25 @@ function filesIn(root, folder, pattern) {
     );
 }
 
-/**
- * @param {string} root
- * @param {string | undefined} folder
- * @returns {{ licenses?: { type: string }[], author?: string | { name: string } }}
- */
-function manifestOf(root, folder) {
-  return JSON.parse(filesIn(root, folder, /^package\.json$/)[0] ?? '{}');
+interface Manifest {
+  licenses?: { type: string }[];
+  author?: string | { name: string };
 }
 
-/**
- * Returns the package's licence and notice files, or else the licence in its README.
- * @param {string} root
- * @param {string | undefined} folder
- */
-function ownText(root, folder) {
+function manifestOf(root: string, folder: string | undefined) {
+  return JSON.parse(filesIn(root, folder, /^package\.json$/)[0] ?? '{}') as Manifest;
+}
+
+/** Returns the package's licence and notice files, or else the licence in its README. */
+function ownText(root: string, folder: string | undefined) {
   const files = filesIn(root, folder, /^(licen[cs]e|copying|notice|third.?party)/i);
   if (files.length > 0) return files.join('\n\n');
   const section = /^#* *licen[cs]e\b[^]*/im.exec(filesIn(root, folder, /^readme/i)[0] ?? '')?.[0];
   return section?.includes(mitGrant) ? section : undefined;
 }
 
-/**
- * Adds the licence of a component whose lock entry or manifest has none, or an outdated form of it.
- * @param {string} root
- * @param {Component} component
- */
-export function withLicense(root, component) {
+/** Adds the licence of a component whose lock entry or manifest has none, or an outdated form of it. */
+export function withLicense(root: string, component: Component) {
   const { ref, folder } = component;
   const license =
     component.license ??
@@ -72,12 +55,7 @@ export function withLicense(root, component) {
   return { ...component, license };
 }
 
-/**
- * @param {string} root
- * @param {Component} component
- * @param {string} license
- */
-function standardTerms(root, { ref }, license) {
+function standardTerms(root: string, { ref }: Component, license: string) {
   if (license in waivers) return waivers[license];
   const file = path.join(
     root,
@@ -90,12 +68,8 @@ function standardTerms(root, { ref }, license) {
     .trim();
 }
 
-/**
- * Returns the copyright lines in the comments of the component's shipped files, or else its author.
- * @param {string} root
- * @param {Component} component
- */
-function holdersOf(root, { folder, files = [], copyright }) {
+/** Returns the copyright lines in the comments of the component's shipped files, or else its author. */
+function holdersOf(root: string, { folder, files = [], copyright }: Component) {
   if (copyright !== undefined) return [copyright];
   const lines = files
     .filter((file) => existsSync(path.join(root, file)))
@@ -107,11 +81,7 @@ function holdersOf(root, { folder, files = [], copyright }) {
   return author ? [`Author: ${typeof author === 'string' ? author : author.name}`] : [];
 }
 
-/**
- * @param {string} root
- * @param {LicensedComponent} component
- */
-function noticeOf(root, component) {
+function noticeOf(root: string, component: LicensedComponent) {
   const { folder, license } = component;
   const own = ownText(root, folder);
   if (own !== undefined) return own;
@@ -120,20 +90,15 @@ function noticeOf(root, component) {
   return [head.join('\n'), ...terms.map((name) => standardTerms(root, component, name))].join('\n\n');
 }
 
-/** @param {Component} component */
-function titleOf({ name, version, parent, delivery }) {
+function titleOf({ name, version, parent, delivery }: Component) {
   return [name, version ?? [], delivery === 'vendored' ? `(in ${parent})` : []].flat().join(' ');
 }
 
 export const noticeSeparator = `\n${'='.repeat(100)}\n\n`;
 
-/**
- * Returns each notice once, below the components that it applies to.
- * @param {string} root
- * @param {readonly LicensedComponent[]} components
- */
-export function licenseNotices(root, components) {
-  const titles = new Map();
+/** Returns each notice once, below the components that it applies to. */
+export function licenseNotices(root: string, components: readonly LicensedComponent[]) {
+  const titles = new Map<string, string[]>();
   for (const component of components) {
     const notice = noticeOf(root, component);
     titles.set(notice, [...(titles.get(notice) ?? []), titleOf(component)]);

@@ -1,7 +1,7 @@
 // Builds the rest of the npm package after lib/launch/build.ts: the console (dist/console), the client and the recipes
 // with their types, the SBOM and third-party licences. All of it is platform-independent. npm runs this before it packs
 // the `files` of package.json.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gitUrlCommit } from '../build-commit.ts';
@@ -10,17 +10,17 @@ import { copyConsole } from './console.ts';
 import { writeDeclarations } from './declarations.ts';
 import { inventory } from './inventory.ts';
 import { licenseNotices, withLicense } from './licenses.ts';
+import { readJson, readManifest } from './read-json.ts';
 import { sbom } from './sbom.ts';
-
-/** @import { BuildCommit } from '@/lib/config/host' */
+import type * as Driver from '@/lib/store/sqlite/driver';
+import type { BuildCommit } from '@/lib/config/host';
 
 const { root } = build;
 const dist = path.join(root, 'dist');
 const library = { 'client/index': 'lib/client/index.ts', 'recipes/index': 'lib/recipes/index.ts' };
 const packageInputsFile = path.join(dist, 'package-inputs.json');
 
-/** @param {string} file */
-const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
+const readList = (file: string) => readJson(file) as string[];
 
 async function buildContents() {
   const copied = await copyConsole(root, path.join(dist, 'console'));
@@ -32,37 +32,36 @@ async function buildContents() {
   // Both share one copy of each class, so that `instanceof` works across them.
   const bundled = await build.bundle(library, { splitting: true, chunkNames: 'client/[name]-[hash]' });
   writeDeclarations(root, Object.values(library), path.join(dist, 'types'));
-  const inputs = [...copied, ...Object.values(bundled).flat(), ...readJson(build.consoleInputsFile)];
+  const inputs = [...copied, ...Object.values(bundled).flat(), ...readList(build.consoleInputsFile)];
   writeFileSync(packageInputsFile, JSON.stringify(inputs));
 }
 
 async function sqliteVersion() {
   await build.bundle({ 'sqlite-driver': 'lib/store/sqlite/driver.ts' });
   const file = path.join(dist, 'sqlite-driver.js');
-  const { connectDatabase } = await import(pathToFileURL(file).href).finally(() => rmSync(file));
+  const { connectDatabase } = (await import(pathToFileURL(file).href).finally(() =>
+    rmSync(file),
+  )) as typeof Driver;
   const database = connectDatabase(':memory:');
-  const { version } = database.prepare('SELECT sqlite_version() AS version').get();
+  const { version } = database.prepare('SELECT sqlite_version() AS version').get() as { version: string };
   database.close();
   return version;
 }
 
-/**
- * These are quick to write, and change with every commit.
- * @param {BuildCommit | null} commit
- */
-async function describePackage(commit) {
-  const inputs = [...readJson(packageInputsFile), ...Object.values(readJson(build.bundleInputsFile)).flat()];
+/** These are quick to write, and change with every commit. */
+async function describePackage(commit: BuildCommit | null) {
+  const bundled = readJson(build.bundleInputsFile) as Record<string, string[]>;
+  const inputs = [...readList(packageInputsFile), ...Object.values(bundled).flat()];
   const components = inventory(root, inputs, await sqliteVersion()).map((component) =>
     withLicense(root, component),
   );
-  const manifest = readJson(path.join(root, 'package.json'));
+  const manifest = readManifest(root);
   writeFileSync(path.join(dist, 'commit.json'), JSON.stringify(commit));
   writeFileSync(path.join(dist, 'sbom.cdx.json'), sbom(manifest, commit, components));
   writeFileSync(path.join(dist, 'LICENSES.txt'), licenseNotices(root, components));
 }
 
-/** @param {BuildCommit | null} commit */
-async function buildPackage(commit) {
+async function buildPackage(commit: BuildCommit | null) {
   await build.buildBundles();
   await build.buildConsoleWithInputs({ isRequired: true });
   const outputs = ['console', 'client', 'recipes', 'types'].map((name) => path.join(dist, name));

@@ -1,24 +1,21 @@
 // Describes the package in CycloneDX. The document has no date and no random part, so the same sources give the same bytes.
 import { createHash } from 'node:crypto';
+import type { BuildCommit } from '@/lib/config/host';
+import type { Component, LicensedComponent } from './inventory.ts';
+import type { Manifest } from './read-json.ts';
 
-/** @import { BuildCommit } from '@/lib/config/host' */
-/** @import { Component, LicensedComponent } from './inventory.ts' */
+export interface Content {
+  metadata: { component: { 'bom-ref': string } };
+  components: ReturnType<typeof componentOf>[];
+  dependencies: { ref: string; dependsOn: string[] }[];
+  compositions: { dependencies: string[] }[];
+}
 
-/**
- * @typedef {object} Content
- * @property {{ component: { 'bom-ref': string } }} metadata
- * @property {ReturnType<typeof componentOf>[]} components
- * @property {{ ref: string, dependsOn: string[] }[]} dependencies
- * @property {{ dependencies: string[] }[]} compositions
- */
-
-/** @param {Component} component */
-function purlOf({ name, version }) {
+function purlOf({ name, version }: Component) {
   return `pkg:npm/${name.replace('@', '%40')}${version === undefined ? '' : `@${encodeURIComponent(version)}`}`;
 }
 
-/** @param {string} integrity */
-function hashesOf(integrity) {
+function hashesOf(integrity: string) {
   return integrity.split(' ').map((hash) => {
     const [, bits, digest] = /^sha(\d+)-(.*)$/.exec(hash) ?? [];
     if (digest === undefined) throw new Error(`${hash} in package-lock.json is not a valid SHA hash.`);
@@ -26,13 +23,11 @@ function hashesOf(integrity) {
   });
 }
 
-/** @param {string} license */
-function licensesOf(license) {
+function licensesOf(license: string) {
   return [license.includes(' ') ? { expression: license } : { license: { id: license } }];
 }
 
-/** @param {LicensedComponent} component */
-function componentOf(component) {
+function componentOf(component: LicensedComponent) {
   const { ref, name, version, license, integrity, delivery, isOptional, cpe } = component;
   const [, group, ownName] = /^(?:(@[^/]+)\/)?(.*)$/.exec(name) ?? [];
   return {
@@ -50,25 +45,20 @@ function componentOf(component) {
   };
 }
 
-/**
- * A UUID of version 8, which leaves its content to the application.
- * @param {object} content
- */
-function serialNumberOf(content) {
+/** A UUID of version 8, which leaves its content to the application. */
+function serialNumberOf(content: object) {
   const hex = createHash('sha256').update(JSON.stringify(content)).digest('hex');
   return `urn:uuid:${hex.slice(0, 30).replace(/^(.{8})(.{4})(.{3})(.{3})/, '$1-$2-8$3-8$4-')}`;
 }
 
-/**
- * Returns the document's text. `commit` is null if it is unknown.
- * @param {Record<'name' | 'version' | 'description' | 'license', string>} manifest
- * @param {BuildCommit | null} commit
- * @param {readonly LicensedComponent[]} components
- */
-export function sbom({ name, version, description, license }, commit, components) {
+/** Returns the document's text. `commit` is null if it is unknown. */
+export function sbom(
+  { name, version, description, license }: Manifest,
+  commit: BuildCommit | null,
+  components: readonly LicensedComponent[],
+) {
   const ref = `${name}@${version}`;
-  /** @param {string} parent */
-  const children = (parent) =>
+  const children = (parent: string) =>
     components.filter((one) => (one.parent ?? ref) === parent).map((one) => one.ref);
   const parents = [...new Set(components.map(({ parent = ref }) => parent))].sort();
   const content = {
@@ -97,8 +87,7 @@ export function sbom({ name, version, description, license }, commit, components
   return documentOf(content);
 }
 
-/** @param {object} content */
-function documentOf(content) {
+function documentOf(content: object) {
   const head = {
     bomFormat: 'CycloneDX',
     specVersion: '1.6',
@@ -110,13 +99,11 @@ function documentOf(content) {
 
 /**
  * Returns the document of a portable build, which has Node, and only one of libsql's binaries.
- * @param {string} text the package's document
- * @param {LicensedComponent} node
- * @param {string} binary the name of the package with that binary
+ * @param text the package's document
+ * @param binary the name of the package with that binary
  */
-export function portableSbom(text, node, binary) {
-  /** @type {Content} */
-  const { metadata, components, dependencies, compositions } = JSON.parse(text);
+export function portableSbom(text: string, node: LicensedComponent, binary: string) {
+  const { metadata, components, dependencies, compositions } = JSON.parse(text) as Content;
   const kept = components
     .filter((one) => one.scope === 'required' || `${one.group}/${one.name}` === binary)
     .map((one) => ({ ...one, scope: 'required' }));

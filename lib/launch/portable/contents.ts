@@ -5,31 +5,19 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { extract } from 'tar';
 import { noticeSeparator } from '../package/licenses.ts';
+import { readJson } from '../package/read-json.ts';
 import { portableSbom } from '../package/sbom.ts';
+import type { NodeBinary } from './node-binary.ts';
 
-/** @import { NodeBinary } from './node-binary.ts' */
-
-/** @param {string} file */
-const readJson = (file) => JSON.parse(fs.readFileSync(file, 'utf8'));
-
-/**
- * @param {string} folder
- * @param {string[]} args
- */
-export function npm(folder, ...args) {
+export function npm(folder: string, ...args: string[]) {
   const program = process.env.npm_execpath;
   if (program === undefined) throw new Error('Run this with npm: npm run portable');
   execFileSync(process.execPath, [program, ...args, '--loglevel=warn'], { cwd: folder, stdio: 'inherit' });
 }
 
-/**
- * Returns the names of the package's executable files, because a folder on Windows does not keep their modes.
- * @param {string} tarball
- * @param {string} folder
- */
-export async function unpackPackage(tarball, folder) {
-  /** @type {string[]} */
-  const executables = [];
+/** Returns the names of the package's executable files, because a folder on Windows does not keep their modes. */
+export async function unpackPackage(tarball: string, folder: string) {
+  const executables: string[] = [];
   fs.mkdirSync(folder);
   await extract({
     file: tarball,
@@ -41,7 +29,7 @@ export async function unpackPackage(tarball, folder) {
     onReadEntry: ({ path: name, mode = 0 }) => {
       if ((mode & 0o100) !== 0) executables.push(name.replace(/^package\//, ''));
     },
-  }).catch((error) => {
+  }).catch((error: Error) => {
     throw new Error(`${tarball} cannot be unpacked: ${error.message}`, { cause: error });
   });
   if (!fs.existsSync(path.join(folder, 'server/bin/zoodeck.cmd')))
@@ -49,18 +37,14 @@ export async function unpackPackage(tarball, folder) {
   return executables;
 }
 
-/**
- * Installs the versions of the lock file, whose hashes npm checks, and which the inventory lists.
- * @param {string} lockFile
- * @param {NodeBinary} node
- * @param {string} folder
- */
-export function installDependencies(lockFile, node, folder) {
-  /** @type {Record<string, { dev?: boolean, optional?: boolean }>} */
-  const locked = readJson(lockFile).packages;
+/** Installs the versions of the lock file, whose hashes npm checks, and which the inventory lists. */
+export function installDependencies(lockFile: string, node: NodeBinary, folder: string) {
+  const { packages: locked } = readJson(lockFile) as {
+    packages: Record<string, { dev?: boolean; optional?: boolean }>;
+  };
   const binary = `node_modules/${node.libsql}`;
   if (locked[binary] === undefined) throw new Error(`libsql has no binary for ${node.label}.`);
-  const { dependencies } = readJson(path.join(folder, 'package.json'));
+  const { dependencies } = readJson(folder, 'package.json') as { dependencies: object };
   const needed = Object.entries(locked).filter(([name, { dev }]) => name !== '' && dev !== true);
   const lock = { lockfileVersion: 3, packages: { '': { dependencies }, ...Object.fromEntries(needed) } };
   const project = fs.mkdtempSync(`${folder}-dependencies-`);
@@ -74,14 +58,8 @@ export function installDependencies(lockFile, node, folder) {
       fs.cpSync(path.join(project, name), path.join(folder, name), { recursive: true });
 }
 
-/**
- * Adds Node with its licence, and lists it in the inventory. Returns the name of its file.
- * @param {NodeBinary} node
- * @param {Buffer} bytes
- * @param {string} license
- * @param {string} folder
- */
-export function addNode(node, bytes, license, folder) {
+/** Adds Node with its licence, and lists it in the inventory. Returns the name of its file. */
+export function addNode(node: NodeBinary, bytes: Buffer, license: string, folder: string) {
   const { version } = node;
   const name = node.os === 'win32' ? 'node/node.exe' : 'node/node';
   fs.mkdirSync(path.join(folder, 'node'));
@@ -92,7 +70,7 @@ export function addNode(node, bytes, license, folder) {
     `${noticeSeparator}node ${version}\n\n${license}`,
   );
   const inventory = path.join(folder, 'dist/sbom.cdx.json');
-  const component = /** @type {const} */ ({
+  const component = {
     ref: `node@${version}`,
     name: 'node',
     version,
@@ -101,17 +79,13 @@ export function addNode(node, bytes, license, folder) {
     delivery: 'bundled',
     purl: `pkg:generic/node@${version}`,
     cpe: `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`,
-  });
+  } as const;
   fs.writeFileSync(inventory, portableSbom(fs.readFileSync(inventory, 'utf8'), component, node.libsql));
   return name;
 }
 
-/**
- * Returns the name of its file.
- * @param {NodeBinary} node
- * @param {string} folder
- */
-export function addLauncher(node, folder) {
+/** Returns the name of its file. */
+export function addLauncher(node: NodeBinary, folder: string) {
   const name = node.os === 'win32' ? 'zoodeck.cmd' : 'zoodeck';
   fs.copyFileSync(new URL(name, import.meta.url), path.join(folder, name));
   return name;

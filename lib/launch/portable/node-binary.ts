@@ -1,31 +1,30 @@
 // Reads the system and the version of a Node binary from its bytes, because it may not run on this machine.
 import { nodeFault } from '../node-version.mjs';
 
-/**
- * @typedef {object} NodeBinary
- * @property {'win32' | 'linux' | 'darwin'} os
- * @property {'x64' | 'arm64'} cpu
- * @property {string} version
- * @property {string} libsql the package that has libsql's binary for this system
- * @property {string} label the system, as the archive's name has it
- */
+export interface NodeBinary {
+  os: 'win32' | 'linux' | 'darwin';
+  cpu: 'x64' | 'arm64';
+  version: string;
+  /** The package that has libsql's binary for this system. */
+  libsql: string;
+  /** The system, as the archive's name has it. */
+  label: string;
+}
 
-/** @typedef {Omit<NodeBinary, 'cpu' | 'version' | 'libsql'> & { cpu?: NodeBinary['cpu'], abi: string }} Header */
+export type Header = Omit<NodeBinary, 'cpu' | 'version' | 'libsql'> & {
+  cpu?: NodeBinary['cpu'];
+  abi: string;
+};
 
-/** @type {Record<NodeBinary['os'], Record<number, NodeBinary['cpu']>>} */
-const machines = {
+const machines: Record<NodeBinary['os'], Record<number, NodeBinary['cpu']>> = {
   win32: { 0x8664: 'x64', 0xaa64: 'arm64' },
   linux: { 62: 'x64', 183: 'arm64' },
   darwin: { 0x100_0007: 'x64', 0x100_000c: 'arm64' },
 };
 const headerBytes = 4096;
 
-/**
- * Reads the formats PE, ELF and Mach-O.
- * @param {Buffer} bytes
- * @returns {Header | null}
- */
-function headerOf(bytes) {
+/** Reads the formats PE, ELF and Mach-O. */
+function headerOf(bytes: Buffer): Header | null {
   if (bytes.length < headerBytes) return null;
   if (bytes.toString('latin1', 0, 2) === 'MZ') {
     const machine = bytes.readUInt16LE(Math.min(bytes.readUInt32LE(0x3c) + 4, headerBytes - 2));
@@ -41,13 +40,8 @@ function headerOf(bytes) {
   return null;
 }
 
-/**
- * Throws if a portable build cannot use this binary.
- * @param {string} file
- * @param {Buffer} bytes
- * @returns {NodeBinary}
- */
-export function describeNode(file, bytes) {
+/** Throws if a portable build cannot use this binary. */
+export function describeNode(file: string, bytes: Buffer): NodeBinary {
   const advice = 'Take the binary from a zip or tar file of nodejs.org.';
   const header = headerOf(bytes);
   if (header?.cpu === undefined)

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { create } from 'tar';
 import { ZipFile } from 'yazl';
+import { readManifest } from '../package/read-json.ts';
 import { addLauncher, addNode, installDependencies, npm, unpackPackage } from './contents.ts';
 import { describeNode } from './node-binary.ts';
 
@@ -24,27 +25,16 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** The folder has no version in its name, so that shortcuts and the PATH survive an upgrade. */
 const folderName = 'zoodeck';
 
-/**
- * npm changes to the checkout, but the user's paths are relative to where npm was called.
- * @param {string} name
- */
-const given = (name) => path.resolve(process.env.INIT_CWD ?? '.', name);
+/** npm changes to the checkout, but the user's paths are relative to where npm was called. */
+const given = (name: string) => path.resolve(process.env.INIT_CWD ?? '.', name);
 
-/**
- * @param {string} what
- * @param {string} file
- */
-function read(what, file) {
+function read(what: string, file: string) {
   if (fs.statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
     throw new Error(`${what} must be a file, but ${file} is not.`);
   return fs.readFileSync(file);
 }
 
-/**
- * @param {string} nodeFile
- * @param {string | undefined} named
- */
-function licenseOf(nodeFile, named) {
+function licenseOf(nodeFile: string, named: string | undefined) {
   const folder = path.dirname(fs.realpathSync(nodeFile));
   const usual = ['.', '..', '../share/doc/nodejs'].map((one) => path.join(folder, one, 'LICENSE'));
   const candidates = named === undefined ? usual.filter((file) => fs.existsSync(file)) : [given(named)];
@@ -56,11 +46,7 @@ function licenseOf(nodeFile, named) {
   throw new Error(`${fact}. Name the file LICENSE of that release with --license.`);
 }
 
-/**
- * @param {string | undefined} named
- * @param {string} work
- */
-function packageFile(named, work) {
+function packageFile(named: string | undefined, work: string) {
   if (named === undefined) npm(root, 'pack', '--pack-destination', work);
   const place = named === undefined ? work : given(named);
   if (fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() !== true) return place;
@@ -71,19 +57,13 @@ function packageFile(named, work) {
   );
 }
 
-/**
- * @param {string} folder
- * @param {readonly string[]} executables
- * @param {string} file
- */
-async function writeArchive(folder, executables, file) {
+async function writeArchive(folder: string, executables: readonly string[], file: string) {
   const names = fs
     .readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => fs.statSync(path.join(folder, name)).isFile())
     .map((name) => name.replaceAll(path.sep, '/'))
     .sort();
-  /** @param {string} name */
-  const modeOf = (name) => (executables.includes(name) ? 0o100_755 : 0o100_644);
+  const modeOf = (name: string) => (executables.includes(name) ? 0o100_755 : 0o100_644);
   if (file.endsWith('.zip')) {
     const zip = new ZipFile();
     for (const name of names)
@@ -104,11 +84,7 @@ async function writeArchive(folder, executables, file) {
   );
 }
 
-/**
- * @param {Partial<Record<'node' | 'license' | 'package' | 'out', string>>} options
- * @param {string} work
- */
-async function pack(options, work) {
+async function pack(options: Partial<Record<'node' | 'license' | 'package' | 'out', string>>, work: string) {
   const nodeFile = given(options.node ?? process.execPath);
   const bytes = read('--node', nodeFile);
   const node = describeNode(nodeFile, bytes);
@@ -118,7 +94,7 @@ async function pack(options, work) {
   installDependencies(path.join(root, 'package-lock.json'), node, folder);
   executables.push(addNode(node, bytes, license, folder), addLauncher(node, folder));
 
-  const { version } = JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
+  const { version } = readManifest(folder);
   const name = `zoodeck-${version}-${node.label}.${node.os === 'win32' ? 'zip' : 'tar.gz'}`;
   const out = options.out === undefined ? path.join(root, 'dist/release') : given(options.out);
   const file = path.join(out, name);

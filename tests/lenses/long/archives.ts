@@ -11,8 +11,7 @@ import { cacheFolder } from '../../support/releases.ts';
 
 const logger = 'org.slf4j:slf4j-simple:1.7.36';
 const curator4 = ['org.apache.curator:curator-x-discovery:4.3.0'];
-/** @type {Record<string, string[]>} */
-export const releases = {
+export const releases: Record<string, string[]> = {
   kafka: ['org.apache.kafka:kafka_2.13:3.9.1', 'org.apache.kafka:kafka-tools:3.9.1'],
   curator: ['org.apache.curator:curator-x-discovery:5.9.0'],
   dubbo: ['org.apache.dubbo:dubbo:3.3.6', 'org.apache.curator:curator-x-discovery:5.9.0'],
@@ -35,26 +34,21 @@ export const releases = {
   nifi: ['org.apache.nifi:nifi-framework-core:1.28.1', 'org.apache.nifi:nifi-nar-utils:1.28.1', logger],
 };
 
-/**
- * Some libraries refer to repositories other than Maven Central. An empty folder replaces those repositories.
- * @param {string} folder
- */
-const onlyCentral = (folder) =>
+/** Some libraries refer to repositories other than Maven Central. An empty folder replaces those repositories. */
+const onlyCentral = (folder: string) =>
   `<settings><mirrors><mirror><id>none</id><mirrorOf>*,!central</mirrorOf><url>file://${folder}</url></mirror></mirrors></settings>`;
 
 /** Excludes gRPC: Maven cannot resolve its version ranges, and Pulsar does not need it on ZooKeeper. */
 const withoutGrpc =
   '<exclusions><exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion></exclusions>';
 
-/** @param {string} release */
-function artifactsOf(release) {
+function artifactsOf(release: string) {
   const artifacts = releases[release];
   if (artifacts === undefined) throw new Error(`The release ${release} is unknown.`);
   return artifacts;
 }
 
-/** @param {string} release */
-function projectOf(release) {
+function projectOf(release: string) {
   const dependencies = artifactsOf(release).map((one) => {
     const [group, artifact, version] = one.split(':');
     return `<dependency><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version>${release === 'pulsar' ? withoutGrpc : ''}</dependency>`;
@@ -67,14 +61,12 @@ function projectOf(release) {
 </project>`;
 }
 
-/** @param {string} release */
-function folderFor(release) {
+function folderFor(release: string) {
   const hash = createHash('sha256').update(projectOf(release)).digest('hex').slice(0, 8);
   return path.join(cacheFolder, 'systems', `${release}-${hash}`);
 }
 
-/** @param {string} release */
-export async function classPathOf(release) {
+export async function classPathOf(release: string) {
   const folder = folderFor(release);
   const list = path.join(folder, 'class-path');
   if (!existsSync(list)) {

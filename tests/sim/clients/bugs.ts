@@ -1,16 +1,12 @@
 // Bugs that the client and the recipes had or could have. Each is a piece of source text and its replacement in the
 // bundle.
 import { readFileSync } from 'node:fs';
+import type { Plugin } from 'esbuild';
 
-/**
- * @typedef {{ readonly file: string, readonly from: string, readonly to: string }} Change
- */
+export type Change = { readonly file: string; readonly from: string; readonly to: string };
 
-/**
- * Each name completes "a client that …"; `story` is one that shows it.
- * @type {Record<string, Change & { readonly story: string, readonly also?: Change }>}
- */
-export const bugs = {
+/** Each name completes "a client that …"; `story` is one that shows it. */
+export const bugs: Record<string, Change & { readonly story: string; readonly also?: Change }> = {
   'takes a lock after its znode was removed': {
     story: 'lock',
     file: 'lib/recipes/lock.ts',
@@ -128,8 +124,8 @@ export const bugs = {
   },
 };
 
-/** An esbuild plugin that puts one in. @param {string} name @returns {import('esbuild').Plugin} */
-export function withBug(name) {
+/** An esbuild plugin that puts one in. */
+export function withBug(name: string): Plugin {
   const bug = bugs[name];
   if (bug === undefined) throw new Error(`"${name}" is none of:\n${Object.keys(bugs).join('\n')}`);
   return {
