@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { homeOf, layerOf, mayImport } from '../support/layers.mjs';
-import { projectFiles } from '../support/project-files.ts';
+import { browserCode, targetOf } from '../support/browser-code';
+import { homeOf, layerOf, mayImport } from '../support/layers';
+import { projectFiles, root } from '../support/project-files.ts';
 
 // Imports between folders must follow the direction in ARCHITECTURE.md. A text search is enough, because the project
 // has no computed imports.
@@ -18,18 +18,11 @@ function importsOf(file: string): string[] {
   return [...text.matchAll(importPattern)].map((match) => match[1] ?? match[2] ?? match[3] ?? '');
 }
 
-function resolve(file: string, specifier: string): string | null {
-  if (specifier.startsWith('@/')) return specifier.slice(2);
-  if (specifier.startsWith('.'))
-    return path.posix.normalize(path.posix.join(path.posix.dirname(file), specifier));
-  return null;
-}
-
 test('no import violates the dependency direction between folders', () => {
   const wrong: string[] = [];
   for (const file of sources()) {
     for (const specifier of importsOf(file)) {
-      const target = resolve(file, specifier);
+      const target = targetOf(file, specifier);
       if (target !== null && !mayImport(file, target)) wrong.push(`${file} imports ${target}`);
     }
   }
@@ -39,7 +32,7 @@ test('no import violates the dependency direction between folders', () => {
 test('lib never imports the server', () => {
   const wrong = sources()
     .filter((file) => file.startsWith('lib/'))
-    .filter((file) => importsOf(file).some((name) => resolve(file, name)?.startsWith('server/')));
+    .filter((file) => importsOf(file).some((name) => targetOf(file, name)?.startsWith('server/')));
   expect(wrong).toEqual([]);
 });
 
@@ -65,30 +58,13 @@ test('the browser-safe folders import no Node module', () => {
   expect(wrong).toEqual([]);
 });
 
-/** The imports that a browser loads for a file: all except type-only imports. */
-function loadedBy(file: string): string[] {
-  const text = readFileSync(file, 'utf8').replace(/^(import|export) type [^;]*;/gm, '');
-  const loaded = [...text.matchAll(/^(?:import|export) ([^;]*?) from '([^']+)';/gm)];
-  return loaded.flatMap(([, names = '', specifier = '']) => {
-    const isOfTypes = /^\{(\s*type [^,}]+,?)+\s*\}$/.test(names);
-    return isOfTypes ? [] : [resolve(file, specifier) ?? specifier];
-  });
-}
-
 test('pages do not load zod, which is large and generates code that their CSP forbids', () => {
-  const found = new Map<string, string>();
-  const waiting = sources().filter((file) => /^(components|lib\/queries)\//.test(file));
-  for (const file of waiting) {
-    for (const name of loadedBy(file)) {
-      const target = [name, `${name}.ts`, `${name}.tsx`].find(
-        (one) => /\.tsx?$/.test(one) && existsSync(one),
-      );
-      if (target === undefined ? name !== 'zod' : found.has(target)) continue;
-      found.set(target ?? name, file);
-      if (target !== undefined) waiting.push(target);
-    }
-  }
-  expect(found.get('zod')).toBe(undefined);
+  const files = browserCode(root);
+  expect(files.keys().toArray()).toEqual(
+    expect.arrayContaining(['lib/queries/api.ts', 'lib/data/values/bytes.ts']),
+  );
+  const importers = [...files].filter(([, { packages }]) => packages.some((name) => /^zod(\/|$)/.test(name)));
+  expect(importers.map(([file]) => file)).toEqual([]);
 });
 
 /** Finds the cycles of a graph by repeatedly removing nodes that have no incoming or no outgoing edges. */
@@ -111,7 +87,7 @@ test('there are no import cycles between folders', () => {
     const own = imported.get(home) ?? new Set();
     imported.set(home, own);
     for (const specifier of importsOf(file)) {
-      const target = resolve(file, specifier);
+      const target = targetOf(file, specifier);
       // The longest folder that contains the path (which has no extension). A file named like a folder counts as that
       // folder.
       const other = target === null ? null : homeOf(`${target}/`);
@@ -134,7 +110,7 @@ test.each([
   expect(new Set(files.map(rank))).toEqual(new Set([...stages.keys(), stages.length]));
   const wrong = files.flatMap((file) =>
     importsOf(file)
-      .map((specifier) => resolve(file, specifier))
+      .map((specifier) => targetOf(file, specifier))
       .filter((target) => target?.startsWith(folder) && rank(target) > rank(file))
       .map((target) => `${file} imports ${target}`),
   );
@@ -145,7 +121,7 @@ test('there are no import cycles between files, even for types', () => {
   const nameOf = (file: string): string => file.replace(/(\/index)?\.tsx?$/, '');
   const imported = new Map(
     sources().map((file) => {
-      const targets = importsOf(file).map((specifier) => resolve(file, specifier));
+      const targets = importsOf(file).map((specifier) => targetOf(file, specifier));
       return [nameOf(file), new Set(targets.filter((target) => target !== null))];
     }),
   );

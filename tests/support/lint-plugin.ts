@@ -1,11 +1,12 @@
 // The project's own lint rules (.oxlintrc.json).
-import { supportedBrowsers } from './lint-browsers.mjs';
-import { importDirection } from './lint-layers.mjs';
-import { noSpreadLiteral, oneDeclaration } from './lint-packing.mjs';
+import { supportedBrowsers } from './lint-browsers.ts';
+import { importDirection } from './lint-layers.ts';
+import { noSpreadLiteral, oneDeclaration } from './lint-packing.ts';
+import type { Node, Rule } from './lint-types.ts';
 
 /** A rule that reports each node that the selector matches. */
-function forbid(selector, message) {
-  return { create: (context) => ({ [selector]: (node) => context.report({ node, message }) }) };
+function forbid(selector: string, message: string): Rule {
+  return { create: (context) => ({ [selector]: (node: Node) => context.report({ node, message }) }) };
 }
 
 const rules = {
