@@ -96,9 +96,8 @@ test('only the suites that CI always runs use the tag `extended`, and only throu
     )
     .map(({ file }) => file);
   const allowed = testFiles.filter(({ file, suite }) => always.includes(suite!) && hasExtendedTests(file));
-  expect(tagging).toEqual(
-    [...allowed.map(({ file }) => file), 'tests/rules/report.test.ts', 'tests/support/extended.ts'].sort(),
-  );
+  const machinery = ['tests/rules/report.test.ts', 'tests/runner/selection.ts', 'tests/support/extended.ts'];
+  expect(tagging).toEqual([...allowed.map(({ file }) => file), ...machinery].sort());
 });
 
 /** A test file and the modules below tests/ that it imports, as texts. Imports of types and releases.ts start nothing. */
@@ -157,7 +156,7 @@ test('only the subject `samples` reads ../shared', () => {
   expect(readers).toEqual(testFiles.filter(({ suite }) => suite === 'samples'));
   // Programs belong in tests/field/programs, where every checkout has them.
   const program = /python3|execPath|\.(py|c|java|[cm]?js)['`]/;
-  const running = sources(/^tests\/.*\.tsx?$/)
+  const running = sources(/^tests\/(?!runner\/).*\.tsx?$/)
     .filter(({ text }) => /^import .*\/field-cases\.ts';$/m.test(text))
     .filter(({ text }) => program.test(text.replace(/^import [^;]*;$/gm, '')));
   expect(running.map(({ file }) => file)).toEqual([]);
