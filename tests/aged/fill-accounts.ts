@@ -31,7 +31,7 @@ function fillAudit(db: Db, age: Age): void {
       details: `{"change":${seq}}`,
     };
     hash = hashOfRow(hash, row);
-    insert.run([
+    insert.run(
       seq,
       row.at,
       row.who,
@@ -42,7 +42,7 @@ function fillAudit(db: Db, age: Age): void {
       row.result,
       row.details,
       hash,
-    ]);
+    );
   }
   insertRows(db, 'auditSent', 1, { target: "'stdout'", seq: count });
 }

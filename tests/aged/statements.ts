@@ -9,8 +9,6 @@ export interface Statement {
   readonly sql: string;
 }
 
-/** The functions whose last argument is a statement. */
-const argumentCounts = new Map(Object.entries({ prepare: 1, exec: 1, prepareForRows: 2 }));
 const touchesRows = /\b(SELECT|DELETE FROM|UPDATE [^;]+?\sSET)\b/;
 const isLiteral = (node: ts.Node): node is ts.StringLiteralLike | ts.TemplateExpression =>
   ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
@@ -29,11 +27,9 @@ export function collectStatements(sources: readonly Source[]): Collected {
     .map(({ file, text }) => ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true));
   const values = new SourceValues(files);
   const statements = values.calls
-    .filter((call) => call.arguments.length === argumentCounts.get(calledName(call)))
-    // It repeats a row of the statement that its caller has passed.
-    .filter((call) => !call.getSourceFile().fileName.endsWith('many-rows.ts'))
+    .filter((call) => call.arguments.length === 1 && ['prepare', 'exec'].includes(calledName(call)))
     .flatMap((call) => {
-      const texts = [...values.textsOf(call.arguments.at(-1)!)].flatMap((text) => text.split(';'));
+      const texts = [...values.textsOf(call.arguments[0]!)].flatMap((text) => text.split(';'));
       const file = call.getSourceFile().fileName;
       return texts.map((text) => ({ file, sql: text.replaceAll(/\s+/g, ' ').trim() }));
     })

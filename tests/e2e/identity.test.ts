@@ -16,7 +16,7 @@ import { setStage } from './scene';
 async function recognized(dataDir: string, id: string): Promise<void> {
   const db = connectDatabase(path.join(dataDir, 'console', 'changes.db'));
   const checked = db.prepare("SELECT 1 FROM ensembles WHERE key = ? AND state ->> 'isChecked'");
-  await until('the ensemble is recognized', () => checked.all([id])[0]).finally(() => db.close());
+  await until('the ensemble is recognized', () => checked.all(id)[0]).finally(() => db.close());
 }
 
 test('the problem of an unknown address leads to its question, which is answered with the keyboard', async () => {

@@ -28,8 +28,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   for (const db of opened) db.close();
-  // The driver keeps a file open until its statements are collected.
-  execFileSync('umount', ['--lazy', folder]);
+  execFileSync('umount', [folder]);
   await removeDir(folder);
 });
 
@@ -46,7 +45,7 @@ function open(migrations: readonly string[]): Db {
 function writeEarlier(ending: 'stop' | 'crash' | 'copy'): void {
   const sql = `PRAGMA journal_mode = WAL; ${first}; PRAGMA user_version = 1; INSERT INTO small VALUES (1); INSERT INTO large VALUES (2)`;
   const end = ending === 'stop' ? 'db.close()' : 'process.reallyExit(0)';
-  const program = `const db = new (require('libsql'))(process.argv[1]); db.exec(process.argv[2]); ${end}`;
+  const program = `const db = new (require('node:sqlite').DatabaseSync)(process.argv[1]); db.exec(process.argv[2]); ${end}`;
   execFileSync(process.execPath, ['-e', program, file, sql], { cwd: root });
   if (ending === 'copy') rmSync(`${file}-shm`);
 }

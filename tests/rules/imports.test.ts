@@ -46,7 +46,7 @@ test('the server imports neither React nor Next.js', () => {
 test('only one module imports the SQLite driver', () => {
   const importers = projectFiles()
     .filter((file) => /\.(tsx?|m?js)$/.test(file))
-    .filter((file) => importsOf(file).some((name) => /^@?libsql(\/|$)/.test(name)));
+    .filter((file) => importsOf(file).some((name) => name === 'node:sqlite'));
   expect(importers).toEqual(['lib/store/sqlite/driver.ts']);
 });
 

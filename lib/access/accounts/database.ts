@@ -1,7 +1,6 @@
 import path from 'node:path';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
-import { disableAutoCheckpoints } from '@/lib/store/sqlite/shared-wal';
 
 /**
  * `<data>/console/access.db` stores users, logins, tokens and the audit log. The console and the command line open it
@@ -61,7 +60,6 @@ export const accountsFile = (dataDir: string): string => path.join(dataDir, 'con
 export function openAccounts(dataDir: string): Db {
   return openOrWait(accountsFile(dataDir), {
     migrations: accountMigrations,
-    setUp: disableAutoCheckpoints,
     largeTables: ['audit', 'auditZnodes'],
   });
 }

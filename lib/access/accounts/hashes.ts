@@ -63,7 +63,7 @@ export function encryptWithSecret(text: string, secret: string): Buffer {
   return Buffer.concat([iv, cipher.getAuthTag(), bytes]);
 }
 
-export function decryptWithSecret(bytes: Buffer, secret: string): string {
+export function decryptWithSecret(bytes: Uint8Array, secret: string): string {
   const decipher = createDecipheriv('aes-256-gcm', sealKey(secret), bytes.subarray(0, 12));
   decipher.setAuthTag(bytes.subarray(12, 28));
   return Buffer.concat([decipher.update(bytes.subarray(28)), decipher.final()]).toString('utf8');

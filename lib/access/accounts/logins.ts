@@ -56,7 +56,7 @@ const loginOf = ({ name, groups, way, facts, began, seen, address }: Row): Login
 /** A login that the disk did not accept. */
 interface Unstored {
   readonly row: Row;
-  readonly idToken: Buffer | null;
+  readonly idToken: Uint8Array | null;
   /** A local user's password hash, groups and stamp at the login. A change of any ends it. */
   readonly account: string | null;
 }
@@ -98,7 +98,7 @@ export class Logins {
     return id;
   }
 
-  private insert(hash: string, row: Row, idToken: Buffer | null): void {
+  private insert(hash: string, row: Row, idToken: Uint8Array | null): void {
     this.db
       .prepare(
         `INSERT INTO logins (hash, name, groups, way, facts, began, seen, address, idToken)

@@ -30,6 +30,6 @@ export function bloomFilterOf(lookupKeys: readonly number[]): Buffer {
   return filter;
 }
 
-export function bloomFilterMayHave(filter: Buffer, lookupKey: number): boolean {
+export function bloomFilterMayHave(filter: Uint8Array, lookupKey: number): boolean {
   return everyBit(lookupKey, filter.length * 8 - 1, (at, mask) => (filter[at]! & mask) !== 0);
 }

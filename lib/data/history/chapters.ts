@@ -47,7 +47,7 @@ export class ChapterWriter {
 interface ChapterRow {
   readonly first: number;
   readonly last: number;
-  readonly places: ArrayBuffer;
+  readonly places: Uint8Array;
 }
 
 /** The ids from `from` (inclusive) to `to` (exclusive). */
@@ -69,7 +69,7 @@ export function spansToRead(db: Db, keys: readonly (readonly number[])[], before
     for (const lookupKey of list)
       for (const row of rows.all(partOf(lookupKey), before)) {
         known.set(row.first, row.last);
-        if (bloomFilterMayHave(Buffer.from(row.places), lookupKey)) possible.add(row.first);
+        if (bloomFilterMayHave(row.places, lookupKey)) possible.add(row.first);
       }
     for (const [first, last] of known) if (!possible.has(first)) skipped.set(first, last);
   }

@@ -1,4 +1,5 @@
 import { renameSync, statSync } from 'node:fs';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { openOrWait } from '@/lib/store/sqlite/open-or-wait';
@@ -76,12 +77,12 @@ interface FilterRow {
   readonly first: number;
   readonly last: number;
   readonly open: number;
-  readonly places: ArrayBuffer;
+  readonly places: Uint8Array;
 }
 
 interface HeadRow {
   readonly open: number;
-  readonly head: Buffer;
+  readonly head: Uint8Array;
 }
 
 /** The number of blocks whose filters are fetched with one query. */
@@ -126,7 +127,7 @@ export class Segment {
     made.db.exec(blockOutlines);
     state.forEach((value, name) => made.setState(name, value));
     made.addPeriods(periods);
-    made.db.exec(`VACUUM INTO '${unfinished.replaceAll("'", "''")}'`);
+    made.db.prepare('VACUUM INTO ?').run(unfinished);
     made.close();
     renameSync(unfinished, file);
     return new Segment(file);
@@ -188,7 +189,7 @@ export class Segment {
   takePeriodsAfter(ms: number): Period[] {
     const sql =
       'DELETE FROM periods WHERE fromMs > ?1 OR toMs > ?1 RETURNING kind, key, fromMs, toMs, detail';
-    return this.db.prepare<Period>(sql).all([ms]);
+    return this.db.prepare<Period>(sql).all(ms);
   }
 
   dropState(name: string): void {
@@ -244,10 +245,8 @@ export class Segment {
     const head = this.db.prepare<HeadRow & { last: number }>(
       'SELECT last, open, head FROM blocks WHERE first = ?',
     );
-    const fits = (row: FilterRow): boolean => {
-      const filter = Buffer.from(row.places);
-      return row.open === 1 || places.every((some) => some.some((key) => bloomFilterMayHave(filter, key)));
-    };
+    const fits = (row: FilterRow): boolean =>
+      row.open === 1 || places.every((some) => some.some((key) => bloomFilterMayHave(row.places, key)));
     // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
       const some = rows.all(below, from, after, after, fromMs, untilMs, kinds);
@@ -260,7 +259,7 @@ export class Segment {
         const unread = below;
         below = one.first;
         if (!row) continue;
-        const read = unlessDamaged(() => readHead(row.head, row.open === 0, isWanted));
+        const read = unlessDamaged(() => readHead(asBuffer(row.head), row.open === 0, isWanted));
         const changes = (read ?? []).filter(({ id }) => id < unread);
         yield { from: one.first, changes, isDamaged: read === null };
       }
@@ -274,13 +273,16 @@ export class Segment {
   /** Returns the block with this change, or null if it is deleted or damaged. */
   blockWith(id: number): WholeBlock | null {
     const row = this.db
-      .prepare<HeadRow & { body: Buffer }>(
+      .prepare<HeadRow & { body: Uint8Array }>(
         'SELECT open, head, body FROM blocks WHERE first = (SELECT max(first) FROM blocks WHERE first <= ?) AND last >= ?',
       )
       .get(id, id);
     if (row === undefined) return null;
     const packed = row.open === 0;
-    return unlessDamaged(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
+    return unlessDamaged(() => ({
+      changes: readHead(asBuffer(row.head), packed),
+      body: readBody(asBuffer(row.body), packed),
+    }));
   }
 
   /** Returns the first block with a change after this id or this time, and all later ones. */

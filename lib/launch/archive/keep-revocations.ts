@@ -3,7 +3,7 @@ import path from 'node:path';
 import { Audit } from '@/lib/access/accounts/audit';
 import { accountMigrations, accountsFile } from '@/lib/access/accounts/database';
 import { Users } from '@/lib/access/accounts/users';
-import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
+import { connectDatabase, type Db, type SqlValue } from '@/lib/store/sqlite/driver';
 import { isOwnEntry } from '../private-data';
 import { storedFormatOf } from '../stored-formats';
 import { AccountHistory, readOnlyUri, withAttached, type TokenRow } from './account-history';
@@ -78,7 +78,7 @@ const tokenName = ({ name, owner }: TokenRow): string =>
 
 /** Returns a sentence, or null if there is nothing to say, as when another folder had the same change. */
 function apply(db: Db, revocation: Revocation): string | null {
-  const changes = (sql: string, ...values: unknown[]): boolean => db.prepare(sql).run(...values).changes > 0;
+  const changes = (sql: string, ...values: SqlValue[]): boolean => db.prepare(sql).run(...values).changes > 0;
   const dropGroups = (table: string, column: string, key: string, lost: readonly string[]): boolean => {
     const isLost = 'value IN (SELECT value FROM json_each(?1))';
     return changes(

@@ -18,13 +18,9 @@ export const isDamageCode = (code: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB
  */
 export function checkIntegrity(file: string): Integrity {
   try {
-    const db = connectDatabase(`${pathToFileURL(file).href}?mode=ro`, { timeout: 2_000 });
-    try {
-      const [row] = db.prepare<[string]>('PRAGMA quick_check(1)').raw().all();
-      return row?.[0] === 'ok' ? 'sound' : 'damaged';
-    } finally {
-      db.close();
-    }
+    using db = connectDatabase(`${pathToFileURL(file).href}?mode=ro`, { timeout: 2_000 });
+    const [row] = db.prepare<[string]>('PRAGMA quick_check(1)').raw().all();
+    return row?.[0] === 'ok' ? 'sound' : 'damaged';
   } catch (error) {
     return isDamageCode((error as { code?: unknown }).code) ? 'damaged' : 'unread';
   }

@@ -149,7 +149,11 @@ class WaitingDatabase implements Db {
   }
 
   close(): void {
-    for (const db of [this.current, ...this.sources]) if (db?.open === true) db.close();
+    for (const db of [this.current, ...this.sources]) db?.close();
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 }
 

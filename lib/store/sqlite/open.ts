@@ -23,8 +23,9 @@ export function openDatabase(file: string, migrations: readonly string[], canShr
   const db = connectDatabase(file, { timeout: 2_000 });
   try {
     if (canShrink && versionOf(db) === 0) db.exec('PRAGMA auto_vacuum = INCREMENTAL');
-    db.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY;
-             PRAGMA journal_size_limit = ${logBytesKept}`);
+    db.exec(
+      `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA journal_size_limit = ${logBytesKept}`,
+    );
     if (pendingMigrations(db, file, migrations) > 0) migrate(db, migrations);
     return db;
   } catch (error) {

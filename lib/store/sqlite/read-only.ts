@@ -15,7 +15,7 @@ export interface Schema {
 const hasBytes = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) > 0;
 
 /** Without a lock or shared memory, SQLite keeps the index of the log on the heap. */
-const exclusive = 'PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY';
+const exclusive = 'PRAGMA locking_mode = EXCLUSIVE';
 
 /**
  * An immutable connection ignores the log, which has the newest commits after a crash. The other one would delete a log

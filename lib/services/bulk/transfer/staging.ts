@@ -8,8 +8,8 @@ import { parentPath } from '@/lib/protocol/path';
 import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
 import { BackupScope } from '@/lib/data/backup/scope';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
-import { prepareForRows } from '@/lib/store/sqlite/many-rows';
 import { makePrivateFolder } from './uploads';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
@@ -24,7 +24,7 @@ const pageBytes = 16 * 1_048_576;
 const pathsPage = 1_000;
 
 /** The file is never read after a crash, so it needs no durability. */
-const pragmas = `PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE;
+const pragmas = `PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE;
   PRAGMA cache_size = -32000; PRAGMA temp_store = FILE;`;
 const schema = `CREATE TABLE nodes (key TEXT PRIMARY KEY, line INTEGER, data BLOB, acl TEXT, more TEXT);
   CREATE TABLE unread (key TEXT PRIMARY KEY) WITHOUT ROWID;`;
@@ -45,7 +45,7 @@ const storedDetails = z.looseObject({
 
 interface Row {
   readonly key: string;
-  readonly data: Buffer | null;
+  readonly data: Uint8Array | null;
   readonly acl: string | null;
   readonly more: string;
 }
@@ -71,31 +71,21 @@ export class Staging {
     makePrivateFolder(path.dirname(file));
     this.db = connectDatabase(file);
     this.db.exec(`${pragmas} ${schema} BEGIN`);
-    this.insert = prepareForRows(
-      this.db,
-      'INSERT OR FAIL INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)',
+    this.insert = this.db.prepare(
+      'INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING',
     );
     this.findNode = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');
     this.findUnread = this.db.prepare('SELECT 1 FROM unread WHERE key = ?');
   }
 
   add(nodes: readonly FoundNode[]): void {
-    const rows = nodes.map(
-      ({ node: { path: at, data, acl, isNot, kind, quota, cversion, isFolder }, line = null }) => {
-        const more = JSON.stringify({ isNot, kind, quota, cversion, isFolder });
-        return [keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), more];
-      },
-    );
-    try {
-      this.insert(rows);
-    } catch (error) {
-      if (!String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT')) throw error;
-      // The rows before the duplicate were stored.
-      const { last } = this.db.prepare<{ last: number }>('SELECT max(rowid) AS last FROM nodes').get()!;
-      const { node, line } = nodes[last - this.count]!;
-      throw importError(`${JSON.stringify(node.path.slice(0, 200))} appears twice`, line);
+    for (const { node, line } of nodes) {
+      const { path: at, data, acl, isNot, kind, quota, cversion, isFolder } = node;
+      const more = JSON.stringify({ isNot, kind, quota, cversion, isFolder });
+      if (this.insert.run(keyOf(at), line ?? null, data, acl && JSON.stringify(acl), more).changes === 0)
+        throw importError(`${JSON.stringify(at.slice(0, 200))} appears twice`, line);
+      this.count += 1;
     }
-    this.count += nodes.length;
   }
 
   addUnread(paths: readonly string[]): void {
@@ -161,7 +151,7 @@ const detailsFrom = storedReader(storedDetails, 'znode');
 function nodeOf({ key, data, acl, more }: Row): ImportNode {
   return {
     path: pathOf(key),
-    data: data === null ? null : Buffer.from(data),
+    data: data && asBuffer(data),
     acl: acl === null ? null : aclFrom(acl),
     ...detailsFrom(more),
   };

@@ -1,6 +1,6 @@
 import 'server-only';
 import { Audit } from '@/lib/access/accounts/audit';
-import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
+import { openAccounts } from '@/lib/access/accounts/database';
 import { ExternalUsers } from '@/lib/access/accounts/external-users';
 import { Logins } from '@/lib/access/accounts/logins';
 import {
@@ -14,16 +14,13 @@ import { Users } from '@/lib/access/accounts/users';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { futureFrom, retentionNow } from '@/lib/config/retention-clock';
-import { SharedWal } from '@/lib/store/sqlite/shared-wal';
 import { catchUpLater, watchDatabase } from '../disk/disk-state';
 
-const opened = singleton('accounts', () => {
+export const accounts = singleton('accounts', () => {
   const { settings } = consoleHost();
   const db = openAccounts(settings.dataDir);
-  const wal = new SharedWal(db, accountsFile(settings.dataDir));
   onStop('databases', () => {
-    opened.drop();
-    wal.close();
+    accounts.drop();
     db.close();
   });
   const logins: Logins = new Logins(
@@ -37,7 +34,6 @@ const opened = singleton('accounts', () => {
   );
   watchDatabase(db);
   return {
-    wal,
     users: new Users(db),
     logins,
     tokens,
@@ -47,13 +43,3 @@ const opened = singleton('accounts', () => {
     marksOf: (account: AccountName): string[] => marksOfAccount(db, account),
   };
 });
-
-export function accounts(): Omit<ReturnType<typeof opened>, 'wal'> {
-  const all = opened();
-  try {
-    all.wal.limit();
-  } catch (error) {
-    consoleHost().log.warn({ event: 'checkpointFailed', err: error }, 'access.db could not be checkpointed');
-  }
-  return all;
-}

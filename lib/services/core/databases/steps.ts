@@ -61,7 +61,7 @@ export function deleteStep(
   limit = stepRows,
 ): boolean {
   const sql = `DELETE FROM ${table} WHERE (${key}) IN (SELECT ${key} FROM ${table} WHERE ${where} LIMIT ${limit})`;
-  return db.prepare(sql).run(values).changes === limit;
+  return db.prepare(sql).run(...values).changes === limit;
 }
 
 /** Lists the clusters in a table, including removed ones. It skips through an index that begins with `cluster`. */

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Db, Statement } from '@/lib/store/sqlite/driver';
+import type { Db, SqlValue, Statement } from '@/lib/store/sqlite/driver';
 import { referenceTo } from './ensemble-rows';
 
 /**
@@ -8,7 +8,7 @@ import { referenceTo } from './ensemble-rows';
  */
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !ArrayBuffer.isView(value);
+  typeof value === 'object' && value !== null;
 
 export class WithheldRows {
   keys: ReadonlySet<string> = new Set();
@@ -22,9 +22,8 @@ export class WithheldRows {
     db.prepare = (sql) => (namesTable.test(sql) ? this.guarded(prepare(sql), sql) : prepare(sql));
   }
 
-  private isNamedIn(value: unknown): boolean {
-    if (typeof value === 'string') return this.keys.has(value);
-    return isRecord(value) && Object.values(value).some((one) => this.isNamedIn(one));
+  private isWithheld(value: unknown): boolean {
+    return typeof value === 'string' && this.keys.has(value);
   }
 
   /** The jobs and comparisons of other clusters can name an id too. */
@@ -32,25 +31,18 @@ export class WithheldRows {
     return typeof json === 'string' && [...this.keys].some((key) => json.includes(referenceTo(key)));
   }
 
-  /** Returns the parameters with a text that matches no row in place of each withheld id. */
-  private hidden(value: unknown): unknown {
-    if (!this.isNamedIn(value)) return value;
-    if (Array.isArray(value)) return value.map((one) => this.hidden(one));
-    if (!isRecord(value)) return '#withheld';
-    return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, this.hidden(one)]));
-  }
-
   private guarded<Row>(inner: Statement<Row>, sql: string): Statement<Row> {
     const isOff = (): boolean => this.keys.size === 0;
-    const checked = (parameters: unknown[]): unknown[] => {
-      if (isOff() || !this.isNamedIn(parameters)) return parameters;
+    const checked = (parameters: SqlValue[]): SqlValue[] => {
+      if (isOff() || !parameters.some((one) => this.isWithheld(one))) return parameters;
       if (/\b(INSERT|UPDATE|DELETE)\b/.test(sql)) throw this.cause;
-      return this.hidden(parameters) as unknown[];
+      // This text matches no row.
+      return parameters.map((one) => (this.isWithheld(one) ? '#withheld' : one));
     };
     const isShown = (row: unknown): boolean =>
       isOff() ||
       !isRecord(row) ||
-      !(this.isNamedIn(row.cluster) || this.isReferredTo(row.facts ?? row.settings));
+      !(this.isWithheld(row.cluster) || this.isReferredTo(row.facts ?? row.settings));
     const statement: Statement<Row> = {
       run: (...parameters) => inner.run(...checked(parameters)),
       get: (...parameters) => [inner.get(...checked(parameters))].find(isShown),

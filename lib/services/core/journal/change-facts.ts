@@ -57,7 +57,7 @@ export function smallEntriesOf(ids: readonly number[]): Map<number, SmallEntry> 
       `SELECT id, session, zxid, json_extract(before, '$.data') AS before, json_extract(after, '$.data') AS after
        FROM changes c WHERE id IN (SELECT value FROM json_each(?)) AND 'blob' NOT IN (typeof(c.before), typeof(c.after))`,
     )
-    .all([JSON.stringify(ids)]);
+    .all(JSON.stringify(ids));
   return new Map(rows.map((row) => [row.id, row]));
 }
 

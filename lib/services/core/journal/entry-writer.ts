@@ -2,7 +2,6 @@ import type { ChangeKind, ChangeOutcome, CopyEndpoints, NodeImage } from '@/lib/
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
 import type { Author } from '../access/actor';
 import type { JournaledWrite } from '../clusters/journaled-writes';
 import { journalKey } from '../databases/journal-keys';
@@ -73,34 +72,22 @@ const transactionOf = (sent?: JournaledWrite): [session: string | null, zxid: st
 ];
 
 export class EntryWriter {
-  private readonly insertRows: RunForRows;
-  private readonly applyRows: RunForRows;
+  constructor(private readonly db: Db) {}
 
-  constructor(private readonly db: Db) {
-    this.insertRows = prepareForRows(
-      db,
-      `INSERT OR FAIL INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message,
+  insert(ids: readonly number[], changes: readonly NewChange[]): Growth[] {
+    const insert = this.db.prepare(
+      `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message,
          job, items, undoes, before, after, bytes, intended, copy, restoredTo)
        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     );
-    this.applyRows = prepareForRows(
-      db,
-      `UPDATE OR FAIL changes SET outcome = 'done', session = ?, zxid = ?, after = column2, bytes = bytes + column3
-       FROM (VALUES (?, ?, ?)) WHERE id = column1`,
-    );
-  }
-
-  insert(ids: readonly number[], changes: readonly NewChange[]): Growth[] {
-    const growths: Growth[] = [];
-    const rows = changes.map((change, index) => {
+    return changes.map((change, index) => {
       const { at, path, kind, actor, job = null, copy = null, intended } = change;
       const before = storedImage(change.before);
       const after = storedImage(change.after);
       const bytes = rowBytes + path.length + (before?.length ?? 0) + (after?.length ?? 0);
       const head = job === null || change.isJobHead === true ? 1 : 0;
-      growths.push({ head, bytes, entries: 1 });
-      return [
-        ids[index],
+      insert.run(
+        ids[index]!,
         journalKey(this.db, change.cluster),
         at,
         path,
@@ -121,10 +108,9 @@ export class EntryWriter {
         intended === undefined ? null : JSON.stringify(intended),
         copy === null ? null : JSON.stringify(copy),
         change.restoredTo ?? null,
-      ];
+      );
+      return { head, bytes, entries: 1 };
     });
-    this.insertRows(rows);
-    return growths;
   }
 
   /** Leaves out the entries that no longer exist. */
@@ -156,18 +142,18 @@ export class EntryWriter {
         .run(...transactionOf(sent), JSON.stringify(ids));
       return [];
     }
-    // Counted in the table, because the disk budget may have deleted entries since they were opened.
-    const total = this.db.prepare<Growth>(
-      'SELECT total(bytes) AS bytes FROM changes WHERE head = 0 AND id BETWEEN ? AND ?',
+    const update = this.db.prepare(
+      `UPDATE changes SET outcome = 'done', session = ?, zxid = ?, after = ?, bytes = bytes + ? WHERE id = ?`,
     );
-    const bytesNow = (): number => total.get(Math.min(...ids), Math.max(...ids))!.bytes;
-    const before = bytesNow();
-    const rows = entries.map(({ id, after }) => {
+    const transaction = transactionOf(sent);
+    let bytes = 0;
+    for (const { id, after } of entries) {
       const stored = storedImage(after);
-      return [id, stored, stored?.length ?? 0];
-    });
-    this.applyRows(rows, ...transactionOf(sent));
-    return [{ head: 0, bytes: bytesNow() - before, entries: 0 }];
+      const length = stored?.length ?? 0;
+      // The disk budget may have deleted the entry since it was opened.
+      bytes += length * update.run(...transaction, stored, length, id).changes;
+    }
+    return [{ head: 0, bytes, entries: 0 }];
   }
 
   drop(ids: readonly number[]): Growth[] {
@@ -178,8 +164,8 @@ export class EntryWriter {
         `SELECT head, -sum(bytes) AS bytes, -count(*) AS entries FROM changes INDEXED BY changesByAge
          WHERE head IN (0, 1) AND ${among} GROUP BY head`,
       )
-      .all([JSON.stringify(ids)]);
-    this.db.prepare(`DELETE FROM changes WHERE ${among}`).run([JSON.stringify(ids)]);
+      .all(JSON.stringify(ids));
+    this.db.prepare(`DELETE FROM changes WHERE ${among}`).run(JSON.stringify(ids));
     return growths;
   }
 }

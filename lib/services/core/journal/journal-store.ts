@@ -217,7 +217,7 @@ export class JournalStore {
            AND (?9 IS NULL OR instr(?9, c.kind) > 0)
          ORDER BY c.id DESC LIMIT ?7`,
       )
-      .all([
+      .all(
         ids,
         key,
         before,
@@ -227,7 +227,7 @@ export class JournalStore {
         limit + 1,
         JSON.stringify(skippedJobs ?? []),
         (skippedJobs && query.kinds?.join()) ?? null,
-      ]);
+      );
     const changes = rows.slice(0, limit).map(rowOf);
     return { changes, next: rows.length > limit ? changes.at(-1)!.id : next };
   }

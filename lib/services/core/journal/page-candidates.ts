@@ -27,7 +27,7 @@ function select(
       `SELECT json_group_array(id) AS ids, CASE count(*) WHEN ${limit} THEN min(id) END AS next
        FROM (SELECT id FROM ${from} LIMIT ${limit})`,
     )
-    .all(values);
+    .all(...values);
   return row!;
 }
 

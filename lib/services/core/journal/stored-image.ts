@@ -5,7 +5,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { storedAcl } from '../databases/stored-values';
 
 /** A znode's image in the journal's database: JSON, deflated if it is large. */
-export type StoredImage = string | Buffer;
+export type StoredImage = string | Uint8Array;
 
 /** Shorter texts stay uncompressed, which is faster and keeps them readable in the database. */
 const plainCharacters = 65_536;

@@ -40,7 +40,7 @@ export class FolderStore {
     this.db.transaction(() => {
       for (const [member, { dataDirSize, dataLogSize, isShared }] of readings) {
         const values = [cluster, member, at, dataDirSize, dataLogSize, Number(isShared)];
-        if (extend.run(values).changes === 0) insert.run(values);
+        if (extend.run(...values).changes === 0) insert.run(...values);
       }
     })();
   }
@@ -53,7 +53,7 @@ export class FolderStore {
          FROM (SELECT * FROM folderSizes WHERE cluster = ? AND seen >= ? AND at <= ? AND at >= ? ORDER BY at)`,
       )
       .raw()
-      .all([cluster, from, to, beganFrom]);
+      .all(cluster, from, to, beganFrom);
     // SQLite has just built this text from the query's columns. It passes much faster than thousands of rows.
     const rows = JSON.parse(row![0]) as unknown as Stored[];
     return rows.map(([member, at, seen, dataDirSize, dataLogSize, isShared]) => ({

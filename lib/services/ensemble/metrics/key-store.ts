@@ -30,7 +30,7 @@ export class KeyStore {
   keys(cluster: string): StoredKey[] {
     return this.db
       .prepare<StoredKey>('SELECT id, name, viewed FROM chartedKeys WHERE cluster = ?')
-      .all([cluster]);
+      .all(cluster);
   }
 
   /**
@@ -72,8 +72,8 @@ export class KeyStore {
   }
 
   private remove(id: number): void {
-    this.db.prepare('DELETE FROM keyPoints WHERE chart = ?').run([id]);
-    this.db.prepare('DELETE FROM chartedKeys WHERE id = ?').run([id]);
+    this.db.prepare('DELETE FROM keyPoints WHERE chart = ?').run(id);
+    this.db.prepare('DELETE FROM chartedKeys WHERE id = ?').run(id);
   }
 
   /** Does nothing if the key has been removed. */
@@ -91,7 +91,7 @@ export class KeyStore {
          FROM (SELECT at, readings FROM keyPoints WHERE chart = ? AND at >= ? AND at <= ? ORDER BY at)`,
       )
       .raw()
-      .all([id, from, to]);
+      .all(id, from, to);
     // SQLite has just built this text from the query's columns.
     return JSON.parse(row![0]) as unknown as KeyPoint[];
   }
@@ -99,7 +99,7 @@ export class KeyStore {
   /** Returns the time of the oldest point that has a value. */
   since(id: number): number | null {
     const sql = "SELECT at FROM keyPoints WHERE chart = ? AND readings != '[]' ORDER BY at LIMIT 1";
-    const [row] = this.db.prepare<{ at: number }>(sql).all([id]);
+    const [row] = this.db.prepare<{ at: number }>(sql).all(id);
     return row?.at ?? null;
   }
 
@@ -107,7 +107,7 @@ export class KeyStore {
   prune(now: number, end = now): boolean {
     if (Math.abs(now - this.prunedAt) < hourMs) return false;
     const unviewed = this.db.prepare<{ id: number }>('SELECT id FROM chartedKeys WHERE viewed < ? LIMIT 1');
-    const [key] = unviewed.all([now - unviewedKeptMs]);
+    const [key] = unviewed.all(now - unviewedKeptMs);
     if (key !== undefined) this.db.transaction(() => this.remove(key.id))();
     const hasMore =
       key !== undefined ||

@@ -17,7 +17,7 @@ export function dropOldestSamples(
       .prepare<{ period: number }>(`SELECT period FROM ${table} ORDER BY period LIMIT 1 OFFSET ${stepRows}`)
       .all();
     const last = Math.min(row?.period ?? Infinity, Math.floor(keptFrom / periodMs[table]) - 1);
-    const rows = db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run([last]).changes;
+    const rows = db.prepare(`DELETE FROM ${table} WHERE period <= ?`).run(last).changes;
     if (rows > 0) return { table, rows };
   }
   return null;

@@ -98,7 +98,7 @@ export class SampleStore {
   private makeRoom(now: number): void {
     this.db
       .prepare('DELETE FROM samples WHERE period <= min(?, (SELECT MIN(period) FROM samples) + 1)')
-      .run([periodOf('samples', Math.min(now, this.prunedAt + 2 * minuteMs) - samplesKeptMs)]);
+      .run(periodOf('samples', Math.min(now, this.prunedAt + 2 * minuteMs) - samplesKeptMs));
   }
 
   private queued(cluster: string): readonly StoredRow[] {
@@ -136,7 +136,10 @@ export class SampleStore {
   }
 
   private json<Item>(sql: string, ...values: (string | number)[]): Item[] {
-    const [row] = this.db.prepare<[string]>(sql).raw().all(values);
+    const [row] = this.db
+      .prepare<[string]>(sql)
+      .raw()
+      .all(...values);
     // SQLite has just built this text from the query's columns.
     return JSON.parse(row![0]) as unknown as Item[];
   }
@@ -238,7 +241,7 @@ export class SampleStore {
       .prepare<{ number: number }>(
         `${periodsOf('minutes')} SELECT number FROM periods WHERE number % ?3 != 0 LIMIT 1`,
       )
-      .all([0, Infinity, coarseMs / minuteMs]);
+      .all(0, Infinity, coarseMs / minuteMs);
     return Math.floor(((row?.number ?? 0) * minuteMs) / coarseMs) * coarseMs;
   }
 
@@ -273,7 +276,7 @@ export class SampleStore {
           `${periodsOf(table)} SELECT (SELECT MIN(at) FROM ${table} WHERE period = number AND source = ?3) AS at
            FROM periods WHERE EXISTS (SELECT 1 FROM ${table} WHERE period = number AND source = ?3) LIMIT 1`,
         )
-        .all([periodOf(table, from), Infinity, source!.id]);
+        .all(periodOf(table, from), Infinity, source!.id);
       times.push(...rows.map(({ at }) => at));
     }
     return times.length === 0 ? null : Math.min(...times);

@@ -140,7 +140,7 @@ export async function storedSessionsAt(cluster: string, spellings: readonly stri
     for (const address of spellings) {
       let after = '';
       await inSteps(db, () => {
-        const rows = page.all([key, address, after]);
+        const rows = page.all(key, address, after);
         for (const [session, at] of rows) times.set(session, Math.max(at, times.get(session) ?? 0));
         after = rows.at(-1)?.[0] ?? after;
         return rows.length === stepRows;

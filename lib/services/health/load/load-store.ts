@@ -31,20 +31,20 @@ export class LoadStore {
       .prepare(
         'DELETE FROM loadPeriods WHERE cluster = ? AND kind = ? AND ended > ? AND (began < ? OR ended = ?)',
       )
-      .run([cluster, kind, period.from, period.to, period.to]);
+      .run(cluster, kind, period.from, period.to, period.to);
     this.insert(cluster, kind, period);
   }
 
   private insert(cluster: string, kind: LoadKind, { from, to, ...summary }: LoadPeriod): void {
     this.db
       .prepare('INSERT INTO loadPeriods (cluster, kind, ended, began, summary) VALUES (?, ?, ?, ?, ?)')
-      .run([cluster, kind, to, from, JSON.stringify(summary)]);
+      .run(cluster, kind, to, from, JSON.stringify(summary));
   }
 
   private remove(cluster: string, kind: LoadKind, { from, to }: TimeRange): void {
     this.db
       .prepare('DELETE FROM loadPeriods WHERE cluster = ? AND kind = ? AND ended > ? AND ended <= ?')
-      .run([cluster, kind, from, to]);
+      .run(cluster, kind, from, to);
   }
 
   private rows(cluster: string, kind: LoadKind, { from, to }: TimeRange, limit = -1): Row[] {
@@ -54,7 +54,7 @@ export class LoadStore {
          WHERE cluster = ? AND kind = ? AND ended > ? AND began < ? ORDER BY ended LIMIT ?`,
       )
       .raw()
-      .all([cluster, kind, from, to, limit]);
+      .all(cluster, kind, from, to, limit);
   }
 
   /** Returns the periods that overlap a range, in time order. */
@@ -89,7 +89,7 @@ export class LoadStore {
   /** The end of a cluster's newest period, or null. */
   newest(cluster: string): number | null {
     const sql = "SELECT MAX(ended) FROM loadPeriods WHERE cluster = ? AND kind = 'clients'";
-    return this.db.prepare<[number | null]>(sql).raw().all([cluster])[0]![0];
+    return this.db.prepare<[number | null]>(sql).raw().all(cluster)[0]![0];
   }
 
   /** Returns whether more rows may have expired. Naming the clusters lets SQLite visit only their oldest rows. */

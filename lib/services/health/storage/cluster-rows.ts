@@ -1,6 +1,6 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import type { Db } from '@/lib/store/sqlite/driver';
+import type { Db, SqlValue } from '@/lib/store/sqlite/driver';
 
 /**
  * Visits the rows that belong to clusters, in every table that has some. Most tables have no index by cluster, so it
@@ -19,7 +19,7 @@ export interface OwnedTable {
 /** A condition on the table's key, with its parameters. */
 export interface RowRange {
   readonly where: string;
-  readonly values: readonly unknown[];
+  readonly values: readonly SqlValue[];
 }
 
 const bySource = '(SELECT cluster FROM sources WHERE id = source)';
@@ -61,8 +61,8 @@ export function ownedTables(db: Db): OwnedTable[] {
   return [...owned.filter(isIndirect), ...owned.filter((table) => !isIndirect(table))];
 }
 
-function rangeOf(key: string, after: readonly unknown[] | null, last: readonly unknown[] | null): RowRange {
-  const bound = (operator: string, values: readonly unknown[] | null): string =>
+function rangeOf(key: string, after: readonly SqlValue[] | null, last: readonly SqlValue[] | null): RowRange {
+  const bound = (operator: string, values: readonly SqlValue[] | null): string =>
     values === null ? 'true' : `(${key}) ${operator} (${values.map(() => '?').join()})`;
   return {
     where: `${bound('>', after)} AND ${bound('<=', last)}`,
@@ -80,22 +80,22 @@ export async function visitRows(
     isSingle: boolean,
   ) => boolean | Promise<boolean>,
 ): Promise<void> {
-  let after: unknown[] | null = null;
+  let after: SqlValue[] | null = null;
   for (let rows = rowsMax; ; await setImmediate()) {
     const rest = rangeOf(key, after, null);
     const [last = null] = db
-      .prepare<unknown[]>(
+      .prepare<SqlValue[]>(
         `SELECT ${key} FROM ${name} WHERE ${rest.where} ORDER BY ${key} LIMIT 1 OFFSET ${rows - 1}`,
       )
       .raw()
-      .all(rest.values);
+      .all(...rest.values);
     const range = rangeOf(key, after, last);
     const sums = db
       .prepare<[string | null, number]>(
         `SELECT ${owner}, sum(${size}) FROM ${name} NOT INDEXED WHERE ${range.where} GROUP BY +${owner}`,
       )
       .raw()
-      .all(range.values);
+      .all(...range.values);
     if (!(await visit(new Map(sums), range, rows === 1))) rows = Math.ceil(rows / 4);
     else if (last === null) return;
     else {

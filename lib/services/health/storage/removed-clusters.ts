@@ -46,11 +46,17 @@ function deleteRange(db: Db, { name, owner }: OwnedTable, { where, values }: Row
   const rows = `${name} NOT INDEXED WHERE ${where} AND ${owner} = ?`;
   const parameters = [...values, key];
   if (name === 'changes')
-    return journal().drop(db.prepare<[number]>(`SELECT id FROM ${rows}`).raw().all(parameters).flat());
+    return journal().drop(
+      db
+        .prepare<[number]>(`SELECT id FROM ${rows}`)
+        .raw()
+        .all(...parameters)
+        .flat(),
+    );
   // Another cluster's job must not run with a part of its plan, such as a move without its copies.
   if (name === 'jobItems')
-    db.prepare(`DELETE FROM jobs WHERE id IN (SELECT job FROM ${rows})`).run(parameters);
-  db.prepare(`DELETE FROM ${rows}`).run(parameters);
+    db.prepare(`DELETE FROM jobs WHERE id IN (SELECT job FROM ${rows})`).run(...parameters);
+  db.prepare(`DELETE FROM ${rows}`).run(...parameters);
 }
 
 export async function deleteRemovedData(key: string): Promise<void> {

@@ -23,7 +23,7 @@ export function storeFiles(cluster: string, files: readonly StoredFile[]): void 
     'INSERT OR REPLACE INTO protobufFiles (cluster, name, bytes, at, addedBy) VALUES (?, ?, ?, ?, ?)',
   );
   db.transaction(() => {
-    for (const { name, bytes, at, by } of files) insert.run(cluster, name, Buffer.from(bytes), at, by);
+    for (const { name, bytes, at, by } of files) insert.run(cluster, name, bytes, at, by);
   })();
 }
 

@@ -7,6 +7,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { storedAcl } from '@/lib/services/core/databases/stored-values';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { withClusterId } from '@/lib/services/core/databases/journal-keys';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { ItemFailure } from '../items/apply';
 import type { JobItem } from '../items/item';
@@ -136,13 +137,17 @@ export class CleanupStore {
       seqs.map((seq) => bySeq.get(seq) ?? { bytes: 0 }),
       bytes,
     );
-    const rows = select('seq, acl, counter, data', seqs.slice(0, count)) as (Omit<SavedZnode, 'acl'> & {
+    const rows = select('seq, acl, counter, data', seqs.slice(0, count)) as (Omit<
+      SavedZnode,
+      'acl' | 'data'
+    > & {
       acl: string;
+      data: Uint8Array | null;
     })[];
     const znodes = rows.map(({ acl, data, ...row }) => ({
       ...row,
       acl: parseStored(storedAcl, acl, 'saved znode'),
-      data: data === null ? null : Buffer.from(data),
+      data: data && asBuffer(data),
     }));
     return { count, znodes: new Map(znodes.map((znode) => [znode.seq, znode])) };
   }

@@ -50,7 +50,7 @@ export class ItemSweeper {
            WHERE held.job IN (SELECT id FROM jobs) AND number < ${pageRows})
          SELECT job, job IN (SELECT id FROM jobs) AS isKept FROM held ORDER BY number DESC LIMIT 1`,
       )
-      .all([this.sweptTo]);
+      .all(this.sweptTo);
     const { job, isKept } = row!;
     if (job === null || isKept === 1 || !this.dropBatch(job)) this.sweptTo = job;
     return job !== null;

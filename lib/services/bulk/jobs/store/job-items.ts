@@ -3,8 +3,8 @@ import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
 import { storedReader } from '@/lib/base/stored-json';
 import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
 import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
-import { prepareForRows, type RunForRows } from '@/lib/store/sqlite/many-rows';
 import {
   beforeAllItems,
   isStep,
@@ -41,7 +41,7 @@ interface StoredItem<Op = JobOp> {
   readonly op: Op;
   readonly path: string;
   readonly args: string;
-  readonly data: Buffer | null;
+  readonly data: Uint8Array | null;
 }
 
 const stepColumns = 'seq, cluster, op, path, args, NULL AS data';
@@ -62,25 +62,19 @@ interface FailedItem {
 }
 
 export class JobItems {
-  private readonly insert: RunForRows;
-
-  constructor(private readonly db: Db) {
-    this.insert = prepareForRows(
-      db,
-      `INSERT OR FAIL INTO jobItems (job, state, seq, cluster, op, path, args, data)
-       SELECT ?, ${pending}, * FROM (VALUES (?, ?, ?, ?, ?, ?))`,
-    );
-  }
+  constructor(private readonly db: Db) {}
 
   add(job: string, items: readonly (JobItem | FinishStep)[]): void {
     const keyOf = (cluster: string): string => journalKey(this.db, cluster);
-    const rows = items.map((item) => {
-      const { seq, cluster, op, path, args } = item;
-      const stored = JSON.stringify(withSource(args, keyOf));
-      return [seq, keyOf(cluster), op, path, stored, ('data' in item && item.data) || null];
-    });
+    const insert = this.db.prepare(
+      `INSERT INTO jobItems (job, state, seq, cluster, op, path, args, data) VALUES (?, ${pending}, ?, ?, ?, ?, ?, ?)`,
+    );
     const add = this.db.transaction(() => {
-      this.insert(rows, job);
+      for (const item of items) {
+        const { seq, cluster, op, path, args } = item;
+        const stored = JSON.stringify(withSource(args, keyOf));
+        insert.run(job, seq, keyOf(cluster), op, path, stored, ('data' in item && item.data) || null);
+      }
       this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
     });
     add.immediate();
@@ -409,6 +403,6 @@ function itemOf<Op>(
     op,
     path,
     args: withSource(argsFrom(args), (key) => clusterOfKey(db, key)),
-    data: data === null ? null : Buffer.from(data),
+    data: data && asBuffer(data),
   };
 }

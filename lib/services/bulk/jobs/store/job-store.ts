@@ -298,7 +298,7 @@ export class JobStore {
            AND NOT ${warnsOfUndo} AND NOT ${awaitsAbandoning}
          RETURNING id`,
       )
-      .all([cluster, this.futureFrom()]);
+      .all(cluster, this.futureFrom());
     if (dropped.length > 0) void this.sweeper.sweep();
   }
 }

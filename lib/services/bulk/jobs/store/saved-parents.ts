@@ -7,6 +7,7 @@ import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 import type { ImageParts } from '@/lib/services/core/journal/image';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { NewItem } from '../items/item';
 
@@ -64,13 +65,13 @@ export class SavedParents {
 
   get(path: string): SavedParent | null {
     const [row] = this.db
-      .prepare<{ state: string; data: Buffer | null }>(
+      .prepare<{ state: string; data: Uint8Array | null }>(
         'SELECT state, data FROM savedParents WHERE job = ? AND path = ?',
       )
       .all(this.job, path);
     if (row === undefined) return null;
     const { acl, kind, counter } = parseStored(storedState, row.state, 'saved parent');
-    return { path, acl, kind, counter, data: row.data && Buffer.from(row.data) };
+    return { path, acl, kind, counter, data: row.data && asBuffer(row.data) };
   }
 
   /** Returns the reserved item numbers by path. */

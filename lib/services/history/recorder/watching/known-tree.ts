@@ -4,6 +4,7 @@ import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import { knownTreeMigrations } from '@/lib/store/schemas/known-tree-schema';
+import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 
@@ -14,9 +15,9 @@ import { openDatabase } from '@/lib/store/sqlite/open';
  */
 
 interface Row {
-  readonly stat: ArrayBuffer;
-  readonly acl: ArrayBuffer;
-  readonly data: ArrayBuffer | null;
+  readonly stat: Uint8Array;
+  readonly acl: Uint8Array;
+  readonly data: Uint8Array | null;
 }
 
 const packed = (write: (writer: JuteWriter) => void): Buffer => {
@@ -25,7 +26,7 @@ const packed = (write: (writer: JuteWriter) => void): Buffer => {
   return writer.copy();
 };
 
-const readStat = (bytes: ArrayBuffer): Stat => statRecord.read(new JuteReader(Buffer.from(bytes)));
+const readStat = (bytes: Uint8Array): Stat => statRecord.read(new JuteReader(asBuffer(bytes)));
 
 export class KnownTree {
   private readonly db: Db;
@@ -61,7 +62,7 @@ export class KnownTree {
     this.inTransaction(() => {
       for (const path of paths) {
         const { data } = this.db.prepare<Row>('SELECT data FROM znodes WHERE path = ?').get(path)!;
-        this.memory.set(path, Buffer.from(data!));
+        this.memory.set(path, asBuffer(data!));
         this.db.prepare('UPDATE znodes SET data = NULL WHERE path = ?').run(path);
       }
     });
@@ -154,8 +155,8 @@ export class KnownTree {
     if (row === undefined) return null;
     return {
       stat: readStat(row.stat),
-      acl: readAcl(new JuteReader(Buffer.from(row.acl))),
-      data: row.data === null ? (this.memory.get(path) ?? null) : Buffer.from(row.data),
+      acl: readAcl(new JuteReader(asBuffer(row.acl))),
+      data: row.data === null ? (this.memory.get(path) ?? null) : asBuffer(row.data),
     };
   }
 

@@ -113,7 +113,7 @@ test('writes that find the file locked by another program do not prevent later c
   other.exec('ROLLBACK');
   db.exec('PRAGMA busy_timeout = 2000');
   const id = entries.add({ ...entry, outcome: 'failed' });
-  expect(other.prepare('SELECT path FROM changes WHERE id = ?').all([id])).toEqual([{ path: '/a' }]);
+  expect(other.prepare('SELECT path FROM changes WHERE id = ?').all(id)).toEqual([{ path: '/a' }]);
   other.close();
 });
 
