@@ -1,59 +1,30 @@
 // Allows one build per folder at a time. A second start waits for the first build instead of corrupting it.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+// The console's driver has to be built first.
+import { DatabaseSync } from 'node:sqlite';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-function readOrEmpty(file: string) {
+const sqliteBusy = 5;
+const tryAgainMs = 300;
+
+function tryLock(database: DatabaseSync): boolean {
   try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
-}
-
-/**
- * Identifies a process by its pid and, on Linux, its start time. A pid alone is ambiguous, because a container that was
- * killed during a build reuses the same pids.
- */
-function identityOf(pid: number) {
-  const stat = readOrEmpty(`/proc/${pid}/stat`);
-  // The program's name is in parentheses and may contain spaces.
-  return `${pid} ${stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? ''}`;
-}
-
-function isAlive(pid: number) {
-  try {
-    process.kill(pid, 0);
+    database.exec('PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE');
     return true;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
+    if ((error as { errcode?: number }).errcode === sqliteBusy) return false;
+    throw error;
   }
 }
 
-export async function alone<Result>(folder: string, work: () => Promise<Result>) {
+/** Uses SQLite's file lock, which the operating system releases however the process ends. */
+export async function alone<Result>(folder: string, work: () => Promise<Result>): Promise<Result> {
   mkdirSync(folder, { recursive: true });
-  const lock = path.join(folder, 'build.lock');
-  let isAnnounced = false;
-  for (;;) {
-    try {
-      writeFileSync(lock, identityOf(process.pid), { flag: 'wx' });
-      break;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    }
-    const holder = readOrEmpty(lock);
-    const pid = parseInt(holder, 10);
-    if (pid > 0 && (!isAlive(pid) || identityOf(pid) !== holder)) {
-      rmSync(lock, { force: true });
-      continue;
-    }
-    if (!isAnnounced)
-      process.stderr.write(`Another start (process ${pid}) is building here; waiting for it.\n`);
-    isAnnounced = true;
-    await new Promise((resolve) => setTimeout(resolve, 300));
+  using database = new DatabaseSync(path.join(folder, 'build-lock.db'));
+  if (!tryLock(database)) {
+    process.stderr.write('Another start is building here; waiting for it.\n');
+    while (!tryLock(database)) await sleep(tryAgainMs);
   }
-  try {
-    return await work();
-  } finally {
-    rmSync(lock, { force: true });
-  }
+  return await work();
 }

@@ -43,11 +43,11 @@ test('the server imports neither React nor Next.js', () => {
   expect(wrong).toEqual([]);
 });
 
-test('only one module imports the SQLite driver', () => {
+test('only the driver imports node:sqlite, apart from the lock of the build', () => {
   const importers = projectFiles()
     .filter((file) => /\.(tsx?|m?js)$/.test(file))
     .filter((file) => importsOf(file).some((name) => name === 'node:sqlite'));
-  expect(importers).toEqual(['lib/store/sqlite/driver.ts']);
+  expect(importers).toEqual(['lib/launch/build-lock.ts', 'lib/store/sqlite/driver.ts']);
 });
 
 test('the browser-safe folders import no Node module', () => {

@@ -1,7 +1,7 @@
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { withResultCode } from './result-codes';
 
-/** The only module that imports `node:sqlite`. It adds row types, transactions and the names of SQLite's errors. */
+/** The console's only module that imports `node:sqlite`. It adds row types, transactions and the names of SQLite's errors. */
 
 /**
  * A number is bound as a REAL, which an INTEGER column converts. Reading an integer that a number cannot hold throws, so store

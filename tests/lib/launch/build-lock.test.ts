@@ -1,14 +1,12 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { alone } from '@/lib/launch/build-lock';
+import { startChild } from '../../support/child';
 import { removeDir, tempDir } from '../../support/temp';
+import { until } from '../../support/wait';
 
 let folder: string;
-let lock: string;
 beforeEach(async () => {
   folder = await tempDir('build');
-  lock = path.join(folder, 'build.lock');
 });
 afterEach(() => removeDir(folder));
 
@@ -25,14 +23,25 @@ test('two builds of one folder happen one after the other', async () => {
   expect(write.mock.calls).toEqual([[expect.stringContaining('is building here')]]);
   write.mockRestore();
   expect(steps).toEqual(['one begins', 'one ends', 'other begins', 'other ends']);
-  expect(existsSync(lock)).toBe(false);
 });
 
-test('ignores the lock of an interrupted build, even if its PID was reused', async () => {
-  const mine = await alone(folder, () => Promise.resolve(readFileSync(lock, 'utf8')));
-  expect(mine).toMatch(new RegExp(`^${process.pid} ${process.platform === 'linux' ? '\\d+' : ''}$`));
-  for (const left of [`${process.pid} 1`, `${process.ppid} 1`, String(process.pid), '4194305 1']) {
-    writeFileSync(lock, left);
-    expect(await alone(folder, () => Promise.resolve('built'))).toBe('built');
-  }
+test('waits for the build of another process, until that one is killed', async () => {
+  const program = `import { alone } from './lib/launch/build-lock.ts';
+    await alone(process.argv[1], () => new Promise(() => setInterval(() => console.log('building'), 50)));`;
+  const other = startChild(process.execPath, ['--input-type=module', '--eval', program, folder]);
+  onTestFinished(async () => void (await other.stop()));
+  await until('the other process builds', () => other.output().includes('building') || undefined);
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const work = vi.fn(() => Promise.resolve('built'));
+  const building = alone(folder, work);
+  expect(write.mock.calls).toEqual([['Another start is building here; waiting for it.\n']]);
+  write.mockRestore();
+  expect(work).not.toHaveBeenCalled();
+  process.kill(other.pid, 'SIGKILL');
+  expect(await building).toBe('built');
+});
+
+test('a failed build releases the lock', async () => {
+  await expect(alone(folder, () => Promise.reject(new Error('broken')))).rejects.toThrow('broken');
+  expect(await alone(folder, () => Promise.resolve('built'))).toBe('built');
 });
