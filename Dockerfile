@@ -2,7 +2,7 @@
 #   docker build -t zoodeck .
 ARG BASE=node:26-bookworm-slim
 
-# The first two stages run on the builder's own architecture, so they need no emulation.
+# The package is the same for every architecture, so the first two stages run on the builder's own, without emulation.
 FROM --platform=$BUILDPLATFORM ${BASE} AS package
 WORKDIR /source
 COPY package.json package-lock.json ./
@@ -11,12 +11,8 @@ COPY . .
 RUN npm pack --pack-destination / && mv /zoodeck-*.tgz /zoodeck.tgz
 
 FROM --platform=$BUILDPLATFORM ${BASE} AS install
-ARG TARGETARCH
 COPY --from=package /zoodeck.tgz /
-RUN --mount=type=secret,id=npmrc,target=/root/.npmrc \
-    case "$TARGETARCH" in amd64) cpu=x64 ;; *) cpu=${TARGETARCH:-$(node -p process.arch)} ;; esac \
-    && npm install --global --prefix /image/opt/zoodeck --os linux --cpu "$cpu" \
-      --omit dev --no-audit --no-fund /zoodeck.tgz
+RUN npm install --global --offline --prefix /image/opt/zoodeck --no-audit --no-fund /zoodeck.tgz
 # Scripts written for the official image call these commands by name. npm's zkServer would only start the script.
 RUN cd /image/opt/zoodeck/bin && ln -s ../lib/node_modules/zoodeck/server/bin/*.sh . \
     && ln -sf ../lib/node_modules/zoodeck/server/bin/zkServer .

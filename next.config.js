@@ -49,8 +49,8 @@ const config = {
   compress: false,
   // Types are checked by `npm run typecheck`, once, not on every user's first start.
   typescript: { ignoreBuildErrors: true },
-  // These packages hold sockets or a native library, so they are loaded from node_modules and never bundled.
-  serverExternalPackages: ['libsql', 'node-zookeeper-client', 'pino', 'ssh2'],
+  // These packages hold sockets or streams, so they are loaded from node_modules and never bundled.
+  serverExternalPackages: ['node-zookeeper-client', 'pino', 'ssh2'],
   turbopack: {
     resolveAlias: {
       // Messages are compiled on the server (lib/i18n/compiled.ts), so the formatter needs no parser.

@@ -19,7 +19,6 @@ updates:
             node-forge,
             zod,
             esbuild,
-            libsql,
             playwright-core,
             vitest,
             '@vitest/*',

@@ -54,16 +54,13 @@ const lateBundles = {
   'node_modules/node-forge/index': './node_modules/node-forge',
 };
 
-/**
- * Bundles include their dependencies, so an installed Zoodeck needs only libsql, which has native code. The banner
- * defines `require` for CommonJS packages.
- */
+/** Bundles include their dependencies, so an installed Zoodeck needs none. The banner defines `require` for CommonJS packages. */
 const bundling: BuildOptions = {
   bundle: true,
   platform: 'node',
   format: 'esm',
   target: 'node26',
-  external: ['libsql', 'next'],
+  external: ['next'],
   // Its main file loads its parts in a way that cannot be bundled.
   alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
   banner: {

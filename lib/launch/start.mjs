@@ -23,12 +23,6 @@ function installation() {
   return existsSync(new URL('./build.ts', import.meta.url)) ? import('./build.ts') : import('./built.mjs');
 }
 
-// libsql's binary for Windows needs vcruntime140.dll. A new Windows lacks it, but a JDK has a copy.
-const isWindows = process.platform === 'win32';
-if (isWindows && process.env.JAVA_HOME) process.env.PATH += ';' + process.env.JAVA_HOME + '\\bin';
-const missingRuntime =
-  'Zoodeck needs vcruntime140.dll. Install the Microsoft Visual C++ Redistributable (x64), or set JAVA_HOME to a JDK that has this file.';
-
 const fault = nodeFault(process.versions.node);
 if (fault) {
   fail(fault);
@@ -46,7 +40,6 @@ if (fault) {
       });
     })
     .catch(function (error) {
-      if (isWindows && error.code === 'ERR_DLOPEN_FAILED') fail(error.message + '\n' + missingRuntime);
       fail(error.message);
     });
 }

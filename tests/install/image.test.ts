@@ -93,12 +93,6 @@ test('a container has no privileges, cannot change its own files and shuts down 
   expect(container.child.output()).toContain('Stopping on SIGTERM.');
 });
 
-test('the arm64 image has the arm64 binaries of libsql', async () => {
-  const files = await builder.filesFor('base', 'arm64', image);
-  const database = 'opt/zoodeck/lib/node_modules/zoodeck/node_modules/@libsql';
-  expect(readdirSync(path.join(files, database))).toEqual(['linux-arm64-gnu', 'linux-arm64-musl']);
-});
-
 test('the package has the whole Helm chart', () => {
   const packed = path.join(image.files, 'opt/zoodeck/lib/node_modules/zoodeck/server/deploy/helm/zoodeck');
   const filesIn = (top: string) => readdirSync(top, { recursive: true }).sort();

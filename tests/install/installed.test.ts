@@ -1,4 +1,5 @@
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
+import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -184,6 +185,16 @@ test('the installation takes at most 85 MiB of the disk', () => {
   expect(contents.diskBytes(path.join(folder, 'lib')) / 2 ** 20).toBeLessThanOrEqual(85);
 });
 
+test('the package has no dependencies, and no file that is only for some systems', async () => {
+  const manifest = JSON.parse(await readFile(installed('package.json'), 'utf8')) as object;
+  expect(Object.keys(manifest).filter((key) => /dependencies$/i.test(key))).toEqual(['devDependencies']);
+  expect(existsSync(installed('node_modules'))).toBe(false);
+  expect(contents.platformFiles(installed())).toEqual([]);
+  expect(contents.platformFiles(path.join(root, 'node_modules/@next'))).toEqual(
+    expect.arrayContaining([expect.stringMatching(/\.node$/), expect.stringMatching(/package\.json$/)]),
+  );
+});
+
 test('every relative link and picture of the installed manual has its file', () => {
   const links = contents.relativeLinks(installed());
   expect(links.filter(({ page }) => page === 'README.md').length).toBeGreaterThan(3);
@@ -242,12 +253,10 @@ describe('the SBOM', () => {
     expect(chunks.filter((chunk) => !isListed(chunk))).toEqual([]);
   });
 
-  test('has the versions of SQLite, React and core-js that are in the shipped code', () => {
+  test('has the versions of React and core-js that are in the shipped code', () => {
     const inBrowser = (code: string) =>
       contents.isInFiles(installed(), /\.next\/compressed\/.*\.js\.br$/, code);
     const react = components.find(({ name }) => name === 'react-server-dom-turbopack')!.version;
-    expect(versionOf('sqlite')).toMatch(/^3\.\d+\.\d+$/);
-    expect(contents.isInFiles(installed(), /@libsql\/.*\.node$/, versionOf('sqlite')!)).toBe(true);
     expect(
       [`"${react}"`, `core-js/blob/v${versionOf('core-js')}/`].filter((code) => !inBrowser(code)),
     ).toEqual([]);

@@ -70,6 +70,18 @@ export function manifests(folder: string): string[] {
   });
 }
 
+/** Returns the native programs and libraries, and the manifests of packages that name a system. */
+export function platformFiles(folder: string): string[] {
+  const elfPeOrMachO = /^(7f454c46|4d5a|c[ef]faedfe|cafebabe)/;
+  return filesBelow(folder, /./).filter((name) => {
+    const file = path.join(folder, name);
+    if (!lstatSync(file).isFile()) return false;
+    if (path.basename(name) === 'package.json')
+      return Object.keys(JSON.parse(read(file)) as object).some((key) => /^(os|cpu|libc)$/.test(key));
+    return name.endsWith('.node') || elfPeOrMachO.test(readFileSync(file).toString('hex', 0, 4));
+  });
+}
+
 /** Unless it removes whitespace, esbuild begins the code of each file with a comment that has its path. */
 export function namedInBundles(folder: string): string[] {
   const comment = /^ *\/\/ (?:\S*\/)?node_modules\/((?:@[^/]+\/)?[^/]+)\//gm;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import manifest from '@/package.json';
 import { followTutorial } from '../e2e/tutorial';
-import { fullName, schemaErrors, type SbomComponent } from '../install/package-contents';
+import { fullName, platformFiles, schemaErrors, type SbomComponent } from '../install/package-contents';
 import { launchBrowser } from '../support/browser';
 import { runToEnd, startChild, type Child, type ChildOptions } from '../support/child';
 import { root, startMember } from '../support/member';
@@ -88,24 +88,25 @@ test('a zoo.cfg in the build’s own folder is not ignored, and gets a warning a
   expect(await runToEnd('zkServer', ['version'], owner)).not.toContain('1985');
 });
 
-test('it has Node’s licence, and its inventory lists Node and one binary of libsql', async () => {
+test('it has Node’s licence, and its inventory adds Node to the package’s', async () => {
   const version = (await runToEnd(node, ['--version'])).trim().slice(1);
   const license = fs.readFileSync(path.join(node, '../../LICENSE'), 'utf8');
   expect(path.basename(archive)).toBe(`zoodeck-${manifest.version}-linux-x64.tar.gz`);
   expect(fs.readFileSync(unpacked('node/LICENSE'), 'utf8')).toBe(license);
   expect(fs.readFileSync(unpacked('dist/LICENSES.txt'), 'utf8')).toContain(`node ${version}\n\n${license}`);
 
-  const sbom = JSON.parse(fs.readFileSync(unpacked('dist/sbom.cdx.json'), 'utf8'));
-  const components: SbomComponent[] = sbom.components;
+  const sbom = JSON.parse(fs.readFileSync(unpacked('dist/sbom.cdx.json'), 'utf8')) as {
+    components: SbomComponent[];
+  };
+  const { components } = sbom;
   expect(schemaErrors(sbom)).toEqual([]);
   expect(components.find(({ name }) => name === 'node')).toMatchObject({
     version,
     hashes: [{ alg: 'SHA-256', content: createHash('sha256').update(fs.readFileSync(node)).digest('hex') }],
   });
-  expect(components.map(fullName).filter((name) => name.startsWith('@libsql/'))).toEqual([
-    '@libsql/linux-x64-gnu',
-  ]);
-  expect(fs.readdirSync(unpacked('node_modules/@libsql'))).toEqual(['linux-x64-gnu']);
+  const packed = JSON.parse(fs.readFileSync(path.join(root, 'dist/sbom.cdx.json'), 'utf8')) as typeof sbom;
+  expect(components.map(fullName)).toEqual([...packed.components.map(fullName), 'node']);
+  expect(platformFiles(unpacked())).toEqual(['node/node']);
 });
 
 test('the packer names a file that is not Node, its licence or the package', async () => {

@@ -4,10 +4,8 @@ import { runToEnd } from '../support/child';
 import { root } from '../support/member';
 import { packingAlone, userEnv } from '../support/packed';
 
-/** Runs `npm run portable`. These tests have a network of their own, so npm runs in that of Vitest's main process. */
 export function runPacker(...args: string[]): Promise<string> {
-  const npm = ['npm', 'run', '--silent', 'portable', '--', ...args];
-  return runToEnd('nsenter', [`--net=/proc/${process.ppid}/ns/net`, ...npm], {
+  return runToEnd('npm', ['run', '--silent', 'portable', '--', ...args], {
     cwd: root,
     env: userEnv,
     timeoutMs: 1_000_000,

@@ -223,20 +223,21 @@ test('a java.env, whose settings would be lost, keeps the server from starting',
   });
 });
 
-test('the launcher says what is missing: the rest of the zip file, or the runtime of Visual C++', async () => {
+test('the launcher says if the rest of the zip file is missing', async () => {
   fs.copyFileSync(path.join(unpacked, 'zoodeck.cmd'), path.join(wine.home, 'alone.cmd'));
   expect(await wine.cmd('alone.cmd --version')).toEqual({
     code: 1,
     output: expect.stringContaining('Extract the whole zip file first'),
   });
-  // This turns off Wine's own copy.
+});
+
+test('the console needs no runtime of Visual C++, which a new Windows lacks', async () => {
+  // This turns off Wine's own copies.
   const usual = wine.env.WINEDLLOVERRIDES;
-  wine.env.WINEDLLOVERRIDES = `${usual};vcruntime140=native`;
-  onTestFinished(() => void Object.assign(wine.env, { WINEDLLOVERRIDES: usual, JAVA_HOME: undefined }));
-  expect(await wine.cmd('zoodeck.cmd --version', unpacked)).toEqual({
-    code: 1,
-    output: expect.stringContaining('Zoodeck needs vcruntime140.dll.'),
-  });
+  wine.env.WINEDLLOVERRIDES = `${usual};vcruntime140,vcruntime140_1,msvcp140=native`;
+  onTestFinished(() => void Object.assign(wine.env, { WINEDLLOVERRIDES: usual }));
+  await startConsole('--no-browser');
+  expect((await fetch(`${url}/api/health/ready`)).status).toBe(200);
 });
 
 test('the short start test of the workflows passes', async () => {

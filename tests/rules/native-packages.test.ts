@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 interface Locked {
-  readonly dev?: boolean;
   readonly os?: readonly string[];
   readonly cpu?: readonly string[];
   readonly optionalDependencies?: Readonly<Record<string, string>>;
@@ -14,20 +13,20 @@ const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
 
 /** npm can omit packages from the lock file that the system that writes it does not need (npm/cli#4828). */
 test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'])(
-  'the lock file has a %s binary for each native package',
+  'the lock file has a %s binary for each native package of a checkout',
   (platform) => {
     const [os, cpu] = platform.split('-') as [string, string];
-    const native = Object.entries(packages).flatMap(([name, { dev, optionalDependencies = {} }]) => {
+    const native = Object.entries(packages).flatMap(([name, { optionalDependencies = {} }]) => {
       const parts = Object.keys(optionalDependencies)
         .map((part) => packages[`${name}/node_modules/${part}`] ?? packages[`node_modules/${part}`])
         .filter((part) => part === undefined || part.cpu !== undefined);
-      return dev === true || parts.length === 0 ? [] : [{ name, parts }];
+      return parts.length === 0 ? [] : [{ name, parts }];
     });
     const lacking = native.filter(
       ({ parts }) =>
         !parts.some((part) => part?.os?.includes(os) === true && part.cpu?.includes(cpu) === true),
     );
-    expect(native.map(({ name }) => name)).toContain('node_modules/libsql');
+    expect(native.map(({ name }) => name)).toContain('node_modules/esbuild');
     expect(lacking.map(({ name }) => name)).toEqual([]);
   },
 );

@@ -83,27 +83,6 @@ export class ImageBuilder {
     return this.open(name);
   }
 
-  /**
-   * The files that the Dockerfile adds to the base for another CPU architecture, given by its Docker name. The first
-   * stage is the same for all architectures, so the package from `image` replaces it.
-   */
-  async filesFor(base: string, processor: string, image: Image): Promise<string> {
-    const stage = path.join(this.home, 'package');
-    mkdirSync(stage);
-    const installed = path.join(image.files, 'opt/zoodeck/lib/node_modules/zoodeck');
-    await runToEnd('tar', [
-      '-cf',
-      path.join(stage, 'zoodeck.tgz'),
-      '--exclude=zoodeck/node_modules',
-      '-C',
-      path.dirname(installed),
-      'zoodeck',
-    ]);
-    const options = ['--target', 'install', '--build-arg', `TARGETARCH=${processor}`, '--tag', processor];
-    await this.buildFrom(base, '--build-context', `package=${stage}`, ...options);
-    return path.join(await this.mount(processor), 'image');
-  }
-
   private async buildFrom(base: string, ...options: readonly string[]): Promise<void> {
     // Only Docker's format has a health check.
     const always = ['--isolation', 'chroot', '--pull-never', '--format', 'docker'];

@@ -31,7 +31,7 @@ export function packingAlone<Result>(pack: () => Promise<Result>): Promise<Resul
 export async function installPacked(folder: string): Promise<void> {
   await packingAlone(() => npm(root, 'pack', '--pack-destination', folder));
   const tarball = path.join(folder, `zoodeck-${manifest.version}.tgz`);
-  await npm(folder, 'install', '--global', '--prefix', folder, tarball);
+  await npm(folder, 'install', '--offline', '--global', '--prefix', folder, tarball);
   await runToEnd('chmod', ['-R', 'a-w', path.join(folder, 'lib')]);
 }
 

@@ -15,13 +15,12 @@ import { isScriptOrStyle } from '../build-static.ts';
 import { builtBasePath } from '../built-base-path.ts';
 import { minifyScripts } from './minify.ts';
 
-/** npm installs these as dependencies, because they have platform-specific parts. */
-const installedByNpm = ['libsql', '@libsql', '@neon-rs', 'detect-libc'];
 /** Next's trace includes the files of features that the console does not use. */
 const unused = [
   // Resizing images.
   'sharp',
   '@img',
+  'detect-libc',
   'semver',
   // The fallback fonts of next/font.
   'next/dist/server/capsize-font-metrics.json',
@@ -54,7 +53,7 @@ export async function copyConsole(root: string, target: string) {
   const standalone = path.join(root, '.next', 'standalone');
   const modules = path.join(standalone, 'node_modules');
   const links = path.join(standalone, '.next', 'node_modules');
-  const without = new Set([links, ...[...installedByNpm, ...unused].map((name) => path.join(modules, name))]);
+  const without = new Set([links, ...unused.map((name) => path.join(modules, name))]);
   const filter = (file: string) => !without.has(file) && !isOnlyForBuild(file);
   rmSync(target, { recursive: true, force: true });
   for (const name of ['.next', 'node_modules'])
@@ -79,14 +78,9 @@ function replaceLinks(links: string, target: string) {
   for (const name of existsSync(links) ? readdirSync(links) : []) {
     const original = name.replace(/-[0-9a-f]{16}$/, '');
     const folder = path.join(target, '.next', 'node_modules', name);
-    if (installedByNpm.includes(original)) {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(path.join(folder, 'index.js'), `module.exports = require('${original}');\n`);
-    } else {
-      // Chunks also import single files of such a package, so it moves to the link's place.
-      mkdirSync(path.dirname(folder), { recursive: true });
-      renameSync(path.join(target, 'node_modules', original), folder);
-    }
+    // Chunks also import single files of such a package, so it moves to the link's place.
+    mkdirSync(path.dirname(folder), { recursive: true });
+    renameSync(path.join(target, 'node_modules', original), folder);
   }
 }
 

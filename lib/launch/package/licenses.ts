@@ -7,7 +7,6 @@ const mitGrant = 'Permission is hereby granted, free of charge';
 
 /** Licences that need no text, because they waive the copyright. */
 const waivers: Record<string, string> = {
-  blessing: 'It is in the public domain.',
   'CC0-1.0': 'It is dedicated to the public domain.',
 };
 

@@ -3,7 +3,6 @@
 // the `files` of package.json.
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { gitUrlCommit } from '../build-commit.ts';
 import * as build from '../build.ts';
 import { copyConsole } from './console.ts';
@@ -12,7 +11,6 @@ import { inventory } from './inventory.ts';
 import { licenseNotices, withLicense } from './licenses.ts';
 import { readJson, readManifest } from './read-json.ts';
 import { sbom } from './sbom.ts';
-import type * as Driver from '@/lib/store/sqlite/driver';
 import type { BuildCommit } from '@/lib/config/host';
 
 const { root } = build;
@@ -36,25 +34,11 @@ async function buildContents() {
   writeFileSync(packageInputsFile, JSON.stringify(inputs));
 }
 
-async function sqliteVersion() {
-  await build.bundle({ 'sqlite-driver': 'lib/store/sqlite/driver.ts' });
-  const file = path.join(dist, 'sqlite-driver.js');
-  const { connectDatabase } = (await import(pathToFileURL(file).href).finally(() =>
-    rmSync(file),
-  )) as typeof Driver;
-  const database = connectDatabase(':memory:');
-  const { version } = database.prepare('SELECT sqlite_version() AS version').get() as { version: string };
-  database.close();
-  return version;
-}
-
 /** These are quick to write, and change with every commit. */
-async function describePackage(commit: BuildCommit | null) {
+function describePackage(commit: BuildCommit | null) {
   const bundled = readJson(build.bundleInputsFile) as Record<string, string[]>;
   const inputs = [...readList(packageInputsFile), ...Object.values(bundled).flat()];
-  const components = inventory(root, inputs, await sqliteVersion()).map((component) =>
-    withLicense(root, component),
-  );
+  const components = inventory(root, inputs).map((component) => withLicense(root, component));
   const manifest = readManifest(root);
   writeFileSync(path.join(dist, 'commit.json'), JSON.stringify(commit));
   writeFileSync(path.join(dist, 'sbom.cdx.json'), sbom(manifest, commit, components));
@@ -67,7 +51,7 @@ async function buildPackage(commit: BuildCommit | null) {
   const outputs = ['console', 'client', 'recipes', 'types'].map((name) => path.join(dist, name));
   const sources = [...build.consoleSources, 'lib/launch/package', 'lib/launch/build.ts'];
   await build.whenStale('package', sources, [...outputs, packageInputsFile], buildContents);
-  await describePackage(commit);
+  describePackage(commit);
 }
 
 /**

@@ -7,6 +7,7 @@ export interface Manifest {
   version: string;
   description: string;
   license: string;
+  dependencies?: Record<string, string>;
 }
 
 export const readJson = (...names: string[]): unknown =>

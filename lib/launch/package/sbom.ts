@@ -28,7 +28,7 @@ function licensesOf(license: string) {
 }
 
 function componentOf(component: LicensedComponent) {
-  const { ref, name, version, license, integrity, delivery, isOptional, cpe } = component;
+  const { ref, name, version, license, integrity, delivery, cpe } = component;
   const [, group, ownName] = /^(?:(@[^/]+)\/)?(.*)$/.exec(name) ?? [];
   return {
     type: 'library',
@@ -36,7 +36,7 @@ function componentOf(component: LicensedComponent) {
     group,
     name: ownName,
     version,
-    scope: isOptional === true ? 'optional' : 'required',
+    scope: 'required',
     hashes: integrity && hashesOf(integrity),
     licenses: licensesOf(license),
     purl: component.purl ?? purlOf(component),
@@ -81,7 +81,7 @@ export function sbom(
     },
     components: components.map(componentOf),
     dependencies: parents.map((parent) => ({ ref: parent, dependsOn: children(parent) })),
-    // Their makers compiled more into these than they list: libsql's Rust crates, and the dependencies of Next's copies.
+    // Next does not list the dependencies of its copies.
     compositions: [{ aggregate: 'incomplete', dependencies: parents.filter((parent) => parent !== ref) }],
   };
   return documentOf(content);
@@ -97,26 +97,18 @@ function documentOf(content: object) {
   return `${JSON.stringify({ ...head, ...content }, null, 2)}\n`;
 }
 
-/**
- * Returns the document of a portable build, which has Node, and only one of libsql's binaries.
- * @param text the package's document
- * @param binary the name of the package with that binary
- */
-export function portableSbom(text: string, node: LicensedComponent, binary: string) {
+/** Adds Node to the package's document, for a portable build. */
+export function portableSbom(text: string, node: LicensedComponent) {
   const { metadata, components, dependencies, compositions } = JSON.parse(text) as Content;
-  const kept = components
-    .filter((one) => one.scope === 'required' || `${one.group}/${one.name}` === binary)
-    .map((one) => ({ ...one, scope: 'required' }));
-  const refs = new Set(kept.map((one) => one['bom-ref']));
   const own = metadata.component['bom-ref'];
   return documentOf({
     metadata,
-    components: [...kept, { ...componentOf(node), type: 'platform' }],
+    components: [...components, { ...componentOf(node), type: 'platform' }],
     dependencies: dependencies.map(({ ref, dependsOn }) => ({
       ref,
-      dependsOn: [...dependsOn.filter((one) => refs.has(one)), ...(ref === own ? [node.ref] : [])],
+      dependsOn: ref === own ? [...dependsOn, node.ref] : dependsOn,
     })),
-    // Node contains libraries too, such as V8 and OpenSSL.
+    // Node contains libraries too, such as V8, OpenSSL and SQLite.
     compositions: compositions.map((one) => ({ ...one, dependencies: [...one.dependencies, node.ref] })),
   });
 }

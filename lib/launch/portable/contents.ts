@@ -1,11 +1,11 @@
-// Fills the folder of a portable build: the npm package, its dependencies for one system, Node and the launcher.
+// Fills the folder of a portable build: the npm package, Node and the launcher.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { extract } from 'tar';
 import { noticeSeparator } from '../package/licenses.ts';
-import { readJson } from '../package/read-json.ts';
+import { readManifest } from '../package/read-json.ts';
 import { portableSbom } from '../package/sbom.ts';
 import type { NodeBinary } from './node-binary.ts';
 
@@ -32,30 +32,12 @@ export async function unpackPackage(tarball: string, folder: string) {
   }).catch((error: Error) => {
     throw new Error(`${tarball} cannot be unpacked: ${error.message}`, { cause: error });
   });
-  if (!fs.existsSync(path.join(folder, 'server/bin/zoodeck.cmd')))
+  if (
+    !fs.existsSync(path.join(folder, 'server/bin/zoodeck.cmd')) ||
+    readManifest(folder).dependencies !== undefined
+  )
     throw new Error(`${tarball} is not a package of this version of Zoodeck. Make one with npm pack.`);
   return executables;
-}
-
-/** Installs the versions of the lock file, whose hashes npm checks, and which the inventory lists. */
-export function installDependencies(lockFile: string, node: NodeBinary, folder: string) {
-  const { packages: locked } = readJson(lockFile) as {
-    packages: Record<string, { dev?: boolean; optional?: boolean }>;
-  };
-  const binary = `node_modules/${node.libsql}`;
-  if (locked[binary] === undefined) throw new Error(`libsql has no binary for ${node.label}.`);
-  const { dependencies } = readJson(folder, 'package.json') as { dependencies: object };
-  const needed = Object.entries(locked).filter(([name, { dev }]) => name !== '' && dev !== true);
-  const lock = { lockfileVersion: 3, packages: { '': { dependencies }, ...Object.fromEntries(needed) } };
-  const project = fs.mkdtempSync(`${folder}-dependencies-`);
-  fs.writeFileSync(path.join(project, 'package.json'), JSON.stringify({ dependencies }));
-  fs.writeFileSync(path.join(project, 'package-lock.json'), JSON.stringify(lock));
-  npm(project, 'ci', `--os=${node.os}`, `--cpu=${node.cpu}`, '--ignore-scripts', '--no-audit', '--no-fund');
-  // npm only warns if an optional package fails.
-  if (!fs.existsSync(path.join(project, binary))) throw new Error(`npm did not install ${node.libsql}.`);
-  for (const [name, { optional }] of needed)
-    if (optional !== true || name === binary)
-      fs.cpSync(path.join(project, name), path.join(folder, name), { recursive: true });
 }
 
 /** Adds Node with its licence, and lists it in the inventory. Returns the name of its file. */
@@ -80,7 +62,7 @@ export function addNode(node: NodeBinary, bytes: Buffer, license: string, folder
     purl: `pkg:generic/node@${version}`,
     cpe: `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`,
   } as const;
-  fs.writeFileSync(inventory, portableSbom(fs.readFileSync(inventory, 'utf8'), component, node.libsql));
+  fs.writeFileSync(inventory, portableSbom(fs.readFileSync(inventory, 'utf8'), component));
   return name;
 }
 

@@ -5,16 +5,11 @@ export interface NodeBinary {
   os: 'win32' | 'linux' | 'darwin';
   cpu: 'x64' | 'arm64';
   version: string;
-  /** The package that has libsql's binary for this system. */
-  libsql: string;
   /** The system, as the archive's name has it. */
   label: string;
 }
 
-export type Header = Omit<NodeBinary, 'cpu' | 'version' | 'libsql'> & {
-  cpu?: NodeBinary['cpu'];
-  abi: string;
-};
+type Header = Pick<NodeBinary, 'os' | 'label'> & { cpu?: NodeBinary['cpu'] };
 
 const machines: Record<NodeBinary['os'], Record<number, NodeBinary['cpu']>> = {
   win32: { 0x8664: 'x64', 0xaa64: 'arm64' },
@@ -28,15 +23,15 @@ function headerOf(bytes: Buffer): Header | null {
   if (bytes.length < headerBytes) return null;
   if (bytes.toString('latin1', 0, 2) === 'MZ') {
     const machine = bytes.readUInt16LE(Math.min(bytes.readUInt32LE(0x3c) + 4, headerBytes - 2));
-    return { os: 'win32', cpu: machines.win32[machine], abi: '-msvc', label: 'windows' };
+    return { os: 'win32', cpu: machines.win32[machine], label: 'windows' };
   }
   if (bytes.toString('latin1', 0, 4) === '\x7fELF') {
     const cpu = machines.linux[bytes.readUInt16LE(18)];
     const isMusl = bytes.subarray(0, headerBytes).includes('/ld-musl-');
-    return { os: 'linux', cpu, abi: isMusl ? '-musl' : '-gnu', label: isMusl ? 'linux-musl' : 'linux' };
+    return { os: 'linux', cpu, label: isMusl ? 'linux-musl' : 'linux' };
   }
   if (bytes.readUInt32LE(0) === 0xfeed_facf)
-    return { os: 'darwin', cpu: machines.darwin[bytes.readUInt32LE(4)], abi: '', label: 'macos' };
+    return { os: 'darwin', cpu: machines.darwin[bytes.readUInt32LE(4)], label: 'macos' };
   return null;
 }
 
@@ -51,6 +46,6 @@ export function describeNode(file: string, bytes: Buffer): NodeBinary {
   if (version === undefined) throw new Error(`${file} does not contain Node. ${advice}`);
   const fault = nodeFault(version);
   if (fault !== null) throw new Error(`${file}: ${fault}`);
-  const { os, cpu, abi, label } = header;
-  return { os, cpu, version, libsql: `@libsql/${os}-${cpu}${abi}`, label: `${label}-${cpu}` };
+  const { os, cpu, label } = header;
+  return { os, cpu, version, label: `${label}-${cpu}` };
 }

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { create } from 'tar';
 import { ZipFile } from 'yazl';
 import { readManifest } from '../package/read-json.ts';
-import { addLauncher, addNode, installDependencies, npm, unpackPackage } from './contents.ts';
+import { addLauncher, addNode, npm, unpackPackage } from './contents.ts';
 import { describeNode } from './node-binary.ts';
 
 const usage = `Usage: npm run portable -- [--node FILE] [--license FILE] [--package PATH] [--out FOLDER]
@@ -91,7 +91,6 @@ async function pack(options: Partial<Record<'node' | 'license' | 'package' | 'ou
   const license = licenseOf(nodeFile, options.license);
   const folder = path.join(work, folderName);
   const executables = await unpackPackage(packageFile(options.package, work), folder);
-  installDependencies(path.join(root, 'package-lock.json'), node, folder);
   executables.push(addNode(node, bytes, license, folder), addLauncher(node, folder));
 
   const { version } = readManifest(folder);

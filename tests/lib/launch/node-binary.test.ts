@@ -14,16 +14,12 @@ function binary(header: string, text = 'node.js/v26.1.0'): Buffer {
 const elf = (machine: string): string => `7f454c46${'00'.repeat(14)}${machine}`;
 
 test.each([
-  [binary('cffaedfe0c000001'), 'macos-arm64', '@libsql/darwin-arm64'],
-  [binary('cffaedfe07000001'), 'macos-x64', '@libsql/darwin-x64'],
-  [binary(elf('b700')), 'linux-arm64', '@libsql/linux-arm64-gnu'],
-  [
-    binary(elf('3e00'), '/lib/ld-musl-x86_64.so.1 node.js/v26.1.0'),
-    'linux-musl-x64',
-    '@libsql/linux-x64-musl',
-  ],
-])('recognizes the system of binary %#', (bytes, label, libsql) => {
-  expect(describeNode('node', bytes)).toMatchObject({ label, libsql, version: '26.1.0' });
+  [binary('cffaedfe0c000001'), 'macos-arm64'],
+  [binary('cffaedfe07000001'), 'macos-x64'],
+  [binary(elf('b700')), 'linux-arm64'],
+  [binary(elf('3e00'), '/lib/ld-musl-x86_64.so.1 node.js/v26.1.0'), 'linux-musl-x64'],
+])('recognizes the system of binary %#', (bytes, label) => {
+  expect(describeNode('node', bytes)).toMatchObject({ label, version: '26.1.0' });
 });
 
 test('refuses an old Node, and a universal binary for macOS', () => {
