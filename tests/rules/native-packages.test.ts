@@ -16,11 +16,14 @@ test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'
   'the lock file has a %s binary for each native package of a checkout',
   (platform) => {
     const [os, cpu] = platform.split('-') as [string, string];
-    const native = Object.entries(packages).flatMap(([name, { optionalDependencies = {} }]) => {
+    const native = Object.entries(packages).flatMap(([name, { cpu: own, optionalDependencies = {} }]) => {
       const parts = Object.keys(optionalDependencies)
         .map((part) => packages[`${name}/node_modules/${part}`] ?? packages[`node_modules/${part}`])
         .filter((part) => part === undefined || part.cpu !== undefined);
-      return parts.length === 0 ? [] : [{ name, parts }];
+      const systems = new Set(parts.map((part) => part?.os?.join()));
+      // A binary can have parts of its own, and a package can have a helper that only one system needs.
+      const isForOneSystem = own !== undefined || (systems.size === 1 && !systems.has(undefined));
+      return isForOneSystem || parts.length === 0 ? [] : [{ name, parts }];
     });
     const lacking = native.filter(
       ({ parts }) =>
