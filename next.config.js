@@ -34,13 +34,7 @@ const config = {
       permanent: false,
     },
     { source: '/c/:cluster', destination: '/c/:cluster/overview', permanent: false },
-    // URLs from earlier versions, which users have in bookmarks and runbooks.
     { source: '/settings', destination: '/settings/clusters', permanent: false },
-    { source: '/c/:cluster/ensemble', destination: '/c/:cluster/members', permanent: false },
-    { source: '/c/:cluster/live', destination: '/c/:cluster/watches', permanent: false },
-    { source: '/c/:cluster/history', destination: '/c/:cluster/changes', permanent: false },
-    { source: '/c/:cluster/tree/search', destination: '/c/:cluster/tree?search=true', permanent: false },
-    { source: '/c/:cluster/search', destination: '/c/:cluster/tree/search', permanent: false },
   ],
   reactStrictMode: true,
   productionBrowserSourceMaps: listsInputs,

@@ -8,14 +8,7 @@ import { Store } from '@/lib/base/store';
 import { usePresentMetrics } from '@/lib/queries/metrics';
 import { useTimeline } from '@/lib/queries/timeline';
 import { drawnRange } from './chart-data';
-import {
-  chartGroups,
-  firstLatencySpec,
-  hasData,
-  latencySpecs,
-  sinceResetSpecs,
-  type ChartSpec,
-} from './chart-specs';
+import { chartGroups, firstLatencySpec, hasData, latencySpecs, type ChartSpec } from './chart-specs';
 import type { ChartView } from './chart-view';
 import { chartColumns } from './charts-skeleton';
 import { Fold } from './fold';
@@ -105,8 +98,6 @@ export function ChartGrid({ metrics: all, onWhatChanged, ...props }: ChartGridPr
         </Group>
       ))}
       {!isAllShared(metrics) && <MissingCharts metrics={metrics} />}
-      {/* These charts are on the member's page, but an old link can still enlarge one here. */}
-      {sinceResetSpecs.filter(({ id }) => id === state.chart).map(chartOf)}
       <Fold title={t('table.all')}>
         <ValueTable metrics={metrics} view={view} />
       </Fold>

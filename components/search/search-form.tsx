@@ -1,7 +1,7 @@
 'use client';
 
 import { ArrowLeft, Asterisk, CaseSensitive, FolderTree, Regex, Replace } from 'lucide-react';
-import { useId, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { useId, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { isComposing } from '@/components/ui/composition';
@@ -28,11 +28,9 @@ const textMax = 1_000;
 export function SearchForm({ choice, field, onChange, onEnter, onDown, onClose, replace }: SearchFormProps) {
   const t = useTranslations('search');
   const errorId = useId();
-  // Only links of earlier releases search whole paths.
-  const [offersPaths] = useState(choice.whole);
   const reason = patternError(patternOf(choice));
   const isBadPath = pathError(subtreeOf(choice)) !== null;
-  const hasNoPlace = !choice.name && !choice.whole && !choice.value;
+  const hasNoPlace = !choice.name && !choice.value;
   const otherError = isBadPath ? t('wrongPath') : hasNoPlace ? t('noPlace') : null;
   const error = reason === null ? otherError : t('wrongPattern', { reason });
   const keys = (enter: () => void) => (event: KeyboardEvent) => {
@@ -70,7 +68,7 @@ export function SearchForm({ choice, field, onChange, onEnter, onDown, onClose, 
           onKeyDown={keys(onEnter)}
           className="grow"
         />
-        {(offersPaths ? (['name', 'whole', 'value'] as const) : (['name', 'value'] as const)).map((place) => (
+        {(['name', 'value'] as const).map((place) => (
           <Button
             key={place}
             tone="quiet"

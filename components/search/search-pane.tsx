@@ -95,10 +95,7 @@ export function SearchPane({ cluster, selected, onSelect }: SearchPaneProps) {
 }
 
 const closed = Object.fromEntries(
-  ['search', 'in', 'text', 'syntax', 'case', 'name', 'whole', 'value', 'replace', 'run'].map((key) => [
-    key,
-    null,
-  ]),
+  ['search', 'in', 'text', 'syntax', 'case', 'name', 'value', 'replace', 'run'].map((key) => [key, null]),
 );
 
 const focusTree = (): void =>

@@ -12,7 +12,6 @@ const params = {
   syntax: parseAsStringLiteral(searchSyntaxes).withDefault('text'),
   case: parseAsBoolean.withDefault(false),
   name: parseAsBoolean.withDefault(true),
-  whole: parseAsBoolean.withDefault(false),
   value: parseAsBoolean.withDefault(true),
   /** Null until the user types in the field. An empty text removes the matches. */
   replace: parseAsString,
@@ -50,8 +49,7 @@ export const subtreeOf = (choice: SearchChoice): string =>
 export function searchRequestOf(choice: SearchChoice): SearchRequest | null {
   const pattern = patternOf(choice);
   const path = subtreeOf(choice);
-  const chosen = { name: choice.name, path: choice.whole, value: choice.value };
-  const places = (['name', 'path', 'value'] as const).filter((place) => chosen[place]);
+  const places = (['name', 'value'] as const).filter((place) => choice[place]);
   if (pattern.text === '' || places.length === 0) return null;
   if (pathError(path) !== null || patternError(pattern) !== null) return null;
   return { ...pattern, path, places, previews: true };

@@ -30,7 +30,7 @@ function isDecodable(pathname: string): boolean {
   }
 }
 
-/** Next allows no route below `/_next`, so the texts' route is `/page-texts`. Pages of 0.8.0 request it there. */
+/** Next allows no route below `/_next`, so the texts' route is `/page-texts`. */
 function routeOf(pathname: string): string {
   const name = pathname.startsWith(pageTextsPath) ? pathname.slice(pageTextsPath.length) : '';
   return /^[\w.-]+\.json$/.test(name) ? `/page-texts/${name}` : pathname;

@@ -1,4 +1,4 @@
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import { refuseDash } from '@/lib/command/file-names';
 import { withSharedOutput } from '@/lib/command/arguments';
 import type { CommandLine } from '@/lib/config/resolve';
@@ -84,7 +84,6 @@ export function parseOptions(
     .option('--host <address>', 'address the console listens on (default 127.0.0.1); others need a login')
     .option('--base-path <path>', 'sub-path browsers see behind a proxy, such as /zk')
     .option('--data <folder>', `where data is kept between runs (default ${defaultData})`)
-    .addOption(new Option('--data-dir <folder>').hideHelp())
     .option('--connect <members>', 'look at this ensemble: host:port,host:port/chroot')
     .option(
       '--cluster-settings <yaml>',
@@ -111,7 +110,7 @@ export function parseOptions(
   return {
     port: options.port,
     host: options.host,
-    data: options.data ?? options.dataDir,
+    data: options.data,
     basePath: options.basePath,
     connect: options.connect,
     clusterSettings: options.clusterSettings,

@@ -121,9 +121,9 @@ export const pagePaths = {
     withQuery(page(cluster, 'commands'), options),
   /** The tree, with the znodes whose names contain the text. */
   find: (cluster: string, text: string) => withQuery(page(cluster, 'tree'), { q: text }),
-  /** Redirects to the Tree page's search. `path` is the subtree. */
+  /** The Tree page's search. `path` is the subtree. */
   search: (cluster: string, path?: string, text?: string) =>
-    withQuery(page(cluster, 'tree/search'), { path, text: text === '' ? undefined : text }),
+    withQuery(page(cluster, 'tree'), { search: 'true', path, text: text === '' ? undefined : text }),
   usage: (cluster: string, path?: string) => withQuery(page(cluster, 'usage'), { path }),
   console: (cluster: string) => page(cluster, 'console'),
   /** `path` opens the form for a new schedule of that subtree. */

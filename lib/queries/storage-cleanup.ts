@@ -22,11 +22,10 @@ const choices: ReadonlySet<string> = new Set([
   'valueView',
   'watch-desktop',
   'watched',
-  'watches',
 ]);
 
 /** The entries that the first user has inherited, if their scope names no user. */
-const inherited: ReadonlySet<string> = new Set(['clipboard', 'places', 'values', 'watches']);
+const inherited: ReadonlySet<string> = new Set(['clipboard', 'places', 'values']);
 
 export const exportsKey = 'zoodeck.exports';
 

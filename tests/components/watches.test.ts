@@ -4,7 +4,7 @@ import { NoticePace, promptMax, quietMs } from '@/components/watches/notice-pace
 import { parseStoredLog, visibleEntries } from '@/components/watches/stored-log';
 import { parseBrowserWatches } from '@/components/watches/browser-watches';
 import { updatesFor, uploadWatches } from '@/components/watches/upload-watches';
-import { fullList, parseLinkedWatches, parseStoredList } from '@/components/watches/watch-address';
+import { parseLinkedWatches } from '@/components/watches/watch-address';
 import { ApiError } from '@/lib/api/errors';
 import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
 import { truncateForUrl } from '@/lib/base/url-limit';
@@ -84,14 +84,6 @@ describe('watches in a link', () => {
       { path: '/a', mode: 'node' },
       { path: '/c', mode: 'subtree' },
     ]);
-  });
-
-  test('are completed from the list stored by earlier releases', () => {
-    const inUrl = ['/a', 'more'];
-    expect(fullList(inUrl, parseStoredList('["/a","node:/b"]'))).toEqual(['/a', 'node:/b']);
-    for (const stored of [null, 'nonsense', '["/other"]'])
-      expect(fullList(inUrl, parseStoredList(stored))).toEqual(['/a']);
-    expect(fullList(['/a'], ['/a', '/b'])).toEqual(['/a']);
   });
 });
 

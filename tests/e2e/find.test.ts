@@ -114,10 +114,10 @@ test('a host name is replaced in 40 values by one plan, which is undone', async 
   expect(await valuesOf(znodes)).toEqual(znodes);
 });
 
-test('an old address searches with patterns, never in masked values, and a slow pattern fails', async () => {
+test('a link searches with patterns, never in masked values, and a slow pattern fails', async () => {
   await create({ '/secrets/db': 'hunter2', '/slow/value': `${'a'.repeat(60)}!` });
   const page = await open(undefined, { user: 'rita' });
-  await page.goto(`${stage.running.url}/c/dev/search?path=%2Fsecrets&text=hunter2&value=true`);
+  await page.goto(`${stage.running.url}${pagePaths.search('dev', '/secrets', 'hunter2')}`);
   await status(page, /^0 found in 2 znodes$/);
   await page.getByText('2 masked values are not searched or replaced.').click();
   await button(page, '/secrets/db').waitFor();

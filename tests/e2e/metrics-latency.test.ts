@@ -178,13 +178,11 @@ test('a typed range is in the chosen time zone and is checked, and the menu retu
   await close();
 });
 
-test('figures since the start are on the member’s page, and an old address still enlarges one', async () => {
+test('figures since the start are on the member’s page', async () => {
   const { page, faults, close } = await open(pagePaths.member('stock', stock.address));
   await page.getByRole('button', { name: 'Latency since start or reset' }).click();
   await panelOf(page, 'Average latency').getByRole('application').waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
-  await page.goto(`${running.url}${pagePaths.metrics('stock')}?chart=latencyAll`);
-  await page.getByRole('dialog', { name: 'Average latency' }).getByRole('application').waitFor();
   expect(faults).toEqual([]);
   await close();
 });

@@ -42,22 +42,6 @@ const landmarks = {
   commands: (page: Page) => page.getByRole('button', { name: 'Run again', disabled: false }),
 } as const;
 
-test.each([
-  ['ensemble?members=1', 'members?members=1'],
-  ['history?path=%2Fapp&below=false&change=7', 'changes?path=%2Fapp&below=false&change=7'],
-  ['history?view=jobs', 'changes?view=jobs'],
-  ['live?watch=%2Fa,node:%2Fb&q=x', 'watches?watch=%2Fa,node:%2Fb&q=x'],
-  ['search?path=%2Fapp&text=db&value=true', 'tree/search?path=%2Fapp&text=db&value=true'],
-])('the old URL %s redirects to %s', async (old, now) => {
-  const reply = await fetch(`${scene.console.url}/c/apache/${old}`, { redirect: 'manual' });
-  const location = new URL(reply.headers.get('location') ?? '', scene.console.url);
-  const wanted = new URL(`${scene.console.url}/c/apache/${now}`);
-  expect([location.pathname, [...location.searchParams]]).toEqual([
-    wanted.pathname,
-    [...wanted.searchParams],
-  ]);
-});
-
 test.each(pageNames)(
   '%s loads against Apache’s server, is accessible, fits 390 pixels and renders in Chinese',
   async (name) => {

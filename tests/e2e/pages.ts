@@ -10,8 +10,6 @@ const shownPath = '/zoodeck-sample';
 
 export function pageUrl(console: string, cluster: string, name: PageName, znode = shownPath): string {
   if (name === 'tree') return `${console}${pagePaths.tree(cluster, znode)}`;
-  // The search's own address redirects to this one.
-  if (name === 'search') return `${console}${pagePaths.tree(cluster)}?search=true`;
   return `${console}${pagePaths[name](cluster)}`;
 }
 

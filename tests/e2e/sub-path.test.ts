@@ -92,11 +92,10 @@ test('a redirect stays below the sub-path', async () => {
   expect([answer.status, answer.headers.get('location')]).toEqual([308, `/zk/c/${cluster}/tree`]);
 });
 
-test('an old URL redirects to its page below the sub-path', async () => {
-  const old = `${running.url}/zk/c/${cluster}/history?path=%2Fapp&change=7`;
-  const answer = await fetch(old, { redirect: 'manual' });
+test('the address of a cluster redirects to its Overview below the sub-path', async () => {
+  const answer = await fetch(`${running.url}/zk/c/${cluster}?path=%2Fapp&change=7`, { redirect: 'manual' });
   const location = new URL(answer.headers.get('location') ?? '', running.url);
-  expect(location.pathname).toBe(`/zk/c/${cluster}/changes`);
+  expect(location.pathname).toBe(`/zk/c/${cluster}/overview`);
   expect(Object.fromEntries(location.searchParams)).toEqual({ path: '/app', change: '7' });
 });
 

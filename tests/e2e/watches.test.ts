@@ -152,10 +152,10 @@ test('an edit in this tab is listed, but neither announced nor left unread', asy
   await close();
 });
 
-test('old links add their watches, masked values stay hidden, and a watch goes to an alert target', async () => {
+test('links add their watches, masked values stay hidden, and a watch goes to an alert target', async () => {
   for (const path of ['/members', '/vault', '/vault/key']) await writer.create(path, 'hunter1');
   const { page, faults, close } = await openPageAs(browser, running, 'bob');
-  await page.goto(`${running.url}/c/local/live?watch=node:/members,/vault`);
+  await page.goto(`${running.url}/c/local/watches?watch=node:/members,/vault`);
   await page.waitForURL(({ pathname, search }) => pathname.endsWith('/watches') && search === '');
   await expect.poll(() => savedWatches(page)).toEqual(['/members node active', '/vault subtree active']);
 
@@ -168,7 +168,7 @@ test('old links add their watches, masked values stay hidden, and a watch goes t
     .waitFor();
   expect(await page.content()).not.toContain('hunter2');
 
-  await page.goto(`${running.url}/c/local/changes?watch=%2Flater`);
+  await page.goto(`${running.url}/c/local/watches?watch=%2Flater`);
   await page.getByRole('button', { name: 'Actions for /later' }).click();
   await page.getByRole('menuitem', { name: 'Send to alert target' }).click();
   await page.getByRole('menuitemradio', { name: 'ops' }).click();

@@ -4,7 +4,7 @@ export const search = {
   wrongPath: 'This is not a valid path.',
   wrongPattern: 'This is not a valid pattern: {reason}.',
   noPlace: 'Choose names, values or both.',
-  places: { name: 'Names', whole: 'Paths', value: 'Values' },
+  places: { name: 'Names', value: 'Values' },
   matchCase: 'Match case',
   glob: 'Glob',
   globHint: 'Glob: *, ? and [a-z] match a whole name, or a part of a line',

@@ -7,7 +7,7 @@ export const search: Translation<typeof source> = {
   wrongPath: '路径无效。',
   wrongPattern: '表达式无效：{reason}。',
   noPlace: '节点名和数据至少选择一项。',
-  places: { name: '节点名', whole: '路径', value: '数据' },
+  places: { name: '节点名', value: '数据' },
   matchCase: '区分大小写',
   glob: '通配符',
   globHint: '通配符：*、? 和 [a-z]，匹配完整的节点名或一行中的部分内容',

@@ -288,13 +288,11 @@ test('stored watches and rows carry over, and a refused watch stays until it is 
   expect(localStorage.getItem(key)).toBe('[]');
 });
 
-test('a link of an earlier release adds the whole list that it had truncated', async () => {
-  localStorage.setItem('zoodeck.watches:watches', '["node:/l1","/l2"]');
-  open(`${url}?watch=node:/l1,more&path=/l3&q=x`, page);
+test('a link adds its watches, and keeps the other parameters', async () => {
+  open(`${url}?watch=node:/l1,/l2&q=x`, page);
   await waitFor(() => expect(location.search).toBe('?q=x'));
   expect((await saved()).watches.map(({ path, mode }) => `${mode} ${path}`)).toEqual([
     'node /l1',
     'subtree /l2',
-    'subtree /l3',
   ]);
 });
