@@ -114,6 +114,5 @@ export function readArchiveState(dataDir: string): ArchiveState {
 export function writeArchiveState(dataDir: string, state: ArchiveState): void {
   const file = fileOf(dataDir);
   mkdirSync(path.dirname(file), { recursive: true });
-  // Release 0.6.0 requires `shared`.
-  replaceFile(file, JSON.stringify({ ...state, shared: null }), `${file}.tmp`, 0o600);
+  replaceFile(file, JSON.stringify(state), `${file}.tmp`, 0o600);
 }

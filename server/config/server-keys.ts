@@ -81,12 +81,6 @@ function readCompression(draft: ServerDraft, key: string, value: string, faults:
   else draft.snapshotCompression = method === '' ? 'none' : method;
 }
 
-/** Accepts a setting of earlier releases. It can be both in zoo.cfg and a -D property, and gets one warning. */
-function readBatching(_draft: ServerDraft, _key: string, _value: string, faults: ConfigErrors): void {
-  const warning = 'readBatching has no effect: this server reads every request at once. Remove the setting.';
-  if (!faults.warnings.includes(warning)) faults.warn(warning);
-}
-
 /** System properties with the prefix `zookeeper.`, which zoo.cfg omits. */
 export const serverPropertyKeys: Record<string, KeyReader<ServerDraft>> = {
   snapCount: raised('snapCount', 2),
@@ -105,7 +99,6 @@ export const serverPropertyKeys: Record<string, KeyReader<ServerDraft>> = {
   globalOutstandingLimit: amount('globalOutstandingLimit', 1, int31),
   unreadEventsLimitInKb: amount('unreadEventBytesMax', 256, int31, kib),
   unreadLimitInKb: amount('unreadBytesMax', 4_096, int31, kib),
-  readBatching,
   maxCnxns: amount('maxCnxns', 0, int31),
   clientTcpKeepAlive: property('clientTcpKeepAlive'),
   'nio.sessionlessCnxnTimeout': duration('sessionlessTimeoutMs', 1, int31),

@@ -10,9 +10,6 @@ function quotaLine({ owner, unit, total, limit, isHard }: QuotaExcess): string {
   return `Quota exceeded: ${owner} [current ${unit}=${total}, ${name}=${limit}]`;
 }
 
-/** The line of releases up to 0.7.0, which log filters still match. */
-const earlierWords = 'A connection was closed: the client has seen a later zxid than this server.';
-
 /** Adds log lines in the wording of Apache's ZooKeeperServer, because operators and their alerts search for it. */
 export function withSessionLog(meter: PipelineMeter, log: BurstLog, refusals: LimitedLog): PipelineMeter {
   return {
@@ -30,7 +27,7 @@ export function withSessionLog(meter: PipelineMeter, log: BurstLog, refusals: Li
     clientAhead: ({ remoteAddress, io }, { sessionId, lastZxidSeen }, lastZxid) =>
       log.info(
         'Refusing session',
-        `Refusing session(${formatSessionId(sessionId)}) request for client /${remoteAddress}:${io.remotePort ?? 0} as it has seen zxid ${formatZxid(lastZxidSeen)} our last zxid is ${formatZxid(lastZxid)} client must try another server. ${earlierWords}`,
+        `Refusing session(${formatSessionId(sessionId)}) request for client /${remoteAddress}:${io.remotePort ?? 0} as it has seen zxid ${formatZxid(lastZxidSeen)} our last zxid is ${formatZxid(lastZxid)} client must try another server.`,
       ),
   };
 }

@@ -124,7 +124,6 @@ export const settings = {
     'multiRead.maxResponseBytes': '67108864',
     unreadEventsLimitInKb: '32768',
     unreadLimitInKb: '262144',
-    readBatching: null,
   },
   newSessions: {
     connection_throttle_tokens: '0',

@@ -291,8 +291,11 @@ test('reads read-only mode from its system property, and local sessions and reco
   });
 });
 
-test('readBatching is accepted, and one warning says that it has no effect', () => {
+test('a setting that was removed is ignored with a warning', () => {
   const { config, warnings } = parse(`${least}readBatching=true\n`, { 'zookeeper.readBatching': 'false' });
-  expect(warnings).toEqual([expect.stringMatching(/^readBatching has no effect/)]);
+  expect(warnings).toEqual([
+    'zookeeper.readBatching is not a known setting; it is ignored.',
+    'readBatching is not a known setting; it is ignored.',
+  ]);
   expect(config).not.toHaveProperty('readBatching');
 });

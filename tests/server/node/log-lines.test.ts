@@ -49,7 +49,7 @@ test('logs a refused client once, with both zxids and every bit of its ids', asy
   expect((await mntr(server.port)).get('connection_drop_count')).toBe('1');
   await server.close();
   expect(linesWith(server, `127.0.0.1:${localPort}`)).toEqual([
-    `INFO Refusing session(0x8000000000000001) request for client /127.0.0.1:${localPort} as it has seen zxid 0x7000000000000001 our last zxid is 0x0 client must try another server. A connection was closed: the client has seen a later zxid than this server.`,
+    `INFO Refusing session(0x8000000000000001) request for client /127.0.0.1:${localPort} as it has seen zxid 0x7000000000000001 our last zxid is 0x0 client must try another server.`,
   ]);
   expect(countOf(server, 'clientAhead')).toBe(1);
 });

@@ -233,10 +233,6 @@ export const load: SettingTexts['load'] = {
       'The size of unread answers and events, in KiB, that all clients may have together.',
       'Only the bundled server has this setting. Beyond the limit it closes the connections with the most unread data.',
     ],
-    readBatching: [
-      'Has no effect. The server reads every request at once.',
-      'The bundled server accepts this setting of its earlier releases, and logs a warning when it starts. You can remove it.',
-    ],
   },
 };
 
