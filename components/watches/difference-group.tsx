@@ -79,7 +79,7 @@ function GroupRows({ cluster, watch, filter, group: { kind, path }, onView }: Gr
   if (data?.isComplete !== true) return <Skeleton className="m-3 h-10" />;
   return (
     <ul className="bg-sunken *:border-t *:border-line">
-      {data.applications?.map((row) => (
+      {data.applications.map((row) => (
         <li key={row.name + row.folders[0]}>
           <ApplicationRow {...{ row, onView }} watch={watch.path} />
         </li>

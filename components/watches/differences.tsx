@@ -55,7 +55,6 @@ function Section({ cluster, watch, search, hasHeading, onView }: SectionProps) {
   const clock = useClock();
   const [showsAll, setShowsAll] = useState(false);
   const filter = {
-    by: 'application' as const,
     after: watch.seen,
     ...(search !== '' && { q: search }),
     ...(showsAll && { limit: watchLimits.differences }),
@@ -129,7 +128,7 @@ function useDoubts({ watch, data }: LinesProps): string[] {
 function Lines(props: LinesProps) {
   const t = useTranslations('watches');
   const { cluster, watch, filter, data, onView } = props;
-  const { applications = [], znodes, groups } = data;
+  const { applications, znodes, groups } = data;
   const doubts = [...new Set(useDoubts(props))];
   if ([applications, znodes, groups, doubts].every(({ length }) => length === 0)) return props.empty;
   const rowsOf = (some: readonly ApplicationDifference[]): ReactNode =>

@@ -138,7 +138,9 @@ export const jobRequest = z.discriminatedUnion('kind', [
     earlierAcls: z
       .boolean()
       .optional()
-      .describe('For a move: also restores the ACLs of znodes whose values have changed since'),
+      .describe(
+        'On by default: the undo of a move also restores the ACLs of znodes whose values have changed since',
+      ),
   }),
   /**
    * Undoes the changes in the subtree that match the filter, and keeps later changes by others. If the only filter is

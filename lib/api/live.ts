@@ -14,7 +14,7 @@ import { childSummary } from './znodes';
  *
  * The events are hello, session, watches, znode, dropped, overview and watched. Each `data` is one JSON object. `watches` has
  * the shape of the PUT response. It is sent when the upstream watches change without a request: the cluster
- * reconnected, or its member no longer supports such watches. `heartbeat` is sent only if the query asks for it.
+ * reconnected, or its member no longer supports such watches. A `heartbeat` is sent every 15 seconds.
  */
 export const watchMode = z.enum(['node', 'subtree']);
 export type WatchMode = z.infer<typeof watchMode>;
@@ -88,8 +88,4 @@ export type WatchedEvent = z.infer<typeof watchedEvent>;
 
 export const eventsQuery = z.object({
   lastEventId: z.string().optional().describe('Resumes after this event, like the Last-Event-ID header'),
-  heartbeat: z
-    .enum(['true', 'false'])
-    .optional()
-    .describe('Sends a `heartbeat` event every 15 seconds, instead of a comment'),
 });

@@ -6,9 +6,9 @@ import { watchLimits } from './watch-modes';
 /** GET /saved-watches/differences: how the znodes of a watch differ from what they were when it was last read. */
 
 /**
- * `same`: znodes that changed, and are now as before. `passing`: znodes that were created and deleted again. Three kinds
- * exist only with `by`. `back`: applications that registered again with as many instances. `consumers`: Dubbo consumers
- * that joined or left. `metadata`: Dubbo's metadata znodes.
+ * `same`: znodes that changed, and are now as before. `passing`: znodes that were created and deleted again. `back`:
+ * applications that registered again with as many instances. `consumers`: Dubbo consumers that joined or left.
+ * `metadata`: Dubbo's metadata znodes.
  */
 const groupKind = z.enum(['created', 'deleted', 'same', 'passing', 'back', 'consumers', 'metadata']);
 
@@ -20,10 +20,6 @@ export const differencesQuery = z.object({
     .min(0)
     .optional()
     .describe('An earlier `seen` of the watch, instead of its present one'),
-  by: z
-    .literal('application')
-    .optional()
-    .describe('Sums registrations up in `applications` instead of `registries`'),
   q: z.string().max(1_000).optional().describe('A part of a path, or of a value then or now'),
   group: groupKind.optional().describe('Lists the znodes of the group with this kind and `path`'),
   path: znodePath.optional(),
@@ -43,18 +39,6 @@ export const znodeDifference = changeRow.extend({
   hasOtherAcl: z.boolean(),
 });
 export type ZnodeDifference = z.infer<typeof znodeDifference>;
-
-/** The changed instances of a service. Those in `again` left and rejoined. `more` counts those omitted from the lists. */
-export const registryDifference = z.object({
-  path: z.string(),
-  id: z.int(),
-  at: epochMs,
-  joined: z.array(z.string()),
-  left: z.array(z.string()),
-  again: z.array(z.string()),
-  more: z.int(),
-});
-export type RegistryDifference = z.infer<typeof registryDifference>;
 
 /**
  * Most severe first. `lostBrokers`: a Kafka broker left, and one that joined with another id does not replace it.
@@ -110,10 +94,9 @@ export type DifferenceGroup = z.infer<typeof differenceGroup>;
 export const differencesResponse = z.object({
   /** Changed values and ACLs come first. */
   znodes: z.array(znodeDifference),
-  registries: z.array(registryDifference),
   groups: z.array(differenceGroup),
-  /** Only with `by`. Losses come first. */
-  applications: z.array(applicationDifference).optional(),
+  /** Losses come first. */
+  applications: z.array(applicationDifference),
   /** The lines beyond the limit. */
   more: z.int(),
   /** The newest periods whose changes are unknown. `hasMoreGaps` is set if there are earlier ones. */

@@ -25,13 +25,8 @@ export function isInProgress(view: JobView | undefined): boolean {
   return view?.state === 'planning' || view?.state === 'running';
 }
 
-/** The pages always review an undo that restores the ACL of a changed znode. */
 export const planJob = (cluster: string, body: JobRequest): Promise<JobView> =>
-  api('POST clusters/[cluster]/jobs', {
-    cluster,
-    body: body.kind === 'restore' ? { ...body, earlierAcls: true } : body,
-    timeoutMs: 60_000,
-  });
+  api('POST clusters/[cluster]/jobs', { cluster, body, timeoutMs: 60_000 });
 
 /** Polls a job until it is neither being planned nor running. */
 export async function followJob(first: JobView): Promise<JobView> {

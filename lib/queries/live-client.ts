@@ -133,7 +133,7 @@ export type LiveMessage =
     };
 
 export interface LiveTransport {
-  /** Returns the URL of a stream with `heartbeat` events. `lastEventId` resumes the stream. */
+  /** Returns the URL of a stream, which `lastEventId` resumes. */
   readonly eventsUrl: (lastEventId: string | null) => string;
   readonly setWatches: (
     stream: string,

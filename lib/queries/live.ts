@@ -82,7 +82,7 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
     eventsUrl: (lastEventId) =>
       apiUrl('GET clusters/[cluster]/events', {
         cluster,
-        query: { lastEventId: lastEventId ?? undefined, heartbeat: 'true' },
+        query: { lastEventId: lastEventId ?? undefined },
       }),
     setWatches: (stream, watches, statsOf) =>
       api('PUT clusters/[cluster]/events/[stream]', { cluster, stream, body: { watches, statsOf } }),

@@ -58,7 +58,7 @@ export class WatchingUser {
   }
 
   differences(path: string, after: number): Promise<DifferencesResponse> {
-    const route = `saved-watches/differences?by=application&after=${after}&watch=${encodeURIComponent(path)}`;
+    const route = `saved-watches/differences?after=${after}&watch=${encodeURIComponent(path)}`;
     return until('the comparison is complete', async () => {
       const body = await this.json<DifferencesResponse>('GET', route);
       return body.isComplete ? body : undefined;

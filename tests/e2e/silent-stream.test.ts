@@ -47,7 +47,7 @@ test('a page stops saying Live, and shows the present value once new connections
 
   tunnel.stall();
   await writer.set('/silent', 'third');
-  const reconnected = page.waitForRequest(/\/events\?lastEventId=.*heartbeat=true/);
+  const reconnected = page.waitForRequest(/\/events\?lastEventId=/);
   await page.clock.runFor(40_000);
   await reconnected;
   await page.locator('[data-live]:not([data-live=live])').waitFor();
@@ -58,11 +58,8 @@ test('a page stops saying Live, and shows the present value once new connections
   await page.locator('[data-live=live]').waitFor();
 });
 
-test('only a stream that asks for heartbeat events gets them', async () => {
+test('every stream gets heartbeat events, also with the parameter that once requested them', async () => {
   const url = `${running.url}/api/clusters/local/events`;
-  const plain = await openEvents(url);
-  const asking = await openEvents(`${url}?heartbeat=true`);
-  await expect.poll(asking.unread, { timeout: 30_000 }).toContain('event: heartbeat\ndata: {}\n\n');
-  await expect.poll(plain.unread).toContain('\n: heartbeat\n');
-  expect(plain.unread()).not.toContain('event: heartbeat');
+  for (const { unread } of [await openEvents(url), await openEvents(`${url}?heartbeat=true`)])
+    await expect.poll(unread, { timeout: 30_000 }).toContain('event: heartbeat\ndata: {}\n\n');
 });

@@ -82,7 +82,7 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
     async function* slowFile() {
       for (let heartbeat = 1; heartbeat <= heartbeats; heartbeat += 1) {
         yield part;
-        await has(new RegExp(`(: heartbeat[^]*){${heartbeat}}`), 2 * idleSeconds * 1000);
+        await has(new RegExp(`(event: heartbeat[^]*){${heartbeat}}`), 2 * idleSeconds * 1000);
       }
       yield part;
     }

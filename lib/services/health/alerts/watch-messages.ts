@@ -88,19 +88,19 @@ async function hasChanges(cluster: ClusterSettings, watch: StoredWatch, range: I
   return false;
 }
 
-/** Returns the number of changes and when the first one happened, or null if there are only gaps. It notes the writes that count as sent. */
+/** Returns when the first change happened, or null if there are only gaps. It notes the writes that count as sent. */
 async function noteChanges(
   cluster: ClusterSettings,
   watch: StoredWatch,
   upTo: number,
-): Promise<{ readonly changes: number; readonly since: number; readonly hasGap: boolean } | null> {
+): Promise<{ readonly since: number; readonly hasGap: boolean } | null> {
   const lastWrites = new Map<string, SentWrite>();
   let since = clock.now();
   let hasGap = false;
-  let count = 0;
+  let hasChange = false;
   for await (const { changes } of scanWatched(cluster, [watch], { after: watch.sent, upTo }))
     for (const change of changes) {
-      if (change.kind !== 'gap') count += 1 + change.thinned;
+      hasChange ||= change.kind !== 'gap';
       for (const write of sentWriteOf(change))
         if (!lastWrites.has(write.path) && lastWrites.size < lastWritesMax) lastWrites.set(write.path, write);
       // A short gap of one watch follows every fast recursive delete on old members.
@@ -109,7 +109,7 @@ async function noteChanges(
       since = Math.min(since, change.atMs);
     }
   noteSent(cluster, [...lastWrites.values()]);
-  return count > 0 ? { changes: count, since, hasGap } : null;
+  return hasChange ? { since, hasGap } : null;
 }
 
 /** Returns the differences since the last message, and the id up to which they are compared. */
@@ -136,7 +136,7 @@ async function send(
   if (noted === null) return position;
   const { count, applications, znodes, groups, more } = lists;
   const path = hideSecrets(watch.path);
-  const text = watchText(path, lists, { changes: noted.changes, hasGap: noted.hasGap || isCut });
+  const text = watchText(path, lists, { hasGap: noted.hasGap || isCut });
   const facts = {
     cluster: cluster.id,
     kind: 'watch',

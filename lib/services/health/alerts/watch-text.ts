@@ -116,18 +116,11 @@ function groupText({ kind, path, count }: DifferenceGroup): string {
   return texts[kind];
 }
 
-/** Users' filters match "changes in the watch of", so every headline ends that way. */
-function headlineOf(path: string, differences: number, changes: number): string {
-  const ending = `${counted(changes, 'change')} in the watch of ${shortened(path, pathCharsMax)}`;
-  if (differences === changes) return ending;
-  return `${differences === 0 ? 'No differences' : counted(differences, 'difference')} after ${ending}`;
-}
-
 /** It has the lines of the page, in their order. */
 export function watchText(
   path: string,
   { count, applications, znodes, groups }: SummedLists,
-  { changes, hasGap }: { readonly changes: number; readonly hasGap: boolean },
+  { hasGap }: { readonly hasGap: boolean },
 ): string {
   const lines = [
     ...applications.filter(isLeading).map(applicationLine),
@@ -140,7 +133,7 @@ export function watchText(
     ...groups.filter((group) => !isBulk(group)).map(groupText),
   ];
   return [
-    headlineOf(path, count, changes),
+    `${count === 0 ? 'No differences' : counted(count, 'difference')} in the watch of ${shortened(path, pathCharsMax)}`,
     ...lines.map((line) => shortened(line, lineCharsMax)),
     ...(rest.length > 0 ? [`${count === 0 ? 'Only' : 'Also'}: ${rest.join('; ')}`] : []),
     ...(hasGap ? ['The history has a gap in this time, so changes may be missing.'] : []),

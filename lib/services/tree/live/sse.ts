@@ -22,16 +22,11 @@ export const eventStreamHeaders = {
   'x-accel-buffering': 'no',
 } as const;
 
-interface StreamOptions {
-  readonly lastEventId: string | null;
-  readonly hasHeartbeatEvents: boolean;
-}
-
 /** Returns the response of GET /events: server-sent events until either side closes it. */
 export function eventStream(
   cluster: ClusterSettings,
   request: Request,
-  { lastEventId, hasHeartbeatEvents }: StreamOptions,
+  lastEventId: string | null,
 ): Response {
   const encoder = new TextEncoder();
   let stream: LiveStream | null = null;
@@ -47,7 +42,6 @@ export function eventStream(
       start(controller) {
         sink = {
           isBrief: release === null,
-          hasHeartbeatEvents,
           mayRead,
           ready: () => open && (controller.desiredSize ?? 0) > 0,
           write: (text) => {

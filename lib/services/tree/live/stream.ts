@@ -39,8 +39,6 @@ const lostSession: DroppedEvent = { count: null, reason: 'session' };
 export interface StreamSink {
   /** The response ends once all queued events are sent. */
   readonly isBrief: boolean;
-  /** Sends heartbeats as events. Otherwise they are SSE comments, which an EventSource does not report to the page. */
-  readonly hasHeartbeatEvents?: boolean;
   /** Whether the reader still has the same permissions. If not, the response ends. */
   readonly mayRead?: () => boolean;
   /** False while the browser has not read the previous data. */
@@ -165,7 +163,8 @@ export class LiveStream implements Listener {
   }
 
   private startHeartbeat(sink: StreamSink): NodeJS.Timeout {
-    const text = sink.hasHeartbeatEvents === true ? message('heartbeat', {}, null) : ': heartbeat\n\n';
+    // An EventSource does not report comments, so only an event shows a page that its connection works.
+    const text = message('heartbeat', {}, null);
     let missed = 0;
     return setInterval(() => {
       missed = sink.ready() ? 0 : missed + 1;

@@ -7,9 +7,6 @@ export const GET = rawClusterRoute(
   (cluster, request) => {
     const query = new URL(request.url).searchParams;
     const lastEventId = request.headers.get('last-event-id') ?? query.get('lastEventId');
-    return eventStream(cluster, request, {
-      lastEventId,
-      hasHeartbeatEvents: query.get('heartbeat') === 'true',
-    });
+    return eventStream(cluster, request, lastEventId);
   },
 );

@@ -197,7 +197,7 @@ class MoveUndo {
       final !== undefined && node.stat!.aversion === 0 && isTemporaryAcl(node.acl!, aclOf(final));
     const hasChanged = isChanged(node, pair, this.valueHashes.get(node.path));
     const hasOwnAcl = isReplaced(node, pair) || node.stat!.aversion > (created?.aversion ?? 0);
-    // By default, a value that was written under the stricter ACL stays protected.
+    // Without `earlierAcls`, a value that was written under the stricter ACL stays protected.
     const keepsAcl = hasChanged && (hasOwnAcl || !this.record.earlierAcls);
     const more = {
       undoes: deleted?.entry,

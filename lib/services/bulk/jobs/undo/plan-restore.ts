@@ -63,7 +63,7 @@ function itemOf(change: JobEntry, plan: PlanBuilder): ConditionalItem | null {
 }
 
 async function planJobUndo(
-  { job, earlierAcls = false }: JobRequestOf<'restore'>,
+  { job, earlierAcls = true }: JobRequestOf<'restore'>,
   plan: PlanBuilder,
 ): Promise<void> {
   const { store } = jobs();

@@ -18,7 +18,7 @@ import { rowOf } from '../../recorder/recorded-rows';
 import { chosenWatches } from '../own-watches';
 import { watchedRows } from '../watched-changes';
 import type { StoredWatch } from '../watch-store';
-import { arrange, type Group } from './arrange';
+import type { Group } from './arrange';
 import { compared, unreadAfter, type Comparison } from './comparison';
 import { gapsMax, type NetZnode } from './net-changes';
 import { hasSameAcl, hasSameValue, statesOf, type States } from './states';
@@ -86,30 +86,9 @@ async function rowsOfGroup(
   return (await watchedRows(cluster, deletions)).map((row) => ({ ...row, ...facts, first: row.id }));
 }
 
-type Lists = Pick<DifferencesResponse, 'znodes' | 'registries' | 'groups' | 'applications' | 'more'>;
+type Lists = Pick<DifferencesResponse, 'znodes' | 'groups' | 'applications' | 'more'>;
 
-const empty: Lists = { znodes: [], registries: [], groups: [], more: 0 };
-
-async function listsOf(
-  cluster: ClusterSettings,
-  comparison: Comparison,
-  query: DifferencesQuery,
-): Promise<Lists> {
-  const { watch, limit } = query;
-  const judged = { different: comparison.judgedAs('different'), same: comparison.judgedAs('same') };
-  const { znodes, registries, groups } = arrange(watch, judged, comparison.net.passing);
-  if (query.group !== undefined) {
-    const group = groups.find(({ kind, path }) => kind === query.group && path === query.path);
-    const rows = group === undefined ? [] : await rowsOfGroup(cluster, group, limit);
-    return { ...empty, znodes: rows, more: (group?.count ?? 0) - rows.length };
-  }
-  return {
-    znodes: await rowsOf(cluster, znodes.slice(0, limit)),
-    registries: registries.slice(0, limit),
-    groups: groups.slice(0, limit).map(({ kind, path, count }) => ({ kind, path, count })),
-    more: [znodes, registries, groups].reduce((sum, { length }) => sum + Math.max(0, length - limit), 0),
-  };
-}
+const empty: Lists = { znodes: [], groups: [], applications: [], more: 0 };
 
 const ofEveryRule =
   /^(category|dynamic|enabled|compatible_config|interface|group|version|name|runtime|router)$/;
@@ -129,7 +108,7 @@ function withRule(row: ZnodeDifference): ZnodeDifference {
 }
 
 /** `count` includes the lines beyond the limit. */
-export type SummedLists = Required<Lists> & { readonly count: number };
+export type SummedLists = Lists & { readonly count: number };
 
 /** Returns null if time ran out. `hidesSecrets` applies to the previews of the top lists, not to those of a group. */
 export async function summedLists(
@@ -160,7 +139,6 @@ export async function summedLists(
   const rows = await rowsOf(cluster, summary.znodes.slice(0, limit), { hidesSecrets });
   return {
     znodes: rows.map((row) => withRule(hidesSecrets ? { ...row, path: hideSecrets(row.path) } : row)),
-    registries: [],
     applications,
     groups: [...bulks.slice(0, limit), ...groups.slice(bulks.length)].map((one) => ({
       kind: one.kind,
@@ -192,17 +170,14 @@ export function listDifferences(
   return withApiErrors(clusterSession(cluster), watch.path, () =>
     compared(cluster, watch, { after, wanted }, async (comparison, isCompared) => {
       const { position, net } = comparison;
-      const lists = !isCompared
-        ? null
-        : await (query.by === undefined ? listsOf : summedLists)(cluster, comparison, query);
-      const { znodes, registries, groups, applications, more } = lists ?? empty;
+      const lists = isCompared ? await summedLists(cluster, comparison, query) : null;
+      const { znodes, groups, applications, more } = lists ?? empty;
       const isComplete = lists !== null;
       const images = () => ({ before: undefined, after: null });
       return {
         znodes,
-        registries,
         groups,
-        ...(applications && { applications }),
+        applications,
         more,
         gaps: net.gaps.slice(0, gapsMax).flatMap((gap) => rowOf(cluster, { ...gap, images }) ?? []),
         hasMoreGaps: net.gaps.length > gapsMax,

@@ -133,7 +133,7 @@ export class Summarizer {
       different: different.filter((one) => isOther(one) && !isMetadata(one)),
       same: same.filter(isOther),
     };
-    const { znodes, groups } = arrange(watch.path, others, judged.net.passing, () => false);
+    const { znodes, groups } = arrange(watch.path, others, judged.net.passing);
     const consumers = shown.filter(({ line }) => line.unit === 'consumers');
     const providing = shown.filter(({ line }) => line.unit !== 'consumers');
     const back = providing.filter(({ line }) => line.outcome === 'back');

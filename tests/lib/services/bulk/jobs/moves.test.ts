@@ -239,10 +239,10 @@ test('an undo names the znodes that keep the ACL of the parent, or restores thei
   );
   await client.setData('/safe/new/written', Buffer.from('2'), -1);
   await client.setACL('/safe/new/restricted', secretAcl, -1);
-  const cautious = await world.planUndo(moved);
+  const cautious = await world.plan({ kind: 'restore', job: moved.id, earlierAcls: false });
   expect(cautious.keptAcls!.listed.sort()).toEqual(['/old/restricted', '/old/written']);
   expect(cautious.access!.opened!.paths).toEqual(['/old']);
-  expect(await world.plan({ kind: 'restore', job: moved.id, earlierAcls: true })).toMatchObject({
+  expect(await world.planUndo(moved)).toMatchObject({
     keptAcls: { listed: ['/old/restricted'] },
     access: { opened: { paths: ['/old', '/old/written'] } },
   });

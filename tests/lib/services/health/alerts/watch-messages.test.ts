@@ -72,7 +72,7 @@ test('a burst becomes one message, without masked values', async () => {
   expect(hook.take()).toEqual([]);
   expect(await messages()).toEqual([
     [
-      '2 changes in the watch of /config',
+      '2 differences in the watch of /config',
       '/config/password changed: value masked',
       '/config/app changed: pool: 20 → 50',
     ].join('\n'),
@@ -80,7 +80,7 @@ test('a burst becomes one message, without masked values', async () => {
   await change('/config/n', '1');
   expect(await messages()).toEqual([]);
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 0 → 1']);
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n/config/n changed: 0 → 1']);
   await clock.advance(minuteMs);
   expect(await messages()).toEqual([]);
 });
@@ -112,7 +112,7 @@ test('a message says which secrets changed, and no field of a webhook has one', 
   const [alert] = hook.take();
   expect(JSON.stringify(alert)).not.toMatch(/Zq7x|Old|New/);
   expect(alert!.text.replace(/ http\S+$/, '').split('\n')).toEqual([
-    '4 changes in the watch of /config',
+    '4 differences in the watch of /config',
     '/config/base64 changed: token: … → …',
     '/config/cache changed: redis://:…@cache:6379/0 → redis://:…@cache:6379/0 (changed secrets: password)',
     '/config/db changed: pool: 20 → 50 and 1 other field (changed secrets: password)',
@@ -125,9 +125,7 @@ test('a message begins with ten differences, and folds the rest into one line', 
     Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`/config/k${n}`, value]));
   await plant(scene.client, settings('old'));
   await me.untilLine('create /config/k11 old');
-  expect(await messages()).toEqual([
-    '1 difference after 12 changes in the watch of /config\n12 znodes created in /config',
-  ]);
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n12 znodes created in /config']);
   for (const path of Object.keys(settings(''))) await change(path, 'new');
   await change('/config/n', '0');
   await plant(scene.client, { '/config/n/lock': 'held' });
@@ -136,7 +134,7 @@ test('a message begins with ten differences, and folds the rest into one line', 
   await clock.advance(minuteMs);
   const [first, ...lines] = (await messages())[0]!.split('\n');
   expect([first, lines.length, lines.at(-1)]).toEqual([
-    '12 differences after 15 changes in the watch of /config',
+    '12 differences in the watch of /config',
     11,
     'Also: 2 more differences; 1 znode changed and changed back; 1 znode came and went below /config/n',
   ]);
@@ -150,7 +148,7 @@ test('a message that the target refuses is sent later, with the changes since th
   hook.status = 200;
   await change('/config/app', '{"pool":50}');
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual([expect.stringMatching(/^2 changes in/)]);
+  expect(await messages()).toEqual([expect.stringMatching(/^2 differences in/)]);
   expect(await faultNow()).toBeNull();
 });
 
@@ -195,7 +193,9 @@ test('it needs the permission settings, when it is set and when it sends', async
 test('a replaced console keeps sending, and says that it is replaced', async () => {
   replaceConsole();
   await change('/config/n', '1');
-  expect(await messages()).toEqual([expect.stringMatching(/^From the replaced console on .*: 1 change in/)]);
+  expect(await messages()).toEqual([
+    expect.stringMatching(/^From the replaced console on .*: 1 difference in/),
+  ]);
 });
 
 test('a znode that the console may no longer read is sent, without its earlier values', async () => {
@@ -204,7 +204,7 @@ test('a znode that the console may no longer read is sent, without its earlier v
   await clock.advance(minuteMs);
   await me.untilLine('acl /config/n');
   expect((await messages())[0]!.split('\n')).toEqual([
-    '1 difference after 2 changes in the watch of /config',
+    '1 difference in the watch of /config',
     '/config/n is no longer readable by the console, so its changes are not reported',
   ]);
 });
@@ -216,7 +216,7 @@ test('a message leaves out ignored subtrees, although another watch records them
   expect(await messages()).toEqual([]);
   await change('/config/app', '{"pool":50}');
   await me.untilLine('set /config/app 20 → 50');
-  expect(await messages()).toEqual([expect.stringMatching(/^1 change in/)]);
+  expect(await messages()).toEqual([expect.stringMatching(/^1 difference in/)]);
 });
 
 test('a message does not count the writes of the previous one, although the history has merged them', async () => {
@@ -227,5 +227,5 @@ test('a message does not count the writes of the previous one, although the hist
   await change('/config/n', 'last');
   (flush.mock.contexts.at(-1) as HistoryWriter)['compact']();
   await clock.advance(minuteMs);
-  expect(await messages()).toEqual(['1 change in the watch of /config\n/config/n changed: 21 → last']);
+  expect(await messages()).toEqual(['1 difference in the watch of /config\n/config/n changed: 21 → last']);
 });

@@ -36,7 +36,7 @@ async function after(registered: Record<string, string>, change: () => Promise<u
   return lines();
 }
 
-const lines = (query: object = {}) => me.differences({ watch: '/', by: 'application', ...query });
+const lines = (query: object = {}) => me.differences({ watch: '/', ...query });
 const named = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, '']));
 
 test('an interface that a deployment drops is a loss, unless another application provides it', async () => {
@@ -81,7 +81,7 @@ test('a new release follows the settings, and the order of methods, pods’ name
   ]);
   await Promise.all([...next.map(remove), ...[5, 6].map((host) => register(of(host, 'password=hunter2')))]);
   await expect
-    .poll(async () => (await lines()).applications![0]!.parameters)
+    .poll(async () => (await lines()).applications[0]!.parameters)
     .toContainEqual({ field: 'password', after: '…', instances: 2 });
 });
 
@@ -103,8 +103,6 @@ test('a broker that left comes before the states of partitions, and a search kee
   expect([applications, groups]).toMatchObject([[line], []]);
   expect(await lines({ q: 'broker 3' })).toMatchObject({ applications: [line], znodes: [] });
   expect((await lines({ q: 'other' })).applications).toEqual([]);
-  // The released request keeps its rows.
-  expect(await me.differences({ watch: '/' })).toMatchObject({ registries: [{ left: ['broker 3'] }] });
 });
 
 test('an instance that is taken out of service is named by its application, and a mask hides its value', async () => {
@@ -237,7 +235,7 @@ test('a parameter names its one interface, and counts its instances', async () =
   const { applications } = await after(named(...old), () =>
     Promise.all([...old.map(remove), ...next.map((path) => register(path))]),
   );
-  expect(applications![0]!.parameters).toMatchObject([
+  expect(applications[0]!.parameters).toMatchObject([
     { before: '3000', after: '300', instances: 1, of: 'a.Two' },
   ]);
 });

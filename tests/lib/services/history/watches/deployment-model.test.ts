@@ -45,14 +45,7 @@ function lineOf({ name, before, after, left, joined, parameters }: ApplicationDi
   );
 }
 
-const linesOf = async (after?: number) => {
-  const found = await me.differences({
-    watch: root,
-    by: 'application',
-    ...(after !== undefined && { after }),
-  });
-  return { ...found, applications: found.applications! };
-};
+const linesOf = (after?: number) => me.differences({ watch: root, ...(after !== undefined && { after }) });
 
 test.each(seeds)(
   'seed %i: the page, the top bar and the message agree with the real instances',

@@ -37,13 +37,9 @@ function netOf(changes: readonly StoredChange[]): NetChanges {
 
 function arranged(steps: readonly Step[]) {
   const net = netOf(changesOf(steps));
-  const { znodes, groups, registries } = arrange(
-    '/app',
-    { different: [...net.znodes.values()], same: [] },
-    net.passing,
-  );
+  const { znodes, groups } = arrange('/app', { different: [...net.znodes.values()], same: [] }, net.passing);
   const lines = groups.map(({ kind, path, count }) => `${count} ${kind} ${path}`);
-  return { paths: znodes.map(({ path }) => path), lines, registries };
+  return { paths: znodes.map(({ path }) => path), lines };
 }
 
 const times = <Item>(count: number, itemsOf: (index: number) => Item[]): Item[] =>
@@ -108,28 +104,6 @@ test('a changed value precedes newer creations, and a bulk of those shares a lin
   expect(arranged([['set', '/app/size'], ['create', '/app/new'], ...queue, ...subtree])).toMatchObject({
     paths: ['/app/size', '/app/new'],
     lines: ['10 deleted /app/old', '10 created /app/queue'],
-  });
-});
-
-test('Dubbo’s providers leave, join and restart', () => {
-  const provider = (host: number, at: number): string =>
-    `/app/Shop/providers/${encodeURIComponent(`dubbo://10.0.0.${host}:20880/Shop?timestamp=${at}`)}`;
-  const steps: Step[] = [
-    ['delete', provider(1, 1)],
-    ['delete', provider(2, 1)],
-    ['create', provider(2, 2)],
-    ['create', provider(3, 2)],
-  ];
-  expect(arranged(steps)).toMatchObject({
-    paths: [],
-    registries: [
-      {
-        path: '/app/Shop/providers',
-        left: ['10.0.0.1:20880'],
-        again: ['10.0.0.2:20880'],
-        joined: ['10.0.0.3:20880'],
-      },
-    ],
   });
 });
 

@@ -44,7 +44,7 @@ test('disconnects a browser that stops reading after a minute, and sends it noth
   stream.attach(sink, session, null, false);
   vi.advanceTimersByTime(heartbeatMs * 10);
   expect(stream.hasReader).toBe(true);
-  expect(sent.filter((text) => text.startsWith(': heartbeat'))).toHaveLength(10);
+  expect(sent.filter((text) => text.startsWith('event: heartbeat'))).toHaveLength(10);
   ready = false;
   const before = sent.length;
   vi.advanceTimersByTime(heartbeatMs * 3);
@@ -53,16 +53,12 @@ test('disconnects a browser that stops reading after a minute, and sends it noth
   expect([stream.hasReader, isClosed(), sent.length]).toEqual([false, true, before]);
 });
 
-test('a heartbeat is an event without an id only for a reader that asks for it', () => {
-  const heartbeatOf = (hasHeartbeatEvents: boolean): string[] => {
-    const { sink, sent } = sinkOf(() => true);
-    new LiveStream('s', new EventRing(10)).attach({ ...sink, hasHeartbeatEvents }, session, null, false);
-    sent.length = 0;
-    vi.advanceTimersByTime(heartbeatMs);
-    return sent;
-  };
-  expect(heartbeatOf(false)).toEqual([': heartbeat\n\n']);
-  expect(heartbeatOf(true)).toEqual(['event: heartbeat\ndata: {}\n\n']);
+test('a heartbeat is an event without an id', () => {
+  const { sink, sent } = sinkOf(() => true);
+  new LiveStream('s', new EventRing(10)).attach(sink, session, null, false);
+  sent.length = 0;
+  vi.advanceTimersByTime(heartbeatMs);
+  expect(sent).toEqual(['event: heartbeat\ndata: {}\n\n']);
 });
 
 test('retries a watch that could not be counted when it is requested again', () => {
