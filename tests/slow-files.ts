@@ -19,7 +19,7 @@ export const slowFiles = {
   'lib/lenses': `
     bad-input dubbo-registry kafka kafka-subjects large-clickhouse large-data-platforms large-registries
     references unread`,
-  'lib/recipes': 'examples groups locks recipes',
+  'lib/recipes': 'disposal examples groups locks recipes',
   'lib/services': 'documented-limits reload request-limits routes terminal wrong-clock',
   'lib/services/bulk': `
     backups/backups backups/hold backups/incomplete backups/restore backups/s3 backups/scope

@@ -20,7 +20,12 @@ const endsWithCallback = (given: readonly unknown[]): boolean => typeof given.at
  * A ZooKeeper client that extends the one of node-zookeeper-client. Its operations return promises. A call that ends
  * with a callback uses node-zookeeper-client's arguments, results and errors, on the same session.
  */
-export class ZooKeeperClient extends BatchReadClient {
+export class ZooKeeperClient extends BatchReadClient implements AsyncDisposable {
+  /** Closes the client at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   override create(path: string, callback: Callback<[path: string]>): void;
   override create(path: string, data: Buffer | null, callback: Callback<[path: string]>): void;
   override create(

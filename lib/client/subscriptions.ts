@@ -33,8 +33,7 @@ export class Subscriptions {
 
   private add(topic: string, listener: Listener): () => void {
     const entry = { order: this.added++, listener };
-    const entries = this.byTopic.get(topic) ?? new Set();
-    this.byTopic.set(topic, entries.add(entry));
+    const entries = this.byTopic.getOrInsertComputed(topic, () => new Set()).add(entry);
     return () => {
       if (entries.delete(entry) && entries.size === 0) this.byTopic.delete(topic);
     };

@@ -6,6 +6,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { joinPath } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
+import { removeOwned, untilGoneOrLost } from './leaving';
 import { IdTaken } from './membership';
 import { readInTurn } from './read-in-turn';
 import {
@@ -73,10 +74,10 @@ interface Participant {
  * ends counts as having left. A latecomer updates its znode in the same transaction that checks that the round is still
  * running. This shows the others that it is not waiting for the next round.
  */
-export class DoubleBarrier {
+export class DoubleBarrier implements AsyncDisposable {
   /** The zxid that started this participant's round. */
   private began: bigint | null = null;
-  /** The session in which this participant last created its znode. */
+  /** The session in which this participant last created its znode. Null after it has left. */
   private joinedSession: bigint | null = null;
 
   constructor(
@@ -118,6 +119,7 @@ export class DoubleBarrier {
   async leave(options: WaitOptions = {}): Promise<void> {
     const { client, began } = this;
     await ensureEphemeralGone(client, this.own, options);
+    this.joinedSession = null;
     for (let active = await this.active(began, options); active.length > 0;) {
       for (const { path, czxid } of active) {
         // It may already have left, and be waiting for the next round under the same name.
@@ -129,6 +131,14 @@ export class DoubleBarrier {
       active = await this.active(began, options);
     }
     await this.endRound(began, options);
+  }
+
+  /** Leaves the barrier without waiting for the others, so that a participant that fails does not block them. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    const { client, joinedSession } = this;
+    if (joinedSession === null) return;
+    await untilGoneOrLost(client, removeOwned(client, this.own, new Set([joinedSession])));
+    this.joinedSession = null;
   }
 
   private get own(): string {

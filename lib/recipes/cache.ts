@@ -37,7 +37,7 @@ const releasesMax = 100;
 
 type Part = 'data' | 'children';
 
-export class Cache {
+export class Cache implements Disposable {
   private readonly nodes = new Map<string, CachedNode>();
   private readonly names = new Map<string, Set<string>>();
   private readonly owner: WatchOwner = {};
@@ -121,6 +121,10 @@ export class Cache {
     for (const off of this.cleanups) off();
     this.notifySettled();
     void this.release([...new Set([...this.nodes.keys(), ...this.names.keys(), this.path])]);
+  }
+
+  [Symbol.dispose](): void {
+    this.end();
   }
 
   private async release(paths: readonly string[]): Promise<void> {

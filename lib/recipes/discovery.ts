@@ -23,7 +23,7 @@ export function registerInstance(
 }
 
 /** Tracks the instances of one service, and selects among them by weight. */
-export class Balancer {
+export class Balancer implements Disposable {
   private instances: readonly Instance[] = [];
   /** Each instance's credit for smooth weighted round-robin, by id. */
   private credits = new Map<string, number>();
@@ -70,6 +70,10 @@ export class Balancer {
     this.subscription.end();
   }
 
+  [Symbol.dispose](): void {
+    this.end();
+  }
+
   private nextList(combined: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (): void => {
@@ -87,7 +91,7 @@ export class Balancer {
   private changed(members: readonly GroupMember[]): void {
     this.instances = members.map(instanceOf).filter((instance) => instance !== null);
     const ids = new Set(this.instances.map(({ id }) => id));
-    this.credits = new Map([...this.credits].filter(([id]) => ids.has(id)));
+    this.credits = new Map(this.credits.entries().filter(([id]) => ids.has(id)));
     for (const done of this.waiting) done();
   }
 }

@@ -8,8 +8,8 @@ import type { Hold } from './session-guard';
 import type { WatchOwner } from '@/lib/client/watch-registry';
 import { waitFor } from './wait-for';
 
-/** A lock or a semaphore lease that is held. */
-export interface Held {
+/** A lock or a semaphore lease that is held. `await using` releases it. */
+export interface Held extends AsyncDisposable {
   /** The holder's znode. */
   readonly path: string;
   /** A fencing token, greater than that of every earlier holder. The protected resource should reject smaller ones. */
@@ -56,6 +56,11 @@ export function hold(client: ZooKeeperClient, place: Place): Held {
     },
     { signal: controller.signal, isOver: () => isReleased },
   );
+  const release = async (): Promise<void> => {
+    isReleased = true;
+    await place.leave();
+    controller.abort();
+  };
   return {
     path,
     fence: czxid,
@@ -71,11 +76,8 @@ export function hold(client: ZooKeeperClient, place: Place): Held {
       revokers.add(listener);
       return () => revokers.delete(listener);
     },
-    release: async () => {
-      isReleased = true;
-      await place.leave();
-      controller.abort();
-    },
+    release,
+    [Symbol.asyncDispose]: release,
   };
 }
 

@@ -16,7 +16,8 @@ import { getIfThere, readWhenPossible, type WaitOptions, type ZnodeOptions } fro
 /** The leader's work. It must stop when the signal is aborted, because another candidate may then lead. */
 export type Lead = (signal: AbortSignal, fence: bigint, held: Held) => Promise<void>;
 
-export interface Candidacy {
+/** `await using` ends the candidacy. */
+export interface Candidacy extends AsyncDisposable {
   /** Withdraws the candidate. Resolves when it has left the election. */
   end(): Promise<void>;
 }
@@ -44,12 +45,11 @@ export class LeaderElection {
     const controller = new AbortController();
     const report = (error: unknown): void => callSafely(onFault, [error], this.client.report);
     const done = this.loop(lead, controller.signal, report);
-    return {
-      end: async () => {
-        controller.abort(new Error('the candidacy was ended'));
-        await done;
-      },
+    const end = (): Promise<void> => {
+      controller.abort(new Error('the candidacy was ended'));
+      return done;
     };
+    return { end, [Symbol.asyncDispose]: end };
   }
 
   private async loop(lead: Lead, ended: AbortSignal, report: (error: unknown) => void): Promise<void> {

@@ -1,8 +1,8 @@
 import type { Held } from './held';
 import type { Lock, LockOptions } from './lock';
 
-/** Several locks that are held together. */
-export interface HeldTogether {
+/** Several locks that are held together. `await using` releases them. */
+export interface HeldTogether extends AsyncDisposable {
   /** Sorted by path. Each has its own fencing token. */
   readonly held: readonly Held[];
   /** Aborted as soon as one of them is lost. */
@@ -36,13 +36,15 @@ export class LockOfSeveral {
       await releaseAll(held);
       throw error;
     }
+    const release = (): Promise<void> => releaseAll(held);
     return {
       held,
       lost: AbortSignal.any(held.map(({ lost }) => lost)),
       get certainForMs() {
         return Math.min(...held.map(({ certainForMs }) => certainForMs));
       },
-      release: () => releaseAll(held),
+      release,
+      [Symbol.asyncDispose]: release,
     };
   }
 
@@ -51,12 +53,8 @@ export class LockOfSeveral {
     work: (held: HeldTogether) => Promise<Result>,
     options: LockOptions = {},
   ): Promise<Result> {
-    const held = await this.acquire(options);
-    try {
-      return await work(held);
-    } finally {
-      await held.release();
-    }
+    await using held = await this.acquire(options);
+    return await work(held);
   }
 }
 

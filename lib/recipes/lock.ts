@@ -67,12 +67,8 @@ export class Lock {
 
   /** Runs the work while holding the lock. The work must stop if the lock is lost. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LockOptions = {}): Promise<Result> {
-    const held = await this.acquire(options);
-    try {
-      return await work(held);
-    } finally {
-      await held.release();
-    }
+    await using held = await this.acquire(options);
+    return await work(held);
   }
 
   /** Asks the current holders to release the lock. They may ignore the request (`Held.onRevoke`). */

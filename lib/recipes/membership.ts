@@ -6,9 +6,9 @@ import { openAcl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { isSystem, nodeName } from '@/lib/protocol/path';
 import { Cache } from './cache';
+import { leavingOnce, removeOwned, untilGoneOrLost } from './leaving';
 import type { Subscription } from './subscription';
 import {
-  ensureEphemeralGone,
   ensureGone,
   ensurePath,
   readWhenPossible,
@@ -25,7 +25,8 @@ export interface GroupMember {
   readonly data: Buffer;
 }
 
-export interface Joined {
+/** `await using` leaves the group. */
+export interface Joined extends AsyncDisposable {
   /** Replaces this member's data. */
   update(data: Uint8Array): Promise<void>;
   /** Leaves at once, without waiting for the session to expire. */
@@ -97,12 +98,11 @@ export class Group {
       if (!controller.signal.aborted && !isConnectionFault(error, 'closed'))
         callSafely(onFault, [error], client.report);
     });
-    return {
-      end: () => {
-        controller.abort(new Error('the subscription was ended'));
-        cache.end();
-      },
+    const end = (): void => {
+      controller.abort(new Error('the subscription was ended'));
+      cache.end();
     };
+    return { end, [Symbol.dispose]: end };
   }
 }
 
@@ -170,10 +170,16 @@ class Membership implements Joined {
     }
   }
 
-  async leave(): Promise<void> {
+  readonly leave = leavingOnce(() => untilGoneOrLost(this.client, this.remove()));
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.leave();
+  }
+
+  private async remove(): Promise<void> {
     this.controller.abort(new Error('the member left'));
     await this.entering.catch(() => undefined);
-    await ensureEphemeralGone(this.client, this.path);
+    await removeOwned(this.client, this.path, this.sessions);
   }
 
   private taken(session: bigint): IdTaken {
@@ -194,11 +200,12 @@ class Membership implements Joined {
   private async tryToEnter(owner: WatchOwner): Promise<bigint | null> {
     const { client, path } = this;
     while (!this.controller.signal.aborted) {
+      const found = await this.find(owner);
+      // The read may have waited for a new session. A write is never sent in a later one.
       const { sessionId } = client.status;
       if (sessionId !== null) this.sessions.add(sessionId);
-      const found = await this.find(owner);
       if (found === null) await this.make();
-      else if (found.ephemeralOwner === client.status.sessionId) return null;
+      else if (found.ephemeralOwner === sessionId) return null;
       else if (this.sessions.has(found.ephemeralOwner)) await ensureGone(client, path);
       else return found.ephemeralOwner;
     }

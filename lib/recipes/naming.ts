@@ -61,7 +61,8 @@ export class OrderedIds {
   }
 }
 
-export interface ClaimedName {
+/** `await using` releases the name. */
+export interface ClaimedName extends AsyncDisposable {
   /** The name's sequence number under its parent, starting at 0. */
   readonly order: number;
   readonly path: string;
@@ -83,5 +84,6 @@ export async function claimName(
     path: place.path,
     lost: place.guard.lost,
     release: () => place.leave(),
+    [Symbol.asyncDispose]: () => place.leave(),
   };
 }

@@ -51,9 +51,9 @@ const warned = new WeakMap<ZooKeeperClient, Set<string>>();
 /** Warns once per parent, while there is still time to switch to another path. */
 export function noteNumber(client: ZooKeeperClient, parent: string, number: number): void {
   if (number >= 0 && number < sequenceNearEnd) return;
-  const paths = warned.get(client) ?? new Set();
+  const paths = warned.getOrInsertComputed(client, () => new Set());
   if (paths.has(parent)) return;
-  warned.set(client, paths.add(parent));
+  paths.add(parent);
   client.report(
     new Error(
       `${parent} gave a sequential znode the number ${number}. The numbers end at ${sequenceMax}: use another path before that`,

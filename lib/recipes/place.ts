@@ -1,4 +1,5 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { leavingOnce, untilGoneOrLost } from './leaving';
 import { hasOrder, NumbersUsedUp, renewNumbers, type RenewOptions } from './numbers';
 import { counterOf, createInOrder, type SequenceOptions, type SequentialNode } from './sequence';
 import { SessionGuard } from './session-guard';
@@ -60,7 +61,7 @@ async function createPlace(
     const guard = new SessionGuard(client);
     try {
       const node = await createInOrder(client, parent, kind, data, 'ephemeralSequential', options);
-      const place: Place = { ...node, guard, leave: () => leave(client, node, guard) };
+      const place: Place = { ...node, guard, leave: leavingOnce(() => leave(client, node, guard)) };
       if (isOwn(place)) return place;
       guard.end();
       ensureEphemeralGone(client, node.path).catch(client.report);
@@ -75,24 +76,8 @@ async function createPlace(
 export const isOwn = ({ owner, guard }: Place): boolean => owner === guard.sessionId && !guard.lost.aborted;
 
 /** Resolves when the znode is deleted, or when its session may have expired, which deletes it too. */
-async function leave(client: ZooKeeperClient, node: SequentialNode, guard: SessionGuard): Promise<void> {
+function leave(client: ZooKeeperClient, node: SequentialNode, guard: SessionGuard): Promise<void> {
   // Do not report a loss after leaving.
   guard.end();
-  const rest = new SessionGuard(client);
-  let isAwaited = true;
-  const gone = ensureEphemeralGone(client, node.path);
-  gone.catch((error: unknown) => {
-    if (!isAwaited) client.report(error);
-  });
-  try {
-    await Promise.race([gone, untilLost(rest)]);
-  } finally {
-    isAwaited = false;
-    rest.end();
-  }
-}
-
-function untilLost({ lost }: SessionGuard): Promise<void> {
-  if (lost.aborted) return Promise.resolve();
-  return new Promise((resolve) => lost.addEventListener('abort', () => resolve()));
+  return untilGoneOrLost(client, ensureEphemeralGone(client, node.path));
 }

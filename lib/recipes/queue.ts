@@ -6,6 +6,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { sequenceMax } from '@/lib/base/sequence-numbers';
 import { Claim } from './claim';
+import { leavingOnce, untilGoneOrLost } from './leaving';
 import { readInTurn } from './read-in-turn';
 import { counterOf, createInOrder, inOrder } from './sequence';
 import { ensurePath, readWhenPossible, waitFor, type WaitOptions, type ZnodeOptions } from './waiting';
@@ -15,7 +16,8 @@ import { ensurePath, readWhenPossible, waitFor, type WaitOptions, type ZnodeOpti
  * deletes both when it is done. If the worker dies, another one gets the item.
  */
 
-export interface Item {
+/** `await using` gives the item back, unless it is done. */
+export interface Item extends AsyncDisposable {
   readonly data: Buffer;
   /** Aborted when the claim may be lost, so that another worker may take the item. */
   readonly lost: AbortSignal;
@@ -134,11 +136,13 @@ export class Queue {
       try {
         const data = await claim.take(this.options.acl ?? openAcl);
         if (data === null) return null;
+        const giveBack = leavingOnce(() => untilGoneOrLost(client, claim.giveBack()));
         return {
           data,
           lost: claim.guard.lost,
           done: () => claim.done(),
-          giveBack: () => claim.giveBack(),
+          giveBack,
+          [Symbol.asyncDispose]: giveBack,
         };
       } catch (error) {
         if (!isKeeperError(error, 'NONODE')) throw error;

@@ -73,12 +73,8 @@ export class Semaphore {
 
   /** Runs the work while holding a lease. The work must stop if the lease is lost. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LeaseOptions = {}): Promise<Result> {
-    const held = await this.acquire(options);
-    try {
-      return await work(held);
-    } finally {
-      await held.release();
-    }
+    await using held = await this.acquire(options);
+    return await work(held);
   }
 
   /** Creates a lease's znode. Returns null if it would have to wait for new sequence numbers without `isPatient`. */

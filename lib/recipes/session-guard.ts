@@ -21,7 +21,7 @@ const marginShare = 0.1;
  * This happens a tenth of the session timeout before the earliest possible expiry, counted from the last message that
  * the members certainly received.
  */
-export class SessionGuard {
+export class SessionGuard implements Disposable {
   readonly sessionId: bigint | null;
   private readonly controller = new AbortController();
   private readonly listeners = new Set<(hold: Hold) => void>();
@@ -93,7 +93,11 @@ export class SessionGuard {
     this.hasEnded = true;
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
-    for (const off of this.cleanups) off();
+    for (const off of this.cleanups.splice(0)) off();
+  }
+
+  [Symbol.dispose](): void {
+    this.end();
   }
 
   /** Reports a loss. Also used if the session is alive, but its lock or claim was taken away. */

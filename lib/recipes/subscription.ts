@@ -4,7 +4,8 @@ import { callSafely } from '@/lib/client/listeners';
 import type { WatchOwner } from '@/lib/client/watch-registry';
 import { waitFor } from './waiting';
 
-export interface Subscription {
+/** `using` ends the subscription. */
+export interface Subscription extends Disposable {
   end(): void;
 }
 
@@ -34,5 +35,6 @@ export function follow<Value>(
     if (!controller.signal.aborted && !isConnectionFault(error, 'closed'))
       callSafely(onFault, [error], client.report);
   });
-  return { end: () => controller.abort(new Error('the subscription was ended')) };
+  const end = (): void => controller.abort(new Error('the subscription was ended'));
+  return { end, [Symbol.dispose]: end };
 }

@@ -28,12 +28,11 @@ export function throwIfAborted(signal: AbortSignal | undefined): void {
 const isAttached = ({ status }: ZooKeeperClient): boolean =>
   status.state === 'connected' || status.state === 'readOnly';
 
-interface Wakeup {
+interface Wakeup extends Disposable {
   /** Resolves when the condition may have changed. Rejects if the wait is cancelled or the client is closed. */
   readonly happened: Promise<void>;
   /** Schedules a retry after a failure, if the client is connected. */
   repeatSoon(): void;
-  end(): void;
 }
 
 function nextWakeup(
@@ -41,38 +40,37 @@ function nextWakeup(
   paths: readonly string[],
   signal: AbortSignal | undefined,
 ): Wakeup {
-  let end = (): void => undefined;
-  let repeatSoon = (): void => undefined;
-  const happened = new Promise<void>((resolve, reject) => {
-    let timer: NodeJS.Timeout | null = null;
-    const closed = (): void => reject(new ConnectionFault('closed', 'the session was closed'));
-    const aborted = (): void => reject(reasonOf(signal!));
-    const cleanups = [
-      ...paths.map((path) =>
-        client.subscriptions.onWatchWithin(path, (event) => {
-          if (event.path === path) resolve();
-        }),
-      ),
-      client.subscriptions.on('attached', () => resolve()),
-      client.subscriptions.on('status', ({ state }) => {
-        if (state === 'closed') closed();
+  const { promise: happened, resolve, reject } = Promise.withResolvers<void>();
+  let timer: NodeJS.Timeout | undefined;
+  const closed = (): void => reject(new ConnectionFault('closed', 'the session was closed'));
+  const aborted = (): void => reject(reasonOf(signal!));
+  const cleanups = [
+    ...paths.map((path) =>
+      client.subscriptions.onWatchWithin(path, (event) => {
+        if (event.path === path) resolve();
       }),
-    ];
-    signal?.addEventListener('abort', aborted);
-    repeatSoon = () => {
-      if (isAttached(client)) timer = setTimeout(resolve, repeatAfterMs);
-    };
-    end = () => {
-      for (const off of cleanups) off();
-      signal?.removeEventListener('abort', aborted);
-      if (timer !== null) clearTimeout(timer);
-    };
-    if (isAborted(signal)) aborted();
-    else if (client.status.state === 'closed') closed();
-  });
+    ),
+    client.subscriptions.on('attached', () => resolve()),
+    client.subscriptions.on('status', ({ state }) => {
+      if (state === 'closed') closed();
+    }),
+  ];
+  signal?.addEventListener('abort', aborted);
+  if (isAborted(signal)) aborted();
+  else if (client.status.state === 'closed') closed();
   // Avoids an unhandled rejection if the caller finishes without awaiting it.
   happened.catch(() => undefined);
-  return { happened, repeatSoon, end };
+  return {
+    happened,
+    repeatSoon() {
+      if (isAttached(client)) timer = setTimeout(resolve, repeatAfterMs);
+    },
+    [Symbol.dispose]() {
+      for (const off of cleanups) off();
+      signal?.removeEventListener('abort', aborted);
+      clearTimeout(timer);
+    },
+  };
 }
 
 /**
@@ -91,15 +89,11 @@ export async function waitFor<Found>(
   try {
     for (;;) {
       throwIfAborted(signal);
-      const wakeup = nextWakeup(client, watched, signal);
-      try {
-        const found = await Promise.race([orFault(() => check(owner)), endOf(wakeup)]);
-        if (found === fault) wakeup.repeatSoon();
-        else if (found !== undefined) return found;
-        await wakeup.happened;
-      } finally {
-        wakeup.end();
-      }
+      using wakeup = nextWakeup(client, watched, signal);
+      const found = await Promise.race([orFault(() => check(owner)), endOf(wakeup)]);
+      if (found === fault) wakeup.repeatSoon();
+      else if (found !== undefined) return found;
+      await wakeup.happened;
     }
   } finally {
     void client.releaseWatches(owner, watched);
@@ -138,13 +132,9 @@ export async function untilWorthRepeating(
   client: ZooKeeperClient,
   { signal }: WaitOptions = {},
 ): Promise<void> {
-  const wakeup = nextWakeup(client, [], signal);
-  try {
-    wakeup.repeatSoon();
-    await wakeup.happened;
-  } finally {
-    wakeup.end();
-  }
+  using wakeup = nextWakeup(client, [], signal);
+  wakeup.repeatSoon();
+  await wakeup.happened;
 }
 
 /** Resolves as soon as the client is connected. */

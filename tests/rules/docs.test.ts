@@ -64,7 +64,7 @@ test(
       pages.flatMap(({ file, text }) =>
         [...text.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code], index) => [
           path.join(root, `${path.basename(file, '.md')}-${index + 1}.ts`),
-          /const client\b/.test(code!) ? code! : given + code!,
+          /(const|using) client\b/.test(code!) ? code! : given + code!,
         ]),
       ),
     );

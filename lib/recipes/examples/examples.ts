@@ -32,8 +32,7 @@ function awaited<Value>(matches: (value: Value) => boolean): {
   notify: (value: Value) => void;
   seen: Promise<void>;
 } {
-  let done = (): void => undefined;
-  const seen = new Promise<void>((resolve) => (done = resolve));
+  const { promise: seen, resolve: done } = Promise.withResolvers<void>();
   return { notify: (value) => matches(value) && done(), seen };
 }
 
@@ -42,7 +41,7 @@ async function configuration({ open, say, root }: ExampleContext): Promise<void>
   const service = await open();
   const path = `${root}/config`;
   const { notify, seen } = awaited((text: string) => text === 'limit=20');
-  const subscription = new Configuration(service, path).subscribe((published) => {
+  using _subscription = new Configuration(service, path).subscribe((published) => {
     if (published === null) return;
     const text = published.data.toString();
     say(`the service receives: ${text}`);
@@ -52,7 +51,6 @@ async function configuration({ open, say, root }: ExampleContext): Promise<void>
   await config.publish(bytes('limit=10'), null);
   await config.publish(bytes('limit=20'), await config.read());
   await seen;
-  subscription.end();
 }
 
 async function discovery({ open, say, root }: ExampleContext): Promise<void> {
@@ -60,13 +58,11 @@ async function discovery({ open, say, root }: ExampleContext): Promise<void> {
   const two = await open();
   const caller = await open();
   const path = `${root}/services/web`;
-  await registerInstance(one, path, { id: 'one', address: '10.0.0.1:80', weight: 2 });
-  const second = await registerInstance(two, path, { id: 'two', address: '10.0.0.2:80', weight: 1 });
-  const balancer = new Balancer(caller, path);
+  await using _first = await registerInstance(one, path, { id: 'one', address: '10.0.0.1:80', weight: 2 });
+  await using _second = await registerInstance(two, path, { id: 'two', address: '10.0.0.2:80', weight: 1 });
+  using balancer = new Balancer(caller, path);
   await balancer.atLeast(2);
   say(`six calls go to ${Array.from({ length: 6 }, () => balancer.next()!.id).join(', ')}`);
-  await second.leave();
-  balancer.end();
 }
 
 async function ids({ open, say, root }: ExampleContext): Promise<void> {
@@ -75,21 +71,19 @@ async function ids({ open, say, root }: ExampleContext): Promise<void> {
   const path = `${root}/ids`;
   say(`the first takes ten ids from ${await new OrderedIds(one, path).take(10)}`);
   say(`the second takes one: ${await new OrderedIds(two, path).take()}`);
-  const name = await claimName(two, `${root}/workers`, null);
+  await using name = await claimName(two, `${root}/workers`, null);
   say(`the second is worker ${name.order}`);
-  await name.release();
 }
 
 async function lock({ open, say, root }: ExampleContext): Promise<void> {
   const one = await open();
   const two = await open();
-  const held = await new Lock(one, `${root}/lock`).acquire();
+  await using held = await new Lock(one, `${root}/lock`).acquire();
   say('the first has the lock');
   const next = new Lock(two, `${root}/lock`).acquire();
   await held.release();
-  const theirs = await next;
+  await using theirs = await next;
   say(`the second has it now, with a greater fence: ${theirs.fence > held.fence}`);
-  await theirs.release();
 }
 
 async function sharedLock({ open, say, root }: ExampleContext): Promise<void> {
@@ -131,12 +125,12 @@ async function lockOfSeveral({ open, say, root }: ExampleContext): Promise<void>
 
 async function semaphore({ open, say, root }: ExampleContext): Promise<void> {
   const seats = new Semaphore(await open(), `${root}/seats`, 2);
-  const first = await seats.acquire();
-  await seats.acquire();
+  await using first = await seats.acquire();
+  await using _second = await seats.acquire();
   say(`a third finds no seat: ${(await seats.tryAcquire()) === null}`);
-  const third = seats.acquire();
+  const waiting = seats.acquire();
   await first.release();
-  await third;
+  await using _third = await waiting;
   say('a third has the seat that became free');
 }
 
@@ -144,7 +138,7 @@ async function cache({ open, say, root }: ExampleContext): Promise<void> {
   const reader = await open();
   const writer = await open();
   const path = `${root}/settings`;
-  const settings = new Cache(reader, path);
+  using settings = new Cache(reader, path);
   const { notify, seen } = awaited((text: string) => text === 'dark');
   settings.onChange(({ kind, node }) => {
     say(`${kind}: ${node.path.slice(path.length)} ${node.data.toString()}`.trimEnd());
@@ -153,7 +147,6 @@ async function cache({ open, say, root }: ExampleContext): Promise<void> {
   await ensurePath(writer, path);
   await writer.create(`${path}/theme`, bytes('dark'), openAcl, 'persistent');
   await seen;
-  settings.end();
 }
 
 async function election({ open, say, root }: ExampleContext): Promise<void> {
@@ -162,18 +155,17 @@ async function election({ open, say, root }: ExampleContext): Promise<void> {
     taken();
     return new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
   };
-  const first = awaited<null>(() => true);
-  const second = awaited<null>(() => true);
-  const one = new LeaderElection(await open(), `${root}/election`, 'one').stand(
-    leads('one', () => first.notify(null)),
+  const first = Promise.withResolvers<void>();
+  const second = Promise.withResolvers<void>();
+  await using one = new LeaderElection(await open(), `${root}/election`, 'one').stand(
+    leads('one', first.resolve),
   );
-  await first.seen;
-  const two = new LeaderElection(await open(), `${root}/election`, 'two').stand(
-    leads('two', () => second.notify(null)),
+  await first.promise;
+  await using _two = new LeaderElection(await open(), `${root}/election`, 'two').stand(
+    leads('two', second.resolve),
   );
   await one.end();
-  await second.seen;
-  await two.end();
+  await second.promise;
 }
 
 async function group({ open, say, root }: ExampleContext): Promise<void> {
@@ -181,11 +173,10 @@ async function group({ open, say, root }: ExampleContext): Promise<void> {
   const two = await open();
   const members = new Group(one, `${root}/group`);
   const { notify, seen } = awaited((text: string) => text === 'one, two');
-  const subscription = members.follow((all) => notify(all.map(({ id }) => id).join(', ')));
-  await members.join('one', bytes(''));
-  await new Group(two, `${root}/group`).join('two', bytes(''));
+  using _subscription = members.follow((all) => notify(all.map(({ id }) => id).join(', ')));
+  await using _first = await members.join('one', bytes(''));
+  await using _second = await new Group(two, `${root}/group`).join('two', bytes(''));
   await seen;
-  subscription.end();
   say('one and two are there');
 }
 
@@ -209,7 +200,7 @@ async function queue({ open, say, root }: ExampleContext): Promise<void> {
   const worker = await open();
   for (const item of ['wash', 'rinse']) await new Queue(producer, `${root}/queue`).put(bytes(item));
   for (let count = 0; count < 2; count += 1) {
-    const item = await new Queue(worker, `${root}/queue`).take();
+    await using item = await new Queue(worker, `${root}/queue`).take();
     say(`the worker does: ${item.data.toString()}`);
     await item.done();
   }

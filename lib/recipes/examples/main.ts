@@ -30,24 +30,19 @@ async function main(): Promise<void> {
     .parse();
   const { connect } = command.opts<{ connect: ConnectionString }>();
   const name = command.args[0]!;
-  const clients: ZooKeeperClient[] = [];
+  await using clients = new AsyncDisposableStack();
   const open = async (): Promise<ZooKeeperClient> => {
-    const client = new ZooKeeperClient({ connection: connect, sessionTimeoutMs });
-    clients.push(client);
+    const client = clients.use(new ZooKeeperClient({ connection: connect, sessionTimeoutMs }));
     client.connect();
     await roundTrip(client);
     return client;
   };
   const root = `/zoodeck-example-${process.pid}`;
+  const janitor = await open();
   try {
-    const janitor = await open();
-    try {
-      await examples[name]!({ open, say: (line) => void process.stdout.write(`${line}\n`), root });
-    } finally {
-      await removeBelow(janitor, root);
-    }
+    await examples[name]!({ open, say: (line) => void process.stdout.write(`${line}\n`), root });
   } finally {
-    for (const client of clients) client.close();
+    await removeBelow(janitor, root);
   }
 }
 
