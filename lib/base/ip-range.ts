@@ -1,3 +1,5 @@
+import ipaddr from 'ipaddr.js';
+
 /** IP addresses and CIDR ranges. An IPv4 address that is mapped into IPv6 (`::ffff:10.0.0.7`) counts as IPv4. */
 
 export interface IpRange {
@@ -9,24 +11,21 @@ export interface IpRange {
   readonly bits: number;
 }
 
-function parseV4(text: string): bigint | null {
-  const parts = text.split('.');
-  // Some programs read a leading zero as octal.
-  if (parts.length !== 4 || !parts.every((part) => /^(?:0|[1-9]\d{0,2})$/.test(part) && Number(part) < 256))
-    return null;
-  return parts.reduce((value, part) => (value << 8n) | BigInt(part), 0n);
-}
+const numberOf = (address: ipaddr.IPv4 | ipaddr.IPv6): bigint =>
+  address.toByteArray().reduce((value, byte) => (value << 8n) | BigInt(byte), 0n);
 
+/** Programs disagree on the meaning of `010.0.0.1`, `0x7f.1` and `127.1`, so only four decimal parts are valid. */
+const parseV4 = (text: string): bigint | null =>
+  ipaddr.IPv4.isValidFourPartDecimal(text) ? numberOf(ipaddr.IPv4.parse(text)) : null;
+
+/** Parses a dotted end separately, because ipaddr.js accepts octal there, and takes `::10.0.0.7` for a mapped address. */
 function parseV6(text: string): bigint | null {
   const tailAt = text.lastIndexOf(':') + 1;
   const tail = parseV4(text.slice(tailAt));
   const hex = tail === null ? text : `${text.slice(0, tailAt)}0:0`;
-  const [left = [], right, ...more] = hex.split('::').map((half) => (half === '' ? [] : half.split(':')));
-  const missing = 8 - left.length - (right?.length ?? 0);
-  if (more.length > 0 || (right === undefined ? missing !== 0 : missing < 1)) return null;
-  const groups = [...left, ...Array<string>(missing).fill('0'), ...(right ?? [])];
-  if (!groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group))) return null;
-  return groups.reduce((value, group) => (value << 16n) | BigInt(`0x${group}`), 0n) | (tail ?? 0n);
+  return !hex.includes('.') && ipaddr.IPv6.isValid(hex)
+    ? numberOf(ipaddr.IPv6.parse(hex)) | (tail ?? 0n)
+    : null;
 }
 
 function withPrefix({ width, first }: Omit<IpRange, 'bits'>, bits: number): IpRange {
@@ -60,11 +59,7 @@ export function expandedIp({ width, first }: IpRange): string {
 
 /** Returns the canonical text (RFC 5952), so that equal ranges have equal texts. */
 export function formatIpRange(range: IpRange): string {
-  const full = expandedIp(range);
-  const zeros = (full.match(/(?:^|:)0(?::0)+(?::|$)/g) ?? []).sort(
-    (left, right) => right.replaceAll(':', '').length - left.replaceAll(':', '').length,
-  );
-  const address = zeros[0] === undefined ? full : full.replace(zeros[0], '::');
+  const address = ipaddr.parse(expandedIp(range)).toString();
   return range.bits === range.width ? address : `${address}/${range.bits}`;
 }
 
