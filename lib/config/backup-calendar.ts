@@ -2,7 +2,6 @@ import { Cron } from 'croner';
 import { LRUCache } from 'lru-cache';
 import { cronLineOf, parseBackupTimes } from '@/lib/base/backup-times';
 import { entriesUpTo } from '@/lib/base/lru-limit';
-import { ZoneTime } from '@/lib/base/zone-time';
 
 /** Building a calendar takes a millisecond, and every round of the scheduler needs those of all clusters. */
 const calendars = new LRUCache<string, BackupCalendar | string>(entriesUpTo(1_000));
@@ -16,7 +15,7 @@ export class BackupCalendar {
     /** Null for a manual schedule. */
     private readonly cron: Cron | null,
     /** Null for hourly schedules, which follow real time instead of the wall clock. */
-    private readonly zone: ZoneTime | null,
+    private readonly zone: string | null,
   ) {}
 
   /** Returns the calendar, or an error message. */
@@ -38,7 +37,7 @@ export class BackupCalendar {
       const isHourly = line.split(' ')[1] === '*';
       // croner skips or repeats listed hours when the clocks change, so it is given wall-clock times as UTC.
       const cron = new Cron(line, { timezone: isHourly ? timeZone : 'UTC', paused: true, mode: '5-part' });
-      const calendar = new BackupCalendar(cron, isHourly ? null : new ZoneTime(timeZone));
+      const calendar = new BackupCalendar(cron, isHourly ? null : zoneIdOf(timeZone));
       return calendar.after(Date.now()) === null ? `${when} never occurs` : calendar;
     } catch (error) {
       return `${when} is not a valid cron line: ${(error as Error).message.replace(/^CronPattern: /, '')}`;
@@ -49,10 +48,11 @@ export class BackupCalendar {
     const { cron, zone } = this;
     if (cron === null) return null;
     if (zone === null) return cron.nextRun(new Date(at))?.getTime() ?? null;
-    for (let clock = new Date(zone.clockAt(at)); ;) {
+    const { offsetNanoseconds } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone);
+    for (let clock = new Date(at + offsetNanoseconds / 1e6); ;) {
       const next = cron.nextRun(clock);
       if (next === null) return null;
-      const instant = zone.instantOf(next.getTime());
+      const instant = firstInstantAt(next, zone);
       // After the clocks go back, this wall-clock time may already have run.
       if (instant > at) return instant;
       clock = next;
@@ -60,13 +60,32 @@ export class BackupCalendar {
   }
 }
 
+/** Returns the first instant at which the zone's clocks are at or past a wall-clock time, which is given as UTC. */
+function firstInstantAt(clock: Date, zone: string): number {
+  const wanted = clock.toTemporalInstant().toZonedDateTimeISO('UTC').toPlainDateTime();
+  const earlier = wanted.toZonedDateTime(zone, { disambiguation: 'earlier' });
+  const isSkipped = !earlier.toPlainDateTime().equals(wanted);
+  return (isSkipped ? earlier.getTimeZoneTransition('next')! : earlier).epochMilliseconds;
+}
+
+/** Intl translates Java's short names, such as `CTT`, which Temporal rejects. Throws for an unknown name. */
+function zoneIdOf(name: string): string {
+  const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
+  return Temporal.Now.zonedDateTimeISO(timeZone).timeZoneId;
+}
+
 export function isTimeZone(name: string): boolean {
   try {
-    new Intl.DateTimeFormat('en', { timeZone: name });
-    return name !== '';
+    zoneIdOf(name);
+    return true;
   } catch {
     return false;
   }
 }
 
-export const systemTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** Returns the zone's name, or its offset if it has none, as with `TZ=CST-8`. */
+export function systemTimeZone(): string {
+  const format = new Intl.DateTimeFormat('en', { timeZoneName: 'longOffset' });
+  const { timeZone } = format.resolvedOptions() as { timeZone?: string };
+  return timeZone ?? /[+-]\d\d:\d\d/.exec(format.format())?.[0] ?? 'UTC';
+}

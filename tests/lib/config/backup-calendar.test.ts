@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { backupTimesText, cronLineOf, parseBackupTimes, type BackupTimes } from '@/lib/base/backup-times';
-import { BackupCalendar } from '@/lib/config/backup-calendar';
+import { BackupCalendar, systemTimeZone } from '@/lib/config/backup-calendar';
 import { Random } from '../../sim/random';
 
 const hourMs = 3_600_000;
@@ -101,4 +101,15 @@ test('each local time of a cron line occurs once across a DST change', () => {
     '10-03T15:30',
     '10-04T15:15',
   ]);
+});
+
+test.each(['Asia/Shanghai', 'CTT', '+08:00'])('a schedule runs in the zone %s', (zone) => {
+  const calendar = BackupCalendar.of('30 2 * * *', zone) as BackupCalendar;
+  expect(calendar.after(Date.parse('2026-06-01T00:00Z'))).toBe(Date.parse('2026-06-01T18:30Z'));
+});
+
+test('a system zone without a name is given by its offset', () => {
+  vi.stubEnv('TZ', 'CST-8');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(systemTimeZone()).toBe('+08:00');
 });
